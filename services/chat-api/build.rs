@@ -1,4 +1,4 @@
-//! Embeds the chat's loader, its window and the demo page in the binary.
+//! Embeds the widget, its loader, and the demo page in the binary.
 
 fn main() {
     deskbell_embed::embed("widget", &["widget.js", "demo/index.html", "chat/index.html"]);

@@ -1,5 +1,5 @@
-//! Names the build for `deskbell --version`: `0.2.0` at the tag `v0.2.0` and outside git, otherwise
-//! `0.2.0+git20270131.120000.abc1234`, which dpkg sorts by the commit's time.
+//! Sets the version for `deskbell --version`: `0.2.0` at tag `v0.2.0` or outside git, otherwise
+//! `0.2.0+git20270131.120000.abc1234`, which dpkg sorts by commit time.
 
 use std::path::Path;
 use std::process::Command;
@@ -31,7 +31,7 @@ fn main() {
 }
 
 fn git(arguments: &[&str]) -> Option<String> {
-    // Otherwise git would answer for whatever repository lies above.
+    // Without this check, git could report on an enclosing repository.
     Path::new("../../.git").exists().then_some(())?;
     let output = Command::new("git").args(arguments).env("TZ", "UTC").output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())

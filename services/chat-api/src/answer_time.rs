@@ -1,4 +1,4 @@
-//! The recent time to a first answer, as shown to customers.
+//! The typical time to first reply, as shown to customers.
 
 use std::time::Duration;
 
@@ -12,12 +12,13 @@ const SAMPLE_MAX: u16 = 50;
 const SAMPLE_MIN: usize = 3;
 const HOLDS_FOR: Duration = Duration::from_secs(30);
 
-/// Caches the median for `HOLDS_FOR`.
+/// Caches the median for `CACHE_TTL`.
 #[derive(Debug, Default)]
 pub(crate) struct AnswerTime(Mutex<Option<(Timestamp, Option<Duration>)>>);
 
 impl AnswerTime {
-    /// The median of the latest first answers; `None` when there are too few. Concurrent callers share one query.
+    /// Returns the median of recent first-reply times, or `None` with too few samples. Concurrent callers
+    /// share one query.
     pub(crate) async fn median(&self, store: &Store, now: Timestamp) -> StoreResult<Option<Duration>> {
         let mut known = self.0.lock().await;
         if let Some((at, median)) = *known

@@ -25,7 +25,7 @@ use crate::settings_watch::SettingsWatch;
 use crate::state::AppState;
 use crate::web_files;
 
-/// The chat API, listening but not yet answering.
+/// The chat API, bound to its port but not yet serving.
 pub struct Application {
     server: BoundServer,
     probes: Probes,
@@ -111,8 +111,8 @@ impl Application {
         self.server.port()
     }
 
-    /// Serves until the token given to [`build`](Self::build) is cancelled. Then finishes requests in flight and
-    /// flushes accepted messages and events, within a timeout. The flush also runs if the server failed.
+    /// Serves until the token passed to [`build`](Self::build) is canceled, then finishes in-flight requests
+    /// and flushes accepted messages and events, within a timeout. The flush also runs if the server failed.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let served = self.server.run_until_stopped().await;
         self.shutdown.cancel();

@@ -39,7 +39,7 @@ impl BusinessHours {
         Availability { open, open_again_at, can_notify: self.settings.senders().can_notify }
     }
 
-    /// Whether the conversation is still urgent, so phones ring regardless of opening hours.
+    /// Whether the conversation is still urgent, so staff are notified regardless of business hours.
     pub(crate) fn are_alerted(&self, urgent_since: Option<Timestamp>) -> bool {
         urgent_since.is_some_and(|at| stays_urgent(at, self.clock.now()))
     }

@@ -24,7 +24,7 @@ const FIRST_SEQ: u64 = 1;
 #[derive(Clone, Copy)]
 pub(crate) struct EventContext<'a> {
     pub(crate) clock: &'a dyn Clock,
-    /// When the message came in.
+    /// When the message was received.
     pub(crate) now: Timestamp,
     pub(crate) trace: RequestTrace,
 }
@@ -49,7 +49,7 @@ pub(crate) fn first_message(
         (None, _) => Event::NewChat(chat),
     };
     let name = event.name().as_str();
-    // The sequence number is known, so encode here on the worker and spare the single writer.
+    // The sequence number is already known, so encode on this worker to keep load off the single writer.
     let bytes = context.envelope(event_id, event).encode_to_vec();
     PendingEvent { event_id, name, encode: Arc::new(move |_seq| bytes.clone()) }
 }
@@ -65,7 +65,7 @@ pub(crate) fn urgent_message(context: EventContext<'_>, urgency: Urgency, chat: 
     PendingEvent { event_id, name: NoticeType::UrgentChat.as_str(), encode: Arc::new(encode) }
 }
 
-/// The event for a wait that began with the message `first`.
+/// Builds the event for a customer who has been waiting since message `first`.
 pub(crate) fn waiting(
     clock: &dyn Clock,
     WaitingCustomer { conversation, unanswered, urgent_message, .. }: &WaitingCustomer,
@@ -97,7 +97,7 @@ pub(crate) fn waiting(
     };
     let event = match (notice.is_urgent, is_reminder) {
         (true, _) => {
-            // With no answer yet and no urgent word, only the customer's mark can have made it urgent.
+            // With no reply yet and no urgent keyword, the customer must have marked the chat urgent.
             let is_only_marked = first.seq.unsigned_abs() == FIRST_SEQ
                 && !said.iter().any(|body| urgent_words.matches(body).is_some());
             let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };

@@ -1,6 +1,7 @@
-//! `GET /chat` and `GET /c/{token}`: the chat window on a page of its own.
+//! `GET /chat` and `GET /c/{token}`: the widget as a standalone page.
 //!
-//! The page is the same for every token. Previews and scanners fetch links, so only a tap on the page opens a chat.
+//! The page is the same for every token. Link previews and scanners fetch URLs, so opening a chat requires a
+//! tap.
 
 use actix_web::HttpResponse;
 use actix_web::http::header::{self, ContentType};

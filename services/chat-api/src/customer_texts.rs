@@ -1,7 +1,7 @@
-//! Moves customers' inbound texts into their conversations, starting one where there is none.
+//! Adds customers' inbound texts to their conversations, starting a new conversation if needed.
 //!
-//! Idempotent: a text is deleted only after it is stored, and always gets the same message id. Processes may
-//! be killed, or take the same text concurrently.
+//! Idempotent: a text always gets the same message ID and is deleted only after it's stored, so crashes and
+//! concurrent processing are safe.
 
 use std::collections::HashSet;
 use std::sync::Arc;

@@ -1,8 +1,8 @@
-//! Records which websites load the chat, so the owner can see that an installation works.
+//! Records which websites load the widget, so the owner can confirm an installation works.
 //!
-//! Recording never blocks a request. Each website is recorded at most once a minute, for at most 100 websites;
-//! the rest is dropped. Origins can be forged, so each network has its own limit, which keeps invented websites
-//! from crowding out a real one.
+//! Recording never blocks a request. Each website is recorded at most once a minute, for up to 100 websites;
+//! other loads are dropped. Origins can be forged, so a per-network limit keeps fake websites from crowding
+//! out real ones.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -39,7 +39,7 @@ pub(crate) struct Recorder {
 }
 
 impl Installations {
-    /// `own` is this API's origin, as browsers serialize it.
+    /// `own_origin` is this API's origin, as browsers serialize it.
     pub(crate) fn new(
         store: Store,
         clock: Arc<dyn Clock>,

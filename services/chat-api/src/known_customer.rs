@@ -1,4 +1,5 @@
-//! Customers who are logged in on the website. A token that does not hold is passed over: the chat works without it.
+//! Identity verification for customers logged in to the website. An invalid token is ignored and the chat
+//! still works.
 
 use deskbell_domain::connections::customer_token::{KnownCustomer, verify};
 use deskbell_http::Problem;
@@ -6,7 +7,7 @@ use deskbell_http::Problem;
 use crate::problems::read;
 use crate::state::AppState;
 
-/// Who it vouches for, or what is wrong with it. Without a token, this costs no query.
+/// Returns the verified customer, or why the token is invalid. Runs no query if there is no token.
 pub(crate) async fn check(
     state: &AppState,
     token: Option<&str>,

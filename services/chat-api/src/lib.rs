@@ -1,7 +1,7 @@
-//! The visitors' API: takes messages from websites and stores each together with the event that it raises.
+//! The customer-facing API: accepts messages from websites and stores each one with the event it raises.
 //!
-//! Endpoints never publish events directly and know no recipient's number: events go through the outbox, and the
-//! notifier decides who is told. A message is committed before it is acknowledged.
+//! Endpoints never publish events directly or see recipients' numbers: events go through the outbox, and the
+//! notifier decides who to notify. A message is committed before it's acknowledged.
 
 mod answer_time;
 mod application;

@@ -1,14 +1,14 @@
-//! Rate limits per address and per customer.
+//! Rate limits per IP address and per customer.
 
 use deskbell_domain::people::token::TokenHash;
 use deskbell_files::NetworkLimits;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::settings::ChatApiSettings;
 
-/// Handshakes per minute for each window that an address may have open.
+/// Handshakes per minute for each connection an IP address is allowed.
 const HANDSHAKES_PER_WINDOW: u32 = 6;
 
-/// Storage is counted in pieces of this size; each message costs two on top of its text.
+/// Storage is counted in units of this size. Each message costs two units on top of its text.
 const PIECE_BYTES: usize = 100;
 const PIECES_OF_MESSAGE: usize = 2;
 /// Hourly storage allowance per unit of the messages-per-minute limit. At 240 a minute that is 4 MB, about what
@@ -17,7 +17,7 @@ const PIECES_PER_MESSAGE: u32 = 168;
 /// Minimum hourly allowance, so that some maximum-length messages always fit.
 const PIECES_MIN: u32 = 10_000;
 
-/// A file counts once more for each so many bytes.
+/// A file counts as one extra upload for every this many bytes.
 const FILE_BYTES: usize = 4_000_000;
 
 /// Counted per process, not across instances.
@@ -73,7 +73,7 @@ impl Limits {
         self.files.check_many(network, u32::try_from(1 + bytes / FILE_BYTES).unwrap_or(u32::MAX))
     }
 
-    /// Refunds a file that the server could not take; see `forget_conversation`.
+    /// Refunds an upload that failed with a server error; see `refund_conversation`.
     pub(crate) fn forget_file(&self, network: NetworkKey) {
         self.files.give_back(network);
     }
@@ -91,7 +91,7 @@ impl Limits {
         self.visitor.check(&visitor)
     }
 
-    /// Refunds a later message; see `forget_conversation`.
+    /// Refunds a later message; see `refund_conversation`.
     pub(crate) fn forget_message(&self, network: NetworkKey, visitor: TokenHash) {
         self.messages.give_back(network);
         self.visitor.give_back(&visitor, 1);
@@ -106,7 +106,8 @@ fn pieces_per_hour(settings: &ChatApiSettings) -> u32 {
     }
 }
 
-/// Lets all of an address's windows reconnect several times a minute; 0 (unlimited) when connections are.
+/// Lets every widget at an IP address reconnect several times a minute. 0 (unlimited) if connections are
+/// unlimited.
 fn handshakes_per_minute(settings: &ChatApiSettings) -> u32 {
     u32::try_from(settings.live_connections_per_ip).unwrap_or(u32::MAX).saturating_mul(HANDSHAKES_PER_WINDOW)
 }

@@ -1,4 +1,4 @@
-//! WebSocket connections of open chat windows.
+//! WebSocket connections from open widgets.
 
 mod encoder;
 pub(crate) mod frames;

@@ -1,4 +1,4 @@
-//! `GET /widget.js`: the script that websites embed, with the panel's settings filled in.
+//! `GET /widget.js`: the script that websites embed, with the widget settings inlined.
 
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::io::Write as _;
@@ -19,7 +19,7 @@ use crate::web_files::{FILES, for_websites};
 
 /// Short, because the loader's URL never changes.
 const CACHED: &str = "public, max-age=300";
-/// Replaced by the settings in the built file: `Served` in `web/widget/src/contract.ts`.
+/// Marks where the settings go in the built file. See `web/widget/src/contract.ts` for their type.
 const PLACEHOLDER: &str = "__SERVED__";
 
 pub(crate) struct Loader {

@@ -62,8 +62,8 @@ impl Networks {
         })
     }
 
-    /// Counts an urgent message and returns its networks' share before it. `None` downgrades the message: it is only
-    /// marked urgent by the customer, and the share is used up.
+    /// Counts an urgent message and returns how much of its networks' allowance was already used. Returns
+    /// `None` to downgrade it, if it has no urgent keyword and the allowance is used up.
     pub(crate) async fn admit(
         &self,
         urgency: Urgency,
@@ -80,7 +80,7 @@ impl Networks {
         Ok(is_admitted.then_some(share))
     }
 
-    /// The same for all processes. Concurrent callers share one query.
+    /// Returns the daily secret shared by all processes. Concurrent callers share one query.
     async fn secret(&self, settings: &NotificationSettings, now: Timestamp) -> StoreResult<DailySecret> {
         let mut known = self.secret.lock().await;
         if let Some((_, secret)) = known.filter(|(ends_at, _)| now < *ends_at) {

@@ -195,7 +195,7 @@ impl IntoResponses for TranscriptProblems {
     }
 }
 
-/// Those of a message, with another meaning of 409.
+/// The `MessageProblems` responses with a different description for 409.
 fn with_conflict(meaning: &str) -> BTreeMap<String, RefOr<Response>> {
     MessageProblems::responses().into_iter().chain(problems(&[("409", meaning)])).collect()
 }

@@ -7,8 +7,8 @@ use deskbell_http::Problem;
 use deskbell_store::{IngestError, StoreError, StoreResult};
 use tokio::time::timeout;
 
-/// How long a request waits for the database. A message may still be stored after a timeout; a retry with the
-/// same `client_message_id` finds out.
+/// How long a request waits for the database. A message may still be stored after a timeout, so clients retry
+/// with the same `client_message_id`.
 pub(crate) const STORAGE_TIMEOUT: Duration = Duration::from_secs(4);
 
 const RETRY_AFTER: Duration = Duration::from_secs(2);

@@ -1,4 +1,4 @@
-//! What the service depends on, for `/readyz`.
+//! Dependency checks for `/readyz`.
 
 use deskbell_bus::Bus;
 use deskbell_http::{Dependency, Probes};

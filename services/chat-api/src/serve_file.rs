@@ -1,6 +1,6 @@
-//! `GET /files/{key}/{grant}`: a photo, PDF or voice message, for whoever has its address.
+//! `GET /files/{key}/{grant}`: serves a photo, PDF, or voice message to anyone with its URL.
 //!
-//! Files are served here because this origin knows no cookies. Whatever a browser made of one would run in a sandbox.
+//! Files are served from this origin because it has no cookies. Any active content runs in a CSP sandbox.
 
 use std::io::ErrorKind;
 use std::ops::Range;
@@ -20,7 +20,7 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use crate::problems::read;
 use crate::state::AppState;
 
-/// Without `allow-same-origin` and `media-src`, a recording would not play in a tab of its own.
+/// A recording opened in its own tab needs `allow-same-origin` and `media-src` to play.
 const POLICY: &str = "default-src 'none'; img-src 'self'; media-src 'self'; style-src 'unsafe-inline'; sandbox allow-same-origin allow-downloads";
 
 pub(crate) async fn handle(
@@ -88,7 +88,7 @@ async fn serve(
         .body(SizedStream::new(range.end - range.start, pieces)))
 }
 
-/// The chat still has the file, so it wasn't deleted.
+/// The 404 for a file that the chat still references but storage doesn't have.
 fn misplaced(cause: &str) -> Problem {
     tracing::warn!("can't serve a chat's file because {cause}: run `deskbell doctor`");
     gone().with_detail("The server can't find this file in its file store. Ask the server administrator to check DESKBELL__FILES__STORE.")
@@ -99,7 +99,8 @@ fn gone() -> Problem {
         .with_detail("the file was deleted, or the link is incomplete")
 }
 
-/// Safari plays no sound without ranges. `Some(None)` lies outside the file; several ranges get the whole.
+/// Parses the `Range` header, which Safari needs for audio. Returns `Some(None)` if the range is
+/// unsatisfiable, and `None` (the whole file) for multiple ranges.
 fn wanted(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
     let header::Range::Bytes(ranges) = header::Range::parse(request).ok()? else { return None };
     let [range] = &ranges[..] else { return None };

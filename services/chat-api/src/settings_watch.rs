@@ -1,7 +1,7 @@
-//! This process's cache of the notification and website settings.
+//! An in-process cache of the notification and widget settings.
 //!
 //! Loaded at startup, on every change hint, and every few seconds in case a hint is lost. While the store is
-//! unavailable, the last known settings stay in force.
+//! unavailable, the last known settings apply.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -79,7 +79,7 @@ impl SettingsWatch {
         Arc::clone(&self.settings.borrow())
     }
 
-    /// What the notifier can send.
+    /// The channels available to the notifier.
     pub(crate) fn senders(&self) -> Senders {
         *self.sender.borrow()
     }
@@ -91,7 +91,7 @@ impl SettingsWatch {
 
 impl Refresher {
     pub(crate) async fn run(mut self, stop: CancellationToken) {
-        // Cancellation is the normal way out.
+        // Cancellation is the normal exit.
         let _stopped = stop.run_until_cancelled(self.follow()).await;
     }
 

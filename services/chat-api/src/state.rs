@@ -34,7 +34,8 @@ pub(crate) struct AppState {
 }
 
 impl AppState {
-    /// What customers may be promised. Omits recipients, so customers cannot probe for own or opted-out numbers.
+    /// The offline reply rules as shown to customers. Omits recipients, so customers can't probe for staff or
+    /// opted-out numbers.
     pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
         let Senders { sender, mail, .. } = self.settings.senders();
         Texting { settings, default_country: self.default_country, sender, mail, recipients: &[] }

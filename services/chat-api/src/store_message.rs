@@ -1,4 +1,4 @@
-//! Stores a customer's later messages, whether they came over HTTP, a WebSocket or by text.
+//! Stores a customer's messages after the first, whether sent by HTTP, WebSocket, or text.
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
@@ -77,7 +77,7 @@ pub(crate) struct FurtherMessage {
     pub(crate) files: Attachments,
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
-    /// Notifies nobody: the text is an auto-reply, or its sender is blocked.
+    /// Suppresses notifications: the text is an auto-reply, or its sender is blocked.
     pub(crate) is_quiet: bool,
 }
 
@@ -148,7 +148,7 @@ async fn urgent(
         let networks = state.networks.of(source, &state.settings.current(), context.now).await?;
         state.networks.admit(urgency, message_id, networks, context.now).await?
     } else {
-        // Phones just rang for this conversation and will not ring again, so nothing is counted.
+        // Staff were just notified about this conversation and won't be again, so don't count it.
         Some(EmergencyShare::Begun)
     };
     let said = preview(&message.files.marked(message.body.as_str()), PREVIEW_MAX_CHARS);
@@ -161,7 +161,7 @@ async fn urgent(
 
 pub(crate) struct Stored {
     pub(crate) message: Message,
-    /// 201 when this request stored it, 200 when an earlier one had.
+    /// 201 if this request stored the message, 200 if an earlier one did.
     pub(crate) status: StatusCode,
 }
 
@@ -177,7 +177,7 @@ pub(crate) async fn stored(
         read(state.store.discount_emergency(message_id)).await?;
     }
     if let (Some(_), Ok(Stored { message, .. })) = (emergency, &stored) {
-        // Makes the customer's windows show that phones are ringing.
+        // Updates the customer's widget to show that staff are being notified.
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
     }
     stored

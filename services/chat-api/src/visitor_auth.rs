@@ -15,7 +15,7 @@ use crate::problems::{conversation_not_found, read};
 pub(crate) struct VisitorAuth(pub(crate) TokenHash);
 
 impl VisitorAuth {
-    /// Fails with 404 if the token does not open this conversation.
+    /// Fails with 404 if the token doesn't grant access to this conversation.
     pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
         read(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
     }

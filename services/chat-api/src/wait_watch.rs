@@ -1,6 +1,6 @@
-//! Raises events for customers who wait for an answer. The rules are in [`deskbell_domain::notices::reminders`].
+//! Raises events for customers waiting for a reply. The rules are in [`deskbell_domain::notices::reminders`].
 //!
-//! The next check time is a column of the conversation, so it survives restarts. Concurrent instances skip each
+//! The next check time is stored on the conversation, so it survives restarts. Concurrent instances skip each
 //! other's locked rows.
 
 use std::sync::Arc;
@@ -22,7 +22,7 @@ use crate::chat_events;
 use crate::settings_watch::SettingsWatch;
 
 const LOOK_INTERVAL: Duration = Duration::from_secs(1);
-/// Most conversations in one transaction.
+/// Maximum conversations per transaction.
 const BATCH_MAX: u8 = 100;
 
 pub(crate) struct WaitWatch {
@@ -91,7 +91,7 @@ pub fn look_at(
     (notice.map(event), again_at)
 }
 
-/// Like `look_at`, for messages added since the last notice.
+/// Like `check_wait`, for messages added since the last notice.
 pub fn look_at_added(
     AddedMessages { waiting, told_unread, is_reminder_due, .. }: &AddedMessages,
     settings: &NotificationSettings,

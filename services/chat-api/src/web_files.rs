@@ -1,4 +1,4 @@
-//! Static files embedded in the binary: the chat window, its pages and the React component.
+//! Static files embedded in the binary: the widget, its pages, and the React component.
 
 use actix_web::http::header::{self, HeaderName, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse};
@@ -36,8 +36,8 @@ pub(crate) async fn part(request: HttpRequest) -> HttpResponse {
     for_websites(FILES.answer(&request, path, HASHED_CACHED))
 }
 
-/// Pages opened before a release ask for old chunks. The new ones are compatible: a window works with any
-/// loader and any translations.
+/// Pages opened before a release request old chunks. The new ones are compatible: the widget works with any
+/// loader and translations.
 fn current_version_of(files: &WebFiles, path: &str) -> Option<&'static str> {
     let wanted = name_of(path)?;
     files.files.iter().map(|file| file.path).find(|known| name_of(known) == Some(wanted))
@@ -58,7 +58,7 @@ pub(crate) async fn of_page(request: HttpRequest) -> HttpResponse {
     response
 }
 
-/// `Auto` shows it only while the chat URL points at this machine.
+/// `Auto` enables the demo only if the chat URL points to this machine.
 pub(crate) fn demo_is_shown(settings: &Settings) -> bool {
     match settings.chat_api.demo {
         DemoPage::Shown => true,

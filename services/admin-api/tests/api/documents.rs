@@ -1,4 +1,4 @@
-//! The client contract: problem bodies, the OpenAPI document and the probes.
+//! The client contract: problem responses, the OpenAPI document, and health probes.
 
 use serde_json::{Value, json};
 use uuid::Uuid;

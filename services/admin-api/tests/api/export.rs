@@ -1,4 +1,4 @@
-//! Taking everything out, and bringing it back.
+//! Data export and import.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -114,13 +114,17 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
     };
     assert_eq!(kept(&admin.get(EVERYTHING).await.text), kept(&file));
     assert_eq!(admin.get("/api/v1/numbers").await.ok(200)["chats"], 0);
-    let told =
-        new.store.tell_of_unreachable(new.clock.now(), &|_, _, _| panic!("an old STOP is no news")).await;
+    let told = new
+        .store
+        .tell_of_unreachable(new.clock.now(), &|_, _, _| {
+            panic!("an imported opt-out must not trigger a notice")
+        })
+        .await;
     assert_eq!(told.unwrap(), 0);
     let later = done.oldest.unwrap().plus(Duration::from_secs(3_600));
     assert_eq!(
         new.store
-            .look_at_waits(later, later, 9, &|_| panic!("somebody would be reminded"))
+            .look_at_waits(later, later, 9, &|_| panic!("an imported chat must not trigger a reminder"))
             .await
             .unwrap()
             .len(),

@@ -23,7 +23,7 @@ async fn the_environment_is_the_first_content(database: std::sync::Arc<Database>
     let settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     assert_eq!(settings["business_name"], "Acme Plumbing");
     assert_eq!(settings["types"], json!(["new_chat", "urgent_chat", "customer_reply"]));
-    // Without a provider, texts are logged rather than switched off.
+    // Without a provider, texts stay enabled and are logged.
     assert_eq!(settings["enabled"], true);
     let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
     let listed: Vec<_> = recipients["recipients"].as_array().unwrap().iter().collect();
@@ -90,9 +90,9 @@ async fn a_start_with_empty_settings_does_not_decide_the_company() {
     let settings = app.store.settings().await.unwrap().settings;
     assert_eq!(settings.business_name, "Rohr frei");
     assert_eq!(settings.known_time_zone().unwrap().name(), "Europe/Berlin");
-    wait_until("the outbox is swept", Duration::from_secs(15), async || app.unpublished().await.is_empty())
+    wait_until("the outbox is empty", Duration::from_secs(15), async || app.unpublished().await.is_empty())
         .await;
-    assert_eq!(app.published_in_the_end().await.len(), 1, "the other services are told");
+    assert_eq!(app.published_in_the_end().await.len(), 1, "the other services are notified");
 }
 
 #[tokio::test]

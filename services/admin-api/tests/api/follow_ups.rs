@@ -39,7 +39,10 @@ async fn each_user_has_their_own_until_they_remove_it(app: TestApp) {
     assert_eq!(customers_of(&ana).await, ["Maria", "Tom"]);
     remind(&app, &ana, &maria, 3 * HOUR).await;
     assert_eq!(customers_of(&ana).await, ["Tom", "Maria"]);
-    assert!(ana.get(&maria.path("")).await.ok(200)["waiting_since"].is_string(), "the customer still waits");
+    assert!(
+        ana.get(&maria.path("")).await.ok(200)["waiting_since"].is_string(),
+        "the customer is still waiting"
+    );
 
     ana.delete(&tom.path("/follow-up")).await.ok(204);
     assert_eq!(
@@ -65,10 +68,10 @@ async fn whoever_asked_is_texted_once_when_it_is_due(app: TestApp) {
     remind(&app, &ana, &tom, 2 * HOUR).await;
     let is_told = async |chat| !notices(&app, chat).await.is_empty();
     app.clock.advance(HOUR);
-    wait_until("the first is due", PATIENCE, || is_told(&maria)).await;
+    wait_until("the first follow-up is due", PATIENCE, || is_told(&maria)).await;
     assert!(!is_told(&tom).await);
     app.clock.advance(HOUR);
-    wait_until("the second is due", PATIENCE, || is_told(&tom)).await;
+    wait_until("the second follow-up is due", PATIENCE, || is_told(&tom)).await;
     let told = notices(&app, &maria).await.into_iter().map(|one| (one.recipient_name, one.facts.preview));
     let expected = ("Ana".to_owned(), "Reminder to follow up. \"The boiler hums\"".to_owned());
     assert_eq!(told.collect::<Vec<_>>(), [expected]);
@@ -87,7 +90,11 @@ async fn answering_or_closing_ends_one_that_is_due_and_other_devices_hear_of_it(
     let answer = || json!({ "client_message_id": Uuid::new_v4(), "body": "On our way" });
     ana.post(&tom.path("/messages"), answer()).await.ok(201);
     ben.post(&maria.path("/messages"), answer()).await.ok(201);
-    assert_eq!(customers_of(&ana).await, ["Maria", "Tom"], "not by a colleague, and not before it is due");
+    assert_eq!(
+        customers_of(&ana).await,
+        ["Maria", "Tom"],
+        "neither a teammate's reply nor an early reply clears a follow-up"
+    );
     let fields = [("client_message_id", &*Uuid::new_v4().to_string()), ("body", "The part is here")];
     opened(&app, &texted).await.submit(&maria.page("/reply"), &fields).await;
     assert_eq!(customers_of(&ana).await, ["Tom"]);

@@ -1,4 +1,4 @@
-//! Webhooks. `tests/tests/chaos/webhooks.rs` kills what sends them.
+//! Webhooks. Crash recovery is covered in `tests/tests/chaos/webhooks.rs`.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::app::TestApp;
 const HOOKS: &str = "/api/v1/hooks";
 const PATIENCE: Duration = Duration::from_secs(15);
 
-/// Returns its path and its secret.
+/// Returns the new webhook's API path and secret.
 async fn hook(app: &TestApp, receiver: &HookReceiver) -> (String, String) {
     let made = app
         .admin()
@@ -25,12 +25,15 @@ async fn hook(app: &TestApp, receiver: &HookReceiver) -> (String, String) {
     (format!("{HOOKS}/{}", made["id"].as_str().unwrap()), made["secret"].as_str().unwrap().to_owned())
 }
 
-/// Moves the clock, waits until the latest row has been tried at that time, and returns it.
+/// Advances the clock, waits for an attempt of the latest job at that time, and returns the job.
 async fn after(app: &TestApp, seconds: u64) -> Value {
     app.clock.advance(Duration::from_secs(seconds));
     let admin = app.admin().await;
     let latest = async || admin.get("/api/v1/outgoing").await.ok(200)["outgoing"][0].take();
-    wait_until("it was tried", PATIENCE, async || latest().await["last_at"] == json!(app.clock.now())).await;
+    wait_until("the job is attempted", PATIENCE, async || {
+        latest().await["last_at"] == json!(app.clock.now())
+    })
+    .await;
     latest().await
 }
 
@@ -47,7 +50,7 @@ fn is_signed(call: &HookCall, secret: &str) -> bool {
 }
 
 async fn a_call_is_repeated_under_its_id_and_signed_anew_each_time(app: TestApp) {
-    // The specification's library takes only what is within five minutes of its own clock.
+    // The Standard Webhooks library rejects timestamps over five minutes from the system clock.
     app.clock.set(SystemClock.now().minus(Duration::from_secs(150)));
     let receiver = HookReceiver::start().await;
     let (path, secret) = hook(&app, &receiver).await;
@@ -126,7 +129,7 @@ async fn one_that_hangs_holds_up_no_other_and_an_erased_chat_leaves_nothing(app:
             app.act(chats.last().unwrap(), action).await;
         }
     }
-    wait_until("the quick one has all", PATIENCE / 2, async || quick.calls().len() == 6).await;
+    wait_until("the fast receiver has all events", PATIENCE / 2, async || quick.calls().len() == 6).await;
     assert!(hanging.calls().len() <= 4);
     app.admin().await.delete(&chats[0].path("")).await;
     assert_eq!(app.store.outgoing(&Default::default(), 99).await.unwrap().len(), 10);
@@ -146,7 +149,7 @@ async fn a_private_address_is_refused_and_a_test_takes_the_real_way(app: TestApp
     assert_eq!(admin.get(HOOKS).await.ok(200)["hooks"][0]["off_reason"], Value::Null);
     assert!(receiver.calls()[0].json()["data"].as_object().unwrap().values().all(|field| !field.is_null()));
 
-    // As if the name had been public when it was entered.
+    // Simulates a hostname that resolved to a public address when it was saved.
     let id = path.rsplit('/').next().unwrap().parse().unwrap();
     let rename = |hook: &mut deskbell_domain::connections::hook::Hook| {
         hook.url = by_name.replace("http:", "https:");

@@ -1,4 +1,4 @@
-//! Searching, answering and assigning conversations.
+//! Searching, replying to, and assigning conversations.
 
 use std::time::Duration;
 
@@ -42,7 +42,11 @@ async fn the_inbox_is_filtered_searched_and_paged(app: TestApp) {
     assert_eq!(seen, ["Bert", "Emil", "Dora", "Carla 100%", "Anna"]);
     assert_eq!(names(&agent.get(&format!("{PATH}?status=open")).await.ok(200)), ["Anna"]);
     assert_eq!(names(&agent.get(&format!("{PATH}?q=100%25")).await.ok(200)), ["Carla 100%"]);
-    assert_eq!(names(&agent.get(&format!("{PATH}?q=%25")).await.ok(200)), ["Carla 100%"], "no wildcard");
+    assert_eq!(
+        names(&agent.get(&format!("{PATH}?q=%25")).await.ok(200)),
+        ["Carla 100%"],
+        "the percent sign is not a wildcard"
+    );
     let before_all_time = format!("cursor=w{}", "A".repeat(31));
     for query in ["status=lost", "cursor=x", &before_all_time, "limit=0", "surprise=1", "q=%00"] {
         agent.get(&format!("{PATH}?{query}")).await.assert_problem(400, "invalid_query");
@@ -170,7 +174,7 @@ async fn of_many_who_claim_at_once_one_gets_it_and_the_others_hear_who(app: Test
         .unwrap()
         .iter()
         .filter(|entry| entry["action"] == "conversation.claim");
-    assert_eq!(claims.count(), 2, "the refused ones leave no trace");
+    assert_eq!(claims.count(), 2, "rejected claims are not recorded");
 }
 
 async fn a_conversation_changes_hands_ends_and_begins_again(app: TestApp) {

@@ -141,7 +141,11 @@ async fn a_reset_gives_a_new_password_and_takes_everything_else(app: TestApp) {
     let second = token_in(&admin.post(&reset, json!({})).await.ok(200));
     app.anonymous().post(ACCEPT, accept(&first)).await.assert_problem(404, "invitation_not_found");
     assert_eq!(app.anonymous().post(SHOW, json!({ "token": second })).await.ok(200)["purpose"], "reset");
-    assert_eq!(admin.get(PATH).await.ok(200)["invitations"], json!([]), "a reset is no invitation");
+    assert_eq!(
+        admin.get(PATH).await.ok(200)["invitations"],
+        json!([]),
+        "resets are not listed as invitations"
+    );
     agent.get("/api/v1/me").await.ok(200);
 
     let mut renewed = app.anonymous();
@@ -184,7 +188,7 @@ async fn a_new_password_of_ones_own_voids_a_reset(app: TestApp) {
     agent.put("/api/v1/me/password", body).await.ok(204);
     app.anonymous().post(ACCEPT, accept(&token)).await.assert_problem(404, "invitation_not_found");
 
-    // So does logging out everywhere.
+    // Logging out everywhere also invalidates it.
     let bob = app.agent("Bob").await;
     let token = token_in(&reset(&bob).await.ok(200));
     bob.delete("/api/v1/me/sessions").await.ok(204);

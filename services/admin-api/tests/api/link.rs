@@ -1,4 +1,4 @@
-//! The link in an SMS: what it opens, how often, for how long, and for whom.
+//! Chat links sent by SMS: scope, single use, expiration, and renewal.
 
 use std::time::Duration;
 
@@ -22,7 +22,7 @@ pub(crate) async fn opened<'a>(app: &'a TestApp, texted: &Texted) -> Client<'a> 
     client
 }
 
-/// Taps the button of the link's page, in a browser that may have opened others.
+/// Submits the link's landing page in a browser that may have opened other links.
 async fn open(client: &mut Client<'_>, texted: &Texted) {
     let answer = client.submit(&texted.path(), &[]).await;
     assert!(answer.status == 303 && answer.header("location").starts_with("/r/chat/"), "{answer:?}");
@@ -45,12 +45,12 @@ async fn looking_at_it_changes_nothing(app: TestApp) {
         assert_eq!((page.status, page.cookies()), (200, Vec::new()), "{method}");
         assert!(
             !page.text.contains("Maria") && !page.text.contains("sink"),
-            "a preview shows nothing of the chat"
+            "a preview reveals no chat content"
         );
         assert_eq!(page.text.is_empty(), method == Method::HEAD);
     }
     let with_its_dot = app.anonymous().get(&format!("{}.", texted.path())).await;
-    assert_eq!(with_its_dot.status, 200, "a phone made a link of the whole end of a sentence");
+    assert_eq!(with_its_dot.status, 200, "phones may include the trailing period in the link");
     opened(&app, &texted).await;
 }
 
@@ -105,7 +105,7 @@ async fn whoever_taps_twice_is_let_in(app: TestApp) {
     assert_eq!(answer.status, 303, "{answer:?}");
     client.keep_cookies(&answer);
     assert_eq!(client.get(&chat.page("")).await.status, 200);
-    // Reloading the page generates another session, for which the link is spent.
+    // Reloading the page generates a new session, which can't redeem the used link.
     assert_eq!(app.anonymous().submit(&texted.path(), &[("session", "x")]).await.status, 410);
 }
 
@@ -142,7 +142,7 @@ async fn whoever_answers_has_the_chat(app: TestApp) {
     assert_eq!(ada.get(&chat.path("")).await.ok(200)["taker"], "Olga");
     let messages = ada.get(&chat.path("/messages")).await.ok(200);
     assert_eq!(messages["messages"][1]["by_link"], "Olga");
-    assert_eq!(messages["messages"][0].get("by_link"), None, "the visitor's own has no such name");
+    assert_eq!(messages["messages"][0].get("by_link"), None, "visitor messages have no by_link");
 }
 
 async fn it_is_good_for_two_days(app: TestApp) {
@@ -173,7 +173,7 @@ async fn it_can_be_withdrawn(app: TestApp) {
     assert_eq!(client.get(&chat.page("")).await.status, 401);
     let answer = app.anonymous().submit(&unused.path(), &[]).await;
     assert!(answer.status == 410 && answer.text.contains("was revoked"), "{answer:?}");
-    assert_eq!(other.get(&other_chat.page("")).await.status, 200, "other chats are not touched");
+    assert_eq!(other.get(&other_chat.page("")).await.status, 200, "other chats are unaffected");
 }
 
 async fn what_is_no_link_is_said_kindly(app: TestApp) {
@@ -244,21 +244,24 @@ async fn one_browser_keeps_every_chat_that_it_has_opened(app: TestApp) {
     assert_eq!(
         client.get("/r/chat").await.header("location"),
         maria.page(""),
-        "of one there is nothing to choose"
+        "a list of one chat redirects to that chat"
     );
     let by_itself = client.get("/r/chat?unwatched=true").await;
-    assert!(by_itself.text.contains("1 customer waiting"), "no chat opens by itself: {by_itself:?}");
+    assert!(
+        by_itself.text.contains("1 customer waiting"),
+        "an automatic refresh must not open a chat: {by_itself:?}"
+    );
     open(&mut client, &second).await;
     for (chat, texted) in [(&maria, &first), (&jonas, &second)] {
         assert_eq!(
             client.get(&texted.path()).await.header("location"),
             chat.page(""),
-            "the text leads there"
+            "the link redirects to its chat"
         );
         let page = client.get(&chat.page("")).await;
         assert!(page.status == 200 && page.text.contains("All chats, 1 waiting"), "{page:?}");
     }
-    // A page opened earlier still answers its own customer.
+    // A page opened earlier still replies to its own customer.
     let key = Uuid::new_v4().to_string();
     let reply = [("client_message_id", key.as_str()), ("body", "For Maria")];
     assert_eq!(client.submit(&maria.page("/reply"), &reply).await.status, 303);
@@ -271,7 +274,7 @@ async fn one_browser_keeps_every_chat_that_it_has_opened(app: TestApp) {
     assert_eq!(agent.get(&maria.path("")).await.ok(200)["last_seq"], 2);
     assert_eq!(agent.get(&jonas.path("")).await.ok(200)["last_seq"], 1);
     let (unopened, _) = texted(&app).await;
-    assert_eq!(client.get(&unopened.page("")).await.status, 401, "what it has not opened is closed to it");
+    assert_eq!(client.get(&unopened.page("")).await.status, 401, "unopened chats are inaccessible");
 }
 
 async fn the_link_of_a_summary_opens_all_its_chats(app: TestApp) {
@@ -289,7 +292,7 @@ async fn the_link_of_a_summary_opens_all_its_chats(app: TestApp) {
     assert_eq!(
         client.get(&texted[0].path()).await.header("location"),
         "/r/chat",
-        "the text leads there again"
+        "the used link redirects to the list"
     );
     let agent = app.agent("Ada").await;
     for chat in &chats {
@@ -299,7 +302,7 @@ async fn the_link_of_a_summary_opens_all_its_chats(app: TestApp) {
     }
     agent.delete(&chats[0].path("/links")).await.ok(200);
     assert_eq!(client.get(&chats[0].page("")).await.status, 401);
-    assert_eq!(client.get(&chats[1].page("")).await.status, 200, "the other one stays open");
+    assert_eq!(client.get(&chats[1].page("")).await.status, 200, "the other chat stays accessible");
 }
 
 async fn a_browser_is_known_for_as_long_as_one_of_its_chats_is_open(app: TestApp) {
@@ -396,7 +399,7 @@ async fn quick_replies_name_the_customer(app: TestApp) {
     assert!(page.contains("value=\"Hello Maria, we are coming.\""), "{page}");
 }
 
-/// Presses "Send me a new link" on the page that a link shows.
+/// Submits "Send me a new link" on the link's landing page.
 async fn renewed(app: &TestApp, texted: &Texted) -> (Answer, Vec<(String, String)>) {
     let page = app.anonymous().get(&texted.path()).await;
     assert!(page.status == 410 && page.text.contains("Send me a new link"), "{page:?}");
@@ -417,7 +420,7 @@ async fn a_used_or_old_link_is_replaced_by_text(mut app: TestApp) {
     let (sent, fields) = renewed(&app, &used).await;
     assert_eq!(sent.status, 202);
     assert!(sent.text.contains("71") && !sent.text.contains("4155552671"), "{sent:?}");
-    assert_eq!(renew(&app, &used, &fields).await.status, 202, "whoever taps twice is told the same");
+    assert_eq!(renew(&app, &used, &fields).await.status, 202, "a double tap gets the same response");
     app.clock.advance(HOUR * 48);
     assert_eq!(renewed(&app, &old).await.0.status, 202);
 
@@ -442,7 +445,7 @@ async fn new_links_are_bounded_and_only_for_those_who_may_have_them(app: TestApp
     }
     let refused = renewed(&app, &used).await.0;
     assert!(refused.status == 429 && refused.text.contains("most recent text"), "{refused:?}");
-    assert_eq!(renew(&app, &used, &fields).await.status, 202, "this one was sent");
+    assert_eq!(renew(&app, &used, &fields).await.status, 202, "repeating an accepted request still succeeds");
 
     app.admin().await.delete(&withdrawn_chat.path("/links")).await.ok(200);
     assert_eq!(renew(&app, &withdrawn, &fields).await.status, 410);

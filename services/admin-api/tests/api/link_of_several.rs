@@ -49,7 +49,7 @@ async fn the_link_opens_those_that_are_not_open_yet(app: TestApp) {
     }
     let page = phone.get(&texted.path()).await.text;
     assert!(page.contains("2 more customers are waiting") && page.contains(">Open chats<"), "{page}");
-    assert_eq!(are_open(&phone, &chats).await, [true, false, false], "looking opens nothing");
+    assert_eq!(are_open(&phone, &chats).await, [true, false, false], "previewing the link opens no chats");
 
     for _ in 0..2 {
         assert_eq!(tap(&mut phone, &texted).await, "/r/chat");
@@ -73,12 +73,16 @@ async fn a_link_that_opens_nothing_more_leads_to_what_is_open(app: TestApp) {
     let (chats, texted, mut phone) = one_of_three_is_open(&app).await;
     let mut elsewhere = app.anonymous();
     tap(&mut elsewhere, &texted).await;
-    assert_eq!(phone.get(&texted.path()).await.header("location"), "/r/chat", "it was used elsewhere");
+    assert_eq!(
+        phone.get(&texted.path()).await.header("location"),
+        "/r/chat",
+        "the link was used on another phone"
+    );
     assert_eq!(tap(&mut phone, &texted).await, "/r/chat");
     assert_eq!(are_open(&phone, &chats).await, [true, false, false]);
 
     app.admin().await.delete(&chats[0].path("/links")).await.ok(200);
-    assert_eq!(phone.get(&texted.path()).await.status, 410, "nothing is open here any more");
+    assert_eq!(phone.get(&texted.path()).await.status, 410, "this phone has no open chats left");
     assert_eq!(elsewhere.get(&texted.path()).await.header("location"), "/r/chat");
 }
 

@@ -1,4 +1,4 @@
-//! The panel's WebSocket, and customers on the other side.
+//! The admin panel's WebSocket, including live updates to and from visitors.
 
 mod anything;
 mod following;
@@ -41,7 +41,7 @@ pub(crate) fn follow(chat: &Chat, after_seq: i64) -> Value {
     json!({ "type": "follow", "conversation_id": chat.id, "after_seq": after_seq })
 }
 
-/// Collects the chat's message numbers until `up_to`, skipping other frames.
+/// Collects the chat's message sequence numbers through `up_to`, skipping other frames.
 pub(crate) async fn numbers(panel: &mut WebSocket, chat: &Chat, up_to: i64) -> Vec<i64> {
     let mut numbers = Vec::new();
     while numbers.last().is_none_or(|last| *last < up_to) {

@@ -1,6 +1,6 @@
 //! HTTP tests of the admin API, on SQLite and PostgreSQL.
 
-#![expect(clippy::unwrap_used, reason = "the behaviours are tests, though clippy sees functions")]
+#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize `on_each_database!` functions as tests")]
 
 /// Runs each function, which takes a `TestApp`, as a test on each database.
 macro_rules! on_each_database {

@@ -61,7 +61,7 @@ async fn a_preview_is_the_text_that_would_be_sent(app: TestApp) {
     let mut settings = app.admin().await.get(SETTINGS).await.ok(200);
     settings["other_scripts"] = json!("named");
     app.admin().await.put(SETTINGS, settings).await.ok(200);
-    assert_eq!(arabic(Value::Null).await, named, "as it is set");
+    assert_eq!(arabic(Value::Null).await, named, "defaults to the saved setting");
 
     let wrong = json!({ "type": "new_chats" });
     agent.post("/api/v1/notifications/preview", wrong).await.assert_field("/type");

@@ -20,7 +20,7 @@ async fn a_note_is_stored_once_and_stands_in_the_timeline(app: TestApp) {
     assert_eq!(notes.len(), 1);
     assert_eq!(notes[0]["note"], stored);
     let messages = agent.get(&chat.path("/messages")).await;
-    assert!(!messages.text.contains("money"), "a note is no message");
+    assert!(!messages.text.contains("money"), "notes are not listed as messages");
 }
 
 async fn what_is_no_note_is_refused(app: TestApp) {

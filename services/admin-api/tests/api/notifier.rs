@@ -1,4 +1,4 @@
-//! A stand-in for the notifier: plans deliveries, makes attempts with links, and records their outcomes.
+//! A fake notifier: plans deliveries, creates attempts with links, and records their outcomes.
 
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryPolicy, DeliveryRecipient, DeliveryState, Jitter, Lookup, NewAttempt,
@@ -47,7 +47,7 @@ pub(crate) async fn tell_of_test(app: &TestApp, event: EventId) -> Vec<Texted> {
     tell(app, event, None, NoticeKind::Test).await
 }
 
-/// Tells every recipient of chats that began at night, an hour later.
+/// Holds after-hours notices for an hour, then sends them to every recipient.
 pub(crate) async fn tell_in_the_morning(app: &TestApp, chats: &[ConversationId]) -> Vec<Texted> {
     let night = Duration::from_secs(3_600);
     let kind = NoticeKind::Chat(NoticeType::OfflineHours);
@@ -136,19 +136,19 @@ async fn send_what_is_due(app: &TestApp) -> Vec<Texted> {
     texted.into_inner().unwrap()
 }
 
-/// The provider accepts the text.
+/// Simulates the provider accepting the text.
 pub(crate) async fn accepted(app: &TestApp, texted: &Texted) {
     let outcome = SendOutcome::Accepted { sid: "SM1".to_owned(), report: ProviderStatus::Accepted.into() };
     apply(app, texted, Update::Ended(outcome, Jitter(0))).await;
 }
 
-/// The request is interrupted, and the provider has no record of it.
+/// Simulates an interrupted request that the provider has no record of.
 pub(crate) async fn lost(app: &TestApp, texted: &Texted) {
     apply(app, texted, Update::Interrupted).await;
     apply(app, texted, Update::LookedUp { lookup: Lookup::Missing, started_at: app.clock.now() }).await;
 }
 
-/// The carrier reports a status.
+/// Simulates a status report from the carrier.
 pub(crate) async fn reported(app: &TestApp, texted: &Texted, status: ProviderStatus, code: Option<u32>) {
     apply(app, texted, Update::Reported(StatusReport { code, ..status.into() })).await;
 }

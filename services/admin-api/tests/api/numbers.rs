@@ -1,4 +1,4 @@
-//! Every number equals a second count, and lists exactly the chats that it counts.
+//! Every report figure matches an independent count, and its filter lists exactly the chats counted.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -18,7 +18,7 @@ use crate::client::Client;
 use crate::notifier;
 
 const STEPS: [&str; 5] = ["written", "sent", "delivered", "opened", "answered"];
-/// In seconds, on both sides of each class's end.
+/// Wait times in seconds, on both sides of each bucket boundary.
 const WAITS: [(u64, &str); 9] = [
     (60, "minute"),
     (61, "five_minutes"),
@@ -32,7 +32,7 @@ const WAITS: [(u64, &str); 9] = [
 ];
 const PAGES: [(&str, &str); 3] = [("/a?x=1#y", "/a"), ("/a#y?x", "/a"), ("/b", "/b")];
 
-/// What was done, as the test knows it.
+/// A seeded chat and the values the report should show for it.
 struct Made {
     chat: Chat,
     at: Timestamp,
@@ -103,7 +103,7 @@ async fn recount(app: &TestApp, zone: &str, made: &[Made]) {
     count.check(&numbers["chats"], "", |_| true).await;
     for bar in all("waited") {
         let waited = bar["waited"].as_str().unwrap();
-        assert_ne!(bar["chats"], 0, "the test has no chat of the class {waited}");
+        assert_ne!(bar["chats"], 0, "no seeded chat in bucket {waited}");
         count.check(&bar["chats"], &format!("waited={waited}"), |one| one.waited == waited).await;
     }
     for (place, bar) in all("steps").iter().enumerate() {
@@ -168,7 +168,7 @@ async fn each_number_equals_a_recount_and_opens_its_chats(app: TestApp) {
         .await
         .ok(200);
     app.chat("Before", "the period").await;
-    // Every 37 minutes through the night in which Europe's clocks go back.
+    // Every 37 minutes through the night that daylight saving time ends in Europe.
     let (evening, mut made) = ("2026-10-24T20:00:00Z".parse::<Timestamp>().unwrap(), Vec::new());
     for number in 0..21 {
         made.push(make(&app, number, evening.plus(Duration::from_secs(37 * 60 * number as u64))).await);

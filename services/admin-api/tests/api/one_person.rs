@@ -64,10 +64,10 @@ async fn whoever_leaves_is_texted_no_more(app: TestApp) {
     let is_texted = async || admin.get(RECIPIENTS).await.ok(200)["recipients"][0]["verified"].clone();
 
     admin.patch(&path, json!({ "active": false, "stop_texts": false })).await.ok(200);
-    assert_eq!(is_texted().await, true, "somebody wants that");
+    assert_eq!(is_texted().await, true, "stop_texts: false keeps texts enabled");
     admin.patch(&path, json!({ "active": false })).await.ok(200);
     assert_eq!(is_texted().await, false);
-    assert_ne!(phone.get(&chat.page("")).await.status, 200, "what was open is closed");
+    assert_ne!(phone.get(&chat.page("")).await.status, 200, "open links are revoked");
     let left = admin.get(&format!("/api/v1/conversations/{}", chat.id)).await.ok(200);
     assert_eq!((&left["status"], &left["assignee"]), (&json!("waiting"), &Value::Null));
     assert_eq!(audited(&admin, "recipient.update").await.len(), 1);

@@ -1,4 +1,4 @@
-//! Health, dead letters, housekeeping.
+//! Health, dead letters, the audit log, and retention.
 
 use deskbell_testkit::service::Database;
 use std::time::Duration;
@@ -173,7 +173,7 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     assert_eq!(
         status[..7],
         ["ok", "ok", "alarm", "ok", "ok", "warning", "ok"],
-        "nobody to text, and links open here only"
+        "no recipients, and links only open locally"
     );
     add_dead_letter(&app, "party_time", b"rubbish".to_vec(), None).await;
     let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
@@ -186,7 +186,7 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     };
     assert_eq!(check("Database").await["status"], "ok");
     assert_eq!(check("Dead letters").await["status"], "warning");
-    assert_eq!(check("SMS").await["status"], "warning", "there is no account");
+    assert_eq!(check("SMS").await["status"], "warning", "no Twilio account is configured");
     let nobody = check("Recipients").await;
     assert_eq!(nobody["status"], "failed");
     assert!(nobody["remedy"].as_str().unwrap().contains("owner's number"), "{nobody}");
@@ -195,7 +195,7 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     let sms = agent.get("/api/v1/health").await.ok(200)["words"][2].clone();
     assert!(
         sms["title"].as_str().unwrap().starts_with("Texting is not set up"),
-        "there is no account: {sms}"
+        "no Twilio account is configured: {sms}"
     );
     let mut settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     settings["enabled"] = false.into();
@@ -225,7 +225,7 @@ async fn what_is_older_than_it_may_be_is_forgotten(database: std::sync::Arc<Data
     app.clock.advance(Duration::from_secs(29 * 86_400));
     let young = app.chat("Ben", "Hello").await;
     app.clock.advance(Duration::from_secs(2 * 86_400));
-    wait_until("the old chat is forgotten", Duration::from_secs(10), async || {
+    wait_until("the old chat is purged", Duration::from_secs(10), async || {
         app.store.conversation(old.id).await.unwrap().is_none()
     })
     .await;

@@ -40,7 +40,7 @@ fn assert_only_our_markup(page: &str, payload: &str) {
         for handler in
             ["onerror", "onload", "onfocus", "onmouseover", "javascript:", "http-equiv", "evil.example"]
         {
-            // Inside a quoted value it is text.
+            // Text inside a quoted attribute value is harmless.
             let outside: String = attributes.split('"').step_by(2).collect();
             assert!(!outside.contains(handler), "{payload}: <{tag}");
         }

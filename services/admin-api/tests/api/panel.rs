@@ -1,4 +1,4 @@
-//! The panel's routing, caching and security headers.
+//! The admin panel's routing, caching, and security headers.
 
 use reqwest::Method;
 
@@ -30,7 +30,7 @@ fn assert_is_the_panel(answer: &Answer) {
         "base-uri 'none'",
         "require-trusted-types-for 'script'",
     ] {
-        assert!(policy.split("; ").any(|one| one == rule), "{rule} is missing in {policy}");
+        assert!(policy.split("; ").any(|one| one == rule), "{rule} is missing from {policy}");
     }
     assert!(!policy.contains("unsafe") && !policy.contains('*'), "{policy}");
 }

@@ -158,7 +158,7 @@ async fn what_is_not_good_opens_nothing(app: TestApp) {
         refused(&|device| device.user_handle = "AZGRkZGRcZGRkZGRkZGRkQ".to_owned(), "another user").await,
         refused(&|device| device.origin = "https://panel.example".to_owned(), "another scheme").await,
     ];
-    assert!(texts.iter().all(|text| *text == first), "all look alike: {texts:?}");
+    assert!(texts.iter().all(|text| *text == first), "rejections are indistinguishable: {texts:?}");
 
     let mut device = device;
     let begun = app.anonymous().post(BEGIN_LOG_IN, json!({})).await.ok(200);
@@ -209,7 +209,7 @@ async fn a_device_is_added_once_and_only_with_its_user_verified(app: TestApp) {
         (device.flags, device.origin) = (flags, origin.to_owned());
         let begun = admin.post(BEGIN, password()).await.ok(200);
         let known = &begun["options"]["excludeCredentials"];
-        assert_eq!(known.as_array().unwrap().len(), 1, "the device is told what it has already");
+        assert_eq!(known.as_array().unwrap().len(), 1, "existing credentials are excluded");
         let credential = device.create(&begun["options"]);
         admin.post(MINE, answer(&begun, &credential, Some("Bad"))).await.assert_field("/credential");
     }
@@ -249,7 +249,7 @@ async fn without_a_host_name_there_are_no_passkeys() {
 #[tokio::test]
 async fn one_address_is_asked_only_so_often() {
     let app = TestApp::on_sqlite().await;
-    // One more is allowed every three seconds, and this machine may be slow.
+    // The limit refills by one request every three seconds, so a slow machine gets more through.
     let mut asked = 0;
     let refused = loop {
         let answer = app.anonymous().post(BEGIN_LOG_IN, json!({})).await;

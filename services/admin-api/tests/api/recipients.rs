@@ -60,7 +60,7 @@ async fn a_number_is_read_while_it_is_typed(app: TestApp) {
         let said = admin.post(parse, json!({ "phone": typed })).await.assert_field("/phone");
         assert!(said.contains(why), "{typed:?}: {said}");
     }
-    assert_eq!(admin.get(PATH).await.ok(200)["recipients"], json!([]), "nobody was added");
+    assert_eq!(admin.get(PATH).await.ok(200)["recipients"], json!([]), "no recipient was added");
 }
 
 async fn the_order_is_as_the_admin_wants_it(app: TestApp) {
@@ -170,7 +170,11 @@ async fn a_removed_recipient_and_a_new_number_lose_their_links(app: TestApp) {
     let opened = link::opened(&app, &texted[0]).await;
     assert_eq!(opened.get(&chat.page("")).await.status, 200);
     admin.patch(&path_of(&one), json!({ "verified": false })).await.ok(200);
-    assert_eq!(opened.get(&chat.page("")).await.status, 401, "it may be somebody else's number");
+    assert_eq!(
+        opened.get(&chat.page("")).await.status,
+        401,
+        "an unverified number may belong to someone else"
+    );
 
     let texted = notifier::tell_of_chat(&app, chat.id).await;
     admin.delete(&path_of(&one)).await.ok(204);

@@ -31,7 +31,7 @@ async fn recipient(admin: &Client<'_>, name: &str, last_digit: u8, user: Value) 
     admin.post("/api/v1/notifications/recipients", body).await.ok(201)["id"].take()
 }
 
-/// The body that saves the routing with one part replaced.
+/// Builds a request body from the stored routing with `part` replaced.
 async fn with(admin: &Client<'_>, part: &str, value: Value) -> Value {
     let mut stored = admin.get(ROUTING).await.ok(200);
     stored["routing"][part] = value;
@@ -88,7 +88,7 @@ async fn an_absence_shows_what_it_changes_and_taking_over_ends_ones_own(app: Tes
     let mut panel = app.panel(&admin).await;
     let idle = away(&hers, &Value::Null, 1).await.ok(201);
     heard(&mut panel, "people", |_| true).await;
-    assert_eq!(idle["shifts"], json!([]), "it is not her week");
+    assert_eq!(idle["shifts"], json!([]), "Ana is not on call this week");
     ben.delete(&format!("/api/v1/absences/{}", idle["absence"]["id"].as_str().unwrap())).await.ok(204);
     ben.put("/api/v1/me/availability", json!({ "away_until": day(1) })).await.ok(200);
     let lunch = admin.get("/api/v1/duty").await.ok(200)["absences"][0]["id"].take();
@@ -99,7 +99,7 @@ async fn an_absence_shows_what_it_changes_and_taking_over_ends_ones_own(app: Tes
     for until in [json!(day(1)), Value::Null] {
         ben.put("/api/v1/me/availability", json!({ "away_until": until })).await.ok(200);
     }
-    assert_eq!(on_duty().await, "Ana", "coming back from lunch ends no illness");
+    assert_eq!(on_duty().await, "Ana", "clearing away status does not end time off");
     away(&hers, &his, 2).await.ok(201);
     assert_eq!(on_duty().await, "Ben");
     away(&his, &his, 1).await.ok(422);
@@ -125,7 +125,7 @@ async fn chats_are_offered_at_desks_and_go_on_when_a_panel_closes(app: TestApp) 
 
     let mut his = app.panel(&ben).await;
     drop(hers);
-    wait_until("it has gone on", PATIENCE, async || {
+    wait_until("the offer moves to another agent", PATIENCE, async || {
         app.clock.advance(Duration::from_millis(100));
         ben.get(&chat.path("")).await.ok(200)["offer"]["to"]["name"] != "Ana"
     })
@@ -141,14 +141,14 @@ async fn answer(by: &Client<'_>, chat: &Chat) {
         .ok(201);
 }
 
-/// The words of which chat-api would tell now.
+/// Returns the unanswered messages that chat-api would notify staff about now.
 async fn due(app: &TestApp) -> Vec<String> {
     let (words, now) = (Mutex::new(Vec::new()), app.clock.now());
     let note = |waiting: &WaitingCustomer| {
         words.lock().unwrap().extend(waiting.unanswered.iter().map(|message| message.body.clone()));
         (None, None)
     };
-    // A look passes over a chat that the service has locked at that moment.
+    // Retry, because a poll skips chats that the service has locked.
     wait_until("a wait is due", Duration::from_secs(15), async || {
         app.store.look_at_waits(now, now, 10, &note).await.unwrap();
         !words.lock().unwrap().is_empty()

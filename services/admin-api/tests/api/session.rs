@@ -53,9 +53,10 @@ async fn right_and_wrong_log_ins_are_in_the_audit_log(app: TestApp) {
     let logged_in = audited(&admin, "user.log_in").await;
     let detail = json!({ "with": "password", "address": "127.0.0.1" });
     assert!(logged_in.iter().any(|line| line["detail"] == detail), "{logged_in:?}");
-    // A refusal is written in the background.
+    // Failed logins are recorded in the background.
     let refused = async || audited(&admin, "user.log_in_refused").await;
-    wait_until("it is written", Duration::from_secs(20), async || !refused().await.is_empty()).await;
+    wait_until("the failed login is recorded", Duration::from_secs(20), async || !refused().await.is_empty())
+        .await;
     let refused = refused().await.remove(0);
     assert_eq!(refused["detail"], json!({ "wrong": "password", "address": "127.0.0.1" }));
     assert_eq!(refused["actor"], ADMIN_EMAIL);

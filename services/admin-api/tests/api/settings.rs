@@ -23,7 +23,7 @@ async fn a_change_is_kept_logged_and_told(mut app: TestApp) {
         assert_eq!(saved["version"], version + 1);
         settings["version"] = saved["version"].clone();
         assert_eq!(read(&admin).await, settings);
-        assert_eq!(read(&app.agent("Ada").await).await, settings, "an agent may read them");
+        assert_eq!(read(&app.agent("Ada").await).await, settings, "agents can read the settings");
 
         let audit = admin.get("/api/v1/audit").await.ok(200);
         let entry = &audit["entries"][0];
@@ -57,7 +57,7 @@ async fn of_two_changes_at_once_one_is_refused(app: TestApp) {
 async fn numbers_are_read_as_in_the_country_of_the_company(app: TestApp) {
     let admin = app.admin().await;
     let mut settings = read(&admin).await;
-    assert_eq!(settings["local_time_zone"], Value::Null, "the United States have several");
+    assert_eq!(settings["local_time_zone"], Value::Null, "the US has several time zones");
     settings["country"] = "GB".into();
     let mut settings = admin.put(PATH, settings).await.ok(200);
     assert_eq!(settings["local_time_zone"], "Europe/London");

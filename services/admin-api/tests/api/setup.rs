@@ -91,7 +91,7 @@ async fn without_the_code_nobody_is_made() {
         client.post(PATH, with(owner(&good), field, value)).await.assert_field(&format!("/{field}"));
     }
     assert_eq!(app.store.count_users().await.unwrap(), 0);
-    assert_eq!(client.get(PATH).await.ok(200)["business_name"], "Acme", "nothing else has changed either");
+    assert_eq!(client.get(PATH).await.ok(200)["business_name"], "Acme", "settings are unchanged");
     client.post(PATH, owner(&good)).await.ok(204);
 }
 

@@ -37,7 +37,7 @@ async fn a_change_is_kept_logged_and_told(mut app: TestApp) {
             json!({ "colour": "#aa3300", "position": "left", "greeting": "¡Hola!", "locale": "es", "contact_first": true,
                 "label": "Ask us", "hidden_on": ["/cart"], "files_allowed": true })
         );
-        assert_eq!(read(&app.agent("Ada").await).await, saved, "an agent may read it");
+        assert_eq!(read(&app.agent("Ada").await).await, saved, "agents can read the settings");
         for never_read in [site["version"].clone(), i64::MAX.into()] {
             site["version"] = never_read;
             admin.put(PATH, site.clone()).await.assert_problem(409, "settings_changed");
@@ -63,7 +63,7 @@ async fn the_company_has_one_name(app: TestApp) {
     notifications["business_name"] = "Brighter Homes".into();
     admin.put(settings, notifications).await.ok(200);
     assert_eq!(read(&admin).await["business_name"], "Brighter Homes");
-    // A stale site form cannot restore the old name.
+    // A stale widget settings form can't restore the old name.
     admin.put(PATH, site).await.assert_problem(409, "settings_changed");
 }
 

@@ -1,4 +1,4 @@
-//! Telling the other alerted recipients who has an urgent chat.
+//! Notifying the other recipients when someone claims an urgent chat.
 
 use std::time::Duration;
 
@@ -22,14 +22,14 @@ async fn add_people(app: &TestApp, managers: &[&str]) {
     }
 }
 
-/// An urgent chat that has rung everybody's phone.
+/// Creates an urgent chat and notifies every recipient.
 async fn rung(app: &TestApp) -> (Chat, Vec<Texted>) {
     let chat = app.chat("Maria", "The pipe has burst").await;
     let texted = notifier::tell_of_urgent_chat(app, chat.id).await;
     (chat, texted)
 }
 
-/// Pairs of the recipient told and the person who took the chat.
+/// Returns (notified recipient, person who claimed the chat) pairs.
 async fn told(mut app: TestApp) -> Vec<(String, String)> {
     let names: Vec<_> = app.store.recipients().await.unwrap();
     let name = |taken: &ChatTaken| {

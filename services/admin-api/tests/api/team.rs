@@ -1,4 +1,4 @@
-//! What an admin changes about users, and what users change about themselves.
+//! User management by admins, and users' own profiles and sessions.
 
 use serde_json::{Value, json};
 

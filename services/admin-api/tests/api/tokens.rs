@@ -1,4 +1,4 @@
-//! Tokens of programs. `access.rs` tries them on every route.
+//! API tokens. `access.rs` tests them against every route.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::client::Client;
 const TOKENS: &str = "/api/v1/tokens";
 const CHATS: &str = "/api/v1/conversations";
 
-/// Its token holds for 30 days.
+/// Returns a client with an API token that expires in 30 days.
 pub(crate) async fn program<'a>(app: &'a TestApp, role: &str) -> Client<'a> {
     made_by(app, &app.admin().await, role).await
 }

@@ -29,7 +29,7 @@ impl App {
     }
 }
 
-/// Scans the secret and confirms it.
+/// Enrolls a new authenticator app and confirms it with a code.
 pub(crate) async fn switched_on(app: &TestApp, client: &Client<'_>) -> App {
     let begun = client.post(PATH, json!({})).await.ok(200);
     let mut phone = App { secret: begun["secret"].as_str().unwrap().to_owned(), recovery_codes: Vec::new() };
@@ -70,7 +70,7 @@ async fn once_confirmed_a_code_is_asked_for(app: TestApp) {
     let wrong = log_in(&app, "wrong password", Some(&phone.code(&app))).await;
     wrong.assert_problem(401, "wrong_credentials");
     let unasked = log_in(&app, "wrong password", None).await;
-    assert_eq!(wrong.text, unasked.text, "nobody learns of the app without the password");
+    assert_eq!(wrong.text, unasked.text, "a wrong password does not reveal that TOTP is enabled");
     let spaced = phone.code(&app);
     log_in(&app, ADMIN_PASSWORD, Some(&format!("{} {}", &spaced[..3], &spaced[3..]))).await.ok(204);
 }
@@ -154,7 +154,7 @@ async fn codes_are_tried_only_so_often(app: TestApp) {
         }
         answer.assert_problem(401, "wrong_code");
     }
-    assert!(refused.is_some(), "a thief of the password could go on guessing");
+    assert!(refused.is_some(), "code attempts were never rate limited");
 }
 
 on_each_database! {

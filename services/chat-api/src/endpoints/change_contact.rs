@@ -1,4 +1,4 @@
-//! `PUT /api/v1/conversations/{id}/contact`: the customer gives or corrects contact details. Sends no text.
+//! `PUT /api/v1/conversations/{id}/contact`: adds or corrects the customer's contact details. Sends no text.
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
@@ -88,7 +88,8 @@ pub(crate) async fn handle(
 }
 
 impl ChangeContact {
-    /// What a visitor types never replaces the name that the website has vouched for. Returns the token's problem.
+    /// Merges in the verified identity; a typed name never replaces a verified one. Returns why the token was
+    /// ignored, if it was.
     async fn take_in_customer(
         &mut self,
         state: &AppState,
@@ -104,7 +105,7 @@ impl ChangeContact {
             }
             let chat = read(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
             self.email = self.email.take().or(customer.email.filter(|_| chat.email.is_none()));
-            // Nobody has agreed to texts to a number that they have not entered.
+            // Consent applies only to a number the customer entered.
             self.agrees_to_texts &= self.phone.is_some();
             self.phone = self.phone.take().or(customer.phone.filter(|_| chat.phone.is_none()));
         }

@@ -1,4 +1,4 @@
-//! `GET /api/v1/conversations/{id}/live`: the WebSocket of an open chat window.
+//! `GET /api/v1/conversations/{id}/live`: the widget's WebSocket.
 
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};

@@ -89,7 +89,7 @@ pub(crate) async fn handle(
     let mut page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
     page.messages.iter_mut().for_each(|message| message.reveal(view.proven_after));
     let last_answer = page.messages.iter().rfind(|message| message.author == Author::Agent);
-    // Errors are ignored so that reading still works when the database refuses writes.
+    // Ignore errors so that listing still works when the database rejects writes.
     if let Some(seq) = query.seen_seq.or(last_answer.map(|answer| answer.seq)).filter(|seq| *seq > 0)
         && let Ok(Some(seq)) = read(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
     {

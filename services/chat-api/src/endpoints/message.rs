@@ -50,7 +50,7 @@ impl MessageView {
         let files = addresses.views(message.files_for_visitor());
         let (body, via) = (message.body_for_visitor().to_owned(), message.via());
         let Message { id, seq, author, created_at, client_message_id, .. } = *message;
-        // The panel's client id is not exposed to customers.
+        // Client IDs of staff messages aren't exposed to customers.
         let client_message_id = (author == Author::Visitor).then_some(client_message_id);
         Self {
             id,

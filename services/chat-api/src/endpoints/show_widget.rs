@@ -1,4 +1,4 @@
-//! `GET /api/v1/widget`: what the chat window shows before there is a conversation.
+//! `GET /api/v1/widget`: the details the widget shows before a conversation starts.
 
 use actix_web::http::header;
 use actix_web::web::Data;

@@ -1,6 +1,6 @@
-//! `POST /api/v1/conversations`: a customer's first message starts a conversation.
+//! `POST /api/v1/conversations`: starts a conversation with a customer's first message.
 //!
-//! Idempotent if the client chooses `visitor_token` itself: the same `client_message_id`, token and text give
+//! Idempotent if the client supplies `visitor_token`: the same `client_message_id`, token, and text return
 //! the same conversation.
 
 use actix_web::HttpResponse;
@@ -119,7 +119,6 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
 }
 
 impl FirstMessage {
-    /// Every string that will be stored.
     fn texts(&self) -> impl Iterator<Item = &str> {
         let Visitor { name, email, phone, page_url, locale, .. } = &self.visitor;
         let details = [name, email, phone, page_url, locale];
@@ -186,7 +185,7 @@ pub(crate) async fn handle(
         state.limits.forget_conversation(client.network());
     }
     let Stored { message, status } = begun?;
-    // If this fails, the client repeats the request and gets here again.
+    // If this fails, the client's retry runs it again.
     if let Some(customer) = &known {
         read(state.store.know_customer(message.conversation_id, customer)).await?;
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);

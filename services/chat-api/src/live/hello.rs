@@ -1,4 +1,4 @@
-//! The `hello` exchange: authenticates the client and sends the messages it has missed.
+//! The `hello` handshake: authenticates the client and sends the messages it missed.
 
 use deskbell_domain::people::token::{TokenHash, VisitorToken};
 use deskbell_live::{CloseCode, Connection, End, Event, Frame, Transcript};
@@ -11,7 +11,7 @@ use super::session::{Session, Visit, problem_frame};
 use crate::business_hours::BusinessHours;
 use crate::problems::read;
 
-/// A connection that ended before the exchange was complete.
+/// A connection that ended before the handshake completed.
 pub(super) type Ended = (Connection<TcpStream>, End);
 
 struct Hello {
@@ -33,7 +33,7 @@ impl Hello {
     }
 }
 
-/// Waits for `hello`, answers it and sends the backlog. New events queue in the mailbox meanwhile.
+/// Waits for `hello`, then sends `welcome` and the backlog. New events queue in the mailbox meanwhile.
 pub(super) async fn greeted(
     visit: Visit,
     mut connection: Connection<TcpStream>,

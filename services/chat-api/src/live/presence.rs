@@ -1,6 +1,6 @@
-//! Tracks which customers are on the website, so users know whether an answer will be read at once.
+//! Tracks which customers are on the website, so staff know whether a reply will be read right away.
 //!
-//! Even a brief visit is recorded promptly. Presence expires unless renewed, so a crashed process leaves nobody
+//! Even a brief visit is recorded promptly. Presence expires unless renewed, so a crash can't leave customers
 //! marked online forever.
 
 use std::collections::{BTreeMap, HashMap};
@@ -22,12 +22,12 @@ use tokio::time::{MissedTickBehavior, sleep};
 const RENEWED_BEFORE: Duration = Duration::from_secs(120);
 /// Arrivals within this time are written as one batch.
 const TOGETHER: Duration = Duration::from_millis(300);
-/// Missed checks before a customer counts as gone. One is tolerated for page navigation.
+/// Missed polls before a customer counts as offline. One is tolerated for page navigation.
 const LOOKS_MISSED: u32 = 2;
-/// Most hints per batch. After a restart everybody reconnects at once; panels fetch the rest themselves.
+/// Hint limit per batch, since all clients reconnect after a restart. Admin panels fetch the rest themselves.
 const HINTS_MAX: usize = 100;
 
-/// Customers seen since the last check, through a message, a poll or an open window.
+/// Customers seen since the last check, through a message, a poll, or an open widget.
 #[derive(Debug, Default)]
 pub(crate) struct Visits {
     latest: Mutex<HashMap<ConversationId, Timestamp>>,
@@ -89,7 +89,6 @@ impl VisitorPresence {
         }
     }
 
-    /// Records new arrivals.
     async fn welcome(&self, sightings: &mut Sightings) -> StoreResult<()> {
         let mut new = Vec::new();
         for (id, seen_at) in self.visits.take() {
@@ -102,7 +101,7 @@ impl VisitorPresence {
         Ok(())
     }
 
-    /// Renews customers who are still here and records those who left.
+    /// Renews presence for customers still online and records departures.
     async fn look(&self, sightings: &mut Sightings) -> StoreResult<()> {
         self.welcome(sightings).await?;
         let now = self.clock.now();

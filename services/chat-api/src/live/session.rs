@@ -1,4 +1,4 @@
-//! One chat window's connection, from `hello` to close.
+//! A widget's connection, from `hello` to close.
 
 use std::collections::VecDeque;
 use std::time::Duration;
@@ -186,7 +186,7 @@ impl Session {
             .await
         {
             Ok(None) => {}
-            // The hint also reaches this process, which updates the customer's other windows.
+            // The hint also reaches this process, which updates the customer's other tabs.
             Ok(Some(seq)) => {
                 hint::publish_activity(
                     &state.bus,

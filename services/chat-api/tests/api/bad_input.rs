@@ -1,4 +1,4 @@
-//! Invalid requests get a 4xx that says what is wrong, and nothing is stored.
+//! Invalid requests get a descriptive 4xx response and store nothing.
 
 use reqwest::Method;
 use serde_json::{Value, json};

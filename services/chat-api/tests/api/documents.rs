@@ -1,4 +1,4 @@
-//! Client contracts: problem formats, the OpenAPI document, the probes.
+//! The client contract: problem responses, the OpenAPI document, and health probes.
 
 use reqwest::Method;
 use serde_json::Value;
@@ -60,7 +60,7 @@ async fn probes_tell_how_it_is(app: TestApp) {
     let metrics = deskbell_runtime::metrics::install();
     let ready = app.get("/readyz").await;
     assert_eq!((ready.status, ready.text.as_str()), (200, r#"{"status":"ok"}"#));
-    assert_eq!(app.get("/metrics").await.status, 404, "they are nobody's business here");
+    assert_eq!(app.get("/metrics").await.status, 404, "metrics are not served on the public port");
 
     app.started(&message("Hello")).await;
     let metrics = metrics.render();

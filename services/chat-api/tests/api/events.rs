@@ -64,7 +64,11 @@ async fn further_messages_raise_nothing_until_one_is_urgent(mut app: TestApp) {
     }
     let events = app.published_in_the_end().await;
     let names: Vec<_> = events.iter().filter_map(Envelope::name).collect();
-    assert_eq!(names, [EventName::NewChat, EventName::UrgentChat], "urgent once, however often it is said");
+    assert_eq!(
+        names,
+        [EventName::NewChat, EventName::UrgentChat],
+        "repeated urgent messages raise one event"
+    );
     let urgent = events[1].event.as_ref().unwrap().chat().unwrap();
     assert_eq!((urgent.seq, &*urgent.preview, &*urgent.customer_name), (3, "Water everywhere!", "Maria"));
     assert_eq!(urgent.conversation_id, chat.id);
@@ -72,7 +76,7 @@ async fn further_messages_raise_nothing_until_one_is_urgent(mut app: TestApp) {
 
 async fn outside_opening_hours_a_first_message_raises_offline_hours(mut app: TestApp) {
     change_settings(&app, |settings| {
-        // The clock shows a Thursday.
+        // The test clock is set to a Thursday.
         settings["opening_hours"] =
             json!({ "time_zone": "UTC", "weekly": { "monday": [{ "from": "09:00", "to": "17:00" }] } });
     })

@@ -1,4 +1,4 @@
-//! What is taken as a file, within which limits, and how it is served. The stories follow files through all services.
+//! File validation, limits, and downloads. The e2e tests cover files across all services.
 
 use std::time::Duration;
 
@@ -23,7 +23,7 @@ async fn put(app: &TestApp, chat: &Chat, file: &Value, bytes: &[u8]) -> Answer {
     app.call(Method::PUT, &path, &[("authorization", &chat.authorization())], bytes.to_vec()).await
 }
 
-/// Begins a chat with one file, and sends its bytes.
+/// Starts a chat with one attachment and uploads it.
 async fn send(app: &TestApp, kind: &str, bytes: &[u8]) -> (Chat, Answer) {
     let request = with("", &[kind]);
     let chat = app.started(&request).await;
@@ -83,7 +83,7 @@ async fn only_what_was_announced_is_taken_and_only_from_its_sender() {
     let request = with("", &["document"]);
     let (chat, other, file) =
         (app.started(&request).await, app.started(&message("Hi")).await, &request["files"][0]);
-    // Large enough to be still on its way when the answer is known.
+    // Large enough that the upload is still in progress when the server responds.
     put(&app, &other, file, &PDF.repeat(500_000)).await.assert_problem(404, "file_not_found");
     put(&app, &Chat { token: other.token, ..chat.clone() }, file, PDF)
         .await
@@ -125,7 +125,10 @@ async fn an_address_is_served_in_a_sandbox_in_ranges_and_runs_out() {
     app.clock.advance(Duration::from_hours(2));
     let late = app.get(path_of(&file)).await;
     late.assert_problem(410, "address_expired");
-    assert_eq!(late.headers["access-control-allow-origin"], "*", "a window has to see that it ran out");
+    assert_eq!(
+        late.headers["access-control-allow-origin"], "*",
+        "the widget must be able to read the expiration error"
+    );
     assert_eq!(app.get(path_of(&app.messages(&chat).await[0]["files"][0])).await.status, 200);
 }
 
@@ -136,7 +139,7 @@ async fn where_files_are_refused_words_go_on() {
     send(&app, "document", PDF).await.1.assert_problem(503, "files_full");
 
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "3")]).await;
-    assert_eq!(send(&app, "document", &PDF.repeat(220_000)).await.1.status, 201, "it counts twice");
+    assert_eq!(send(&app, "document", &PDF.repeat(220_000)).await.1.status, 201, "a large file counts twice");
     let (chat, _) = send(&app, "document", PDF).await;
     send(&app, "document", PDF).await.1.assert_problem(429, "too_many_requests");
     assert_eq!(app.send(&chat, &message("Still here")).await.status, 201);
@@ -194,7 +197,7 @@ fn webm_with_many_tags() -> Vec<u8> {
 #[tokio::test]
 async fn a_file_that_exhausts_the_decoder_fails_alone() {
     let app = TestApp::on_sqlite().await;
-    // Its pixels fit, but a progressive JPEG needs as much again for its coefficients.
+    // The pixels fit in memory, but a progressive JPEG's coefficients double the requirement.
     let (mut progressive, ordinary, webm) = (photo(8, 8), photo(64, 48), webm_with_many_tags());
     let frame = position(&progressive, &[0xff, 0xc0, 0, 17]);
     progressive[frame + 1..frame + 9].copy_from_slice(&[0xc2, 0, 17, 8, 0x15, 0, 0x15, 0]);

@@ -36,7 +36,7 @@ async fn an_address_begins_only_so_many_conversations() {
     assert_eq!(app.conversations().await, 6);
 }
 
-/// A /48 holds 65,536 networks of the size that one customer gets.
+/// A /48 contains 65,536 customer-sized (/64) networks.
 #[tokio::test]
 async fn a_wide_network_begins_only_so_many_conversations() {
     let limit = ("DESKBELL__CHAT_API__CONVERSATIONS_PER_IP_PER_HOUR", "1");
@@ -46,8 +46,8 @@ async fn a_wide_network_begins_only_so_many_conversations() {
         let status = start_from(&app, &format!("2001:db8:0:{wide:x}{narrow:02x}::1")).await;
         started += usize::from(status == 201);
     }
-    assert_eq!(started, 16, "4 of each /56");
-    assert_eq!(start_from(&app, "2001:db8:1::1").await, 201, "others do not notice");
+    assert_eq!(started, 16, "4 per /56");
+    assert_eq!(start_from(&app, "2001:db8:1::1").await, 201, "other networks are unaffected");
 }
 
 #[tokio::test]
@@ -77,7 +77,7 @@ async fn an_address_has_only_so_much_stored() {
         stored += 1;
     }
     assert!((80..100).contains(&stored), "{stored} messages");
-    assert_eq!(long("192.0.2.2").await, 201, "others do not notice");
+    assert_eq!(long("192.0.2.2").await, 201, "other addresses are unaffected");
 }
 
 #[tokio::test]
@@ -105,6 +105,10 @@ async fn a_visitor_sends_only_so_many_messages() {
         request["urgent"] = json!(true);
         assert!(matches!(app.send(&stranger, &request).await.status, 404 | 429));
     }
-    assert_eq!(app.send(&other, &message("Hello?")).await.status, 201, "strangers use up their own share");
+    assert_eq!(
+        app.send(&other, &message("Hello?")).await.status,
+        201,
+        "a wrong token doesn't use the visitor's allowance"
+    );
     assert_eq!(app.messages(&chat).await.len(), 3);
 }

@@ -31,7 +31,7 @@ impl TestApp {
         format!("{}/api/v1/conversations/{id}/live", self.base_url.replacen("http", "ws", 1))
     }
 
-    /// Stores an answer as the panel does, but sends no hint.
+    /// Stores a reply as admin-api does, but sends no hint.
     pub(crate) async fn reply(&self, chat: &Chat, body: &str) -> Message {
         let reply = NewReply {
             conversation_id: chat.id.parse().unwrap(),

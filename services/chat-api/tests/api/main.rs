@@ -1,6 +1,6 @@
 //! Tests of the chat API over HTTP, on SQLite and on PostgreSQL.
 
-#![expect(clippy::unwrap_used, reason = "the behaviours are tests, though clippy sees functions")]
+#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize `on_each_database!` functions as tests")]
 
 /// Runs each function as a test against an app on each database.
 macro_rules! on_each_database {

@@ -31,11 +31,11 @@ async fn assert_everything_unavailable(app: &TestApp, chat: &Chat, first: &serde
         assert_unavailable(&answer, since);
     }
     assert_eq!(app.get("/readyz").await.status, 503);
-    assert_eq!(app.get("/healthz").await.status, 200, "the process itself is well");
+    assert_eq!(app.get("/healthz").await.status, 200, "the process is still healthy");
 }
 
 async fn assert_everything_is_taken_up_again(app: &TestApp, chat: &Chat, first: &serde_json::Value) {
-    wait_until("messages are taken again", Duration::from_secs(30), || async {
+    wait_until("messages are accepted again", Duration::from_secs(30), || async {
         matches!(app.start(first).await.status, 200 | 201)
     })
     .await;

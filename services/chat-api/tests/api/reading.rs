@@ -70,7 +70,7 @@ async fn only_its_own_token_opens_a_conversation(app: TestApp) {
         let urgently = app.send(stranger, &urgent).await;
         for answer in [&read, &written, &urgently] {
             answer.assert_problem(404, "conversation_not_found");
-            assert_eq!(answer.text, read.text, "the answers must not tell the cases apart");
+            assert_eq!(answer.text, read.text, "the responses must be indistinguishable");
         }
     }
     assert_eq!(app.messages(&chat).await.len(), 1);
@@ -91,7 +91,7 @@ async fn without_a_well_formed_token_nobody_is_let_in(app: TestApp) {
     }
     let lowercase = format!("bearer {}", chat.token);
     let answer = app.call(reqwest::Method::GET, &path, &[("authorization", &lowercase)], Vec::new()).await;
-    assert_eq!(answer.status, 200, "schemes have no case");
+    assert_eq!(answer.status, 200, "the auth scheme is case-insensitive");
 }
 
 async fn an_id_that_is_none_names_nothing(app: TestApp) {

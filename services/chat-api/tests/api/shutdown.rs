@@ -16,7 +16,7 @@ async fn what_was_acknowledged_while_stopping_is_stored_and_published(mut app: T
     let events = app.published_in_the_end().await;
     let stored = app.conversations().await;
     assert!(stored >= acknowledged, "{stored} stored, {acknowledged} acknowledged");
-    assert_eq!(events.len(), stored, "each conversation has its one event on the bus");
+    assert_eq!(events.len(), stored, "each conversation has exactly one event on the bus");
 }
 
 on_each_database!(what_was_acknowledged_while_stopping_is_stored_and_published);

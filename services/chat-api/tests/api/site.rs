@@ -1,4 +1,4 @@
-//! Website settings, and the record of websites that load the chat.
+//! Widget settings and installation tracking.
 
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ async fn asked(app: &TestApp, path: &str, headers: &[(&str, &str)]) -> Answer {
     app.call(Method::GET, path, headers, Vec::new()).await
 }
 
-/// Saves the settings as the panel does.
+/// Saves the settings as admin-api does.
 async fn save(app: &TestApp, site: &SiteSettings) {
     let before = app.store.site().await.unwrap();
     let entry = AuditEntry::new(&*app.clock, "owner", "site.update");
@@ -63,7 +63,7 @@ async fn a_website_of_the_panels_list_may_write_from_now_on(app: TestApp) {
     assert_eq!(info["emergency_phone"], phone);
 
     save(&app, &SiteSettings::default()).await;
-    wait_until("the website is allowed no more", LONG_ENOUGH, || async {
+    wait_until("the website is no longer allowed", LONG_ENOUGH, || async {
         app.call(Method::POST, "/api/v1/conversations", &headers, body()).await.status == 403
     })
     .await;
@@ -86,7 +86,7 @@ async fn the_loader_carries_what_the_panel_has_set() {
     };
     save(&app, &site).await;
     let known = [("if-none-match", before.headers["etag"].to_str().unwrap())];
-    wait_until("a browser that has the old one gets the new", LONG_ENOUGH, || async {
+    wait_until("the old ETag gets the new loader", LONG_ENOUGH, || async {
         asked(&app, "/widget.js", &known).await.status == 200
     })
     .await;
@@ -104,7 +104,7 @@ async fn the_loader_carries_what_the_panel_has_set() {
 }
 
 async fn seen(app: &TestApp, count: usize) -> Vec<Installation> {
-    wait_until("the websites are noted", LONG_ENOUGH, || async {
+    wait_until("the installations are recorded", LONG_ENOUGH, || async {
         app.store.installations().await.unwrap().len() >= count
     })
     .await;
@@ -128,7 +128,7 @@ async fn websites_are_noted_once_a_minute(app: TestApp) {
     app.clock.advance(Duration::from_secs(1));
     asked(&app, "/widget.js", &[("referer", &page)]).await;
     let now = app.clock.now();
-    wait_until("the website is noted again", LONG_ENOUGH, || async {
+    wait_until("the installation is recorded again", LONG_ENOUGH, || async {
         app.store
             .installations()
             .await
@@ -163,7 +163,10 @@ async fn a_flood_of_strangers_writes_little(app: TestApp) {
     }
     let noted = seen(&app, 30).await;
     assert_eq!(noted.len(), 30);
-    assert!(noted.iter().all(|one| one.origin != "https://stranger-149.example"), "the hour was full");
+    assert!(
+        noted.iter().all(|one| one.origin != "https://stranger-149.example"),
+        "the hourly limit was reached"
+    );
 }
 
 #[tokio::test]
@@ -175,7 +178,7 @@ async fn nobody_hides_a_new_website_behind_invented_ones() {
         asked(&app, "/widget.js", &[("origin", &origin), ("x-forwarded-for", &from)]).await;
     }
     asked(&app, "/widget.js", &[("origin", SITE), ("x-forwarded-for", "198.51.100.7")]).await;
-    wait_until("the new website is noted", LONG_ENOUGH, || async {
+    wait_until("the new website is recorded", LONG_ENOUGH, || async {
         app.store.installations().await.unwrap().iter().any(|one| one.origin == SITE)
     })
     .await;

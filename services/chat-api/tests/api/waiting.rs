@@ -37,7 +37,7 @@ async fn a_chat_that_nobody_answers_is_brought_up_again_and_again(app: TestApp) 
         app.clock.advance(MINUTE * wait);
         let mut reminder = self::reminder(&mut events).await;
         while reminder.repeat < repeat {
-            // An event may come twice.
+            // Events can be delivered twice.
             reminder = self::reminder(&mut events).await;
         }
         assert_eq!((reminder.conversation_id.as_str(), reminder.repeat), (chat.id.as_str(), repeat));
@@ -53,8 +53,7 @@ async fn a_type_that_is_switched_off_meanwhile_waits_until_it_is_on_again(app: T
     save_types(&app, &["new_chat"], 0).await;
     app.clock.advance(MINUTE * 5);
     // Waits are checked every second; the check has run once nothing is due.
-    wait_until("the chat has been looked at", Duration::from_secs(20), || async { !is_due(&app).await })
-        .await;
+    wait_until("the chat has been checked", Duration::from_secs(20), || async { !is_due(&app).await }).await;
 
     save_types(&app, &["new_chat", "unassigned_chat"], 1).await;
     app.clock.advance(MINUTE * 5);
@@ -78,7 +77,7 @@ async fn save_types(app: &TestApp, types: &[&str], version: i64) {
     let change = SettingsChange { settings: &settings, version, entry, event, now, lease_until: now };
     app.store.change_settings(&change).await.unwrap().unwrap();
     app.bus.send_hint(deskbell_bus::Hint { topic: "settings".to_owned(), body: b"{}".as_slice().into() });
-    wait_until("the app knows the settings", Duration::from_secs(20), || async {
+    wait_until("the app has loaded the settings", Duration::from_secs(20), || async {
         app.get("/api/v1/widget").await.text.contains(&format!("\"urgent_allowed\":{sign}"))
     })
     .await;

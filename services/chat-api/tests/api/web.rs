@@ -154,7 +154,7 @@ async fn outside_its_hours_the_company_is_away_until_it_opens(app: TestApp) {
     assert_eq!((&told["open"], &told["open_again_at"]), (&away["open"], &away["open_again_at"]));
     assert_eq!(told["urgent_allowed"], false);
     app.send(&chat, &message("I smell gas")).await;
-    assert_eq!(window.frame_of("status").await["alerted"], true, "its phones ring all the same");
+    assert_eq!(window.frame_of("status").await["alerted"], true, "urgent chats notify staff after hours");
 
     let opens: Timestamp = "2026-05-29T09:00:00Z".parse().unwrap();
     app.clock.set(opens);

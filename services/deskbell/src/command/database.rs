@@ -1,4 +1,4 @@
-//! The database as commands open it, beside a Deskbell that may be running.
+//! Opens the database for CLI commands, which can run while Deskbell is running.
 
 use anyhow::ensure;
 use deskbell_backup::SqliteFile;
@@ -11,7 +11,8 @@ pub(super) async fn open(settings: &Settings, shutdown: &CancellationToken) -> a
     deskbell_relay::open_store(settings, shutdown).await
 }
 
-/// `None` for PostgreSQL. A command in the wrong folder must not make a new database there.
+/// Returns `None` for PostgreSQL. Fails if the file is missing, so running in the wrong folder can't create a
+/// database.
 pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<SqliteFile>> {
     let Some(file) = settings.database.file().map(SqliteFile::at) else { return Ok(None) };
     ensure!(

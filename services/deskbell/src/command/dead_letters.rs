@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::{database, say};
 
-/// Most dead letters that are shown or replayed at once.
+/// Maximum dead letters listed or replayed per run.
 const PAGE: i64 = 1_000;
 
 /// List and replay failed events.
@@ -54,7 +54,7 @@ fn show(letter: &DeadLetter) -> anyhow::Result<()> {
     say(format_args!("{id}  {received_at}  {name}  {} bytes  {reason}", payload.len()))
 }
 
-/// Returns whether it was replayed. Reuses the event's id, if any, so a notice already sent is not sent again.
+/// Returns whether the letter was replayed. Reuses the event ID, if any, so a notice isn't sent twice.
 async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     // The name is the routing key; an unknown one would reach no queue.
     if let Err(error) = letter.name.parse::<EventName>() {

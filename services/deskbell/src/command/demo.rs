@@ -1,8 +1,8 @@
-//! `deskbell demo`: runs the three services with a busy day of sample data, for trying out the panel and for
-//! screenshots. Requires an empty database and sends no real texts.
+//! `deskbell demo`: runs the three services with a busy day of sample data, for trying the admin panel and
+//! taking screenshots. Requires an empty database and sends no real texts.
 //!
-//! The story uses only the public APIs. Its clock starts in the past and catches up with the present as the
-//! story plays.
+//! Seeding uses only the public APIs. The clock starts in the past and catches up as the sample chats are
+//! replayed.
 
 mod clock;
 mod company;
@@ -41,7 +41,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
         told
     };
     let (ran, told) = tokio::join!(services, telling);
-    // A service's error explains more than the story's.
+    // Prefer the service error, which is more informative than the seeding error.
     ran.and(told)
 }
 

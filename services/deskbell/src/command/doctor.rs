@@ -1,4 +1,4 @@
-//! `deskbell doctor`: checks what an installation needs and says how to fix what is missing.
+//! `deskbell doctor`: checks the installation and suggests fixes.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::{healthcheck, say};
 
-/// Short, so that an unavailable database is reported and not waited for.
+/// Kept short so that an unavailable database is reported quickly.
 const DATABASE_TIMEOUT_MS: u64 = 5_000;
 const STARTS_WITHIN: Duration = Duration::from_secs(3);
 const ASK_EVERY: Duration = Duration::from_millis(100);
@@ -65,7 +65,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     }
 }
 
-/// Fails with what is to be said about the database instead.
+/// On failure, returns the database check to report.
 async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store, Check> {
     let file = settings.database.file().map(SqliteFile::at);
     if let Some(file) = &file {
@@ -88,8 +88,8 @@ async fn open(settings: &Settings, shutdown: &CancellationToken) -> Result<Store
     Ok(store)
 }
 
-/// Heartbeats outlast their process, and this is often run right after a restart. With SQLite the process is on this
-/// machine, and can be asked.
+/// Heartbeats outlive their process, and doctor often runs right after a restart. With SQLite the process is
+/// local, so probe it too.
 async fn services(doctor: &Doctor, settings: &Settings, store: &Store, now: Timestamp) -> Option<Check> {
     let check = doctor.services(store, now).await?;
     if !settings.database.is_sqlite() || check.status != Status::Ok {

@@ -59,7 +59,7 @@ pub(super) async fn execute(
 
 async fn open_target(url: String) -> anyhow::Result<Store> {
     let target = Store::open(&StoreOptions::new(url)).map_err(|error| match error {
-        // Its own words would blame DATABASE_URL.
+        // The default message would wrongly blame DATABASE_URL.
         StoreError::BadUrl(detail) => anyhow::anyhow!(detail),
         other => other.into(),
     })?;

@@ -94,7 +94,7 @@ async fn play(app: &TestApp, moves: &[Move]) {
         known[which] += 1;
         assert_eq!(frame["message"]["seq"], known[which]);
     }
-    // The player's connection is still open and can follow again.
+    // The actor's connection is still open and can follow again.
     player.say(&follow(&chats[0], last[0])).await;
     answered(&agent, &chats[0], "The end").await;
     let seen = numbers(&mut player, &chats[0], last[0] + 1).await;

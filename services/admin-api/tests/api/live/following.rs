@@ -27,7 +27,11 @@ async fn what_a_panel_lacks_comes_first_and_then_what_is_new(app: TestApp) {
         (&json!("agent"), &json!("Ada"))
     );
     panel.say(&follow(&chat, 118)).await;
-    assert_eq!(numbers(&mut panel, &chat, 121).await, [119, 120, 121], "who follows once more begins anew");
+    assert_eq!(
+        numbers(&mut panel, &chat, 121).await,
+        [119, 120, 121],
+        "following again restarts from the given seq"
+    );
 }
 
 async fn with_others_writing_nothing_is_missed_or_repeated(app: TestApp) {

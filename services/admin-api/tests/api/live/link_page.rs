@@ -35,7 +35,7 @@ async fn it_is_told_of_its_chat_until_the_link_is_withdrawn(app: TestApp) {
 
     agent.delete(&chat.path("/links")).await.ok(200);
     answered(&agent, &chat, "Only for the customer").await;
-    assert_eq!(page.end().await, Some(4401), "what is written now is not for them");
+    assert_eq!(page.end().await, Some(4401), "a revoked link receives no more messages");
 }
 
 async fn the_customer_learns_that_they_were_read_and_are_being_answered(app: TestApp) {

@@ -27,7 +27,7 @@ async fn only_the_panels_own_pages_are_let_in(app: TestApp) {
     assert_eq!(
         refused(&[("cookie", &cookie)]).await.unwrap().0,
         403,
-        "browsers always say where they come from"
+        "browsers always send an Origin header"
     );
     for ours in [ORIGIN, host.as_str()] {
         assert_eq!(refused(&[("cookie", &cookie), ("origin", ours)]).await, None);
@@ -106,14 +106,14 @@ async fn a_panel_that_does_not_read_is_closed_and_resumes() {
     let mut sent = 1;
     while !deskbell_runtime::metrics::install().render().contains(r#"live_closed_total{code="4408"}"#) {
         sent += i64::try_from(join_all((0..10).map(|_| answered(&agent, &chat, &body))).await.len()).unwrap();
-        assert!(sent < 5_000, "what waits for one panel is bounded");
+        assert!(sent < 5_000, "the per-connection buffer is bounded");
     }
     let mut last = 1;
     let code = loop {
         match slow.receive().await {
             Received::Json(frame) if frame["type"] == "message" => {
                 last += 1;
-                assert_eq!(frame["message"]["seq"], last, "what it got is in order and whole");
+                assert_eq!(frame["message"]["seq"], last, "messages arrive in order with no gaps");
             }
             Received::Json(_) => {}
             Received::Closed(code) => break code,

@@ -1,4 +1,4 @@
-//! Frames sent to every panel, whatever it follows.
+//! Frames broadcast to every admin panel, regardless of which conversations it follows.
 
 use deskbell_domain::{Clock as _, EventId};
 use deskbell_live::hint::{self, NoticeHint};

@@ -1,4 +1,4 @@
-//! Each side sees the other's activity, across admin-api and chat-api.
+//! Agents and visitors see each other's activity across admin-api and chat-api.
 
 use deskbell_chat_api::Application;
 use deskbell_testkit::WebSocket;
@@ -21,7 +21,7 @@ impl ChatApi {
         Self(app.service.beside(Service { run, role: "chat_api" }, &settings).await)
     }
 
-    /// Opens a customer's chat window that has the messages up to `after_seq`.
+    /// Connects a widget that already has the messages through `after_seq`.
     async fn window(&self, chat: &Chat, after_seq: i64) -> WebSocket {
         let url =
             format!("{}/api/v1/conversations/{}/live", self.0.base_url.replacen("http", "ws", 1), chat.id);

@@ -21,7 +21,7 @@ enum Move {
 
 fn moves() -> impl Strategy<Value = Vec<Move>> {
     let one = prop_oneof![
-        // Few ids, so that some are used again, with the same text or another.
+        // Use few IDs so that some repeat, with the same or a different body.
         4 => (0_u8..6, "[ab]{0,2}").prop_map(|(id, body)| Move::Send(id, body)),
         1 => Just(Move::Typing),
         1 => (-2_i64..9).prop_map(Move::Seen),
@@ -74,7 +74,7 @@ async fn play(app: &TestApp, moves: &[Move]) {
     assert_eq!(numbers(&mut app.open(&chat, 0).await, last).await, all);
 }
 
-/// Waits until all of the player's frames are processed; returns the last sequence number.
+/// Waits until all of the actor's frames are processed, and returns the last sequence number.
 async fn settled(app: &TestApp, chat: &Chat, player: &mut deskbell_testkit::WebSocket, at_least: i64) -> i64 {
     let id = Uuid::new_v4().to_string();
     player.say(&send(&id, "Done")).await;

@@ -102,7 +102,7 @@ async fn both_sides_are_told_that_the_other_writes_and_has_seen(app: TestApp) {
         one.say(&json!({ "type": "seen", "seq": seq })).await;
     }
     let seen = json!({ "type": "seen", "author": "visitor", "seq": 1 });
-    assert_eq!(other.frame().await, seen, "the other window need not show it as new");
+    assert_eq!(other.frame().await, seen, "the other tab gets the read receipt");
     let mut heard = Vec::new();
     while heard.len() < 2 {
         heard.push(hint::of_conversation(&hints.recv().await.unwrap()).unwrap().what);
@@ -111,7 +111,7 @@ async fn both_sides_are_told_that_the_other_writes_and_has_seen(app: TestApp) {
     assert_eq!(
         heard,
         [ConversationActivity::Typing { author: Author::Visitor, agent: None }, seen],
-        "once in three seconds"
+        "typing is forwarded at most once every three seconds"
     );
 
     hint::publish_activity(&app.bus, id, ConversationActivity::Typing { author: Author::Agent, agent: None });
@@ -138,7 +138,7 @@ async fn windows_show_who_answers_and_that_it_is_over(app: TestApp) {
     changed(&app, &chat, ConversationChange::Close { seen: None, asks: true }).await;
     assert_eq!(status(&mut window).await, (json!("Ada"), json!(true)));
     window.say(&send(&Uuid::new_v4().to_string(), "One more thing")).await;
-    assert_eq!(status(&mut window).await, (json!("Ada"), json!(false)), "a message opens it again");
+    assert_eq!(status(&mut window).await, (json!("Ada"), json!(false)), "a new message reopens the chat");
 }
 
 async fn status(window: &mut WebSocket) -> (Value, Value) {

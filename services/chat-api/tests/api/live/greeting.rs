@@ -31,7 +31,7 @@ async fn a_greeting_is_answered_with_how_it_stands_and_what_is_missing(app: Test
     assert_eq!(window.frame().await, expected);
     let mut expected = messages[2].clone();
     expected["type"] = "message".into();
-    assert_eq!(window.frame().await, expected, "an agent's client id is nobody's business");
+    assert_eq!(window.frame().await, expected, "an agent's client message ID is not exposed");
 }
 
 async fn a_token_of_another_chat_opens_nothing_and_is_told_no_more_than_a_wrong_one(app: TestApp) {
@@ -80,11 +80,11 @@ async fn another_epoch_means_to_begin_again(app: TestApp) {
     let mut known = hello(&chat, 1);
     known["epoch"] = welcome["epoch"].clone();
     window.say(&known).await;
-    assert_eq!(numbers(&mut window, 2).await, [2], "in the same epoch it goes on");
+    assert_eq!(numbers(&mut window, 2).await, [2], "the same epoch resumes");
 
     let mut window = app.connected(&chat).await;
     window.say(&hello(&chat, 9)).await;
-    assert_eq!(numbers(&mut window, 2).await, [1, 2], "nobody can have more than there is");
+    assert_eq!(numbers(&mut window, 2).await, [1, 2], "a client ahead of the database starts over");
 }
 
 async fn every_refusal_of_a_handshake_is_a_problem(app: TestApp) {
@@ -96,7 +96,7 @@ async fn every_refusal_of_a_handshake_is_a_problem(app: TestApp) {
     let stripped = [("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ=="), ("sec-websocket-version", "13")];
     let path = format!("/api/v1/conversations/{}/live", chat.id);
     app.call(Method::GET, &path, &stripped, Vec::new()).await.assert_problem(426, "websocket_required");
-    assert!(ProxyWarnings::so_far().drops_websockets, "a browser has asked for one, and a proxy has lost it");
+    assert!(ProxyWarnings::so_far().drops_websockets, "a proxy that strips the Upgrade header is detected");
 
     let url = app.live_url(&chat.id);
     let refused = async |url: &str, headers: &[(&str, &str)]| {

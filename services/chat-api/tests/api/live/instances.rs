@@ -1,4 +1,4 @@
-//! Two instances of the service on one database, joined by one bus.
+//! Two instances of the service sharing a database and a bus.
 
 use deskbell_bus::{Bus, BusSettings};
 use deskbell_testkit::service::Database;

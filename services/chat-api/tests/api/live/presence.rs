@@ -25,7 +25,7 @@ async fn a_visitor_is_online_from_writing_until_leaving() {
 
     let window = app.open(&chat, 1).await;
     app.clock.advance(Duration::from_secs(600));
-    wait_until("this is renewed while they stay", SOON, is_online).await;
+    wait_until("presence is renewed while connected", SOON, is_online).await;
 
     drop(window);
     let has_left = async || {
@@ -48,16 +48,16 @@ async fn a_visit_between_two_looks_leaves_a_trace() {
     app.clock.advance(Duration::from_secs(600));
     drop(app.open(&chat, 1).await);
     let is_online = async || online_until(&app, &chat).await.is_some_and(|until| until > app.clock.now());
-    wait_until("it is noted", SOON, is_online).await;
+    wait_until("the visit is recorded", SOON, is_online).await;
 }
 
 #[tokio::test]
 async fn it_is_known_when_somebody_left_who_only_wrote() {
     let app = TestApp::with(Database::sqlite(), &LOOKS).await;
     let (chat, came_at) = (app.started(&message("One")).await, app.clock.now());
-    wait_until("it is noted", SOON, async || online_until(&app, &chat).await.is_some()).await;
+    wait_until("the visit is recorded", SOON, async || online_until(&app, &chat).await.is_some()).await;
     app.clock.advance(Duration::from_secs(60));
     let left = async || online_until(&app, &chat).await.filter(|until| *until < app.clock.now());
-    wait_until("they have left", SOON, async || left().await.is_some()).await;
+    wait_until("the visitor has left", SOON, async || left().await.is_some()).await;
     assert!(came_at.since(left().await.unwrap()) < Duration::from_secs(1));
 }

@@ -19,7 +19,7 @@ async fn what_nobody_speaks_is_closed_with_the_right_code() {
     assert_eq!(window.end().await, Some(1009));
     let mut window = app.connected(&chat).await;
     window.say_text(&"a".repeat(10 << 20)).await;
-    assert_eq!(window.end().await, Some(1009), "nor is it kept until it is all there");
+    assert_eq!(window.end().await, Some(1009), "an oversized frame is rejected without buffering");
     let mut window = app.open(&chat, 1).await;
     window.close(1000).await;
     assert_eq!(window.end().await, Some(1000));
@@ -56,7 +56,7 @@ async fn a_client_that_does_not_read_is_closed_and_resumes() {
             assert_eq!(app.send(&chat, &message(&body)).await.status, 201);
         }));
         sent += i64::try_from(messages.await.len()).unwrap();
-        assert!(sent < 5_000, "what waits for one client is bounded");
+        assert!(sent < 5_000, "the per-connection buffer is bounded");
     }
     let mut seen = Vec::new();
     let code = loop {
@@ -68,7 +68,7 @@ async fn a_client_that_does_not_read_is_closed_and_resumes() {
     assert_eq!(code, Some(4408));
     let last = seen.last().copied().unwrap_or(1);
     assert!(last < sent);
-    assert_eq!(seen, (2..=last).collect::<Vec<_>>(), "what it got is in order and whole");
+    assert_eq!(seen, (2..=last).collect::<Vec<_>>(), "messages arrive in order with no gaps");
     let mut again = app.open(&chat, last).await;
     assert_eq!(numbers(&mut again, sent).await, (last + 1..=sent).collect::<Vec<_>>());
 }
@@ -106,10 +106,10 @@ async fn one_address_opens_windows_only_so_often() {
             Ok(_gone_at_once) => opened += 1,
             Err(refused) => break refused,
         }
-        assert!(opened < 1_000, "nobody counts");
+        assert!(opened < 1_000, "handshakes were never rate limited");
     };
     assert_eq!(refused.status, 429);
-    assert!(opened > 1, "a window may come back");
+    assert!(opened > 1, "a widget can reconnect");
 }
 
 #[tokio::test]

@@ -42,7 +42,6 @@ async fn messages_that_no_hint_told_of_come_with_the_next_one(app: TestApp) {
     assert_eq!(numbers(&mut window, 6).await, [6]);
 }
 
-/// An app that polls the database often.
 async fn watchful(database: Arc<Database>) -> TestApp {
     TestApp::with(database, &[("DESKBELL__CHAT_API__LIVE_LOOK_INTERVAL_MS", "50")]).await
 }

@@ -16,7 +16,7 @@ impl StoryClock {
         Self { system, behind_us: AtomicI64::new(micros(before)) }
     }
 
-    /// Moves to the present minus `before`, unless the clock is already later.
+    /// Advances to `lag` before the present, unless the clock is already later.
     pub(super) fn move_to(&self, before: Duration) {
         self.behind_us.fetch_min(micros(before), Ordering::Relaxed);
     }

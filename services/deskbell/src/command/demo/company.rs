@@ -1,4 +1,4 @@
-//! Bright Homes, the home repair company of the demo. Its conversations are in `chats.txt`.
+//! Bright Homes, the demo's home repair business. Its conversations are in `chats.txt`.
 
 /// A recipient other than the owner.
 pub(super) struct Phone {
@@ -6,7 +6,7 @@ pub(super) struct Phone {
     pub(super) number: &'static str,
     pub(super) verified: bool,
     pub(super) types: Option<&'static [&'static str]>,
-    /// The statuses and error code that the Twilio stand-in reports.
+    /// The statuses and error code that the Twilio simulator reports.
     pub(super) sms_outcome: Option<(&'static [&'static str], u32)>,
 }
 

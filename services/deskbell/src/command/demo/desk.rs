@@ -69,7 +69,7 @@ impl DemoClient {
         Ok(())
     }
 
-    /// A call to the panel's API, below `/api/v1`.
+    /// Calls the admin API. `path` is relative to `/api/v1`.
     pub(super) async fn panel(
         &self,
         who: StaffMember,
@@ -85,7 +85,7 @@ impl DemoClient {
         answered(request.header(COOKIE, cookie), body).await
     }
 
-    /// A POST to the chat API, below `/api/v1`.
+    /// Sends a POST to the chat API. `path` is relative to `/api/v1`.
     pub(super) async fn visitor(
         &self,
         token: Option<&str>,
@@ -100,7 +100,7 @@ impl DemoClient {
         answered(request, Some(body)).await
     }
 
-    /// A GET from the chat API, below `/api/v1`.
+    /// Sends a GET to the chat API. `path` is relative to `/api/v1`.
     pub(super) async fn read(&self, token: &str, path: &str) -> anyhow::Result<Value> {
         answered(self.http.get(format!("{}/api/v1{path}", self.chat_api)).bearer_auth(token), None).await
     }
@@ -112,7 +112,7 @@ impl DemoClient {
         Ok(())
     }
 
-    /// Sets the outcome that the Twilio stand-in reports for a number.
+    /// Sets the outcome that the Twilio simulator reports for a number.
     pub(super) async fn set_sms_outcome(
         &self,
         number: &str,
@@ -122,7 +122,7 @@ impl DemoClient {
         let rule = json!({ "outcome": { "statuses": statuses, "error_code": code } });
         let rules = format!("{}/control/recipients/{}", self.twilio, number.replace('+', "%2B"));
         let told = self.http.put(rules).json(&rule).send().await;
-        // Without the stand-in, texts are only logged and none fails.
+        // Without the simulator, texts are only logged and never fail.
         if let Err(error) = told.and_then(reqwest::Response::error_for_status) {
             tracing::info!(error = %error, "failed to reach the Twilio simulator; skipping simulated \
                  delivery failures");

@@ -1,4 +1,4 @@
-//! Plays the sample conversations in chronological order.
+//! Seeds the demo by replaying the sample conversations in chronological order.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -12,7 +12,7 @@ use super::clock::StoryClock;
 use super::company::{AGENT, OWNER, PHONES, QUICK_REPLY, WEBSITE};
 use super::desk::{DemoClient, StaffMember};
 
-/// A little before the first line.
+/// How far in the past the clock starts: slightly before the first line.
 pub(super) const BEGINS_BEFORE: Duration = Duration::from_secs(26 * 3_600);
 
 /// One line of a conversation in `chats.txt`.
@@ -29,7 +29,7 @@ struct OngoingChat {
     visitor_token: String,
 }
 
-/// Plays the whole story; afterwards the clock shows the present.
+/// Replays every sample conversation, leaving the clock at the present.
 pub(super) async fn tell(desk: &mut DemoClient, clock: &StoryClock) -> anyhow::Result<()> {
     prepare(desk).await?;
     let mut going = HashMap::new();
