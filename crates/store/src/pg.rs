@@ -107,20 +107,20 @@ pub(crate) const NOW_SQL: &str = "clock_timestamp()";
 /// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("position(", " IN payload) > 0");
 
-/// A conversation's page, up to `?` or `#`.
+/// A conversation's page URL without its query string or fragment.
 pub(crate) const PAGE_SQL: &str = "split_part(split_part(conversations.page_url, '#', 1), '?', 1)";
 
-/// A column's whole seconds since 1970.
+/// Converts a timestamp column to Unix seconds.
 pub(crate) fn seconds_sql(column: &str) -> String {
     format!("CAST(floor(date_part('epoch', {column})) AS bigint)")
 }
 
-/// So many seconds after 1970, to compare with a column.
+/// A timestamp literal for the given Unix time.
 pub(crate) fn instant_sql(seconds: i64) -> String {
     format!("to_timestamp({seconds})")
 }
 
-/// So many seconds, to add to a column.
+/// An interval literal that can be added to a timestamp column.
 pub(crate) fn span_sql(seconds: u32) -> String {
     format!("interval '{seconds} seconds'")
 }
@@ -183,7 +183,7 @@ where
     EmbeddedMigrations: diesel::migration::MigrationSource<DB>,
 {
     diesel::migration::MigrationSource::<DB>::migrations(migrations)
-        .expect("embedded migrations are well-formed, the build checked them")
+        .expect("embedded migrations are validated at build time")
         .iter()
         .map(|migration| migration.name().version().to_string())
         .collect()

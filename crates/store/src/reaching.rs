@@ -1,4 +1,4 @@
-//! Answers that follow a customer by text or mail, and what customers send back.
+//! Store methods for texting or emailing replies to customers, and for their incoming texts.
 
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::people::token::TokenHash;
@@ -22,7 +22,8 @@ methods! {
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle;
 
     pub read reach_of(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<Reach> = reach::of;
-    /// Channels that this chat has shown not to work. Other chats don't count, so visitors can't probe for opt-outs.
+    /// Returns the channels that have failed for this chat. Other chats don't count, so visitors can't probe
+    /// for opt-outs.
     pub read reach_for_visitor(id: ConversationId) -> VisitorReach = reach::for_visitor;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
     pub change mark_seen_by_visitor(id: ConversationId, seq: i64, proven_after: Option<i64>) -> Option<i64>
@@ -30,13 +31,13 @@ methods! {
 
     /// Failed texts to customers that have not been followed up yet.
     pub read missed_customers(limit: i64) -> Vec<Delivery> = unreached::missed;
-    /// Falls back to mail, or marks the chat as unreached and plans the notices. Idempotent.
+    /// Falls back to email, or marks the reply undelivered and plans staff notices. Idempotent.
     pub change follow_up_missed(text: &Delivery, clock: &dyn Clock, default_country: Country) -> ()
         = unreached::follow_up;
 
     pub read unseen_answers_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = unseen_answers::due;
-    /// Sends a chat's unseen answers if they are due or `send_now` is set. Otherwise returns the time of the next
-    /// check.
+    /// Sends a chat's unseen replies if they're due or `send_now` is set. Otherwise returns the next check
+    /// time.
     pub change look_at_unseen_answers(
         id: ConversationId, clock: &dyn Clock, default_country: Country, send_now: Option<&AuditEntry>,
     ) -> Option<Timestamp> = unseen_answers::look;

@@ -1,4 +1,4 @@
-//! Deleting what is old.
+//! Purges data past its retention period.
 
 use deskbell_domain::Timestamp;
 
@@ -12,6 +12,6 @@ methods! {
     pub forget forget_audit(before: Timestamp) -> usize = forget_audit;
     pub forget forget_links(before: Timestamp) -> usize = forget_links;
     pub forget forget_replayed(before: Timestamp) -> usize = forget_replayed;
-    /// Includes those not replayed, because they hold what customers wrote.
+    /// Includes dead letters that were never replayed, because they contain customer messages.
     pub forget forget_dead_letters(before: Timestamp) -> usize = forget_dead_letters;
 }

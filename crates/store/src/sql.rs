@@ -1,4 +1,4 @@
-//! The SQL types and functions that both databases have.
+//! SQL types and functions shared by both databases.
 
 pub use deskbell_domain::sql::{Id, Instant, Json, SqlJson};
 pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};

@@ -61,7 +61,7 @@ macro_rules! locked {
     };
 }
 
-/// As [`locked`].
+/// No-op, like [`locked`].
 macro_rules! locked_if_free {
     ($query:expr) => {
         $query
@@ -98,7 +98,7 @@ pub(crate) const MATCHES_SQL: &str = "GLOB";
 /// A pattern that matches consecutive characters, one from each set, anywhere in a text.
 pub(crate) fn containing(letters: &[Vec<char>]) -> String {
     let class = |any: &Vec<char>| match any[..] {
-        // In brackets it would mean "none of".
+        // Inside brackets, `^` would negate the class.
         ['^'] => "^".to_owned(),
         _ => format!("[{}]", String::from_iter(any)),
     };
@@ -116,21 +116,21 @@ pub(crate) const NOW_SQL: &str = "CAST(unixepoch('subsec') * 1000000 AS INTEGER)
 /// SQL before and after the bytes to find in a payload.
 pub(crate) const PAYLOAD_CONTAINS_SQL: (&str, &str) = ("instr(payload, ", ") > 0");
 
-/// A conversation's page, up to `?` or `#`.
+/// A conversation's page URL without its query string or fragment.
 pub(crate) const PAGE_SQL: &str = "substr(conversations.page_url, 1, \
     min(instr(conversations.page_url || '?', '?'), instr(conversations.page_url || '#', '#')) - 1)";
 
-/// A column's whole seconds since 1970.
+/// Converts a timestamp column to Unix seconds.
 pub(crate) fn seconds_sql(column: &str) -> String {
     format!("({column} / 1000000)")
 }
 
-/// So many seconds after 1970, to compare with a column.
+/// A timestamp literal for the given Unix time.
 pub(crate) fn instant_sql(seconds: i64) -> String {
     format!("{seconds}000000")
 }
 
-/// So many seconds, to add to a column.
+/// An interval literal that can be added to a timestamp column.
 pub(crate) fn span_sql(seconds: u32) -> String {
     instant_sql(seconds.into())
 }
@@ -146,7 +146,6 @@ const SET_UP: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRA
                       PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000; \
                       PRAGMA secure_delete = ON;";
 
-/// Time limit and retry interval for setting up a connection.
 const SET_UP_TIMEOUT: Duration = Duration::from_secs(5);
 const SET_UP_GAP: Duration = Duration::from_millis(10);
 

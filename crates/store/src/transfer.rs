@@ -1,4 +1,5 @@
-//! Copies a SQLite database to PostgreSQL. Tables and columns are read from the databases, so a new one needs nothing here.
+//! Copies a SQLite database to PostgreSQL. The schema is introspected, so new tables and columns need no
+//! changes here.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -16,25 +17,26 @@ use crate::error::{StoreError, StoreResult};
 use crate::pg::NO_LIMITS;
 
 const BATCH_BYTES: usize = 1 << 20;
-/// `deskbell migrate` fills the first; the second says which services have run on a database.
+/// `deskbell migrate` fills the migrations table, and `heartbeats` records which services have used a
+/// database.
 const NOT_COPIED: [&str; 2] = ["__diesel_schema_migrations", "heartbeats"];
 
-/// Table, column and type; a table comes after those that it refers to.
+/// Lists table, column, and type, with referenced tables first.
 const COLUMNS: &str = "WITH RECURSIVE depth (id, level) AS ( \
       SELECT oid, 0 FROM pg_class WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace \
       UNION SELECT conrelid, level + 1 FROM pg_constraint JOIN depth ON confrelid = id WHERE conrelid <> id AND level < 32) \
     SELECT id::regclass::text, attname::text, atttypid::regtype::text \
     FROM (SELECT id, max(level) AS level FROM depth GROUP BY id) AS tables JOIN pg_attribute ON attrelid = id \
     WHERE attnum > 0 AND NOT attisdropped ORDER BY level, 1, attnum";
-/// Only an empty database is replaced, or an earlier copy that no service has run on.
+/// The target must be empty, or an earlier copy that no service has used.
 const IS_IN_USE: &str = "SELECT EXISTS (SELECT FROM heartbeats WHERE service NOT IN ('doctor', 'move')) \
     OR (NOT EXISTS (SELECT FROM heartbeats WHERE service = 'move') \
         AND (EXISTS (SELECT FROM users) OR EXISTS (SELECT FROM conversations)))";
-/// With a new epoch, since open windows may know messages that came after the copy.
+/// Also resets the epoch, because open widgets may have messages that are newer than the copy.
 const MARK_AS_COPY: &str = "DELETE FROM heartbeats; INSERT INTO heartbeats VALUES ('move', now()); \
     UPDATE settings SET value = jsonb_build_object('epoch', gen_random_uuid()::text), version = version + 1 WHERE section = 'epoch'";
 
-/// A table's rows, counted on both sides.
+/// A table's row counts in both databases.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CopiedTable {
     pub name: String,
@@ -45,21 +47,21 @@ pub struct CopiedTable {
 #[derive(Clone)]
 struct Table {
     name: String,
-    /// Each with its type in PostgreSQL.
+    /// Column names and their PostgreSQL types.
     columns: Vec<(String, String)>,
 }
 
-/// A table's place in the list, and some of its rows as a JSON array of arrays.
+/// A table index and a batch of its rows, as a JSON array of arrays.
 type Batch = (usize, String);
 
 impl Store {
-    /// Replaces this PostgreSQL's content with that of a SQLite file at one moment, in one transaction. Both must have the
-    /// same migrations. The file may be written to meanwhile.
+    /// Replaces this PostgreSQL database's contents with a snapshot of a SQLite file, in one transaction.
+    /// Both must have the same migrations. The file can stay in use during the copy.
     pub async fn replace_with(&self, file: &Path) -> StoreResult<Vec<CopiedTable>> {
         let Backend::Pg(pool) = &self.backend else {
             return Err(StoreError::BadUrl("expected postgres://user:password@host/database".to_owned()));
         };
-        // It leaves the pool, so an error closes it, which rolls back.
+        // Detach the connection from the pool, so an error closes it and rolls back.
         let mut target = Object::take(pool.get().await?);
         target.batch_execute(&format!("BEGIN; LOCK heartbeats; {NO_LIMITS}")).await?;
         if sql::<Bool>(IS_IN_USE).get_result(&mut target).await? {
@@ -99,7 +101,7 @@ impl Store {
     }
 }
 
-/// Begins the transaction that all is read in.
+/// Begins the snapshot transaction and counts each table's rows.
 fn begin_and_count(source: &mut SqliteConnection) -> QueryResult<BTreeMap<String, i64>> {
     source.batch_execute("PRAGMA busy_timeout = 5000; BEGIN")?;
     let tables =
@@ -126,7 +128,7 @@ async fn tables_of(
     Ok(tables.filter(|table| wanted.contains_key(&table.name)).collect())
 }
 
-/// Stops early if nobody takes the batches.
+/// Stops early if the receiver is dropped.
 fn read(source: &mut SqliteConnection, tables: &[Table], batches: &mpsc::Sender<Batch>) -> QueryResult<()> {
     for (index, table) in tables.iter().enumerate() {
         let select = sql::<Text>(&table.select());
@@ -161,7 +163,7 @@ async fn compare(
 }
 
 impl Table {
-    /// For SQLite: each row as a JSON array.
+    /// The SQLite query that returns each row as a JSON array.
     fn select(&self) -> String {
         let value = |(name, kind): &(String, String)| match kind.as_str() {
             "uuid" | "bytea" => format!("iif(\"{name}\" IS NULL, NULL, hex(\"{name}\"))"),
@@ -171,13 +173,13 @@ impl Table {
         format!("SELECT json_array({}) FROM {}", values.join(", "), self.name)
     }
 
-    /// For PostgreSQL: takes a batch.
+    /// The PostgreSQL statement that inserts a batch.
     fn insert(&self) -> String {
         let value = |(index, (_, kind)): (usize, &(String, String))| {
             let text = format!("(given ->> {index})");
             match kind.as_str() {
                 "bytea" => format!("decode({text}, 'hex')"),
-                // In two parts, because an interval is multiplied by a float.
+                // Convert seconds and microseconds separately, because interval multiplication uses floats.
                 "timestamp with time zone" => format!(
                     "to_timestamp({text}::bigint / 1000000) + {text}::bigint % 1000000 * interval '1 microsecond'"
                 ),

@@ -28,7 +28,7 @@ pub(crate) const NO_LIMITS: &str =
 /// The PostgreSQL manual's advice for SSDs. With the default, statements planned on an empty table keep using
 /// sequential scans until the next `ANALYZE`, while a busy first minute fills the table.
 const CHEAP_INDEXES: &str = "SET random_page_cost = 1.1";
-/// TCP user timeout, after which an unresponsive server counts as gone.
+/// How long the server may be unresponsive before the connection is dropped.
 const SILENT_FOR: Duration = Duration::from_secs(20);
 
 /// Does not quote the URL: if the password is not escaped properly, any part of the URL may belong to it.
@@ -95,8 +95,8 @@ fn flattened(
     connected.unwrap_or_else(|ended| Err(ConnectionError::BadConnection(ended.to_string())))
 }
 
-/// Connects to the writable server, also after a failover. Falls back to a read-only one so that reads still
-/// work; [`Store::beat`](crate::Store::beat) drops such connections.
+/// Connects to the writable server, even after a failover. Falls back to a read-only one so reads still work;
+/// the heartbeat drops those connections.
 async fn connect_for_writing(
     mut settings: Config,
     tls: Option<MakeRustlsConnect>,

@@ -59,7 +59,7 @@ pub(crate) async fn insert_starts(
     Ok((fresh, events))
 }
 
-/// Locks conversations in id order, so that two batches cannot deadlock. Unless `waits`, skips locked rows.
+/// Locks conversations in ID order to avoid deadlocks. Skips locked rows unless `wait_for_lock` is set.
 pub(crate) async fn lock_conversations(
     conn: &mut &Conn,
     ids: &[ConversationId],

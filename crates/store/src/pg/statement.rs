@@ -1,5 +1,5 @@
-//! Statements that write many rows. The rows travel as one array per column, so the SQL does not depend on their
-//! number, and PostgreSQL plans it once per connection.
+//! Bulk writes. Rows are bound as one array per column, so the SQL is the same for any row count and
+//! PostgreSQL plans it once per connection.
 
 use diesel::QueryResult;
 use diesel::pg::Pg;
@@ -8,7 +8,7 @@ use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use crate::model::rows::{Parameter, Row};
 use crate::sql::Id;
 
-/// SQL and parameters, in the order in which they were added. If it returns anything, that is ids.
+/// Builds a statement from SQL fragments and bind parameters. It can only return IDs.
 #[derive(Default)]
 pub(crate) struct Statement<'a> {
     /// Each parameter with the SQL before it.

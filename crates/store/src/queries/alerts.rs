@@ -1,4 +1,4 @@
-//! Alerts in the app.
+//! Push notification queries.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! The company's settings, each section one JSON document.
+//! Business settings, stored as one JSON document per section.
 
 use super::*;
 

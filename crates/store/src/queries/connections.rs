@@ -1,4 +1,4 @@
-//! What leaves the house besides notices, and what other programs bring.
+//! Queries for webhooks, transcripts, ratings, identity verification, and API tokens.
 
 use super::*;
 

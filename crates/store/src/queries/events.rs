@@ -104,7 +104,7 @@ pub(crate) async fn add_dead_letter(
     .await
 }
 
-/// Those not yet replayed, newest first.
+/// Returns dead letters that haven't been replayed, newest first.
 pub(crate) async fn dead_letters(conn: &mut Conn, limit: i64) -> QueryResult<Vec<DeadLetter>> {
     dead_letters::table
         .filter(dead_letters::replayed_at.is_null())
@@ -195,7 +195,8 @@ pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Times
 
 const REPUBLISH_MAX: i64 = 1_000;
 
-/// Requeues published events that nobody recorded: first after `patience`, then each time their age has doubled.
+/// Requeues published events that no consumer recorded: first after `min_delay`, then each time their age
+/// doubles.
 pub(crate) async fn republish_unrecorded(
     conn: &mut Conn,
     patience: Duration,

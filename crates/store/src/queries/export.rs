@@ -1,4 +1,4 @@
-//! Taking everything out, and bringing it back.
+//! Data export and import.
 
 use super::*;
 

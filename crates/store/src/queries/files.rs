@@ -22,10 +22,10 @@ use crate::model::file::{FileFacts, FileRow, FileUsage, PlacedFile};
 use crate::schema::{files, messages};
 use crate::sql::BigInt;
 
-/// Far longer than writing a file may take.
+/// Much longer than any file write should take.
 const WRITTEN_WITHIN: Duration = Duration::from_secs(3_600);
 
-/// Looks up what has become of the files of one conversation's messages. Without files it costs no query.
+/// Loads attachment state for messages from one conversation. Runs no query if they have no files.
 pub(crate) async fn fill(conn: &mut Conn, messages: &mut [Message]) -> QueryResult<()> {
     let seqs: Vec<i64> = messages.iter().filter(|one| !one.files.is_empty()).map(|one| one.seq).collect();
     if seqs.is_empty() {
@@ -52,7 +52,7 @@ pub(crate) async fn announced(
     file: FileId,
     by: Option<Author>,
 ) -> QueryResult<Option<PlacedFile>> {
-    // Quotes in a name are escaped, so no name matches.
+    // Quotes in file names are escaped, so a name can't match this pattern.
     let mut query = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::files.like(format!(r#"%"id":"{file}"%"#)))
@@ -164,7 +164,7 @@ pub(crate) async fn refuse(
     diesel::insert_into(files::table).values(row).on_conflict_do_nothing().execute(conn).await.map(drop)
 }
 
-/// Leaves out those that the sweeper may already have in hand.
+/// Skips expired files, which the sweeper may already be deleting.
 async fn attach_all(
     conn: &mut Conn,
     keys: Vec<FileId>,
@@ -177,7 +177,7 @@ async fn attach_all(
         .await
 }
 
-/// Those without a conversation can be swept at once.
+/// Lets the sweeper delete these files immediately, unless they belong to a conversation.
 pub(crate) async fn release(conn: &mut Conn, keys: Vec<FileId>) -> QueryResult<()> {
     if keys.is_empty() {
         return Ok(());
@@ -227,15 +227,15 @@ pub(crate) async fn forget(conn: &mut Conn, key: FileId) -> QueryResult<usize> {
     diesel::delete(files::table.find(key)).execute(conn).await
 }
 
-/// A message's columns `body` and `files`.
+/// A message's `body` and `files` columns.
 pub(crate) type Said = (String, Option<String>);
 
-/// The words behind the mark for its files, as [`Message::marked`] has them.
+/// Returns the body, prefixed with a label for its attachments.
 pub(crate) fn marked((words, files): Said) -> String {
     Attachments::try_from(files).unwrap_or_default().marked(&words)
 }
 
-/// What names a customer who gave no name: there is no room for both.
+/// Identifies a customer who gave no name. There's only room for the body or the attachment label.
 pub(crate) fn words_or_mark(said: Said) -> String {
     if said.0.is_empty() { marked(said) } else { said.0 }
 }

@@ -9,7 +9,7 @@ use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
 use crate::sql::Instant;
 
-/// Where each service's main work is written. A service that may not write there gives no sign of life.
+/// The main tables each service writes to. Its heartbeat fails if it can't write to them.
 const MAIN_TABLES: [(&str, &str); 4] = [
     ("chat-api", "conversations (name)"),
     ("chat-api", "messages (body)"),

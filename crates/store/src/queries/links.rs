@@ -31,7 +31,7 @@ pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResul
         .await
 }
 
-/// Of concurrent callers, one wins.
+/// Marks the link as used. Only one concurrent caller succeeds.
 pub(crate) async fn spend(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<LinkUse> {
     let good = links::table
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
@@ -173,7 +173,8 @@ pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) ->
     Ok(usize::try_from(good).unwrap_or(0))
 }
 
-/// Spends a link and keeps its chats open in the browser until it expires. Fails if the recipient was removed.
+/// Redeems a link and gives the browser access to its chats until it expires. Fails if the recipient was
+/// removed.
 pub(crate) async fn open_link(
     conn: &mut Conn,
     token: TokenHash,

@@ -1,7 +1,7 @@
-//! The SQL, written once and compiled for each database.
+//! Queries, written once and compiled for each database.
 //!
-//! `pg` and `sqlite` both load this folder, so its files cannot name each other by `crate::`. Each subject imports
-//! everything from here, which makes `super::Conn` and `super::people::users` work at any depth.
+//! `pg` and `sqlite` both include this folder, so its files can't use `crate::` paths to each other. Each
+//! submodule glob-imports this one, so `super::Conn` and `super::team::users` work at any depth.
 
 use diesel_async::AsyncConnectionCore;
 

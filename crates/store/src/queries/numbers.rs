@@ -1,6 +1,6 @@
-//! Counts chats from their rows. The same expressions group them and select those behind a number, so the two agree.
+//! Report queries. Totals and drill-downs share the same expressions, so they always agree.
 //!
-//! Only numbers and our own names are written into this SQL.
+//! Only numbers and our own constants are interpolated into this SQL.
 
 use std::fmt::Display;
 
@@ -18,7 +18,7 @@ use crate::schema::conversations;
 
 pub(crate) const IS_IMPORTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND imported_at IS NOT NULL)";
 
-/// A place in [`Step::ALL`]. A notice in a bundle shares the fate of the text that carried it.
+/// The index of a chat's funnel step. A bundled notice uses its bundle's delivery state.
 pub(crate) const STEP: &str = "CASE WHEN conversations.first_reply_at IS NOT NULL THEN 4 \
     WHEN conversations.seen_by_agent > 0 OR conversations.assignee_id IS NOT NULL OR conversations.taker_id IS NOT NULL THEN 3 \
     ELSE (SELECT coalesce(max(CASE WHEN sent.state = 'delivered' OR sent.shown_at IS NOT NULL THEN 2 \
@@ -32,7 +32,7 @@ pub(crate) async fn tally(conn: &mut Conn, counted: &Counted) -> QueryResult<Vec
         Rating::ALL[0],
         Rating::ALL[1]
     );
-    // One number is sorted faster than four.
+    // Grouping by one packed integer is faster than by four columns.
     let query = format!(
         "SELECT CAST({} * 1000 + {} * 100 + {STEP} * 10 + {rating} AS integer), count(*) \
          FROM conversations LEFT JOIN conversation_extras AS extras ON extras.conversation_id = conversations.id \
@@ -60,7 +60,7 @@ pub(crate) async fn pages(conn: &mut Conn, counted: &Counted, limit: u8) -> Quer
     sql::<(Text, BigInt)>(&query).load(conn).await
 }
 
-/// Selects the chats behind a number.
+/// Matches the chats counted in a report figure.
 pub(crate) fn condition(
     counted: &Counted,
 ) -> Box<dyn BoxableExpression<conversations::table, Db, SqlType = Bool>> {
@@ -91,7 +91,7 @@ pub(crate) fn condition(
     }
 }
 
-/// A chat's last message is never older than the chat, so the inbox's index finds them and ingest needs no other.
+/// The redundant `last_message_at` bound lets this use the inbox index, so ingest doesn't maintain another.
 fn began(counted: &Counted) -> String {
     let (first, end) = (instant_sql(counted.period.seconds.0), instant_sql(counted.period.seconds.1));
     format!(
@@ -100,7 +100,7 @@ fn began(counted: &Counted) -> String {
     )
 }
 
-/// A place in [`Waited::ALL`].
+/// The index of a chat's response-time bucket.
 fn waited(counted: &Counted) -> String {
     let long_ago = instant_sql(counted.now.minus(UNANSWERED_AFTER).as_micros() / 1_000_000);
     let within = Waited::ALL.into_iter().filter_map(|class| {
@@ -126,7 +126,7 @@ fn cell(counted: &Counted) -> String {
         })
         .collect();
     let (length, of_day) = (u32::from(HOURS_IN_CELL) * 3_600, u32::from(CELLS_IN_DAY));
-    // 1970 began on a Thursday.
+    // The Unix epoch was a Thursday.
     format!(
         "((({} + CASE {offset}END) / {length} + 3 * {of_day}) % (7 * {of_day}))",
         seconds_sql("conversations.created_at")

@@ -1,4 +1,4 @@
-//! Answers that follow a customer by text or mail, and what customers send back.
+//! Queries for texting or emailing replies to customers, and for their incoming texts.
 
 use super::*;
 

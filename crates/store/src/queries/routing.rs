@@ -1,4 +1,4 @@
-//! Who is told, and who gets a chat.
+//! Queries for notification routing and auto-assignment.
 
 use super::*;
 

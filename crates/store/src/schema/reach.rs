@@ -1,4 +1,4 @@
-//! Tables for reaching customers by text or mail.
+//! Tables for contacting customers by text or email.
 
 diesel::table! {
     use crate::sql::{BigInt, Bool, Id, Instant, Integer, Nullable, Text};

@@ -1,9 +1,9 @@
-//! SQLite connections that are safe when a request is cancelled.
+//! Cancellation-safe SQLite connections.
 //!
-//! A dropped request (client gone, timeout) leaves its statement running. diesel-async's own runner blocks on
-//! that statement in `drop`, which panics on a single-threaded runtime such as the HTTP servers'. Here the
-//! statement is detached and its connection never returns to the pool: the pool opens a new one, and SQLite
-//! rolls back any open transaction when the old one closes.
+//! A dropped request (disconnect, timeout) leaves its statement running. diesel-async's own runner blocks on
+//! that statement in `drop`, which panics on the HTTP servers' single-threaded runtimes. Instead, we detach
+//! the statement and discard its connection. The pool opens a new one, and SQLite rolls back any open
+//! transaction when the old one closes.
 
 use std::error::Error;
 use std::ops::{Deref, DerefMut};
@@ -33,7 +33,7 @@ impl SpawnBlocking for StatementThread {
     where
         R: Send + 'static,
     {
-        // Boxed, or Tokio's task machinery is compiled anew for each query.
+        // Box the task so Tokio's task machinery isn't monomorphized for each query.
         let task: Box<dyn FnOnce() -> R + Send> = Box::new(task);
         match self {
             Self::Blocking => tokio::task::spawn_blocking(task).map_err(Into::into).boxed(),
@@ -67,7 +67,7 @@ where
     answer
 }
 
-/// Returns to the pool only through `give_back`; dropping it closes the connection.
+/// Returns to the pool only through `release`. Dropping it closes the connection.
 pub(crate) struct PooledConnection(Option<Object<Conn>>);
 
 impl PooledConnection {

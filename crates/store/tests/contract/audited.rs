@@ -1,4 +1,4 @@
-//! Users' changes are atomic with their audit entry, in any order.
+//! User changes commit atomically with their audit entries, even under concurrency.
 
 use std::time::Duration;
 
@@ -149,8 +149,8 @@ async fn a_link_is_opened_while_its_recipient_is_changed(db: Db) {
         let opened = join_all(links.iter().map(|link| open(&db, *link, any_hash())));
         let both = async { tokio::join!(opened, renumbered(&db, &person, number)) };
         let (uses, ()) =
-            tokio::time::timeout(Duration::from_secs(30), both).await.expect("nobody waits for ever");
+            tokio::time::timeout(Duration::from_secs(30), both).await.expect("should not deadlock");
         assert!(uses.iter().all(|used| matches!(used, LinkUse::Spent(_) | LinkUse::Revoked)), "{uses:?}");
-        assert_eq!(db.count("opened_chats").await, 0, "whoever was in is out, whoever was late stays out");
+        assert_eq!(db.count("opened_chats").await, 0, "no browser keeps access");
     }
 }

@@ -28,13 +28,13 @@ on_both_databases![
 
 async fn with_cap(db: &Db, daily_cap_segments: u32) {
     let settings = NotificationSettings { daily_cap_segments, ..Default::default() };
-    db.save_settings(&settings, 0).await.expect("nobody has saved before");
+    db.save_settings(&settings, 0).await.expect("settings should be unsaved");
 }
 
 async fn with_cap_instead(db: &Db, daily_cap_segments: u32) {
     let known = db.store.settings().await.unwrap();
     let settings = NotificationSettings { daily_cap_segments, ..known.settings };
-    db.save_settings(&settings, known.version).await.expect("nobody else has saved");
+    db.save_settings(&settings, known.version).await.expect("settings version should be current");
 }
 
 async fn of_a_hundred_claimers_one_gets_the_last_segment(db: Db) {
@@ -69,7 +69,11 @@ async fn a_sender_has_one_message_at_a_time(db: Db) {
     assert_eq!(ask.of(&db, &db.store).await.attempts.len(), 0);
     db.advance_s(1);
     assert_eq!(ask.of(&db, &db.store).await.attempts.len(), 1);
-    assert_eq!(db.count("deliveries WHERE state = 'ready' AND attempts = 0").await, 18, "the rest waits");
+    assert_eq!(
+        db.count("deliveries WHERE state = 'ready' AND attempts = 0").await,
+        18,
+        "other deliveries stay queued"
+    );
 }
 
 async fn the_cap_holds_back_and_leaves_a_part_to_emergencies(db: Db) {
@@ -128,7 +132,7 @@ async fn a_cap_of_nothing_loses_nothing_and_is_noticed(db: Db) {
     planned_many(&db, &owner, URGENT_CHAT, 1).await;
     assert_eq!(Ask::default().of(&db, &db.store).await.held_back, 1);
     db.advance_s(3 * 86_400);
-    assert_eq!(Ask::default().of(&db, &db.store).await.given_up, 1, "not for ever");
+    assert_eq!(Ask::default().of(&db, &db.store).await.given_up, 1, "deferred notices eventually expire");
 }
 
 async fn the_owner_is_told_once_that_the_cap_is_reached(db: Db) {
@@ -145,7 +149,7 @@ async fn the_owner_is_told_once_that_the_cap_is_reached(db: Db) {
     planned_many(&db, &owner, NEW_CHAT, 1).await;
     let claim = ask.of(&db, &db.store).await;
     let sent: Vec<_> = claim.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
-    assert_eq!(sent, [NoticeKind::DailyLimit], "the cap leaves room for it");
+    assert_eq!(sent, [NoticeKind::DailyLimit], "the warning fits within the cap");
     assert_eq!(told().await, 1);
 }
 

@@ -1,4 +1,4 @@
-//! Requests dropped half-way, as when a client disconnects, leave no partial writes and block nobody.
+//! Canceled requests, such as after a client disconnect, leave no partial writes and block nothing.
 
 use std::time::Duration;
 
@@ -65,7 +65,7 @@ async fn a_claim_that_is_dropped_is_made_whole_or_not_at_all(db: Db) {
     let mut finished = false;
     for polls in 1..MOST_POLLS {
         planned_many(&db, &owner, NEW_CHAT, 1).await;
-        // A small limit: cancelled claims are claimed again, so each round would take longer.
+        // Use a small limit: canceled claims are retried, so each round would otherwise take longer.
         finished = cut_after(polls, Ask { limit: 2, ..Ask::default() }.of(&db, &db.store)).await.is_some();
         if finished {
             break;
@@ -93,7 +93,7 @@ async fn a_request_that_is_dropped_while_it_waits_harms_nobody(db: Db) {
     let lock = db.lock_for_writing().await;
     let answer = reply(&db, &chat, None, "dropped");
     let waiting = tokio::time::timeout(Duration::from_millis(200), db.store.reply(&answer));
-    assert!(waiting.await.is_err(), "it waits for the lock");
+    assert!(waiting.await.is_err(), "reply should wait for the lock");
     // Reads still work, and writes resume once the lock is released.
     assert_eq!(db.store.messages(chat.conversation_id, 0, 10).await.unwrap().messages.len(), 1);
     let next = reply(&db, &chat, None, "next");

@@ -1,4 +1,4 @@
-//! Conversations as the company sees and changes them.
+//! Staff actions on conversations: replying, claiming, assigning, and closing.
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
@@ -26,7 +26,7 @@ on_both_databases![
 ];
 
 async fn conversation(db: &Db, chat: &StartConversation) -> Conversation {
-    db.store.conversation(chat.conversation_id).await.unwrap().expect("it is there")
+    db.store.conversation(chat.conversation_id).await.unwrap().expect("conversation should exist")
 }
 
 async fn change(db: &Db, chat: &StartConversation, change: ConversationChange) -> Changed {
@@ -37,7 +37,7 @@ async fn change(db: &Db, chat: &StartConversation, change: ConversationChange) -
 fn done(changed: Changed) -> Conversation {
     match changed {
         Changed::Done(conversation) => *conversation,
-        other => panic!("expected it to be done, got {other:?}"),
+        other => panic!("expected the change to succeed, got {other:?}"),
     }
 }
 
@@ -49,7 +49,9 @@ async fn an_answer_opens_the_conversation_and_ends_the_wait(db: Db) {
     db.advance_s(10);
     let agent = Some(UserId::mint(&db.clock));
     let answer = reply(&db, &urgent, agent, "On our way 🚒");
-    let Replied::Created(message) = db.store.reply(&answer).await.unwrap() else { panic!("it is new") };
+    let Replied::Created(message) = db.store.reply(&answer).await.unwrap() else {
+        panic!("expected a new reply")
+    };
     assert_eq!((message.seq, message.author, message.author_id), (2, Author::Agent, agent));
     assert_eq!((message.body.as_str(), message.created_at), ("On our way 🚒", db.now()));
 
@@ -62,7 +64,11 @@ async fn an_answer_opens_the_conversation_and_ends_the_wait(db: Db) {
 
     db.advance_s(10);
     db.store.reply(&reply(&db, &urgent, agent, "Nearly there")).await.unwrap();
-    assert_eq!(conversation(&db, &urgent).await.first_reply_at, Some(first_reply_at), "only the first");
+    assert_eq!(
+        conversation(&db, &urgent).await.first_reply_at,
+        Some(first_reply_at),
+        "later replies don't change first_reply_at"
+    );
 }
 
 async fn a_repeated_answer_is_the_same_answer(db: Db) {
@@ -79,7 +85,7 @@ async fn a_repeated_answer_is_the_same_answer(db: Db) {
     }
     assert_eq!((new.len(), known.len()), (1, 9));
     assert!(known.iter().all(|message| *message == new[0]));
-    assert_eq!(conversation(&db, &chat).await.last_seq, 2, "a repetition takes no number");
+    assert_eq!(conversation(&db, &chat).await.last_seq, 2, "duplicates use no sequence number");
 }
 
 async fn an_answer_with_a_used_id_is_a_conflict(db: Db) {
@@ -90,7 +96,7 @@ async fn an_answer_with_a_used_id_is_a_conflict(db: Db) {
     assert_eq!(db.store.reply(&rewritten).await.unwrap(), Replied::Conflict);
     let of_another = NewReply { author_id: Some(UserId::mint(&db.clock)), ..answer.clone() };
     assert_eq!(db.store.reply(&of_another).await.unwrap(), Replied::Conflict);
-    // A customer's message is not mistaken for an answer sent through a link, which has no author either.
+    // A customer's message isn't mistaken for a reply sent by link, which also has no author ID.
     let of_the_visitor =
         NewReply { client_message_id: chat.client_message_id, ..reply(&db, &chat, None, "Hello") };
     assert_eq!(db.store.reply(&of_the_visitor).await.unwrap(), Replied::Conflict);
@@ -128,7 +134,7 @@ async fn of_many_who_claim_a_conversation_one_has_it(db: Db) {
     let users: Vec<_> = (0..12).map(|_| UserId::mint(&db.clock)).collect();
     let claims = users.iter().map(|user| change(&db, &chat, ConversationChange::Claim(*user)));
     let answers = join_all(claims).await;
-    let winner = conversation(&db, &chat).await.assignee_id.expect("somebody has it");
+    let winner = conversation(&db, &chat).await.assignee_id.expect("chat should be assigned");
     for (user, answer) in users.iter().zip(answers) {
         match answer {
             Changed::Done(conversation) => {
@@ -149,25 +155,21 @@ async fn a_conversation_can_be_given_to_somebody_and_to_nobody(db: Db) {
     done(change(&db, &chat, ConversationChange::Claim(ann)).await);
     let given = done(change(&db, &chat, ConversationChange::Assign(Assignee::User(bob))).await);
     assert_eq!((given.assignee_id, given.status), (Some(bob), ConversationStatus::Open));
-    assert_eq!(given.urgent_since, Some(db.now()), "it stays urgent");
-    assert_eq!(given.waiting_since, Some(db.now()), "but nobody has answered yet");
+    assert_eq!(given.urgent_since, Some(db.now()), "chat stays urgent");
+    assert_eq!(given.waiting_since, Some(db.now()), "customer is still waiting");
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1);
     let free = done(change(&db, &chat, ConversationChange::Release).await);
     assert_eq!(
         (free.assignee_id, free.status),
         (None, ConversationStatus::Waiting),
-        "for somebody to take it"
+        "unanswered chat returns to waiting"
     );
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1);
 
     db.store.reply(&reply(&db, &chat, Some(ann), "Hello")).await.unwrap();
     done(change(&db, &chat, ConversationChange::Claim(ann)).await);
     let free = done(change(&db, &chat, ConversationChange::Release).await);
-    assert_eq!(
-        (free.assignee_id, free.status),
-        (None, ConversationStatus::Open),
-        "nothing waits for an answer"
-    );
+    assert_eq!((free.assignee_id, free.status), (None, ConversationStatus::Open), "answered chat stays open");
     assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 0);
 }
 
@@ -191,7 +193,7 @@ async fn of_those_who_were_texted_one_has_the_conversation(db: Db) {
     assert_eq!(
         conversation(&db, &chat).await.assignee(),
         Some(Assignee::Recipient(owner)),
-        "an answer takes nothing away"
+        "replying doesn't reassign the chat"
     );
 
     // A returning customer's conversation is unassigned.
@@ -212,7 +214,11 @@ async fn what_is_closed_by_mistake_waits_as_before(db: Db) {
     assert_eq!(db.store.conversations(&urgent, 10).await.unwrap(), []);
     let again = done(change(&db, &chat, ConversationChange::Reopen).await);
     assert_eq!(again, before);
-    assert_eq!(db.count("conversations WHERE unassigned_due_at IS NOT NULL").await, 1, "somebody is told");
+    assert_eq!(
+        db.count("conversations WHERE unassigned_due_at IS NOT NULL").await,
+        1,
+        "reminder is scheduled"
+    );
 
     // A message after an intended close starts a new wait.
     done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
@@ -235,7 +241,7 @@ async fn a_conversation_is_closed_and_reopened(db: Db) {
     assert_eq!(unchanged.status, ConversationStatus::Open, "there is nothing to reopen");
     done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     let reopened = done(change(&db, &chat, ConversationChange::Reopen).await);
-    assert_eq!(reopened.status, ConversationStatus::Open, "somebody still has it");
+    assert_eq!(reopened.status, ConversationStatus::Open, "chat is still assigned");
     done(change(&db, &chat, ConversationChange::Close { seen: None, asks: true }).await);
     db.store.reply(&reply(&db, &chat, None, "One more thing")).await.unwrap();
     let reopened = conversation(&db, &chat).await;

@@ -130,7 +130,7 @@ pub async fn in_flight(db: &Db) -> ClaimedAttempt {
 }
 
 pub async fn stored(db: &Db, attempt: &ClaimedAttempt) -> Delivery {
-    db.store.attempt(attempt.attempt_id).await.unwrap().expect("the attempt is there").1
+    db.store.attempt(attempt.attempt_id).await.unwrap().expect("attempt should exist").1
 }
 
 async fn the_most_important_is_claimed_first(db: Db) {
@@ -155,7 +155,7 @@ async fn the_most_important_is_claimed_first(db: Db) {
     let expected = [(true, "owner"), (true, "manager"), (false, "owner"), (false, "manager")];
     let found: Vec<_> = order.iter().map(|(urgent, role, _)| (*urgent, role.as_str())).collect();
     assert_eq!(found, expected.map(|kind| [kind; 2]).concat());
-    assert!(order.chunks(2).all(|pair| pair[0].2 < pair[1].2), "of equals, the one that waits longer");
+    assert!(order.chunks(2).all(|pair| pair[0].2 < pair[1].2), "oldest first within a priority");
 }
 
 async fn the_urgent_lane_takes_urgent_notices_only(db: Db) {
@@ -185,7 +185,7 @@ async fn an_attempt_is_committed_before_its_request(db: Db) {
     let claimed = in_flight(&db).await;
     let (attempt, delivery) = db.store.attempt(claimed.attempt_id).await.unwrap().unwrap();
     assert_eq!((delivery.state, delivery.attempts), (DeliveryState::Sending, 1));
-    assert_eq!(delivery.next_at, Some(db.in_s(30)), "its lease");
+    assert_eq!(delivery.next_at, Some(db.in_s(30)), "next_at is the lease expiry");
     assert_eq!((attempt.id, attempt.delivery_id, attempt.number), (claimed.attempt_id, delivery.id, 1));
     assert_eq!(
         (attempt.body.as_str(), claimed.body.as_str()),
@@ -200,7 +200,7 @@ async fn an_attempt_is_committed_before_its_request(db: Db) {
         .peek_link(deskbell_domain::people::token::TokenHash::from_bytes(link_hash(&claimed.delivery)))
         .await
         .unwrap()
-        .expect("the link of its text");
+        .expect("link should exist");
     assert_eq!((link.attempt_id, Some(link.conversation_id)), (claimed.attempt_id, delivery.conversation_id));
     assert_eq!((Some(link.recipient_id), link.expires_at), (delivery.recipient_id, db.in_s(3_600)));
     assert_eq!(db.store.attempts_of(&[delivery]).await.unwrap().len(), 1);

@@ -1,4 +1,4 @@
-//! Timestamps written by a clock that was ahead delay nothing after it is set back.
+//! Future timestamps from a skewed clock cause no delays after the clock is corrected.
 
 use std::time::Duration;
 
@@ -43,7 +43,7 @@ async fn no_text_waits_for_a_clock_that_was_ahead(db: Db) {
         let claim = ask.of(&db, &db.store).await;
         assert_eq!(claim.attempts[0].delivery.kind, URGENT_CHAT, "{ahead_s} s ahead");
         assert!(db.store.reschedule(db.now()).await.unwrap() > 0);
-        assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "once is enough");
+        assert_eq!(db.store.reschedule(db.now()).await.unwrap(), 0, "rescheduling is idempotent");
         for _ in 0..20 {
             db.advance_s(60);
             ask.of(&db, &db.store).await;
@@ -96,7 +96,7 @@ async fn no_event_waits_for_a_clock_that_was_ahead(db: Db) {
         events.into_iter().map(|event| event.id).collect::<Vec<_>>()
     };
     assert_eq!(taken().await, [leased.id]);
-    assert_eq!(taken().await, [], "it is leased again");
+    assert_eq!(taken().await, [], "event has a new lease");
     assert_eq!(db.store.republish_unrecorded(Duration::from_secs(60), db.now()).await.unwrap(), 1);
     assert_eq!(taken().await, [published.id]);
 }

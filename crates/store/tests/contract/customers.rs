@@ -21,7 +21,7 @@ async fn written(db: &Db, email: Option<&str>, phone: Option<&str>) -> StartConv
     chat
 }
 
-/// Normalises pending contacts, just enough for these tests, and returns how many there were.
+/// Normalizes pending contacts, just enough for these tests, and returns the count.
 pub(crate) async fn noted(store: &Store) -> usize {
     let unknown = store.unindexed_customers(100).await.unwrap();
     let small = |text: String| text.to_lowercase().replace([' ', '-'], "");
@@ -42,7 +42,7 @@ async fn chats_are_of_one_customer_by_address_or_number(db: Db) {
     let at_work = written(&db, Some("ada@EXAMPLE.com"), Some("+1 415 555 0199")).await;
     let ben = written(&db, Some("ben@example.com"), Some("ask next door")).await;
     let nobody = written(&db, None, None).await;
-    assert_eq!(noted(&db.store).await, 3, "whoever left nothing is none of them");
+    assert_eq!(noted(&db.store).await, 3, "chats without contact details are skipped");
     assert_eq!(noted(&db.store).await, 0);
     let called = written(&db, None, Some("+1-415-555-0199")).await;
     assert_eq!(noted(&db.store).await, 1);
@@ -57,7 +57,7 @@ async fn chats_are_of_one_customer_by_address_or_number(db: Db) {
     assert_eq!(others(&ada, email, None).await, [at_work.conversation_id]);
     assert_eq!(others(&at_work, email, phone).await, [called.conversation_id, ada.conversation_id]);
     assert_eq!(others(&ben, Some("ben@example.com"), None).await, []);
-    assert_eq!(others(&nobody, None, None).await, [], "nothing is shared by having nothing");
+    assert_eq!(others(&nobody, None, None).await, [], "missing contact details never match");
 }
 
 async fn numbers_without_a_country_are_looked_at_again_when_the_company_moves(db: Db) {

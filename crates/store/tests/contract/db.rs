@@ -206,7 +206,7 @@ impl Db {
     }
 }
 
-/// [`Db::number`], on any PostgreSQL.
+/// Like [`Db::query_i64`], for any PostgreSQL URL.
 pub async fn number_on_postgres(url: &str, sql: &str) -> i64 {
     use diesel_async::RunQueryDsl as _;
     let mut connection = AsyncPgConnection::establish(url).await.unwrap();

@@ -42,8 +42,8 @@ async fn a_message_set_aside_is_kept_whole(db: Db) {
 async fn its_event_counts_as_recorded(db: Db) {
     let event_id = EventId::mint(&db.clock);
     db.store.add_dead_letter("notifier", &broken(&db, Some(event_id))).await.unwrap();
-    assert!(recorded(&db, event_id).await, "so the outbox does not publish it for ever");
-    // The broker may redeliver it before it gets the acknowledgement.
+    assert!(recorded(&db, event_id).await, "otherwise the outbox would republish it forever");
+    // The broker may redeliver the message before it receives the ack.
     db.store.add_dead_letter("notifier", &broken(&db, Some(event_id))).await.unwrap();
     assert_eq!(db.count("inbox").await, 1);
 }

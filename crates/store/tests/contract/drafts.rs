@@ -23,7 +23,7 @@ use crate::db::Db;
 pub fn any_hash() -> TokenHash {
     let (one, other) = (Uuid::new_v4(), Uuid::new_v4());
     let bytes: Vec<u8> = one.as_bytes().iter().chain(other.as_bytes()).copied().collect();
-    TokenHash::from_bytes(bytes.try_into().expect("twice sixteen bytes"))
+    TokenHash::from_bytes(bytes.try_into().expect("two UUIDs are 32 bytes"))
 }
 
 /// An event whose payload contains its message's sequence number.
@@ -75,7 +75,7 @@ pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessa
     AppendMessage { urgent_event: Some(pending_event(&db.clock, "urgent_chat")), ..append(db, to, body) }
 }
 
-/// A client's retry of the same request, to which the server gives new ids.
+/// A client retry of the same request, with new server-generated IDs.
 pub fn start_again(clock: &dyn Clock, first: &StartConversation) -> StartConversation {
     StartConversation {
         conversation_id: ConversationId::mint(clock),
@@ -190,7 +190,7 @@ pub async fn planned(db: &Db, rows: Vec<NewDelivery>) {
         let person = Recipient { id: person.id, phone, ..recipient(db, person.role, 0) };
         db.store.add_recipient(&person, &db.entry("recipient.add")).await.unwrap();
     }
-    let event_id = rows.first().expect("something to plan").event_id;
+    let event_id = rows.first().expect("rows should not be empty").event_id;
     let recorded =
         db.store.record_events("notifier", &[event_id], db.now(), &|_, _, _| rows.clone()).await.unwrap();
     assert_eq!(recorded.len(), 1);

@@ -1,4 +1,4 @@
-//! Erasing a customer leaves no trace of them and affects nobody else.
+//! Erasing a customer removes all their data and affects no one else.
 
 use deskbell_domain::delivery::{NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
@@ -96,7 +96,7 @@ async fn two_at_night(db: &Db, owner: &Recipient) -> [StartConversation; 2] {
     chats
 }
 
-/// A bundle about two conversations, then the one whose delivery carries it, then the other.
+/// Returns a bundle for two chats, the chat that owns its delivery, and the other chat.
 async fn shared_text(db: &Db, owner: &Recipient) -> (ClaimedAttempt, StartConversation, StartConversation) {
     let [ada, ben] = two_at_night(db, owner).await;
     let [text] = <[_; 1]>::try_from(claimed(db).await).unwrap();
@@ -116,7 +116,7 @@ async fn whoever_shares_a_text_is_told_of_if_it_has_to_be_sent_once_more(db: Db)
             db.advance_s(3_600);
             let [again] = <[_; 1]>::try_from(claimed(&db).await).unwrap();
             assert_eq!(again.delivery.conversation_id, Some(other.conversation_id));
-            assert_eq!(again.body, "To Person 1", "it is about nobody else");
+            assert_eq!(again.body, "To Person 1", "retry mentions only the remaining customer");
             db.store.apply(SENDER, &[accepted(&db, again.attempt_id)]).await.unwrap();
         }
         erase(&db, &[&other]).await;
@@ -134,14 +134,14 @@ async fn a_text_about_others_too_is_theirs_but_says_nothing_any_more(db: Db) {
         erase(&db, &[gone]).await;
         let (attempt, delivery) = db.store.attempt(text.attempt_id).await.unwrap().unwrap();
         assert_eq!((&*attempt.body, delivery.conversation_id), ("", Some(left.conversation_id)));
-        assert_eq!(claimed(&db).await, [], "nobody is texted because of it");
+        assert_eq!(claimed(&db).await, [], "erasing sends no texts");
 
         let (token, browser) = (TokenHash::from_bytes(link_hash(&text.delivery)), any_hash());
         let used = db.store.open_link(token, browser, db.now(), &|_, _| db.entry("link.open")).await.unwrap();
         assert!(matches!(used, LinkUse::Spent(_)), "{used:?}");
         let opened = db.store.opened_chats(browser, db.now()).await.unwrap();
         let opened: Vec<_> = opened.iter().map(|chat| chat.conversation_id).collect();
-        assert_eq!(opened, [left.conversation_id], "the link opens the chat that is left");
+        assert_eq!(opened, [left.conversation_id], "link opens the remaining chat");
         erase(&db, &[left]).await;
         db.advance_s(7_200);
     }
@@ -171,7 +171,7 @@ async fn a_question_that_names_them_goes(db: Db) {
         db.advance_s(60);
     }
     erase(&db, &[&ada]).await;
-    assert_eq!(db.count("deliveries").await, 2, "others may be called nearly the same");
+    assert_eq!(db.count("deliveries").await, 2, "prompts with similar names are kept");
 }
 
 async fn several_chats_go_together_or_not_at_all(db: Db) {
@@ -179,6 +179,6 @@ async fn several_chats_go_together_or_not_at_all(db: Db) {
         (started(&db, "Hello").await, started(&db, "Hello").await, started(&db, "Hello").await);
     assert_eq!(erase(&db, &[&one, &other]).await, 2);
     assert_eq!(erase(&db, &[&one, &other]).await, 0);
-    assert_eq!(db.count("audit").await, 1, "what was gone already is no news");
+    assert_eq!(db.count("audit").await, 1, "repeat erasure isn't audited");
     assert!(db.store.conversation(left.conversation_id).await.unwrap().is_some());
 }

@@ -50,7 +50,7 @@ async fn after_a_failover_the_server_that_takes_writes_is_found() {
         }
     };
     becomes_a_copy(&servers[0]);
-    wait_until("nothing is written to the old one", SOON, async || {
+    wait_until("writes move to the new primary", SOON, async || {
         store.beat("after", START).await.is_ok() && store.heartbeats().await.unwrap().len() == 1
     })
     .await;
@@ -59,7 +59,7 @@ async fn after_a_failover_the_server_that_takes_writes_is_found() {
 
     // Reads still work when no server accepts writes.
     becomes_a_copy(&servers[1]);
-    wait_until("nothing is written anywhere", SOON, async || store.beat("later", START).await.is_err()).await;
+    wait_until("writes fail on both servers", SOON, async || store.beat("later", START).await.is_err()).await;
     let refusal = store.check_writes().unwrap_err().to_string();
     assert!(refusal.contains("read-only"), "{refusal}");
     store.heartbeats().await.unwrap();

@@ -1,4 +1,4 @@
-//! Delayed notices follow the state at sending time, not at planning time.
+//! Deferred notices use the state at send time, not at planning time.
 
 use std::time::Duration;
 
@@ -45,7 +45,7 @@ on_both_databases![
     what_a_flood_held_back_wakes_nobody,
 ];
 
-/// Plans notices of one chat to the owner, due in a minute.
+/// Plans notices to the owner about one chat, due in a minute.
 async fn held(db: &Db, owner: &Recipient, chat: &StartConversation, kinds: &[NoticeKind]) {
     for kind in kinds {
         let planned_one = NewDelivery {
@@ -91,10 +91,10 @@ async fn a_text_that_may_have_arrived_does_not_count_as_not_sent(db: Db) {
     assert_eq!(applied(&db, not_found(&db, first.attempt_id)).await, DeliveryState::Ready);
     db.store.reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
 
-    assert!(claimed(&db).await.is_empty(), "nobody waits any more");
+    assert!(claimed(&db).await.is_empty(), "customer is no longer waiting");
     let ended = stored(&db, &first).await;
     assert_eq!((ended.state, ended.reason), (DeliveryState::Unknown, Some(DeliveryReason::Answered)));
-    assert_eq!(db.store.notice_health(db.now()).await.unwrap().unknown, 0, "nobody has to see to it");
+    assert_eq!(db.store.notice_health(db.now()).await.unwrap().unknown, 0, "delivery needs no review");
 }
 
 async fn the_number_of_today_is_texted(db: Db) {
@@ -109,7 +109,7 @@ async fn the_number_of_today_is_texted(db: Db) {
     let [attempt] = <[_; 1]>::try_from(claimed(&db).await).unwrap();
     assert_eq!(attempt.delivery.phone, "+14155559999");
     let (_, stored) = db.store.attempt(attempt.attempt_id).await.unwrap().unwrap();
-    assert_eq!(stored.phone, "+14155559999", "and the log says so");
+    assert_eq!(stored.phone, "+14155559999", "delivery log shows the new number");
 }
 
 async fn whoever_left_the_list_is_not_texted(db: Db) {
@@ -136,7 +136,7 @@ async fn the_latest_about_a_chat_stands_for_the_others(db: Db) {
     held(&db, &owner, &chat, &[URGENT_CHAT, NEW_CHAT, NEW_CHAT]).await;
     db.advance_s(60);
     let sent: Vec<_> = claimed(&db).await.iter().map(|attempt| attempt.delivery.kind).collect();
-    assert_eq!(sent, [URGENT_CHAT, NEW_CHAT], "an emergency is never crowded out");
+    assert_eq!(sent, [URGENT_CHAT, NEW_CHAT], "urgent notice isn't superseded");
     assert_eq!(reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Overtaken)]);
 }
 
@@ -160,7 +160,7 @@ async fn quiet_hours_that_are_over_hold_nothing_back(db: Db) {
     assert_eq!(sent_after_a_look().await, 0);
 
     db.save_settings(&NotificationSettings { daily_cap_segments: 400, ..quiet }, 1).await.unwrap();
-    assert_eq!(sent_after_a_look().await, 0, "they are not over");
+    assert_eq!(sent_after_a_look().await, 0, "quiet hours still apply");
 
     let sleeps_on_sundays = |person: &mut Recipient| {
         let weekly = json!({ "sunday": [{ "from": "08:00", "to": "12:00" }] });
@@ -211,7 +211,7 @@ async fn what_was_sent_meanwhile_stands_for_what_had_to_wait(db: Db) {
     let [sent] = <[_; 1]>::try_from(claimed(&db).await).unwrap();
     db.store.apply(SENDER, &[accepted(&db, sent.attempt_id)]).await.unwrap();
     db.advance_s(60);
-    assert_eq!(claimed(&db).await, [], "the phone has rung for it");
+    assert_eq!(claimed(&db).await, [], "recipient was already notified");
     assert_eq!(reasons(&db, chat.conversation_id).await, [Some(DeliveryReason::Overtaken)]);
 }
 
@@ -231,7 +231,7 @@ async fn what_was_held_back_for_somebody_is_one_text(db: Db) {
     assert!(matches!(used, LinkUse::Spent(_)), "{used:?}");
     for chat in &chats {
         let opened = db.store.opened_chat(browser, chat.conversation_id, db.now()).await.unwrap();
-        assert!(opened.is_some(), "the link opens each of them");
+        assert!(opened.is_some(), "link opens every bundled chat");
     }
 }
 
@@ -308,7 +308,11 @@ async fn a_flood_of_chats_is_a_text_every_two_minutes(db: Db) {
     planned_many(&db, &owner, NEW_CHAT, 1).await;
     planned_many(&db, &owner, URGENT_CHAT, 1).await;
     planned_many(&db, &manager, NEW_CHAT, 1).await;
-    assert_eq!(bodies(&db).await, ["To Person 1", "To Person 2"], "the emergency, and who was left alone");
+    assert_eq!(
+        bodies(&db).await,
+        ["To Person 1", "To Person 2"],
+        "urgent notices and other recipients aren't throttled"
+    );
     db.advance_s(119);
     planned_many(&db, &owner, NEW_CHAT, 1).await;
     assert_eq!(bodies(&db).await, [""; 0]);

@@ -58,7 +58,7 @@ pub(crate) async fn save(
     entry: &AuditEntry,
 ) -> QueryResult<Option<Device>> {
     in_transaction!(conn, async |conn| {
-        // A no-op update takes the row lock, for two tabs that hand in the same device.
+        // A no-op update takes the row lock, in case two tabs register the same device.
         diesel::update(users::table.find(user)).set(users::name.eq(users::name)).execute(conn).await?;
         let (replaced, others): (Vec<_>, Vec<_>) = (of_user(conn, user).await?.into_iter())
             .partition(|known| known.session == device.session || known.endpoint == device.endpoint);

@@ -1,4 +1,4 @@
-//! What becomes of an alert, and of the text that waits behind it.
+//! Tracks push notifications and their fallback texts.
 
 use deskbell_domain::delivery::{CALL, Delivery, PUSH};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, EventId, RecipientId, Timestamp, UserId};
@@ -81,7 +81,8 @@ pub(crate) async fn note_taken(
     Ok(())
 }
 
-/// The calls that wait, and the texts whose alert has been due. A look at night does not take back the text of the morning.
+/// Returns pending calls, and texts whose push was already due. Viewing a chat at night doesn't cancel the
+/// morning's text.
 async fn behind_alerts(conn: &mut Conn, chat: ConversationId, now: Timestamp) -> QueryResult<Vec<Delivery>> {
     let waiting: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq(chat).and(deliveries::state.eq("ready")))
@@ -104,7 +105,8 @@ async fn recipient_of(conn: &mut Conn, person: Assignee) -> QueryResult<Option<R
     }
 }
 
-/// The claim drops it. One row a statement holds no lock while it waits for another.
+/// Flags the delivery so the next claim drops it. Updates one row at a time to avoid holding a lock while
+/// waiting for another.
 async fn take_back(
     conn: &mut Conn,
     id: DeliveryId,
@@ -115,7 +117,7 @@ async fn take_back(
     diesel::update(deliveries::table.find(id)).set(seen).execute(conn).await.map(drop)
 }
 
-/// Makes the texts behind an alert that failed due, also those of its bundle. A locked one goes at its own time.
+/// Makes the fallback texts for a failed push and its bundle due now. Locked rows keep their schedule.
 pub(crate) async fn hasten_texts(conn: &mut Conn, alert: DeliveryId, now: Timestamp) -> QueryResult<()> {
     let told: Vec<(EventId, Option<RecipientId>)> = deliveries::table
         .filter(deliveries::id.eq(alert).or(deliveries::told_with.eq(alert)))

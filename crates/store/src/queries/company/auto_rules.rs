@@ -1,4 +1,4 @@
-//! Automatic answers, stored as a section of the settings.
+//! Auto-reply rules, stored as a settings section.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::auto_answer::{AutoAnswers, AutoRules};

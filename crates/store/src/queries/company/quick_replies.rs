@@ -30,7 +30,7 @@ pub(crate) async fn change(
     version: i64,
     entry: &AuditEntry,
 ) -> QueryResult<Option<i64>> {
-    let document = SqlJson(serde_json::to_value(replies).expect("texts and ids are plain JSON"));
+    let document = SqlJson(serde_json::to_value(replies).expect("quick replies serialize to JSON"));
     in_transaction!(conn, async |conn| {
         let at_version =
             table::table.filter(table::section.eq(QUICK_REPLIES)).filter(table::version.eq(version));

@@ -32,13 +32,13 @@ pub(crate) async fn settings(conn: &mut impl PipelinedConn) -> QueryResult<Versi
     Ok(VersionedSettings { settings: read_settings(document.0), version })
 }
 
-/// When the settings or a recipient last changed; `None` if never.
+/// When the settings or a recipient last changed, or `None` if never.
 pub(crate) async fn changed_at(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::updated_at);
     stored.first(conn).await.optional()
 }
 
-/// For work that one process at a time may do.
+/// Locks the settings row to serialize work across processes.
 pub(crate) async fn lock(conn: &mut Conn) -> QueryResult<()> {
     let stored = table::table.filter(table::section.eq(NOTIFICATIONS)).select(table::version);
     locked!(stored).load::<i64>(conn).await.map(drop)
@@ -70,7 +70,7 @@ pub(crate) async fn section<T: Default + Serialize + DeserializeOwned>(
     Ok(stored.map(|(document, version)| (read_settings(document.0), version)).unwrap_or_default())
 }
 
-/// Like `save_section`, with its line in the audit log.
+/// Like `save_section`, but also writes an audit entry.
 pub(crate) async fn change_section<T: Default + Serialize + DeserializeOwned + Sync>(
     conn: &mut Conn,
     section: &str,
@@ -147,7 +147,7 @@ pub(crate) async fn is_anybody_told(conn: &mut Conn) -> QueryResult<bool> {
     Ok(is_enabled && recipients::list(conn).await?.iter().any(Recipient::is_texted))
 }
 
-/// When texting becomes possible, notifies at once about all waiting customers.
+/// If texting just became possible, notifies staff about all waiting customers immediately.
 pub(crate) async fn tell_of_all_who_wait(conn: &mut Conn, was_told: bool, now: Timestamp) -> QueryResult<()> {
     if !was_told && is_anybody_told(conn).await? {
         waits::look_at_all(conn, now).await?;
@@ -155,7 +155,8 @@ pub(crate) async fn tell_of_all_who_wait(conn: &mut Conn, was_told: bool, now: T
     Ok(())
 }
 
-/// Writes the initial settings and recipients; false if settings exist. Of concurrent callers, one wins.
+/// Writes the initial settings and recipients. Returns false if settings exist, so only one concurrent caller
+/// wins.
 pub(crate) async fn seed(
     conn: &mut Conn,
     settings: &NotificationSettings,

@@ -1,4 +1,4 @@
-//! Site settings, the websites that load the chat, and segment usage.
+//! Widget settings, widget installations, and SMS segment usage.
 
 use std::collections::BTreeMap;
 
@@ -76,7 +76,7 @@ async fn rename(conn: &mut Conn, change: &SiteChange<'_>, known: VersionedSettin
     }
 }
 
-/// Over the limit, websites that may not use the chat are evicted first.
+/// When over the limit, evicts disallowed websites first.
 pub(crate) async fn note_installation(conn: &mut Conn, seen: &WidgetLoad) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let now = seen.at;

@@ -1,4 +1,4 @@
-//! The question after a chat, and customers whom the website vouches for.
+//! Post-chat ratings and verified customer identities.
 
 use std::collections::HashMap;
 

@@ -33,7 +33,7 @@ pub(crate) async fn list(conn: &mut Conn) -> QueryResult<Vec<Hook>> {
     Ok(hooks::table.order(hooks::id).load::<Row>(conn).await?.into_iter().map(read).collect())
 }
 
-/// All that chat-api and the notifier may read of hooks.
+/// The only webhook data that chat-api and the notifier are allowed to read.
 pub(crate) async fn listeners(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Listener>> {
     let on = hooks::table.filter(hooks::off_reason.is_null()).select((hooks::id, hooks::events));
     let on: Vec<(HookId, String)> = on.load(conn).await?;
@@ -44,7 +44,7 @@ pub(super) async fn lock(conn: &mut Conn, id: HookId) -> QueryResult<Option<Hook
     Ok(locked!(hooks::table.find(id)).load::<Row>(conn).await?.pop().map(read))
 }
 
-/// What waits for a hook that is off is given up.
+/// Saving a disabled webhook cancels its pending jobs.
 pub(super) async fn save(conn: &mut Conn, hook: &Hook) -> QueryResult<()> {
     let names: Vec<&str> = hook.events.iter().map(|event| event.as_str()).collect();
     let values = (

@@ -1,4 +1,4 @@
-//! Sending webhooks and transcripts: at least once, and always under the same id.
+//! Job queue for webhooks and transcripts. Delivery is at least once, with a stable ID.
 
 use deskbell_domain::connections::hook::{OffReason, PAUSE_MAX, TEST, retry_at};
 use deskbell_domain::notices::kind::NoticeKind;
@@ -37,7 +37,7 @@ pub(crate) async fn list(conn: &mut Conn, filter: &OutgoingFilter, limit: i64) -
     query.order(table::id.desc()).limit(limit).load(conn).await
 }
 
-/// Also what a clock that was ahead has put off.
+/// Also matches jobs scheduled too far out by a clock that was ahead.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn is_due(now: Timestamp) -> _ {
     let latest: Timestamp = now.plus(PAUSE_MAX + CLOCK_SKEW_MAX);
@@ -63,7 +63,7 @@ pub(crate) async fn claim(
         due.filter(table::hook_id.is_null())
     };
     let ids: Vec<OutgoingId> = due.load(conn).await?;
-    // Of two processes, the second finds them no longer due.
+    // Recheck `is_due` so that only one process claims each job.
     diesel::update(table::table.filter(table::id.eq_any(ids)).filter(is_due(now)))
         .set((table::attempts.eq(table::attempts + 1), table::next_at.eq(lease_until)))
         .returning(Outgoing::as_returning())
@@ -86,7 +86,7 @@ pub(crate) async fn settle(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         let (now, has_failed, is_test) = (clock.now(), tried.error.is_some(), sent.event == TEST);
-        // The hook is locked before its rows, as when it is edited.
+        // Lock the webhook before its jobs, in the same order as edits do.
         let mut hook = match sent.hook_id {
             Some(id) => hooks::lock(conn, id).await?,
             None => None,

@@ -1,4 +1,4 @@
-//! Plans webhooks and transcripts, in the transaction of the change that causes them.
+//! Queues webhook and transcript jobs in the same transaction as the change that triggers them.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -78,7 +78,8 @@ pub(super) async fn event(
     tell(conn, &listeners, event, chat, now).await
 }
 
-/// Every event has a delivery, also if nobody is texted. Without listeners this costs no query.
+/// Queues webhooks for planned deliveries, which exist even if no one is texted. Runs no query without
+/// listeners.
 pub(crate) async fn with_notices(
     conn: &mut Conn,
     listeners: &[Listener],
@@ -95,7 +96,7 @@ pub(crate) async fn with_notices(
     Ok(())
 }
 
-/// After a person has closed the chat, which is locked.
+/// Runs after a person closes the chat. The chat must be locked.
 pub(crate) async fn closed(
     conn: &mut Conn,
     id: ConversationId,
@@ -117,7 +118,7 @@ pub(crate) async fn closed(
     event(conn, HookEvent::Closed, id, now).await
 }
 
-/// A chat that is blocked does not count as answered.
+/// Always false for a blocked chat.
 pub(super) async fn is_answered(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
     Ok(conversation::find(conn, id)
         .await?
@@ -160,11 +161,11 @@ pub(crate) async fn ask(
             .await?;
         let is_to = |to: &Option<String>| to.as_deref() == Some(address);
         let of_chat = || today.iter().filter(|(chat, _, at)| *chat == Some(id) && now.since(*at) < HOUR);
-        // A request that is repeated because its answer was lost.
+        // Treat this as a retry after a lost response.
         if of_chat().any(|(_, to, at)| is_to(to) && now.since(*at) < REPEATED_WITHIN) {
             return Ok(TranscriptAsked::OnItsWay);
         }
-        // Whether an address has unsubscribed is not for a visitor to find out.
+        // Don't reveal to visitors whether an address has unsubscribed.
         if of_chat().count() >= OF_CHAT_AN_HOUR
             || today.len() >= ASKED_A_DAY
             || today.iter().filter(|(chat, ..)| *chat == Some(id)).count() >= OF_CHAT_A_DAY

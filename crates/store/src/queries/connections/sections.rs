@@ -1,4 +1,4 @@
-//! Two sections of the settings.
+//! Post-chat and identity verification settings.
 
 use deskbell_domain::connections::AfterChat;
 use deskbell_domain::connections::secrets::Secrets;

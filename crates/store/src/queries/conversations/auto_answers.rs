@@ -1,4 +1,4 @@
-//! Automatic answers. They take a number in the chat, and leave its wait and its place in the list as they are.
+//! Auto-replies use a sequence number, but don't end the customer's wait or reorder the inbox.
 
 use std::time::Duration;
 
@@ -35,7 +35,7 @@ pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryRes
         .await
 }
 
-/// What was said is read under the chat's lock, so two processes say it once.
+/// Reads earlier auto-replies under the chat's lock, so concurrent processes can't send duplicates.
 pub(crate) async fn look(
     conn: &mut Conn,
     id: ConversationId,
@@ -110,7 +110,7 @@ pub(crate) async fn just_said(
         .await
 }
 
-/// `None` unless the customer waits and nobody has the chat.
+/// Returns `None` unless the customer is waiting and the chat is unassigned.
 async fn facts(conn: &mut Conn, chat: &Conversation, safety_seq: i64) -> QueryResult<Option<AutoFacts>> {
     let is_left_alone =
         chat.status != ConversationStatus::Closed && !chat.is_blocked && chat.assignee().is_none();
@@ -138,7 +138,7 @@ async fn facts(conn: &mut Conn, chat: &Conversation, safety_seq: i64) -> QueryRe
     }))
 }
 
-/// A notice that went in a bundle counts as its bundle does. A mail wakes nobody.
+/// A bundled notice uses its bundle's state. Emails don't count because they won't wake anyone.
 async fn is_alerted(conn: &mut Conn, id: ConversationId, since: Timestamp) -> QueryResult<bool> {
     let notices: Vec<(DeliveryId, Option<DeliveryId>)> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
@@ -163,7 +163,7 @@ async fn write(
     clock: &dyn Clock,
 ) -> QueryResult<Message> {
     let seq = chat.last_seq + 1;
-    // A chat that was read stays read.
+    // Don't mark a read chat as unread.
     let seen = if chat.seen_by_agent >= chat.last_seq { seq } else { chat.seen_by_agent };
     diesel::update(conversations::table.find(chat.id))
         .set((conversations::last_seq.eq(seq), conversations::seen_by_agent.eq(seen)))
@@ -185,13 +185,13 @@ async fn write(
         .await
 }
 
-/// The last of the automatic answers that directly follow `seq`, or else `seq`: who has seen that has missed nothing.
+/// Advances `seq` past the auto-replies that directly follow it, so they don't count as unread.
 pub(crate) async fn pass_over(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<i64> {
     let near = between(conn, id, seq, seq.saturating_add(i64::from(A_DAY_MAX) + 1)).await?;
     Ok(near.into_iter().fold(seq, |last, next| if next - 1 == last { next } else { last }))
 }
 
-/// The numbers of the automatic answers after `after`, up to `last`.
+/// Returns the sequence numbers of auto-replies in `(after, last]`.
 pub(crate) async fn between(
     conn: &mut Conn,
     id: ConversationId,

@@ -1,5 +1,5 @@
-//! Blocked chats and numbers. A chat is blocked together with the number that started it by text. A number typed
-//! into a chat is left alone, even if it has texted back: a spammer can type anybody's.
+//! Blocked chats and numbers. Blocking a chat also blocks the number that started it by text. A number typed
+//! into a chat isn't blocked, even if it texted back, because a spammer can type anyone's.
 
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;

@@ -97,7 +97,7 @@ struct LockedConversation {
 }
 
 impl LockedConversation {
-    /// Ignores a disabled user, so that others can take the conversation.
+    /// Ignores a disabled user so that others can claim the conversation.
     async fn assignee(&self, conn: &mut Conn) -> QueryResult<Option<Assignee>> {
         match (self.assignee, self.taker) {
             (Some(user), _) => Ok((!users::is_disabled(conn, user).await?).then_some(Assignee::User(user))),
@@ -176,7 +176,7 @@ async fn claim_by_link(
     postpone_reminder(conn, id, held, now).await
 }
 
-/// A recipient who answers by link takes the conversation if it is unassigned.
+/// Claims an unassigned conversation for a recipient who replies by link.
 pub(crate) async fn claim_by_link_if_free(
     conn: &mut Conn,
     id: ConversationId,
@@ -194,7 +194,7 @@ pub(crate) async fn claim_by_link_if_free(
     Ok(())
 }
 
-/// Marks the conversation as taken, which delays the next reminder.
+/// Marks the conversation as claimed, which delays the next reminder.
 async fn postpone_reminder(
     conn: &mut Conn,
     id: ConversationId,
@@ -214,7 +214,7 @@ async fn postpone_reminder(
         .await
 }
 
-/// When to send a reminder if the customer is still waiting in a taken conversation.
+/// When to send a reminder if the customer is still waiting in a claimed conversation.
 async fn reminder_while_taken(
     conn: &mut Conn,
     held: &LockedConversation,
@@ -226,7 +226,7 @@ async fn reminder_while_taken(
     Ok(settings::settings(conn).await?.settings.taken_reminder_at(now))
 }
 
-/// Unassigns the conversation. It goes back to `waiting` if an answer is due.
+/// Unassigns the conversation. It goes back to `waiting` if it needs a reply.
 async fn release(
     conn: &mut Conn,
     id: ConversationId,
@@ -256,7 +256,7 @@ async fn wait(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResul
         .await
 }
 
-/// Ends the wait as an answer would, without a message.
+/// Ends the wait as a reply would, without adding a message.
 async fn end_wait(conn: &mut Conn, id: ConversationId, held: &LockedConversation) -> QueryResult<usize> {
     if held.status == ConversationStatus::Closed {
         return Ok(0);
@@ -320,7 +320,7 @@ async fn reopen(
 /// Releases all of a person's conversations; closed ones keep their assignee.
 pub(crate) async fn release_all(conn: &mut Conn, holder: Assignee, now: Timestamp) -> QueryResult<()> {
     let (user, phone) = ids_of(holder);
-    // Id order, the same lock order as ingest.
+    // Lock in ID order, as ingest does.
     let kept: Vec<ConversationId> = table::table
         .filter(dsl::assignee_id.eq(user).or(dsl::assignee_id.is_null().and(dsl::taker_id.eq(phone))))
         .filter(dsl::status.eq_any(["waiting", "open"]))

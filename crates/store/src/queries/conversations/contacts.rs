@@ -1,4 +1,4 @@
-//! Changes to a customer's name, number and mail address after the chat began.
+//! Updates a customer's name, phone number, and email address during a chat.
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::body::mailable;
@@ -17,7 +17,7 @@ use crate::model::conversation::Conversation;
 use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
 use crate::schema::{conversations, customer_reach, messages};
 
-/// Stops a customer from having each answer sent to a different stranger.
+/// Stops a customer from having each reply sent to a different stranger.
 const CORRECTIONS_MAX: i32 = 3;
 
 pub(crate) async fn change_by_visitor(
@@ -63,13 +63,13 @@ pub(crate) async fn change_by_company(
     .await
 }
 
-/// A person who has texted is owed the answer, and may not be the one in the chat window.
+/// Replies must keep going to the person who texted, who may not be the one using the widget.
 async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
     let texts = messages::table.filter(messages::conversation_id.eq(id)).filter(messages::via.is_not_null());
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
 
-/// A different spelling of the same number is not a replacement.
+/// Reformatting the same number doesn't count as replacing it.
 fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
     let number = |typed: &Option<String>| dialled(typed.as_deref()?, change.country);
     chat.phone.is_some()

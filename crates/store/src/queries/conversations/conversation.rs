@@ -145,7 +145,8 @@ async fn is_overtaken(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResu
     Ok(has_news || closed.count().get_result::<i64>(conn).await? > 0)
 }
 
-/// Stores an answer in the caller's transaction, with no duplicate check. `None` if there is no such chat.
+/// Stores a reply in the caller's transaction, with no duplicate check. Returns `None` if the chat doesn't
+/// exist.
 pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
     match next_seq(conn, reply.conversation_id, reply.now).await? {
         Some(seq) => write_reply(conn, reply, seq).await.map(Some),
@@ -199,7 +200,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
         .await
 }
 
-/// Answering also marks all earlier messages as seen.
+/// Replying also marks all earlier messages as seen.
 async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
     let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row)

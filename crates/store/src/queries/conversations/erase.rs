@@ -22,13 +22,13 @@ use crate::sql::{SqlJson, substr};
 
 /// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;
-/// Enough of a message to cover the excerpt shown in a question.
+/// Enough of a message to cover the excerpt in a choice prompt.
 const LABELLED_CHARS: i32 = 60;
-/// Excerpt length in stored questions of the older format, which has no names.
+/// Excerpt length in legacy choice prompts, which have no names.
 const WORDS_ALONE_CHARS: usize = 14;
 const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 
-/// Mail address and phone number, as typed.
+/// Email address and phone number, as entered.
 type Contact = (Option<String>, Option<String>);
 
 macro_rules! payload_contains {
@@ -75,7 +75,7 @@ pub(crate) async fn erase(
     .await
 }
 
-/// The labels (name or excerpt) for these customers in questions that ask a recipient whom an answer is for.
+/// Returns these customers' labels (name or excerpt) in the prompts that ask staff who a reply is for.
 async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<String>> {
     let said: Vec<(Option<String>, files::Said)> = messages::table
         .inner_join(conversations::table)
@@ -135,8 +135,8 @@ fn names(payload: &[u8], text: &str) -> bool {
     found.into_iter().any(|(at, _)| at == 0 || !payload[at - 1].is_ascii_alphanumeric())
 }
 
-/// Deletes questions that offer one of these customers. Unsent ones stay, since answers to other customers may
-/// depend on them.
+/// Deletes prompts that list one of these customers. Unsent prompts stay because replies to other customers
+/// may depend on them.
 async fn erase_questions(conn: &mut Conn, keys: Vec<ConversationId>, labels: Vec<String>) -> QueryResult<()> {
     let is_question = deliveries::kind.eq(NoticeKind::AnswerReceipt.as_str());
     diesel::update(deliveries::table.filter(is_question))
@@ -202,7 +202,7 @@ async fn hand_over_texts(
             .select(deliveries::id)
             .load(conn)
             .await?;
-        // Prefer the heir with the fewest attempts, since its own are deleted with it.
+        // Prefer the successor with the fewest attempts, since those are deleted with it.
         let heir = lock_deliveries(conn, companions).await?.into_iter().min_by_key(|heir| heir.attempts);
         if let Some(heir) = heir {
             hand_over(conn, text.id, heir.id).await?;
@@ -211,7 +211,7 @@ async fn hand_over_texts(
     Ok(())
 }
 
-/// Makes delivery `text` stand for the notice of `heir`, and deletes `heir`.
+/// Moves the notice from `successor` onto the delivery `text`, then deletes `successor`.
 async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> QueryResult<()> {
     let about = (
         deliveries::event_id,
@@ -260,7 +260,7 @@ async fn hand_over_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryRes
     Ok(())
 }
 
-/// Whether a question has this customer among its numbered choices: `1 Ada, 2 Ben`.
+/// Whether a prompt lists this customer among its numbered choices: `1 Ada, 2 Ben`.
 fn offers(question: &str, label: &str) -> bool {
     question.match_indices(label).any(|(at, _)| {
         let (before, behind) = (&question[..at], &question[at + label.len()..]);

@@ -1,4 +1,4 @@
-//! "Remind me": a user's own follow-ups, and the notice when one is due.
+//! Personal follow-up reminders ("Remind me") and their notifications.
 
 use deskbell_domain::notices::hand_over::Occasion;
 use deskbell_domain::phone::Country;
@@ -71,7 +71,7 @@ pub(crate) async fn remind(
 ) -> QueryResult<()> {
     let FollowUp { conversation_id: id, user_id, due_at } = follow_up;
     in_transaction!(conn, async |conn| {
-        // Otherwise an erasure could miss the notice, which has the customer's name.
+        // Without the lock, a concurrent erasure could miss the notice, which contains the customer's name.
         change::lock(conn, id).await?;
         let event_id = EventId::mint(clock);
         let untold =

@@ -1,4 +1,4 @@
-//! Hands a conversation to a colleague, in one transaction with their notice.
+//! Assigns a conversation to a teammate and queues their notification in one transaction.
 
 use deskbell_domain::delivery::{Delivery, NewDelivery};
 use deskbell_domain::notices::hand_over::Occasion;
@@ -49,7 +49,7 @@ pub(super) struct Told<'a> {
     pub(super) to: Assignee,
     pub(super) is_at_desk: bool,
     pub(super) occasion: Occasion<'a>,
-    /// The notices are dropped when they are due, unless the hand-over or follow-up still has this id.
+    /// The notices are only sent if the assignment or follow-up still has this ID when they're due.
     pub(super) event_id: EventId,
 }
 

@@ -27,7 +27,7 @@ const PREVIEW_CHARS: i32 = 120;
 /// repeat its condition.
 const NEEDS_ANSWER: &str = "conversations.waiting_since IS NOT NULL AND conversations.status <> 'closed'";
 
-/// The customer was answered but not reached.
+/// Staff replied, but the reply wasn't delivered.
 const ONLY_UNREACHED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
     AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
 
@@ -139,13 +139,13 @@ fn is_answered() -> _ {
         .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
 }
 
-/// Taking a conversation by link counts only while it is open.
+/// A claim by link only counts while the conversation is open.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn has_no_taker() -> _ {
     conversations::taker_id.is_null().or(conversations::status.ne("open"))
 }
 
-/// Assigned to the user, or taken by link on their phone.
+/// Assigned to the user, or claimed by link from their phone.
 #[diesel::dsl::auto_type(no_type_alias)]
 fn is_with(user: UserId, phone: RecipientId) -> _ {
     let by_phone = conversations::taker_id.assume_not_null().eq(phone);
@@ -155,7 +155,7 @@ fn is_with(user: UserId, phone: RecipientId) -> _ {
         .or(conversations::assignee_id.is_null().and(conversations::status.eq("open")).and(by_phone))
 }
 
-/// The user's recipient id, or the nil UUID, which matches nobody.
+/// Returns the user's recipient ID, or the nil UUID, which matches no rows.
 async fn phone_of(conn: &mut Conn, user: UserId) -> QueryResult<RecipientId> {
     let phone = recipients::of_user(conn, user).await?;
     Ok(phone.unwrap_or(RecipientId::from_uuid(Uuid::nil())))

@@ -1,4 +1,4 @@
-//! The daily secret and per-network emergency counts.
+//! Per-network limits on urgent chats, and the daily secret for hashing networks.
 
 use deskbell_domain::notices::network::{DailySecret, EmergencyShare, NetworkHash};
 use deskbell_domain::{MessageId, Timestamp};
@@ -42,12 +42,12 @@ pub(crate) async fn count_emergency(
     NewEmergency { message_id, shares, per_hour, now }: &NewEmergency,
 ) -> QueryResult<EmergencyShare> {
     in_transaction!(conn, async |conn| {
-        // Serialize callers, or concurrent ones would all see the share as unused.
+        // Serialize callers, or concurrent ones would all see the quota as unused.
         let _turn: Vec<Timestamp> =
             locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
         let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
         let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
-        // This many recent rows are enough to tell whether any share is used up.
+        // This many recent rows are enough to tell whether any quota is exhausted.
         let most = shares.iter().map(|share| share.times.saturating_mul((*per_hour).max(1))).max();
         let most =
             i64::from(most.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));

@@ -44,7 +44,7 @@ pub(crate) async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
         .await
 }
 
-/// The latest ones, oldest first.
+/// Returns the latest notes, oldest first.
 pub(crate) async fn latest(conn: &mut Conn, id: ConversationId, limit: i64) -> QueryResult<Vec<Note>> {
     let mut notes: Vec<Note> = notes::table
         .filter(notes::conversation_id.eq(id))

@@ -1,4 +1,4 @@
-//! The state of conversations that open chat windows follow.
+//! Conversation state that is streamed to open widgets.
 
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::people::token::TokenHash;

@@ -1,4 +1,4 @@
-//! Until when customers have their chats open.
+//! Tracks whether customers have their chat open.
 
 use std::collections::{HashMap, HashSet};
 

@@ -1,4 +1,4 @@
-//! Groups chats by customer. They are matched by mail address, phone number, or the id that the website has vouched for.
+//! Groups chats by customer, matching on email address, phone number, or verified customer ID.
 
 use deskbell_domain::ConversationId;
 use diesel::QueryResult;
@@ -85,7 +85,7 @@ pub(crate) async fn know(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<(
     .await
 }
 
-/// Numbers without a country code have to be normalized again when the company's country changes.
+/// Numbers without a country code must be normalized again when the business's country changes.
 pub(crate) async fn forget_national_numbers(conn: &mut Conn) -> QueryResult<usize> {
     diesel::update(conversations::table.filter(dsl::phone.not_like("%+%")))
         .set(dsl::known_phone.eq(None::<String>))

@@ -44,7 +44,7 @@ pub(crate) enum SearchIn {
     Customer,
     Notes,
     LatestMessages,
-    /// All messages, by whole words as spelled.
+    /// All messages, matching exact words only.
     WordIndex,
 }
 
@@ -79,7 +79,7 @@ impl SearchIn {
     }
 }
 
-/// Deliveries by their recipient's name, or by the customer of their conversation.
+/// Matches deliveries by recipient name or customer details.
 pub(crate) fn in_deliveries(text: &str) -> Condition<deliveries::table> {
     const OF_CHATS: &str = "deliveries.conversation_id IN (SELECT id FROM conversations WHERE ";
     let search = Search::new(text);

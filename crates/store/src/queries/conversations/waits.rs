@@ -1,4 +1,4 @@
-//! Raises events about customers who are waiting for an answer.
+//! Emits events for customers who are waiting for a reply.
 
 use std::time::Duration;
 
@@ -39,11 +39,11 @@ pub(crate) async fn look(
             (conversation.waiting_since, conversation.urgent_since) = (waiting_since, urgent_since);
             let last_answer = last_answer(conn, id).await?;
             let answered = last_answer.as_ref().map_or(0, |answer| answer.seq);
-            // A recipient answering by SMS has read only what their phone was sent.
+            // A recipient replying by SMS has only read what was texted to them.
             let answered = answered.min(conversation.seen_by_agent);
             let mut unanswered = said_after(conn, id, answered, waiting_since).await?;
             if unanswered.is_empty() {
-                // The wait has outlived an answer, as when the chat was passed on.
+                // The customer is waiting despite a reply, for example after a transfer.
                 unanswered = said_after(conn, id, 0, waiting_since).await?;
             }
             let urgent_message = super::conversation::urgent_message(conn, &conversation).await?;
@@ -69,7 +69,7 @@ pub(crate) async fn look(
     .await
 }
 
-/// Older waits are not raised again.
+/// Older waits aren't rechecked.
 const WAITS_MAX: Duration = Duration::from_secs(3 * 86_400);
 
 /// Makes every wait due now and resets its reminder count.
@@ -87,10 +87,10 @@ pub(crate) async fn look_at_all(conn: &mut Conn, now: Timestamp) -> QueryResult<
         .await
 }
 
-/// After this long, an emergency has had all its steps.
+/// All escalation steps for an urgent chat finish within this time.
 const STEPS_TAKE: Duration = Duration::from_secs(30 * 60);
 
-/// Makes the emergencies that nobody has due now, so that whoever has come on duty hears of them.
+/// Makes unassigned urgent chats due now, so the new on-call person is notified.
 pub(crate) async fn look_at_emergencies(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
     let waiting = conversations::table
         .filter(
@@ -214,8 +214,8 @@ async fn tell(
     events::insert_outbox(conn, event, now, lease_until).await
 }
 
-/// The first message that a recipient answering by SMS cannot know about: it is unread, and newer than their
-/// last notice.
+/// Returns the first message that a recipient replying by SMS can't have seen: it's unread and newer than
+/// their last notice.
 pub(crate) async fn unknown_to_phone(
     conn: &mut Conn,
     conversation: &Conversation,
@@ -229,7 +229,7 @@ pub(crate) async fn unknown_to_phone(
     Ok(said.into_iter().find(|message| message.created_at > told_at && needs_answer(message)))
 }
 
-/// Restarts the wait from a message that the answer did not cover, and makes it due now.
+/// Restarts the wait from a message that the reply didn't cover, and makes it due now.
 pub(crate) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> QueryResult<usize> {
     diesel::update(conversations::table.filter(conversations::id.eq(since.conversation_id)))
         .set((
@@ -241,7 +241,7 @@ pub(crate) async fn go_on(conn: &mut Conn, since: &Message, now: Timestamp) -> Q
         .await
 }
 
-/// Lets a customer who was answered wait again, since their last message.
+/// Marks an answered chat as waiting again, starting from the customer's last message.
 pub(crate) async fn begin_again(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
     let last_words: Option<Timestamp> = messages::table
         .filter(messages::conversation_id.eq(id).and(messages::author.eq(Author::Visitor.as_str())))

@@ -29,7 +29,8 @@ pub(crate) async fn blocked_page(conn: &mut Conn, after: &str) -> QueryResult<Ve
         .await
 }
 
-/// Unlike `silenced::set`, this doesn't take a much later stored time for a clock error: exports can be old.
+/// Unlike `suppressions::set`, doesn't treat a much later stored time as a clock error, because exports can
+/// be old.
 pub(crate) async fn import(
     conn: &mut Conn,
     address: &str,

@@ -20,7 +20,7 @@ use crate::schema::{
 use crate::sql::{Integer, SqlJson};
 
 const CHATS_MAX: i64 = 500;
-/// A page ends with the chat that reaches this.
+/// A page ends with the chat that reaches this message count.
 const MESSAGES_MAX: i64 = 2_000;
 
 pub(crate) async fn chats(

@@ -1,4 +1,5 @@
-//! An imported chat has no timer and no event, so it rings nobody. No visitor's token opens it.
+//! Imports exported data. Imported chats have no timers or events, so they notify no one, and no visitor
+//! token opens them.
 
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::conversations::auto_answer::AutoKind;
@@ -100,7 +101,7 @@ async fn insert_extras(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> Que
 async fn insert_contact(conn: &mut Conn, chat: &WholeChat) -> QueryResult<()> {
     let Conversation { id, last_seq, .. } = chat.conversation;
     if let Some(contact) = &chat.contact {
-        // No imported reply is sent again.
+        // Mark imported replies as sent so they aren't sent again.
         let row = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(last_seq), contact);
         diesel::insert_into(customer_reach::table).values(row).execute(conn).await?;
     }

@@ -1,4 +1,4 @@
-//! The files of an MMS. Their rows are fetched and attached independently, so the words never wait for a picture.
+//! MMS attachments. They're fetched and attached separately, so a download never delays the message text.
 
 use std::time::Duration;
 
@@ -14,10 +14,10 @@ use crate::model::file::{FileFacts, MmsFile};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::files;
 
-/// How long they wait to learn which chat they belong to.
+/// How long files are kept before they're attached to a chat.
 const HELD_FOR: Duration = Duration::from_secs(48 * 3_600);
 
-/// Here the announced id is also the key.
+/// For MMS, the attachment ID is also the storage key.
 pub(crate) fn announce(sms: &InboundSms<'_>) -> Attachments {
     let clock = ManualClock::new(sms.received_at);
     let kinds = sms.media.iter().flatten().take(FILES_PER_MESSAGE);
@@ -42,7 +42,7 @@ pub(crate) fn keys(announced: &Attachments) -> Vec<FileId> {
     announced.iter().map(|file| file.id).collect()
 }
 
-/// For the message that an MMS has become.
+/// Attaches the files to the message created from their MMS.
 pub(crate) async fn attach(conn: &mut Conn, message: &Message, now: Timestamp) -> QueryResult<()> {
     if !message.files.is_empty() {
         attach_all(conn, keys(&message.files), (message.conversation_id, message.seq), now).await?;

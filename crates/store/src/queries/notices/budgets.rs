@@ -71,7 +71,7 @@ pub(crate) async fn note_code(conn: &mut Conn, sender: &str, code: Option<u32>) 
         .await
 }
 
-/// Until when any sender's circuit is open, and the provider's code that has opened it.
+/// Returns when the latest open circuit closes, and the provider error code that opened it.
 pub(crate) async fn open_circuit(
     conn: &mut Conn,
     now: Timestamp,
@@ -104,7 +104,7 @@ pub(crate) async fn announce(
     Ok(())
 }
 
-/// The capability announced for texts, mails or calls. With several notifiers, the most capable one counts.
+/// Returns the announced text, email, or call capability. With several notifiers, the most capable one wins.
 pub(crate) async fn announced<Kind: FromStr + Ord>(
     conn: &mut impl PipelinedConn,
 ) -> QueryResult<Option<Kind>> {

@@ -1,4 +1,4 @@
-//! Phone calls: whether they can be made, how many there were, and the key that takes a chat.
+//! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
 use deskbell_domain::notices::calls::{COUNTED_FOR, Calling, RecentCalls};
@@ -45,7 +45,7 @@ pub(crate) async fn find(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(
     call.select((delivery_columns(), attempts::body)).first(conn).await.optional()
 }
 
-/// It is kept as a "1" by SMS is, since the notifier may not write into conversations.
+/// Stores the keypress as an SMS reply of "1", because the notifier can't write to conversations.
 pub(crate) async fn keep_key(
     conn: &mut Conn,
     id: AttemptId,

@@ -79,7 +79,7 @@ pub(crate) async fn attempts_of(conn: &mut Conn, of: &[Delivery]) -> QueryResult
         .await
 }
 
-/// A later release running alongside may write kinds that this one does not know.
+/// Filters out kinds written by a newer release that is running alongside this one.
 pub(crate) fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]>
 {
     deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
@@ -144,7 +144,8 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
         .await
 }
 
-/// Reasons for which somebody should check whether a text arrived. Otherwise the text is no longer needed.
+/// Reasons that require someone to check whether a text arrived. With any other, the text is no longer
+/// needed.
 const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
 
 pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
@@ -228,7 +229,7 @@ fn count(people: &[Recipient], is_meant: impl Fn(&Recipient) -> bool) -> i64 {
     people.iter().filter(|person| is_meant(person)).fold(0, |count, _| count + 1)
 }
 
-/// States in which the phone is assumed to have rung.
+/// States in which the recipient is assumed to have been notified.
 const RUNG: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
 
 pub(crate) async fn rung_by(

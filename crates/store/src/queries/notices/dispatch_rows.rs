@@ -1,4 +1,4 @@
-//! Reads what a claim needs to know beside the due notices. `deskbell_domain::notices::dispatch` decides.
+//! Loads the state that `deskbell_domain::notices::dispatch` needs to decide on due notices.
 
 use std::collections::{BTreeSet, HashSet};
 
@@ -23,7 +23,7 @@ use crate::schema::{attempts, conversations, deliveries, follow_ups};
 /// Maximum notices added to the claimed ones.
 const COMPANIONS_MAX: i64 = 1_000;
 
-/// Reasons for which a notice waits to be bundled.
+/// Reasons a notice is deferred for bundling.
 pub(crate) const HELD_BACK: [&str; 2] =
     [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
 
@@ -183,7 +183,7 @@ async fn latest(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<LatestNotices> {
     let now = request.now;
-    // A sent notice is not waiting for its turn, even if a status lookup is still scheduled.
+    // A sent notice isn't deferred, even if a status lookup is still scheduled.
     let does_not_wait =
         deliveries::state.ne("ready").or(deliveries::next_at.is_null()).or(deliveries::next_at.le(now));
     let rows: Vec<Delivery> = deliveries::table

@@ -1,4 +1,4 @@
-//! Takes due work without blocking on other workers: locked rows are skipped.
+//! Locks due work without blocking on other workers, by skipping locked rows.
 
 use deskbell_domain::delivery::{Delivery, URGENT_BELOW};
 use deskbell_domain::notices::dispatch::ClaimRequest;

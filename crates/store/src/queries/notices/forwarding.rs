@@ -20,10 +20,10 @@ use crate::model::conversation::{Message, NewReply};
 use crate::model::sms_answer::{SettleAnswer, SettledAnswer};
 use crate::schema::messages;
 
-/// The sender is told only once within this time that a text is held until morning.
+/// Minimum time between receipts saying that a text is held until morning.
 const LATELY: Duration = Duration::from_secs(10 * 60);
 
-/// Adds the sender's texts to the chat as answers.
+/// Adds the sender's texts to the chat as replies.
 pub(super) async fn send(
     conn: &mut Conn,
     known: &[KnownChat],
@@ -81,7 +81,7 @@ pub(super) async fn send(
     Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, outlook, is_shortened })
 }
 
-/// The last answer, unless the customer has written since.
+/// Returns the last reply, unless the customer has written since.
 async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))

@@ -16,7 +16,7 @@ use crate::model::reach::Silence;
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{inbound_sms, sms_answers};
 
-/// Key of the row that holds when recording of ids began.
+/// Key of the row that stores when ID tracking started.
 const BEGINNING: &str = "";
 
 pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
@@ -48,7 +48,8 @@ pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -
     .await
 }
 
-/// Returns whether it is also kept for a chat: a customer's "Yes", "Help" or "Cancel" is probably about the job.
+/// Returns whether the SMS is also queued as a message: a customer's "Yes", "Help", or "Cancel" is probably
+/// about the job.
 async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<bool> {
     let is_stop = wish == SmsWish::Stop;
     if is_stop || wish == SmsWish::Start {

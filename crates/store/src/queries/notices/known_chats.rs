@@ -1,4 +1,4 @@
-//! The chats that a recipient's phone was notified about, which its SMS answers can be meant for.
+//! The chats a recipient was notified about, which are the possible targets of their SMS replies.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -21,14 +21,14 @@ use crate::model::sms_answer::TextedCustomer;
 use crate::schema::{attempts, conversations, deliveries, link_chats, links, messages};
 use crate::sql::SqlJson;
 
-/// A recipient who answered within this time is still in the chat, even if a colleague has it.
+/// A recipient who replied this recently is still in the chat, even if it's assigned to a teammate.
 const TALKS: Duration = Duration::from_secs(2 * 3_600);
-/// States of a notice that the phone has not shown.
+/// States in which a notice hasn't reached the phone.
 const NOT_RUNG: [&str; 3] = ["ready", "failed", "undelivered"];
 /// Maximum texts per phone that are scanned for known chats.
 const TEXTS_MAX: i64 = 200;
 
-/// The chat behind `chat_number` on this phone, or else the chats that its links open, as of `at`.
+/// Returns the chat assigned to `chat_number`, or else the chats the recipient's links open, as of `at`.
 pub(crate) async fn of(
     conn: &mut Conn,
     person: &Recipient,
@@ -187,11 +187,11 @@ async fn was_told_name(
     Ok(told.iter().any(|facts| facts.0["customer_name"] == name))
 }
 
-/// What the texts to a phone said about a chat.
+/// Summarizes the texts a recipient got about one chat.
 struct Told {
     first_at: Timestamp,
     last_at: Timestamp,
-    /// Whether the last one said that somebody else has it.
+    /// Whether the latest text said that someone else claimed the chat.
     is_taken: bool,
     thread: Thread,
 }
@@ -279,7 +279,7 @@ async fn told_chats(
     Ok(told)
 }
 
-/// The customer whom the phone was told of last.
+/// Returns the customer the recipient was most recently notified about.
 pub(crate) async fn latest(
     conn: &mut Conn,
     known: &[KnownChat],

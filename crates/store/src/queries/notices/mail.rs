@@ -14,7 +14,7 @@ use super::{Conn, budgets, health};
 use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, deliveries, sender_budgets};
 
-/// Mail stays on this long after a mail-capable notifier's last heartbeat, enough to cover a restart.
+/// Email stays enabled this long after an email-capable notifier's last heartbeat, to cover a restart.
 const ANNOUNCEMENT_HOLDS: Duration = Duration::from_secs(120);
 
 pub(crate) async fn announce(
@@ -86,7 +86,7 @@ pub(crate) async fn late(
         .optional()
 }
 
-/// The due mails whose text was delivered, alone or in a bundle.
+/// Returns the due emails whose matching text was delivered, alone or in a bundle.
 pub(crate) async fn told_by_text(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<DeliveryId>> {
     let events: Vec<EventId> = due.iter().filter(|mail| mail.is_mail()).map(|mail| mail.event_id).collect();
     if events.is_empty() {

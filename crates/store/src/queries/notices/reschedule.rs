@@ -1,5 +1,5 @@
-//! Makes postponed notices due when their reason is obsolete: a clock that was ahead has been corrected, the
-//! settings have changed, or the app for which a text waits is gone. The next claim decides again.
+//! Makes deferred notices due when the delay no longer applies: the clock was corrected, the settings
+//! changed, or the push device was removed. The next claim reevaluates them.
 
 use std::time::Duration;
 
@@ -21,7 +21,8 @@ use crate::schema::{attempts, deliveries, push_devices, recipients};
 
 /// Maximum notices per transaction.
 const LOOK_MAX: i64 = 1_000;
-/// The longest grace period under any settings: a mail waits for its text, "not reached" for a user to call.
+/// The longest possible grace period: an email waits for its text, and an undelivered-reply notice waits for
+/// a user to call.
 const GRACE_MAX: Duration = Duration::from_secs((15 + 5) * 60);
 
 pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
@@ -76,7 +77,7 @@ pub(crate) async fn reschedule(conn: &mut Conn, now: Timestamp) -> QueryResult<u
                 if !people.iter().any(|person| Some(person.id) == put_off.recipient_id && person.has_device) {
                     put_off.stop_waiting_for_push(now);
                 }
-                // A text stays behind its alert, which is due now.
+                // The push is due now, and its fallback text keeps its delay.
                 let behind = if put_off.reason.is_none() { put_off.text_after() } else { Duration::ZERO };
                 let due_at = put_off.due_at.min(now.plus(behind));
                 Delivery { due_at, next_at: Some(due_at.max(now)), updated_at: now, ..put_off }

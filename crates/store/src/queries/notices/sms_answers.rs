@@ -1,4 +1,4 @@
-//! Recipients' answers by SMS.
+//! Processes SMS replies from staff.
 
 use std::time::Duration;
 
@@ -21,10 +21,10 @@ use crate::model::sms_answer::{SettleAnswer, SettledAnswer, SmsAnswer, SmsAnswer
 use crate::schema::{sms_answers, sms_choices};
 use crate::sql::SqlJson;
 
-/// The sender is told only once within this time that attachments are not delivered.
+/// Minimum time between receipts saying that attachments weren't delivered.
 const ATTACHMENTS_IN_A_ROW: Duration = Duration::from_secs(15 * 60);
 
-/// Texts beyond this many within `LATELY` get no reply, so that an auto-responder cannot loop.
+/// Texts beyond this many within `RATE_WINDOW` get no receipt, to prevent auto-responder loops.
 const ANSWERED_MAX: i64 = 20;
 const LATELY: Duration = Duration::from_secs(10 * 60);
 
@@ -80,7 +80,8 @@ pub(crate) async fn settle(
     .await
 }
 
-/// Texts that don't count toward the limit: each reply to a customer may have taken two, with the choice.
+/// Texts that don't count toward the limit: two per customer reply, since choosing the customer takes
+/// another.
 async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> QueryResult<i64> {
     let replies = activity::replies(conn, sender, now, LATELY).await?.len();
     Ok(2 * i64::try_from(replies).unwrap_or(i64::MAX).min(ANSWERED_MAX))
@@ -170,7 +171,7 @@ async fn act(
     })
 }
 
-/// The chats that the text can be for, the last question, and what the sender may be responding to.
+/// Returns the candidate chats, the last prompt, and what the sender may be responding to.
 async fn thread_state(
     conn: &mut Conn,
     sender: &Recipient,
@@ -189,7 +190,7 @@ async fn thread_state(
     Ok((known, choice, Some(context)))
 }
 
-/// Unlike a "1" by SMS, it passes on no text that is held for a choice.
+/// Unlike texting "1", a keypress doesn't forward texts that are held for a choice.
 async fn take_by_key(
     conn: &mut Conn,
     sender: Recipient,
@@ -229,7 +230,7 @@ async fn waiting(conn: &mut Conn, sms: &SmsAnswerRow) -> QueryResult<Vec<SmsAnsw
     Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
 }
 
-/// Holds the text if the sender has yet to pick a customer for it, and returns whether it does.
+/// Holds the text if the sender still has to pick a customer. Returns whether it was held.
 async fn hold_or_settle(conn: &mut Conn, sms: &SmsAnswerRow, meaning: &Meaning<'_>) -> QueryResult<bool> {
     let words = match meaning {
         Meaning::Wait(words) | Meaning::Ask(Question { words: Some(words), .. }) => words,
@@ -283,7 +284,8 @@ async fn ask(
     })
 }
 
-/// Only the main number's question is stored. A chat's own number has a one-option question while texts are held.
+/// Only the main number's prompt is stored. A per-chat number has an implicit one-option prompt while texts
+/// are held.
 async fn choice(
     conn: &mut Conn,
     sms: &SmsAnswerRow,
@@ -314,7 +316,7 @@ async fn choose(conn: &mut Conn, sms: &SmsAnswerRow, choice: &Choice) -> QueryRe
     if sms.chat_number.is_some() {
         return Ok(0);
     }
-    let offered = SqlJson(serde_json::to_value(&choice.offered).expect("ids are plain JSON"));
+    let offered = SqlJson(serde_json::to_value(&choice.offered).expect("IDs serialize to JSON"));
     let values = (
         sms_choices::offered.eq(offered),
         sms_choices::chosen.eq(choice.chosen),

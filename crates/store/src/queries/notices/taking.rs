@@ -1,4 +1,4 @@
-//! A recipient takes a chat from their phone: by its number in a text, or by a key in a call.
+//! Lets a recipient claim a chat by texting its list number or pressing a key during a call.
 
 use deskbell_domain::conversations::sms_answer::KnownChat;
 use deskbell_domain::conversations::{Author, ConversationStatus};
@@ -13,7 +13,7 @@ use crate::model::conversation::{Changed, ConversationChange};
 use crate::model::sms_answer::SettledAnswer;
 use crate::schema::messages;
 
-/// The phone may have rung on while a colleague closed or blocked the chat. That stands.
+/// A teammate may have closed or blocked the chat while the phone was ringing, so don't reopen it.
 pub(super) async fn take_unless_closed(
     conn: &mut Conn,
     known: &[KnownChat],
@@ -47,7 +47,7 @@ pub(super) async fn take(
     Ok(customer.map_or(SettledAnswer::NoChat, |customer| SettledAnswer::Taken { customer, by }))
 }
 
-/// Taking a chat marks the messages sent to the phone as read, which the customer sees.
+/// Claiming a chat marks the texted messages as read, which the customer can see.
 async fn note_read(conn: &mut Conn, known: &[KnownChat], id: ConversationId) -> QueryResult<()> {
     let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
     let told: Option<i64> = messages::table

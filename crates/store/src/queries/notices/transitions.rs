@@ -110,13 +110,14 @@ struct Consequences {
     phones: BTreeMap<(RecipientId, String), Fate>,
     refunds: Vec<(u32, Timestamp)>,
     circuit: Option<(Timestamp, Option<u32>)>,
-    /// Alerts that no push service has accepted, and when.
+    /// Pushes that no push service accepted, with their failure times.
     failed_alerts: Vec<(DeliveryId, Timestamp)>,
 }
 
 impl Consequences {
     fn note(&mut self, transition: &Transition, delivery: &Delivery, attempt: &Attempt) {
-        // Texts to customers do not count toward the alerts' cap, and their failures must not stop alerts.
+        // Customer texts don't count toward the staff cap, and their failures must not block staff
+        // notifications.
         if delivery.is_to_customer() {
             return;
         }
@@ -207,10 +208,10 @@ async fn note_fate(conn: &mut Conn, recipient: RecipientId, phone: &str, fate: F
     Ok(())
 }
 
-/// How the last texts to a recipient's number ended, ignoring those never sent.
+/// Returns the final statuses of the latest texts to a recipient's number, ignoring unsent ones.
 async fn last_ends(conn: &mut Conn, recipient: RecipientId, phone: &str) -> QueryResult<Vec<Ended>> {
     let was_sent = deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::TooOld.as_str()));
-    // It failed, and someone replied before the retry.
+    // The text failed, and someone replied before the retry.
     let was_not_retried =
         deliveries::state.eq("suppressed").and(deliveries::resend.eq(Resend::AfterCarrierFailure.as_str()));
     deliveries::table

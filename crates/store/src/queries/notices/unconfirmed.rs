@@ -47,8 +47,8 @@ pub(crate) async fn take_unconfirmed(
     Ok(taken.into_iter().map(|(_, attempt)| attempt).collect())
 }
 
-/// Takes due deliveries in `states`, each with its latest attempt, and reschedules them to
-/// `again_at(attempt.started_at)`.
+/// Leases due deliveries in `states`, each with its latest attempt, until
+/// `next_check_at(attempt.started_at)`.
 async fn take(
     conn: &mut Conn,
     states: &[DeliveryState],

@@ -36,7 +36,7 @@ pub(crate) async fn add(
         if usize::try_from(ahead).is_ok_and(|ahead| ahead >= ABSENCES_MAX) {
             return Ok(false);
         }
-        // Whoever takes over now is back.
+        // Covering for someone now ends the author's own time off.
         if let Some(author) = absence.created_by.filter(|_| absence.from <= now)
             && let Some(own) =
                 recipients::of_user(conn, author).await?.filter(|own| Some(*own) == absence.instead)
@@ -61,7 +61,7 @@ pub(crate) async fn remove(conn: &mut Conn, id: AbsenceId, entry: &AuditEntry) -
     .await
 }
 
-/// One that came from "Away for…" ends at the desk too.
+/// Also clears the user's away status if the time off came from "Away for…".
 async fn end(conn: &mut Conn, ids: &[AbsenceId]) -> QueryResult<()> {
     let ended = absences::table.filter(absences::id.eq_any(ids));
     let said: Vec<(Option<UserId>, Timestamp)> =
@@ -82,7 +82,7 @@ pub(crate) async fn set_away(
     in_transaction!(conn, async |conn| {
         let before: Option<Timestamp> = users::table.find(user).select(users::away_until).first(conn).await?;
         diesel::update(users::table.find(user)).set(users::away_until.eq(until)).execute(conn).await?;
-        // Holidays and takeovers stay.
+        // Keep vacations and shift covers.
         let said_before = absences::created_by.eq(user).and(absences::until_at.nullable().eq(before));
         diesel::delete(absences::table.filter(said_before).filter(absences::instead_id.is_null()))
             .execute(conn)
@@ -98,7 +98,7 @@ pub(crate) async fn set_away(
             };
             insert(conn, recipient, &absence, now).await?;
         }
-        // What rests is decided anew: they may be back, or may have been the last one there.
+        // Replan deferred notices: the user may be back, or may have been the last one available.
         settings::note_change(conn, now).await.map(drop)
     })
     .await

@@ -100,7 +100,7 @@ pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Optio
         .optional()
 }
 
-/// Uses up an invitation or a reset. Of concurrent callers, one wins.
+/// Redeems an invitation or password reset. Only one concurrent caller succeeds.
 pub(crate) async fn accept(
     conn: &mut Conn,
     accept: &AcceptInvitation<'_>,

@@ -74,7 +74,7 @@ async fn leave_user_to(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()
     diesel::update(others).set(unlinked).execute(conn).await.map(drop)
 }
 
-/// The audit entry for the recipient that would lose its user to this one, by the change of `cause`.
+/// Builds the audit entry for the other recipient that `cause` would unlink from this user, if any.
 async fn unlinking(
     conn: &mut Conn,
     recipient: &Recipient,
@@ -108,7 +108,7 @@ pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResul
             dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
             dsl::texts_fail.eq(recipient.texts_fail),
             dsl::text_after_s.eq(recipient.text_after_s),
-            // That an imported number takes no texts is no news.
+            // Don't notify anyone about a number that was already unreachable when imported.
             dsl::unreachable_told.eq(recipient.is_lost()),
             dsl::created_at.eq(recipient.created_at),
         ))
@@ -186,7 +186,7 @@ pub(crate) async fn set_opted_out(
     Ok(changed > 0)
 }
 
-/// Plans notices about newly unreachable recipients, once each time. Returns the number of deliveries.
+/// Plans a notice each time a recipient becomes unreachable. Returns the number of deliveries.
 pub(crate) async fn tell_of_unreachable(
     conn: &mut Conn,
     now: Timestamp,
@@ -219,7 +219,7 @@ pub(crate) async fn tell_of_unreachable(
 }
 
 fn document(value: &impl serde::Serialize) -> SqlJson {
-    SqlJson(serde_json::to_value(value).expect("names and times of day are plain JSON"))
+    SqlJson(serde_json::to_value(value).expect("recipient preferences serialize to JSON"))
 }
 
 pub(crate) async fn add_recipient(
@@ -271,7 +271,7 @@ pub(crate) async fn edit_locked_recipient(
     let (before, was_told) = (recipient.clone(), settings::is_anybody_told(conn).await?);
     let entry = edit(&mut recipient);
     if recipient.user_id != before.user_id {
-        // It was the choice of whoever had the alerts before.
+        // The text delay was the previous user's preference.
         recipient.text_after_s = 0;
     }
     if let Some(entry) = unlinking(conn, &recipient, &entry).await? {

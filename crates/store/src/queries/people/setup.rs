@@ -1,4 +1,4 @@
-//! The first user, and the one-time codes that allow making it.
+//! First-user setup and its one-time codes.
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::people::token::TokenHash;
@@ -12,7 +12,7 @@ use super::{Conn, audit, events, users};
 use crate::model::person::{Setup, SetupOutcome};
 use crate::schema::setup_codes;
 
-/// Setup codes valid at once: as many as processes may start together.
+/// Maximum valid setup codes, enough for all processes that may start together.
 const SETUP_CODES_KEPT: i64 = 16;
 
 pub(crate) async fn knows_setup_code(conn: &mut Conn, code: TokenHash) -> QueryResult<bool> {

@@ -21,7 +21,7 @@ pub(crate) async fn count(conn: &mut Conn) -> QueryResult<i64> {
     users::table.count().get_result(conn).await
 }
 
-/// Returns false if the mail address is taken.
+/// Returns false if the email address is taken.
 pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
     let added = diesel::insert_into(users::table)
         .values((
@@ -198,7 +198,7 @@ pub(crate) async fn statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
     Ok(statuses)
 }
 
-/// The user's status, without `session_until`, and until when they are away.
+/// Returns the user's sign-in status, without `session_until`, and when their away status ends.
 pub(crate) async fn sign_in_status(
     conn: &mut Conn,
     id: UserId,

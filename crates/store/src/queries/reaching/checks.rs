@@ -1,4 +1,4 @@
-//! Reads what the last checks on a text or mail to a customer need, under the sender's lock.
+//! Loads data for the final checks before texting or emailing a customer, under the sender's lock.
 
 use std::time::Duration;
 
@@ -16,7 +16,7 @@ use super::{Conn, silenced};
 use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
 
-/// The day on which clocks go back.
+/// The length of the day that daylight saving time ends.
 const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
 
 pub(crate) async fn read<'a>(
@@ -74,7 +74,7 @@ async fn sent_lately(
     Ok(sent.iter().map(|(text, segments, at)| SentText::of(text, segments.unsigned_abs(), *at)).collect())
 }
 
-/// Reads only by index, because every page of the inbox needs it.
+/// Uses only indexed lookups, because it runs for every inbox page.
 pub(super) async fn history(
     conn: &mut Conn,
     addresses: Vec<String>,

@@ -1,4 +1,4 @@
-//! Queues customers' texts from the notifier, which may not write to chats, for chat-api, which does.
+//! Queues incoming customer texts for chat-api, because the notifier can't write to chats.
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
@@ -21,7 +21,7 @@ use crate::model::reach::{InboundText, ReachRow, TextedChat};
 use crate::model::sms_answer::InboundSms;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 
-/// Chats that are compared with a text's number.
+/// Maximum chats to compare with the sender's number.
 const CANDIDATES_MAX: i64 = 500;
 
 /// Returns false if the SMS is empty or not from a customer.
@@ -67,7 +67,7 @@ pub(crate) async fn chat_of(
         .select((ReachRow::as_select(), Conversation::as_select()))
         .load(conn)
         .await?;
-    // A link is created when a text is sent. A merely planned text must not draw replies from another chat.
+    // Links are created at send time. Use them so that an unsent text can't divert replies from another chat.
     let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
         .filter(
             visitor_keys::conversation_id
@@ -107,7 +107,8 @@ pub(crate) async fn chat_of(
     }))
 }
 
-/// Open chats in which this number was typed. None if it can't be texted: their replies would then reach no one.
+/// Returns open chats where this number was entered. Empty if it can't be texted, since replies wouldn't
+/// arrive.
 async fn typed_in(
     conn: &mut Conn,
     phone: &str,

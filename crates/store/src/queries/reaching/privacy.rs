@@ -1,4 +1,4 @@
-//! Keeps replies to a phone's texts from a visitor who has only typed its number.
+//! Hides replies to a phone's texts from a visitor who entered its number but hasn't verified it.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, TextPrivacy};
@@ -56,7 +56,8 @@ async fn has_visitor_returned(conn: &mut Conn, id: ConversationId, last_text: i6
     Ok(next(Author::Visitor, reply).first::<Option<i64>>(conn).await?.is_some())
 }
 
-/// If the key came from a link texted to the chat's current number: the message after which that number applies.
+/// If the key came from a link texted to the chat's current number, returns the sequence number after which
+/// that number applies.
 pub(crate) async fn proven_after(
     conn: &mut Conn,
     id: ConversationId,

@@ -1,4 +1,4 @@
-//! How a customer can be reached by text or mail.
+//! Tracks whether a customer can be reached by text or email.
 
 use deskbell_domain::conversations::Via;
 use deskbell_domain::delivery::{Delivery, DeliveryReason, MAIL, NewDelivery};
@@ -25,7 +25,7 @@ pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table
     customer_reach::table.find(id)
 }
 
-/// Creates the row if it is missing. Answers up to `told_seq` predate it and are never sent.
+/// Creates the row if it's missing. Replies up to `notified_seq` predate it and are never sent.
 pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, told_seq: i64) -> QueryResult<()> {
     let new = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(told_seq));
     diesel::insert_into(customer_reach::table)
@@ -104,7 +104,7 @@ pub(crate) async fn setup(conn: &mut Conn, default_country: Country) -> QueryRes
     Ok(TextingSetup { settings: stored.settings, default_country, sender, mail, recipients })
 }
 
-/// Where to send answers, given the number and address as typed, or why they cannot be sent.
+/// Resolves the entered phone number and email address to a reply destination, or the reason there is none.
 pub(crate) async fn destination(
     conn: &mut Conn,
     setup: &TextingSetup,

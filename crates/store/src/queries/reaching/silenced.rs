@@ -1,4 +1,4 @@
-//! Customers' numbers and mail addresses that have opted out. Opt-outs outlive their chats.
+//! Customer phone numbers and email addresses that have opted out. Opt-outs outlive their chats.
 
 use std::collections::BTreeSet;
 

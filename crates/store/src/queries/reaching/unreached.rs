@@ -1,5 +1,5 @@
-//! Answers that did not reach their customers. A failed text falls back to mail; after that the chat needs an
-//! answer again and somebody is told to call.
+//! Handles undelivered replies. A failed text falls back to email. If that fails too, the chat needs a reply
+//! again and staff are asked to call.
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::thanks::needs_no_answer;
@@ -56,7 +56,7 @@ pub(crate) async fn follow_up(
         let is_worth_reopening =
             (chat.phone.is_some() || chat.email.is_some()) && !needs_no_answer(&text.facts.preview);
         let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
-        // The person in the chat window may not be the one who texted.
+        // The person using the widget may not be the one who texted.
         let is_owed_a_text =
             chat.last_seq == seq && text.facts.answer.as_ref().is_some_and(|answer| answer.answers_a_text);
         let is_seen = chat.seen_by_visitor >= seq && !is_owed_a_text;
@@ -75,7 +75,7 @@ pub(crate) async fn follow_up(
     .await
 }
 
-/// Returns whether a mail replaces the text. For a delivery without a number, planning already ruled mail out.
+/// Returns whether an email was queued. For a delivery without a number, planning already ruled out email.
 async fn mail_instead(
     conn: &mut Conn,
     chat: &Conversation,
@@ -96,7 +96,7 @@ async fn mail_instead(
     Ok(true)
 }
 
-/// Marks a locked chat as needing an answer. Unless the caller calls [`tell`], admin-api will.
+/// Marks a locked chat as needing a reply. If the caller doesn't call [`notify_staff`], admin-api will.
 pub(crate) async fn mark(
     conn: &mut Conn,
     chat: &Conversation,
@@ -114,19 +114,19 @@ pub(crate) async fn mark(
     let row = conversations::table.find(chat.id);
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
     let reason = customer_reach::unreached_reason.eq(reason.as_str());
-    // If the chat is already unreached, notify again only when it gets its first number.
+    // If the chat is already marked undelivered, notify again only when it gets its first number.
     let is_untold =
         (!chat.is_unreached() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
     diesel::update(reach::row(chat.id)).set((reason, is_untold)).execute(conn).await.map(drop)
 }
 
-/// Marks the missed answers as handled, so that they are not sent again. The chat must be locked.
+/// Marks undelivered replies as handled so they aren't resent. The chat must be locked.
 pub(crate) async fn seen_to(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
     let cleared = customer_reach::unreached_reason.eq(None::<&str>);
     diesel::update(reach::row(id)).set(cleared).execute(conn).await.map(drop)
 }
 
-/// Plans the notices. They are dropped if somebody has handled the chat by the time they are due.
+/// Plans staff notices, which are dropped if someone handles the chat before they're due.
 pub(crate) async fn tell(
     conn: &mut Conn,
     chat: &Conversation,

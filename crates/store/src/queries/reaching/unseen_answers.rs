@@ -1,4 +1,4 @@
-//! Turns unseen answers into deliveries. `told_seq` advances in the same transaction, so none is sent twice.
+//! Turns unseen replies into deliveries. `told_seq` advances in the same transaction, so none is sent twice.
 
 use deskbell_domain::conversations::{Author, VISIT_HOLDS, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
@@ -23,7 +23,7 @@ use crate::model::delivery::delivery_columns;
 use crate::model::reach::{ReachRow, TextingSetup};
 use crate::schema::{customer_reach, deliveries, messages};
 
-/// Limits on answers and characters per mail; a text is cut much sooner. The link leads to the full chat.
+/// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
 const ANSWERS_MAX: i64 = 300;
 const KEPT_CHARS: usize = 20_000;
 
@@ -87,8 +87,8 @@ pub(crate) async fn look(
     .await
 }
 
-/// For a reply by text, whose sender has no screen to watch. One that is bound to fail skips the usual pause, so
-/// that the failure is reported immediately. Also returns whether a text would carry it.
+/// Predicts delivery of a staff SMS reply, whose sender can't see its status. An undeliverable reply skips
+/// the usual delay so the failure is reported immediately. Also returns whether it would be texted.
 pub(crate) async fn outlook(
     conn: &mut Conn,
     id: ConversationId,
@@ -175,8 +175,8 @@ impl Pending {
         Ok(())
     }
 
-    /// Joins the replies into as few texts as hold them whole, each with the number of its last reply. A missed one
-    /// goes first if it fits: "Did you get that?" is useless on its own.
+    /// Packs whole replies into as few texts as possible, each with its last sequence number. An undelivered
+    /// reply goes first if it fits, because "Did you get that?" is useless alone.
     fn parts(&self, missed: Option<Delivery>) -> Vec<(i64, String)> {
         let mut missed = missed.map(|text| text.facts.preview);
         let mut parts: Vec<(i64, String)> = Vec::new();
@@ -217,7 +217,7 @@ async fn answers_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .await
 }
 
-/// The latest text or mail, if it recently failed and nobody has handled that.
+/// Returns the latest text or email if it failed recently and no one has handled it.
 async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> QueryResult<Option<Delivery>> {
     if row.unreached_reason.is_none() {
         return Ok(None);
@@ -230,7 +230,7 @@ async fn missed(conn: &mut Conn, row: &ReachRow, seen: i64, now: Timestamp) -> Q
         .first(conn)
         .await
         .optional()?;
-    // Until it is acknowledged, a mail may still replace it.
+    // Until the failure is acknowledged, it may still fall back to email.
     Ok(latest.filter(|text| {
         text.has_reached_nobody()
             && text.acknowledged_at.is_some()

@@ -1,4 +1,4 @@
-//! Links in texts and mails to customers, and the keys that browsers get in exchange.
+//! Links in customer texts and emails, and the browser keys they're exchanged for.
 
 use deskbell_domain::delivery::{Delivery, DeliveryReason, NewAttempt};
 use deskbell_domain::people::token::TokenHash;
@@ -121,7 +121,7 @@ pub(crate) async fn decline_link(
                 (ContactChange { phone: Some(None), ..ContactChange::default() }, DeliveryReason::WrongNumber)
             };
             contacts::write(conn, &chat, &row, &removal, None).await?;
-            // The stranger may be the one who read the answer.
+            // The wrong person may have read the reply, so mark it unseen.
             let unseen = conversations::seen_by_visitor.eq(chat.seen_by_visitor.min(row.told_seq - 1));
             diesel::update(conversations::table.find(chat.id)).set(unseen).execute(conn).await?;
             unreached::mark(conn, &chat, row.told_seq, reason).await?;
@@ -131,7 +131,7 @@ pub(crate) async fn decline_link(
     .await
 }
 
-/// Deletes a chat's links and keys, except `kept` and those of the number or address `stays`.
+/// Deletes a chat's links and keys, except `kept_key` and those issued to `kept_address`.
 pub(crate) async fn revoke(
     conn: &mut Conn,
     id: ConversationId,

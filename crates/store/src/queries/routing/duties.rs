@@ -1,4 +1,5 @@
-//! Tells people that their turn has begun, or that they get somebody else's. Who is told of a chat never depends on this.
+//! Notifies people when their shift starts or they're covering for someone. Chat routing never depends on
+//! this.
 
 use std::time::Duration;
 
@@ -53,7 +54,7 @@ pub(crate) async fn tell(conn: &mut Conn, clock: &dyn Clock, default_country: Co
             let values = (duties::recipient_id.eq(on_duty), duties::until_at.eq(until));
             let row = diesel::insert_into(duties::table).values((duties::group_id.eq(id), values));
             row.on_conflict(duties::group_id).do_update().set(values).execute(conn).await?;
-            // A note from turns that were switched off long ago says nothing.
+            // Ignore stale rows from rotations that were disabled long ago.
             let before = told.iter().find(|(of, _, until)| *of == id && now.since(*until) < STALE_AFTER);
             let before = before.and_then(|(_, recipient, until)| Some(((*recipient)?, *until)));
             let name = Some(&*group.name).filter(|_| settings.routing.groups.len() > 1);
@@ -71,7 +72,7 @@ pub(crate) async fn tell(conn: &mut Conn, clock: &dyn Clock, default_country: Co
     .await
 }
 
-/// `before` is the list as it was before `author` changed an absence.
+/// `before` is the recipient list from before `author` changed any time off.
 pub(crate) async fn tell_stand_ins(
     conn: &mut Conn,
     before: &[Recipient],
@@ -98,7 +99,7 @@ pub(crate) async fn tell_stand_ins(
 
 const STALE_AFTER: Duration = Duration::from_secs(3_600);
 
-/// A notice in our own words, by all ways.
+/// Plans a system-generated notice on all channels.
 pub(crate) fn notices(
     setup: &TextingSetup,
     kind: NoticeKind,

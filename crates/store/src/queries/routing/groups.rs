@@ -38,7 +38,7 @@ pub(crate) async fn pass_on(
     .await
 }
 
-/// Takes a recipient who is about to be deleted out of all rotations.
+/// Call this before deleting the recipient.
 pub(crate) async fn leave_rotations(conn: &mut Conn, id: RecipientId, now: Timestamp) -> QueryResult<()> {
     settings::lock(conn).await?;
     let (stored, people) = (settings::settings(conn).await?, recipients::list(conn).await?);

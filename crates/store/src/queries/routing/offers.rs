@@ -1,4 +1,4 @@
-//! Offers waiting chats at desks. `deskbell_domain::routing::share` decides.
+//! Offers waiting chats to online users. The rules are in `deskbell_domain::routing::auto_assignment`.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -18,9 +18,9 @@ use super::people::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::schema::{conversations, offers};
 
-/// The longest waits are looked at, and the others when their time comes.
+/// Maximum chats per pass, longest wait first.
 const WAITING_MAX: i64 = 500;
-/// An offer that is older is forgotten, and may be made again.
+/// After this long, an offer is purged and may be made again.
 const REMEMBERED_FOR: Duration = Duration::from_secs(12 * 3_600);
 
 /// Conversation, user, time, and whether it is open.
@@ -82,7 +82,8 @@ async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestam
         && change::is_with(conn, chat.id, keeper).await?
     {
         change::change(conn, chat.id, ConversationChange::Release, now).await?;
-        // A release puts the next look off, and with it the text about the customer's reply.
+        // Restore the schedule: releasing delays the next check, and with it the text about the customer's
+        // reply.
         let as_before = (
             conversations::unassigned_due_at.eq(now),
             conversations::unassigned_repeat.eq(chat.unassigned_repeat),
@@ -98,7 +99,7 @@ async fn offer(conn: &mut Conn, chat: &Conversation, user: UserId, now: Timestam
     diesel::insert_into(offers::table).values(row).execute(conn).await.map(drop)
 }
 
-/// The waiting chats that nobody has, and those of customers who have come back to somebody who is not there.
+/// Returns waiting chats that are unassigned, or whose customer came back while the assignee is offline.
 async fn for_nobody(conn: &mut Conn, at_desks: &[UserId], now: Timestamp) -> QueryResult<Vec<Conversation>> {
     let waiting: Vec<Conversation> = conversations::table
         .filter(
@@ -124,7 +125,7 @@ async fn for_nobody(conn: &mut Conn, at_desks: &[UserId], now: Timestamp) -> Que
     Ok(chats)
 }
 
-/// Whether nobody has read or passed on what the customer wrote last.
+/// Whether the customer's last message is unread and the chat hasn't been reassigned.
 fn is_unseen(chat: &Conversation) -> bool {
     chat.seen_by_agent < chat.last_seq && chat.hand_over_id.is_none()
 }
@@ -141,7 +142,7 @@ fn unclaimed(chat: &Conversation, made: &[Offer], outsiders: Vec<UserId>) -> Opt
     })
 }
 
-/// A chat that was answered and has been silent since takes no room, even if nobody closes it.
+/// Answered, idle chats don't count toward a user's load, even if they're still open.
 async fn desks(conn: &mut Conn, users: &[UserId], made: &[Offer], now: Timestamp) -> QueryResult<Vec<Desk>> {
     let is_lively = conversations::last_message_at.gt(now.minus(IN_CONVERSATION));
     let keepers: Vec<Option<UserId>> = conversations::table

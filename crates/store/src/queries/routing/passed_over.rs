@@ -1,4 +1,4 @@
-//! Sends a notice to those who were passed over, once it has failed for all whose turn it was.
+//! Sends a notice to skipped recipients after it fails for everyone on call.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -20,12 +20,12 @@ use super::people::recipients;
 use crate::model::delivery::delivery_columns;
 use crate::schema::{conversations, deliveries};
 
-/// Longer than quiet hours and retries keep a notice together.
+/// Longer than quiet hours and retries combined can delay a notice.
 const PLANNED_WITHIN: Duration = Duration::from_secs(48 * 3_600);
 const FAILED_WITHIN: Duration = Duration::from_secs(3_600);
 const FAILURES_MAX: i64 = 200;
 
-/// The texts of people who have dropped out while they waited, or whose phone is off.
+/// The recipient became unavailable while the text was pending, or their phone is off.
 const DROPPED_OUT: [&str; 5] = [
     DeliveryReason::CarrierBusy.as_str(),
     DeliveryReason::RecipientRemoved.as_str(),
@@ -70,7 +70,7 @@ pub(crate) async fn find(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<Del
     Ok(by_chat.flat_map(|chat| next_in_line(chat, &company, now)).map(|delivery| delivery.id).collect())
 }
 
-/// The claim looks again, as for any notice that has waited: at the chat, and at quiet hours.
+/// The next claim rechecks the chat and quiet hours, as it does for any deferred notice.
 pub(crate) async fn make_due(conn: &mut Conn, ids: &[DeliveryId], now: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let mut due = lock_deliveries(conn, ids.to_vec()).await?;
