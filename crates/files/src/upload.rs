@@ -1,4 +1,4 @@
-//! Receives a file from a browser, however slowly it comes, without holding it in memory.
+//! Streams a browser upload to disk, tolerating slow connections.
 
 use std::fs::File;
 use std::io::Write as _;
@@ -21,14 +21,14 @@ use utoipa::ToSchema;
 use crate::storage::blocking;
 use crate::{FileError, Files, NetworkUpload};
 
-/// How long nothing may come. Beyond this, an upload has a millisecond for each byte: 8 kbit/s.
+/// The longest wait between chunks. The whole upload gets this plus 1 ms per byte (8 kbit/s).
 const PATIENCE: Duration = Duration::from_secs(30);
 /// 25 MB at 120 kbit/s.
 const DURATION_MAX: Duration = Duration::from_secs(30 * 60);
 
-/// Bytes that all uploads of the process may have on the disk. They count as they come, so a slow sender holds little.
+/// Disk bytes shared by all uploads in this process. Acquired per chunk, so a slow sender holds few.
 static ON_DISK: Semaphore = Semaphore::const_new(500_000_000);
-/// Each takes a file descriptor and a connection's buffers.
+/// Each upload uses a file descriptor and connection buffers.
 static UPLOADS: Semaphore = Semaphore::const_new(200);
 
 /// The file contents, up to 25 MB.
@@ -41,23 +41,25 @@ pub struct Upload<'a> {
     pub chat: ConversationId,
     pub file: FileId,
     pub by: Author,
-    /// False if this sender may send no files.
+    /// Whether this sender may upload files.
     pub is_allowed: bool,
     /// `None` for staff.
     pub network: Option<&'a NetworkUpload<'a>>,
 }
 
-/// What was sent, in a file without a name: it is gone however the process ends.
+/// An upload in an unlinked temp file, which disappears even if the process crashes.
 pub struct Received {
     pub(crate) file: File,
     _room: Option<SemaphorePermit<'static>>,
 }
 
 impl Files {
-    /// Answers a `PUT` of a file's bytes: 201, or 200 if it needs none any more. The caller has checked that the chat is the sender's.
+    /// Handles a `PUT` of a file's contents: 201, or 200 if they are no longer needed. The caller must check
+    /// that the sender has access to the chat.
     pub async fn put(&self, upload: Upload<'_>, mut body: Payload) -> Result<HttpResponse, FileError> {
         let taken = self.take(upload, &mut body).await;
-        // A browser that is still sending would see a broken connection in place of the answer.
+        // Drain the body, or a browser that is still sending would see a connection error instead of the
+        // response.
         if !matches!(taken, Err(FileError::Broken | FileError::TooLarge | FileError::Busy)) {
             let _unread = read(&mut body, async |_| Ok(())).await;
         }

@@ -50,7 +50,7 @@ pub(crate) struct BodyHead {
 /// Rejects a request by its headers, before the body is read.
 pub(crate) fn check_head(request: &HttpRequest) -> Result<BodyHead, Problem> {
     let BodyLimit(limit) = request.app_data::<BodyLimit>().copied().unwrap_or_default();
-    let BodyTimeout(timeout) = *request.app_data().expect("the edge middleware sets the body timeout");
+    let BodyTimeout(timeout) = *request.app_data().expect("the app sets BodyTimeout");
     let headers = request.headers();
     if headers
         .get(header::CONTENT_ENCODING)

@@ -67,7 +67,7 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
     }
 }
 
-/// Parses the body again with path tracking, which is slower, to find the field at fault.
+/// Parses the body again with path tracking, which is slower, to find the invalid field.
 fn explain<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Problem {
     match error.classify() {
         Category::Data => {

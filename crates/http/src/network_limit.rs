@@ -3,10 +3,10 @@
 
 use crate::{NetworkKey, Problem, RateLimiter};
 
-/// The widest prefix's multiple in [`NetworkKey::widths`].
+/// The widest prefix's quota multiplier in [`NetworkKey::prefixes`].
 const TIMES_MAX: u32 = 16;
 
-/// The same for daily quotas, which protect resources that stay used up.
+/// The multiplier for daily quotas, which protect resources that don't replenish.
 const DAILY_TIMES_MAX: u32 = 4;
 
 pub struct NetworkLimiter {
@@ -15,17 +15,17 @@ pub struct NetworkLimiter {
 }
 
 impl NetworkLimiter {
-    /// N times in a minute from one address; 0 sets no limit.
+    /// Allows `times` uses per minute per address; 0 means no limit.
     pub fn per_minute(times: u32) -> Self {
         Self { limiter: RateLimiter::per_minute(times.saturating_mul(TIMES_MAX)), times_max: TIMES_MAX }
     }
 
-    /// N times in an hour from one address; 0 sets no limit.
+    /// Allows `times` uses per hour per address; 0 means no limit.
     pub fn per_hour(times: u32) -> Self {
         Self { limiter: RateLimiter::per_hour(times.saturating_mul(TIMES_MAX)), times_max: TIMES_MAX }
     }
 
-    /// N times in a day from one address; 0 sets no limit.
+    /// Allows `times` uses per day per address; 0 means no limit.
     pub fn per_day(times: u32) -> Self {
         Self {
             limiter: RateLimiter::per_day(times.saturating_mul(DAILY_TIMES_MAX)),
@@ -52,7 +52,6 @@ impl NetworkLimiter {
         Ok(())
     }
 
-    /// Refunds one use.
     pub fn give_back(&self, network: NetworkKey) {
         self.give_back_many(network, 1);
     }
@@ -92,7 +91,7 @@ mod tests {
         );
         let limiter = NetworkLimiter::per_hour(10);
         let all = (0..65_536).map(|low| NetworkKey::V6(0x2001_0db8_0001_0000 + low));
-        // Some may share a cell by accident.
+        // Allow for hash collisions.
         let taken = let_through(&limiter, all);
         assert!((120..=160).contains(&taken), "a /48: {taken}");
         assert_eq!(

@@ -54,7 +54,7 @@ impl OpenConnections {
         Arc::new(Self { most, open: Mutex::default() })
     }
 
-    /// `None` if the total or the network's limit is reached. Pass `stranger: None` for a proxy.
+    /// `None` if the total or the network's limit is reached. Pass `public_ip: None` for a proxy.
     pub(crate) fn admit(self: &Arc<Self>, stranger: Option<IpAddr>) -> Option<Place> {
         let network = stranger.map(|address| ClientIp(address).network().widest());
         let mut open = self.lock();
@@ -119,7 +119,10 @@ mod tests {
         let v4 = strangers(|number| format!("192.0.2.{}", number % 256));
         let more: Vec<Place> = v4.filter_map(|stranger| connections.admit(stranger)).collect();
         assert_eq!(more.len(), 100, "a /24");
-        assert!(connections.admit(Some("198.51.100.1".parse().unwrap())).is_some(), "everybody else");
+        assert!(
+            connections.admit(Some("198.51.100.1".parse().unwrap())).is_some(),
+            "other networks are still admitted"
+        );
         drop((taken, more));
         assert!(connections.lock().of_network.is_empty());
     }

@@ -1,7 +1,8 @@
-//! The guard for addresses that users give and the server calls. Without it, whoever is logged in could reach inner ones.
+//! SSRF protection for user-supplied URLs. Without it, any logged-in user could make the server call internal
+//! hosts.
 //!
-//! A name is resolved here, and the connection goes to an address that was let through. So a name that changes after it
-//! was checked helps nobody.
+//! The guard resolves hostnames itself and connects only to addresses that it has checked, which prevents DNS
+//! rebinding.
 
 mod networks;
 
@@ -14,7 +15,6 @@ use reqwest::dns::{Addrs, Name, Resolve, Resolving};
 use url::{Host, Url};
 
 const ADDRESS_MAX: usize = 1_000;
-/// How much of an answer is read.
 const ANSWER_MAX: usize = 4_096;
 const LOOKUP_MAX: Duration = Duration::from_secs(8);
 
@@ -38,7 +38,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The one that has stopped a request of [`Guard::client`], if any.
+    /// The rejection that caused a request from [`SsrfGuard::client`] to fail, if any.
     pub fn behind(error: &reqwest::Error) -> Option<Self> {
         std::iter::successors(error.source(), |error| (*error).source())
             .find_map(|error| error.downcast_ref())
@@ -48,7 +48,7 @@ impl Refusal {
 
 #[derive(Clone, Debug)]
 pub struct Guard {
-    /// Named by the operator, so they may be private and go without TLS.
+    /// Hosts allowlisted by the operator, which may be private and use plain HTTP.
     named: Arc<[Host]>,
 }
 
@@ -57,7 +57,7 @@ impl Guard {
         Self { named: named.into_iter().collect() }
     }
 
-    /// Checks all but a name's addresses, which [`Self::client`] does.
+    /// Checks everything except the addresses a hostname resolves to, which [`Self::client`] checks.
     pub fn admit(&self, address: &str) -> Result<Url, Refusal> {
         let url = Url::parse(address).ok().filter(|url| url.as_str().len() <= ADDRESS_MAX);
         let url = url.filter(|url| matches!(url.scheme(), "http" | "https")).ok_or(Refusal::NoAddress)?;
@@ -77,7 +77,8 @@ impl Guard {
         }
     }
 
-    /// Says beforehand what a request would meet. That a host is private says more than that it lacks TLS.
+    /// Runs every check, including DNS, without sending a request. A private host is reported ahead of
+    /// missing TLS.
     pub async fn check(&self, address: &str) -> Result<Url, Refusal> {
         let admitted = self.admit(address);
         if matches!(admitted, Ok(_) | Err(Refusal::Unencrypted))
@@ -88,7 +89,7 @@ impl Guard {
         admitted
     }
 
-    /// Follows no redirect, which would lead past the guard, and takes no proxy from the environment.
+    /// Builds a client that ignores redirects, which could bypass the guard, and proxy environment variables.
     pub fn client(&self, timeout: Duration) -> reqwest::Result<reqwest::Client> {
         deskbell_runtime::tls::install_provider();
         let client = reqwest::Client::builder().timeout(timeout).redirect(reqwest::redirect::Policy::none());
@@ -120,7 +121,7 @@ impl Resolve for Guard {
     }
 }
 
-/// The beginning of an answer's body, as far as it comes.
+/// Reads up to `RESPONSE_MAX_BYTES` of the body. On an error, returns the bytes received so far.
 pub async fn beginning(mut response: reqwest::Response) -> String {
     let mut read = Vec::new();
     while read.len() < ANSWER_MAX

@@ -138,7 +138,7 @@ impl Probes {
         dependencies: Vec<Dependency>,
         openapi: &utoipa::openapi::OpenApi,
     ) -> Self {
-        let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document is plain data").into();
+        let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document serializes to JSON").into();
         Self { service, dependencies, openapi, last_seen: Arc::default() }
     }
 

@@ -1,7 +1,7 @@
 //! Error responses: RFC 9457 `application/problem+json` with a stable `code`.
 //!
-//! A handler returns `Result<_, Problem>`. What a client may act on gets its own code; everything unexpected goes
-//! through [`Problem::internal`], which shows a bare 500 and leaves the cause to the request log.
+//! A handler returns `Result<_, Problem>`. Errors that a client can act on get their own code; unexpected
+//! ones go through [`Problem::internal`], which returns a bare 500 and logs the cause.
 
 use std::borrow::Cow;
 use std::error::Error;
@@ -180,7 +180,7 @@ impl Problem {
         self
     }
 
-    /// Names a field at fault by its JSON pointer or parameter name.
+    /// Adds a field error, identified by JSON pointer or parameter name.
     #[must_use]
     pub fn with_field(mut self, pointer: impl Into<String>, message: impl Into<Cow<'static, str>>) -> Self {
         let pointer = bounded(pointer.into().into()).into_owned();

@@ -82,14 +82,13 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
             .map_err(|refused| Problem::too_many_requests(refused.wait_time_from(inner.clock.now())))
     }
 
-    /// Refunds uses.
     pub fn give_back(&self, key: &K, uses: u32) {
         let Some(inner) = &self.inner else { return };
         let counted = Nanos::from(inner.interval * uses.min(inner.times.get())).as_u64();
         let earlier = |at: Option<Nanos>| Nanos::new(at.map_or(0, Nanos::as_u64).saturating_sub(counted));
         let given: Result<(), Infallible> =
             inner.cells.measure_and_replace(&inner.cell(key), |at| Ok(((), earlier(at))));
-        given.expect("nothing refuses it");
+        given.expect("the closure is infallible");
     }
 }
 

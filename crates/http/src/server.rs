@@ -26,7 +26,7 @@ pub struct Listener {
     /// 0 means one per core.
     pub workers: usize,
     pub http: HttpSettings,
-    /// How long requests in flight may take once the service is told to stop.
+    /// How long in-flight requests may take after shutdown begins.
     pub shutdown_timeout: Duration,
 }
 
@@ -79,7 +79,7 @@ impl BoundServer {
         self.addr.port()
     }
 
-    /// Serves until the token given to [`bind`] is cancelled and requests in flight are answered.
+    /// Serves until the token passed to [`bind`] is canceled and in-flight requests finish.
     pub async fn run_until_stopped(self) -> io::Result<()> {
         self.server.await
     }

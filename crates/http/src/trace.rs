@@ -28,7 +28,7 @@ pub struct RequestTrace {
 }
 
 impl RequestTrace {
-    /// For work that no request started.
+    /// Starts a trace for background work.
     pub fn fresh() -> Self {
         Self::of(&HeaderMap::new())
     }

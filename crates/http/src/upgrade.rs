@@ -26,7 +26,7 @@ use tokio::time::timeout;
 use crate::open_connections::Place;
 
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Limits the body of a refusal; problem bodies are far smaller.
+/// Limits the body of a rejection; problem bodies are far smaller.
 const ANSWER_MAX_BYTES: usize = 1 << 20;
 
 type Next = Box<dyn FnOnce(TcpStream, Bytes) -> LocalBoxFuture<'static, ()>>;

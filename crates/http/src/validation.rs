@@ -19,7 +19,7 @@ pub(crate) fn check<T: Validate>(value: &T) -> Result<(), Vec<FieldProblem>> {
 
 fn collect(errors: &ValidationErrors, parent: &str, fields: &mut Vec<FieldProblem>) {
     for (name, kind) in errors.errors() {
-        // Rules about the whole struct come under this name.
+        // `validator` reports struct-level errors under this name.
         let pointer = if name == "__all__" { parent.to_owned() } else { format!("{parent}/{name}") };
         match kind {
             ValidationErrorsKind::Field(errors) => {

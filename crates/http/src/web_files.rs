@@ -34,7 +34,7 @@ impl WebFiles {
         self.files.iter().find(|file| file.path == path)
     }
 
-    /// `cached` is the `Cache-Control` value. Answers 404 for an unknown path.
+    /// Returns 404 for an unknown path.
     pub fn answer(&self, request: &HttpRequest, path: &str, cached: &'static str) -> HttpResponse {
         match self.find(path) {
             Some(file) => file.answer(request, cached),
@@ -44,7 +44,6 @@ impl WebFiles {
 }
 
 impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
-    /// `cached` is the `Cache-Control` value.
     pub fn answer(&self, request: &HttpRequest, cached: &'static str) -> HttpResponse {
         let (coding, content) = self.chosen_for(request);
         let tag = EntityTag::new_strong(format!("{}-{}", self.tag, coding.as_str()));

@@ -92,7 +92,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
             if let Poll::Ready(Err(_gone)) = self.outgoing.poll_send(&mut self.io, context) {
                 return Poll::Ready(Event::End(End::Gone));
             }
-            // Take mail only once everything is sent, so that a slow reader's backlog stays in the bounded mailbox.
+            // Drain the mailbox only once everything is sent, so that a slow reader's backlog stays bounded.
             let found = self.guard.mailbox().look(context, self.outgoing.is_empty());
             if let Some(code) = found.close {
                 return Poll::Ready(Event::End(End::Close(code)));
@@ -130,7 +130,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
     }
 }
 
-/// Closes a connection that the registry refused.
+/// Closes a connection that the registry rejected.
 pub async fn reject_connection(io: impl AsyncRead + AsyncWrite + Unpin, code: CloseCode) {
     let mut outgoing = Outgoing::default();
     outgoing.push(Frame::close(code));

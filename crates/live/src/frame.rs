@@ -27,7 +27,7 @@ impl CloseCode {
     pub const TRY_LATER: Self = Self(1013);
     /// The token is invalid: do not reconnect.
     pub const UNAUTHORIZED: Self = Self(4401);
-    /// The receiver is too slow: resume at once.
+    /// The receiver is too slow: resume immediately.
     pub const TOO_SLOW: Self = Self(4408);
     /// Too many frames or connections: reconnect after 30 s.
     pub const TOO_MANY: Self = Self(4429);
@@ -38,7 +38,7 @@ impl CloseCode {
 pub struct Frame(pub(crate) Bytes);
 
 impl Frame {
-    /// Panics if the value cannot be serialised, which is a bug in its type.
+    /// Panics if the value cannot be serialized, which is a bug in its type.
     pub fn json(value: &impl Serialize) -> Self {
         Self::text(serde_json::to_string(value).expect("frames are plain JSON"))
     }

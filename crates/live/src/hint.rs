@@ -28,7 +28,7 @@ pub enum ConversationActivity {
     Message {
         seq: i64,
     },
-    /// A file of this message has arrived, or was removed.
+    /// One of this message's files was uploaded or removed.
     File {
         seq: i64,
     },
@@ -36,7 +36,7 @@ pub enum ConversationActivity {
     Changed,
     Typing {
         author: Author,
-        /// Set if the author is a user of the panel.
+        /// Set if the author is an admin panel user.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         agent: Option<UserId>,
     },
@@ -58,7 +58,8 @@ pub struct NoticeHint {
     pub event_id: EventId,
 }
 
-/// The users who have the panel open on one process. Replaces that process's previous hint and expires soon.
+/// The users who have the admin panel open on one process. Replaces that process's previous hint and expires
+/// soon.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PresenceHint {
     /// A number unique to the process.
@@ -84,7 +85,7 @@ pub fn publish_notice(bus: &Bus, notice: NoticeHint) {
     send(bus, NOTICE, &notice);
 }
 
-/// For a change to a user's name, rights, sessions or availability.
+/// Announces a change to a user's name, permissions, sessions or availability.
 pub fn publish_people_changed(bus: &Bus) {
     bus.send_hint(Hint { topic: PEOPLE.to_owned(), body: "{}".into() });
 }

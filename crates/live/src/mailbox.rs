@@ -81,7 +81,7 @@ impl Mailbox {
         wake(state);
     }
 
-    /// Registers the waker and takes what is pending; mail only if `wants_mail`.
+    /// Registers the waker and returns pending work. Drains queued frames only if `take_frames` is set.
     pub(crate) fn look(&self, context: &Context<'_>, wants_mail: bool) -> MailboxContents {
         let mut state = self.lock();
         if !state.waker.as_ref().is_some_and(|waker| waker.will_wake(context.waker())) {

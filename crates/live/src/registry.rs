@@ -24,7 +24,7 @@ const LOOK_EVERY_S: usize = 5;
 const SILENCE_MAX_S: u32 = 60;
 const GREETING_MAX_S: u32 = 10;
 
-/// How long clients may take to hang up when the process stops.
+/// How long clients may take to disconnect at shutdown.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(8);
 
 /// 0 means no limit.
@@ -32,7 +32,7 @@ const DRAIN_TIMEOUT: Duration = Duration::from_secs(8);
 pub struct ConnectionLimits {
     /// Per process.
     pub connections: usize,
-    /// Per address; wider networks get the multiples in [`NetworkKey::widths`].
+    /// Per address; wider networks get the multiples in [`NetworkKey::prefixes`].
     pub of_one_network: usize,
 }
 
@@ -50,7 +50,7 @@ struct Inner {
     connections: Slab<Arc<Mailbox>>,
     /// Keyed by prefix length and network.
     of_network: HashMap<(u32, NetworkKey), usize>,
-    /// Connections that have yet to greet, with their deadline in seconds.
+    /// Connections that haven't sent a greeting yet, with their deadline in seconds.
     awaited: VecDeque<(u32, Weak<Mailbox>)>,
     is_closing: bool,
 }
@@ -150,7 +150,7 @@ impl ConnectionRegistry {
         }
     }
 
-    /// Drains once `stop` is cancelled, so that clients reconnect to another process; then cancels `drained`.
+    /// Drains once `stop` is canceled, so that clients reconnect to another process; then cancels `drained`.
     pub async fn drain_after(self: Arc<Self>, stop: CancellationToken, drained: CancellationToken) {
         stop.cancelled().await;
         self.drain(CloseCode::RESTART, DRAIN_TIMEOUT).await;
@@ -202,7 +202,6 @@ impl ConnectionGuard {
         self.network
     }
 
-    /// Records a valid greeting.
     pub fn greet(&self) {
         self.mailbox.greet();
     }

@@ -34,7 +34,7 @@ const TO_READ_MAX: usize = 4_096;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConversationState {
-    /// A further message reopens the conversation.
+    /// A new message reopens the conversation.
     pub closed: bool,
     /// When the last urgent notice was raised.
     pub urgent_since: Option<Timestamp>,
@@ -47,9 +47,9 @@ pub struct ConversationState {
 #[derive(Clone, Copy, Debug)]
 pub enum RoomEvent<'a> {
     Message(&'a Message),
-    /// A file of the message with this sequence number has arrived, or was removed.
+    /// A file was uploaded to or removed from the message with this sequence number.
     File(i64),
-    /// Has the user's id if the author is a user of the panel.
+    /// Includes the user's id if the author is an admin panel user.
     Typing(Author, Option<UserId>),
     /// One side has seen the messages up to this sequence number.
     Seen(Author, i64),

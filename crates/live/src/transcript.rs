@@ -40,7 +40,7 @@ impl Transcript {
         self.subscription.conversation_id()
     }
 
-    /// Sends mail from the room, first filling any gap from the database.
+    /// Sends a frame from the room, first filling any gap from the database.
     pub async fn deliver<I: AsyncRead + AsyncWrite + Unpin>(
         &mut self,
         mail: Mail,

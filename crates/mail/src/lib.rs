@@ -1,4 +1,5 @@
-//! Sends plain-text mail through one SMTP server. Each failure says whether the server may still have accepted it.
+//! Sends plain-text email through one SMTP server. Each failure says whether the server may still have
+//! accepted it.
 //!
 //! Queueing and retries are up to the caller.
 

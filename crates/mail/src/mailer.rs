@@ -1,4 +1,4 @@
-//! Runs the SMTP dialogue by hand: a refusal's meaning depends on the step, which `lettre`'s transport hides.
+//! Sends SMTP commands directly: a rejection's meaning depends on the step, which `lettre`'s transport hides.
 
 use std::fmt;
 use std::time::Duration;
@@ -30,17 +30,17 @@ pub struct Account {
 /// Failures, grouped by remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Failure {
-    /// No connection, or it ended before the mail was handed over.
+    /// The connection failed, or closed before the email was transmitted.
     Unreachable,
     /// The server says to try again later (4xx), as greylisting does.
     Deferred,
-    /// Encryption, login or sender was refused; the settings need fixing.
+    /// Encryption, login or sender was rejected; the settings need fixing.
     Account,
     /// There is no such mailbox.
     Address,
-    /// The server has read the mail and refuses it.
+    /// The server rejected the email's content.
     Content,
-    /// The mail was handed over, and no answer came.
+    /// The email was transmitted, but the server didn't respond.
     Unconfirmed,
 }
 
@@ -48,7 +48,7 @@ pub enum Failure {
 #[error("{detail}")]
 pub struct SendError {
     pub failure: Failure,
-    /// The server's reply on one line, with mail addresses removed because it is logged.
+    /// The server's response on one line, with email addresses redacted for logging.
     pub detail: String,
 }
 
@@ -102,7 +102,7 @@ fn blames_us(error: &Error) -> bool {
         && ["5.7.", "relay", "sender", "auth", "helo"].iter().any(|sign| words.contains(sign))
 }
 
-/// Opens a connection per mail: servers drop idle ones, which would leave the next mail's outcome unknown.
+/// Opens a connection per email: servers drop idle ones, which would leave the next email's outcome unknown.
 pub struct Mailer {
     account: Account,
     tls: Option<TlsParameters>,
@@ -116,7 +116,7 @@ impl fmt::Debug for Mailer {
 }
 
 impl Mailer {
-    /// `timeout` covers a whole mail, including connecting. Fails if the certificates cannot be read.
+    /// `timeout` covers a whole send, including connecting. Fails if the certificates cannot be read.
     pub fn new(account: Account, timeout: Duration) -> Result<Self, SendError> {
         let tls = (account.server.encryption != Encryption::None).then(|| tls(&account.server)).transpose();
         let tls = tls.map_err(|error| {
@@ -125,7 +125,8 @@ impl Mailer {
         Ok(Self { account, tls, timeout })
     }
 
-    /// Makes one attempt. After an error, the server may have the mail only if it is [`Failure::Unconfirmed`].
+    /// Makes one attempt. Only [`Failure::Unconfirmed`] means that the server may have accepted the email
+    /// anyway.
     pub async fn send(&self, mail: &Mail<'_>) -> Result<(), SendError> {
         let deadline = Instant::now() + self.timeout;
         let to = mail.to.parse().map_err(|error| SendError::new(Failure::Address, error))?;
@@ -138,7 +139,7 @@ impl Mailer {
         Ok(())
     }
 
-    /// Runs the dialogue up to `RCPT TO` for the reply address, without sending a mail.
+    /// Runs the SMTP session up to `RCPT TO` for the reply address, without sending an email.
     pub async fn check(&self) -> Result<(), SendError> {
         let replies = self.account.reply_to.as_ref().unwrap_or(&self.account.from);
         let mut connection = self.begin(replies.email.clone(), Instant::now() + self.timeout).await?;

@@ -8,7 +8,7 @@ use crate::Account;
 pub struct Mail<'a> {
     /// Becomes the `Message-ID`, by which most mailboxes deduplicate.
     pub id: &'a str,
-    /// Mails with the same value form a thread.
+    /// Emails with the same value form a thread.
     pub thread: Option<&'a str>,
     /// The sender's name, unless the account's address has one.
     pub sender_name: &'a str,
@@ -33,7 +33,7 @@ impl Mail<'_> {
             .to(to.clone().into())
             .subject(one_line(self.subject))
             .message_id(Some(id(self.id)))
-            // These keep out-of-office replies away: RFC 3834, and what Exchange reads instead.
+            // Suppress out-of-office replies with the RFC 3834 header and Exchange's equivalent.
             .raw_header(header("Auto-Submitted", "auto-generated"))
             .raw_header(header("X-Auto-Response-Suppress", "All"));
         if let Some(reply_to) = &account.reply_to {
@@ -42,7 +42,7 @@ impl Mail<'_> {
         if let Some(thread) = self.thread {
             message = message.references(id(thread)).in_reply_to(id(thread));
         }
-        // A lone carriage return could end the mail early on some servers.
+        // A lone carriage return could end the email early on some servers.
         let body = self.body.replace(|c: char| c.is_control() && !matches!(c, '\n' | '\t'), "");
         Ok(message.singlepart(SinglePart::builder().header(ContentType::TEXT_PLAIN).body(body))?.formatted())
     }

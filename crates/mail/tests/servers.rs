@@ -1,4 +1,4 @@
-//! Sends mail through test servers with different encryption and faults.
+//! Sends email through test servers with different encryption modes and injected faults.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ const MAIL: Mail<'_> = Mail {
 fn mailer(url: &str) -> Mailer {
     let account = Account {
         server: url.parse().expect("a URL"),
-        from: "chat@bright.example".parse().expect("an address"),
+        from: "chat@bright.example".parse().expect("a valid address"),
         reply_to: "office@bright.example".parse().ok(),
     };
     Mailer::new(account, Duration::from_secs(5)).expect("the certificate can be read")
@@ -30,7 +30,7 @@ async fn a_mail_arrives_however_the_server_encrypts() {
         let mailer = mailer(&server.url());
         mailer.check().await.unwrap();
         mailer.send(&MAIL).await.unwrap();
-        let [mail] = &server.mails()[..] else { panic!("one mail was expected: {:?}", server.mails()) };
+        let [mail] = &server.mails()[..] else { panic!("expected one email: {:?}", server.mails()) };
         for (name, value) in [
             ("Message-ID", "<one@bright.example>"),
             ("References", "<chat@bright.example>"),

@@ -1,7 +1,8 @@
-//! Writes photos and recordings anew, so that nothing is kept of what a stranger sent but pixels and sound.
+//! Sanitizes untrusted photos and recordings by rewriting them with only their pixels or audio.
 //!
-//! Everything here blocks, and goes by the content of a file, never by its name or stated type. A crafted file can make the
-//! decoders use any amount of memory and time, so servers call them only in a child process (see `deskbell_files::decoder`).
+//! All functions block, and detect the format from the content, never the name or declared type. A crafted
+//! file can make the decoders use unbounded memory and time, so servers call them only in a child process
+//! (see `deskbell_files::decoder`).
 
 mod photo;
 mod voice;
@@ -9,14 +10,13 @@ mod voice;
 pub use photo::{READS_HEIC, photo};
 pub use voice::voice;
 
-/// A file as it is stored.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Remade {
     pub media_type: &'static str,
     pub full: Vec<u8>,
-    /// A photo's small copy; empty for other files.
+    /// Empty unless the file is a photo.
     pub small: Vec<u8>,
-    /// A photo's width and height, upright.
+    /// A photo's width and height, after applying its orientation.
     pub size: Option<(u32, u32)>,
     pub duration_ms: Option<u32>,
 }
@@ -41,7 +41,7 @@ pub fn is_pdf(bytes: &[u8]) -> bool {
         && bytes.windows(5).take(PDF_HEAD_BYTES - 4).any(|window| window == b"%PDF-")
 }
 
-/// A PDF cannot be written anew, so it must only ever be downloaded.
+/// Only checks the signature. A PDF can't be rewritten, so it must always be served as a download.
 pub fn document(bytes: Vec<u8>) -> Result<Remade, Refusal> {
     if !is_pdf(&bytes) {
         return Err(Refusal::Unreadable);

@@ -1,4 +1,4 @@
-//! Any picture becomes two upright JPEGs without metadata.
+//! Converts an image to two upright JPEGs without metadata: full size and thumbnail.
 
 #[cfg(any(test, feature = "heic"))]
 mod heic;
@@ -13,9 +13,9 @@ use crate::{Refusal, Remade};
 
 pub const READS_HEIC: bool = cfg!(feature = "heic");
 
-/// The decoded pixels: 33 megapixels in RGB.
+/// Limits the decoded image to 33 megapixels in RGB.
 const PIXEL_BYTES_MAX: u64 = 100_000_000;
-/// The most that JPEG allows. Panoramas and full-page screenshots fit.
+/// JPEG's maximum. Panoramas and full-page screenshots fit.
 const SIDE_MAX: u32 = 65_535;
 /// The longest side in pixels, and the JPEG quality.
 const FULL: (u32, u8) = (2_048, 82);
@@ -31,7 +31,7 @@ struct Decoded {
 pub fn photo(bytes: Vec<u8>) -> Result<Remade, Refusal> {
     let Decoded { pixels, orientation, profile } = decode(&bytes)?;
     drop(bytes);
-    // Shrinking comes first, because turning makes a copy.
+    // Shrink first, because rotating makes a copy.
     let mut pixels = DynamicImage::from(on_white(within(pixels, FULL.0)));
     pixels.apply_orientation(orientation);
     Ok(Remade {
@@ -43,7 +43,7 @@ pub fn photo(bytes: Vec<u8>) -> Result<Remade, Refusal> {
     })
 }
 
-/// Of an animation, the first frame.
+/// Decodes only the first frame of an animation.
 fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
     if matches!(bytes.get(4..12), Some(b"ftypheic" | b"ftypheix" | b"ftyphevc" | b"ftypmif1" | b"ftypmsf1")) {
         #[cfg(feature = "heic")]
@@ -62,12 +62,12 @@ fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
     Ok(Decoded { pixels: DynamicImage::from_decoder(decoder)?, orientation, profile })
 }
 
-/// A profile for grey or CMYK would not fit the new pixels.
+/// A grayscale or CMYK profile wouldn't match the RGB output.
 fn fits(profile: &[u8]) -> bool {
     profile.len() <= PROFILE_BYTES_MAX && profile.get(16..20) == Some(b"RGB ")
 }
 
-/// `thumbnail` needs no memory but its result; `resize` would take 16 bytes a pixel.
+/// `thumbnail` allocates only its result; `resize` would use 16 bytes per pixel.
 fn within(pixels: DynamicImage, side: u32) -> DynamicImage {
     if pixels.width().max(pixels.height()) <= side { pixels } else { pixels.thumbnail(side, side) }
 }

@@ -1,4 +1,4 @@
-//! A recording's packets are put into a new container that states its length and has an index. Browsers write neither.
+//! Remuxes a recording into a new container with a duration and a seek index. Browsers write neither.
 
 mod esds;
 mod mp4;
@@ -15,14 +15,14 @@ use symphonia::default::formats::{IsoMp4Reader, MkvReader};
 use crate::{Refusal, Remade};
 
 const BYTES_MAX: usize = 3_000_000;
-/// Two minutes, and what a slow phone adds until it has stopped.
+/// Two minutes, plus time for a slow phone to stop recording.
 const DURATION_MAX_MS: u32 = 125_000;
-/// As many of Opus's shortest.
+/// The maximum duration divided by the shortest Opus packet.
 const PACKETS_MAX: usize = 50_000;
 
 type Packet = Box<[u8]>;
 
-/// Takes one track of AAC in MP4, or of Opus in WebM.
+/// Accepts a single track: AAC in MP4, or Opus in WebM.
 pub fn voice(bytes: Vec<u8>) -> Result<Remade, Refusal> {
     let fits = |remade: &Remade| remade.duration_ms.is_some_and(|ms| (1..=DURATION_MAX_MS).contains(&ms));
     remake(bytes).filter(fits).ok_or(Refusal::NoRecording)
@@ -53,7 +53,7 @@ fn read(mut reader: impl FormatReader) -> Option<(AudioCodecParameters, Vec<Pack
     let audio = track.codec_params.as_ref()?.audio()?.clone();
     let (mut packets, mut bytes) = (Vec::new(), 0);
     while let Ok(Some(packet)) = reader.next_packet() {
-        // An index can name the same bytes again and again.
+        // A crafted index can reference the same bytes repeatedly.
         bytes += packet.data.len();
         if bytes > BYTES_MAX || packets.len() == PACKETS_MAX {
             return None;

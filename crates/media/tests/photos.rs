@@ -1,6 +1,6 @@
-//! Every picture here is made by its test.
+//! Photo sanitizing tests, using generated images.
 
-#![expect(clippy::unwrap_used, reason = "the helpers are parts of tests")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 use std::io::Cursor;
 
@@ -114,7 +114,6 @@ fn only_a_small_colour_profile_that_fits_is_kept() {
     }
 }
 
-/// A small JPEG that claims another size.
 fn claiming(width: u16, height: u16) -> Vec<u8> {
     let mut bytes = jpeg(&quarters(16, 16), |_| {});
     let frame = bytes.windows(4).position(|at| matches!(at, [0xff, 0xc0, 0, 17])).unwrap();
@@ -156,7 +155,11 @@ fn the_content_decides_what_a_file_is() {
     assert_eq!(photo(b"%PDF-1.7".to_vec()), Err(Refusal::Unreadable));
     assert_eq!(document(b"\n%PDF-1.7".to_vec()).unwrap().media_type, "application/pdf");
     let disguised = jpeg(&quarters(8, 8), |encoder| encoder.add_exif_metadata(b"%PDF-1.7").unwrap());
-    assert_eq!(document(disguised), Err(Refusal::Unreadable), "it would keep its place");
+    assert_eq!(
+        document(disguised),
+        Err(Refusal::Unreadable),
+        "a photo accepted as a PDF would keep its GPS data"
+    );
     assert_eq!(photo(b"\0\0\0\x18ftypheic\0\0\0\0mif1heic".to_vec()), Err(Refusal::Heic));
 }
 

@@ -1,5 +1,5 @@
-//! The recordings are five to six seconds from the fake microphones of Chromium and Firefox, and a tone that FFmpeg wrote in
-//! fragments, as Safari does.
+//! The fixtures are five to six seconds from Chromium's and Firefox's fake microphones, and an FFmpeg tone in
+//! fragmented MP4, the format Safari records.
 
 use std::io::Cursor;
 
@@ -15,13 +15,13 @@ const RECORDINGS: [(&[u8], &str, &str); 3] = [
     (include_bytes!("recordings/fragmented.m4a"), "audio/mp4", "Ada's iPhone"),
 ];
 
-/// Whether it states its length, and its packets.
+/// Returns whether the file declares a duration, and its packets.
 fn read(bytes: &[u8]) -> (bool, Vec<Box<[u8]>>) {
     let source = MediaSourceStream::new(Box::new(Cursor::new(bytes.to_vec())), Default::default());
     let mut reader: Box<dyn FormatReader> = if bytes[4..].starts_with(b"ftyp") {
-        Box::new(IsoMp4Reader::try_new(source, Default::default()).expect("it is MP4"))
+        Box::new(IsoMp4Reader::try_new(source, Default::default()).expect("valid MP4"))
     } else {
-        Box::new(MkvReader::try_new(source, Default::default()).expect("it is WebM"))
+        Box::new(MkvReader::try_new(source, Default::default()).expect("valid WebM"))
     };
     let has_length = reader.media_info().duration.is_some_and(|duration| !duration.is_zero());
     (has_length, std::iter::from_fn(|| Some(reader.next_packet().ok()??.data)).collect())

@@ -12,21 +12,21 @@ use crate::encrypt::encrypt;
 use crate::vapid::{authorization, random_key};
 use crate::{Services, service_name};
 
-/// All alerts have this length on the wire, so it tells nothing of them.
+/// Payloads are padded to this length so that their size reveals nothing.
 const PADDED_TO: usize = 2_048;
-/// How much of a refusal is kept for the log, in characters.
+/// How much of a rejection's body is logged.
 const REFUSAL_MAX: usize = 200;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Message<'a> {
     pub content: &'a [u8],
-    /// How long the service keeps it for a device that is offline.
+    /// How long the push service holds the message for an offline device.
     pub time_to_live: Duration,
-    /// It replaces a kept message of the same topic: at most 32 characters of URL-safe Base64.
+    /// Replaces any pending message with the same topic. At most 32 characters of URL-safe Base64.
     pub topic: &'a str,
 }
 
-/// Texts are for the delivery log, and have no endpoint in them.
+/// The strings go in the delivery log and never include the endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
     Accepted,
@@ -34,9 +34,9 @@ pub enum Answer {
     Gone,
     /// Trying again will not help.
     Refused(String),
-    /// With the time to wait, if the service names one.
+    /// Includes `Retry-After`, if the service sent it.
     Busy(Option<Duration>),
-    /// It may have been taken. Sending it again does no harm, since a device replaces an alert by its tag.
+    /// The push may have been accepted. Retrying is safe, since devices deduplicate notifications by tag.
     Unavailable(String),
 }
 
@@ -52,7 +52,7 @@ impl Client {
         Ok(Self { http: services.guard.client(timeout)?, services, contact })
     }
 
-    /// `key` is the private one of [`crate::generate_key`].
+    /// `key` is the private key from [`crate::generate_key`].
     pub async fn push(&self, key: &[u8], device: &Device, message: &Message<'_>, now: Timestamp) -> Answer {
         let Some(request) = self.request(key, device, message, now) else {
             return Answer::Refused(

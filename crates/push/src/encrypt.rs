@@ -1,4 +1,4 @@
-//! Encryption for one device: RFC 8291, in one record of RFC 8188.
+//! Web Push payload encryption (RFC 8291), as a single RFC 8188 record.
 
 use aes_gcm::aead::Aead as _;
 use aes_gcm::{Aes128Gcm, KeyInit as _};
@@ -11,10 +11,10 @@ use sha2::Sha256;
 use crate::BASE64;
 
 const RECORD_SIZE: u32 = 4_096;
-/// Follows the content of the last record; zeros may follow it.
+/// Separates the last record's content from its zero padding.
 const LAST_RECORD: u8 = 2;
 
-/// Reads `p256dh` and `auth` as a browser gives them; `None` if nothing could be encrypted with them.
+/// Decodes a browser subscription's `p256dh` and `auth`; `None` if either is invalid.
 pub fn device_keys(p256dh: &str, auth: &str) -> Option<(Vec<u8>, Vec<u8>)> {
     let decode = |text: &str| BASE64.decode(text.trim_end_matches('=')).ok();
     let key = PublicKey::from_sec1_bytes(&decode(p256dh)?).ok()?;
@@ -25,7 +25,7 @@ pub(crate) fn uncompressed(key: &PublicKey) -> Vec<u8> {
     key.to_sec1_point(false).as_bytes().to_vec()
 }
 
-/// `own` and `salt` must be new for each message. `None` if `p256dh` is no key.
+/// `ephemeral` and `salt` must be fresh for each message. `None` if `p256dh` is invalid.
 pub(crate) fn encrypt(
     content: &[u8],
     padded_to: usize,

@@ -1,4 +1,5 @@
-//! Web Push (RFC 8030): encrypts an alert for a device, signs the request, and says what the answer means. It retries nothing.
+//! A Web Push client (RFC 8030): encrypts the payload, signs the request and classifies the response. Never
+//! retries.
 
 mod client;
 mod encrypt;
@@ -10,5 +11,5 @@ pub use encrypt::device_keys;
 pub use services::{Services, service_name};
 pub use vapid::generate_key;
 
-/// How keys, tokens and topics are written.
+/// The encoding for keys, tokens and topics.
 pub const BASE64: base64::engine::GeneralPurpose = base64::engine::general_purpose::URL_SAFE_NO_PAD;

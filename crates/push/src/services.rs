@@ -3,7 +3,7 @@
 use deskbell_http::outbound::Guard;
 use url::{Origin, Url};
 
-/// Who runs it, its host or the end of that, and the beginning of its paths.
+/// Vendor, host (or host suffix) and path prefix.
 const KNOWN: [(&str, &str, &str); 5] = [
     ("Google", "fcm.googleapis.com", "/"),
     ("Google", ".google.com", "/fcm/send/"),
@@ -17,7 +17,7 @@ fn known(host: &str, path: &str) -> Option<&'static str> {
     KNOWN.into_iter().find(|(_, at, below)| is_at(at) && path.starts_with(below)).map(|(name, ..)| name)
 }
 
-/// For a sentence's beginning.
+/// The vendor's name, capitalized to start a sentence.
 pub fn service_name(endpoint: &str) -> &'static str {
     let name = Url::parse(endpoint).ok().and_then(|url| known(url.host_str()?, url.path()));
     name.unwrap_or("The push service")
@@ -30,7 +30,7 @@ pub struct Services {
 }
 
 impl Services {
-    /// Those of the browsers' makers, and `others`.
+    /// Allows the browser vendors' services plus `additional`.
     pub fn new(others: &[Url]) -> Self {
         let hosts = others.iter().filter_map(|url| Some(url.host()?.to_owned()));
         Self { guard: Guard::new(hosts), others: others.iter().map(Url::origin).collect() }

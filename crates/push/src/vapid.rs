@@ -1,4 +1,4 @@
-//! The server's key, and the tokens by which push services know its alerts (RFC 8292).
+//! VAPID keys and tokens, which identify this server to push services (RFC 8292).
 
 use std::time::Duration;
 
@@ -12,8 +12,8 @@ use serde_json::json;
 use crate::BASE64;
 use crate::encrypt::uncompressed;
 
-/// Apple wants a new token once an hour at most. Signatures are deterministic (RFC 6979), so all that are made within
-/// one such period are the same.
+/// Apple allows a new token at most once an hour. Signatures are deterministic (RFC 6979), so tokens are
+/// identical within one period.
 const PERIOD: Duration = Duration::from_secs(6 * 3_600);
 
 pub(crate) fn random_key() -> SecretKey {
@@ -24,13 +24,13 @@ pub(crate) fn random_key() -> SecretKey {
     }
 }
 
-/// A private key, and the public one with which browsers subscribe.
+/// Returns a private key and the public key that browsers subscribe with.
 pub fn generate_key() -> (Vec<u8>, Vec<u8>) {
     let key = random_key();
     (key.to_bytes().to_vec(), uncompressed(&key.public_key()))
 }
 
-/// The header `Authorization` for the service at `origin`. It holds for 6 to 12 hours.
+/// The `Authorization` header for the service at `origin`, valid for 6 to 12 hours.
 pub(crate) fn authorization(key: &SecretKey, origin: &str, contact: &str, now: Timestamp) -> String {
     let expires = (now.as_unix_millis() / 1_000 / PERIOD.as_secs() + 2) * PERIOD.as_secs();
     let signed = unsigned(origin, expires, contact);

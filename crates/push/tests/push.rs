@@ -1,4 +1,4 @@
-//! The client against the stand-in, which checks and decrypts as a push service and a browser would.
+//! Tests the client against the simulator, which verifies and decrypts like a real push service and browser.
 
 use std::time::Duration;
 
@@ -12,16 +12,18 @@ use serde_json::json;
 async fn a_device_reads_what_was_sent_and_each_answer_has_its_meaning() {
     let client = |url: &[_], contact: &str, timeout_ms| {
         Client::new(Services::new(url), contact.to_owned(), Duration::from_millis(timeout_ms))
-            .expect("a client")
+            .expect("the client builds")
     };
     let elsewhere = client(&[], "mailto:sam@example.com", 30_000);
-    let sim = TwilioSim::start(SimSettings::default()).await.expect("it starts");
-    let here = [sim.url.parse().expect("an address")];
+    let sim = TwilioSim::start(SimSettings::default()).await.expect("the simulator starts");
+    let here = [sim.url.parse().expect("a valid URL")];
     let patient = client(&here, "mailto:sam@example.com", 30_000);
     let (key, public) = generate_key();
     let (phone, subscription) = sim.subscribe(&public);
-    let text = |pointer| subscription.pointer(pointer).and_then(|text| text.as_str()).expect("it is there");
-    let (p256dh, auth) = device_keys(text("/keys/p256dh"), text("/keys/auth")).expect("they are keys");
+    let text = |pointer| {
+        subscription.pointer(pointer).and_then(|text| text.as_str()).expect("the subscription has this field")
+    };
+    let (p256dh, auth) = device_keys(text("/keys/p256dh"), text("/keys/auth")).expect("valid device keys");
     let device = Device {
         id: DeviceId::mint(&SystemClock),
         session: Vec::new(),

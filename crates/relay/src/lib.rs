@@ -1,8 +1,8 @@
 //! The outbox relay: publishes every committed event, and republishes it until a consumer has recorded it.
 //!
-//! Events are handed to the relay right after their commit, without polling. After a crash, a broker outage or a full
-//! hand-over queue they remain in the outbox, where any process's sweeper finds them. Consumers deduplicate, so
-//! publishing twice is harmless.
+//! Events are queued for the relay right after their commit, without polling. After a crash, a broker outage
+//! or a full queue they remain in the outbox, where any process's sweeper finds them. Consumers deduplicate,
+//! so publishing twice is harmless.
 
 mod clock;
 mod forward;
@@ -45,7 +45,7 @@ pub struct RelaySettings {
     pub republish_after: Duration,
     /// How long a sweeper's claim on an event lasts.
     pub lease: Duration,
-    /// How long recorded events are remembered.
+    /// How long recorded events are kept.
     pub remember: Duration,
 }
 
@@ -65,7 +65,7 @@ impl From<&Settings> for RelaySettings {
 pub struct Relay {
     /// Committed events go in here; when it is full, leave them to the sweeper.
     pub events: mpsc::Sender<OutboxEvent>,
-    /// Ends when `shutdown` is cancelled and everything handed over has been tried, or all senders are gone.
+    /// Ends once `shutdown` is canceled and the queue is drained, or all senders are dropped.
     pub task: JoinHandle<()>,
 }
 

@@ -10,7 +10,7 @@ use crate::settings::SettingsError;
 pub const UNAVAILABLE: u8 = 69;
 /// `EX_SOFTWARE`: anything unexpected.
 pub const SOFTWARE: u8 = 70;
-/// `EX_CONFIG`: a setting is unknown, broken or missing.
+/// `EX_CONFIG`: a setting is unknown, invalid or missing.
 pub const CONFIG: u8 = 78;
 
 /// Searches the whole error chain, so added context does not change the code.

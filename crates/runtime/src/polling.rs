@@ -9,7 +9,7 @@ use crate::CancellationToken;
 const INTERVAL: Duration = Duration::from_millis(500);
 const AFTER_FAILURE: Duration = Duration::from_secs(5);
 
-/// Calls `look` repeatedly until `stop`. `what` names the pending work in the error log.
+/// Calls `check` repeatedly until `stop`. `what` names the pending work in the error log.
 pub async fn poll<E: Display, F: Future<Output = Result<(), E>>>(
     what: &str,
     stop: &CancellationToken,

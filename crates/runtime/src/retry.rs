@@ -12,11 +12,11 @@ use crate::exit::chain;
 const FIRST_DELAY: Duration = Duration::from_millis(100);
 const LAST_DELAY: Duration = Duration::from_secs(5);
 
-/// `?` on any error gives [`TryError::Again`].
+/// `?` converts any error to [`AttemptError::Transient`].
 #[derive(Debug)]
 pub enum TryError {
     Again(anyhow::Error),
-    /// Permanent, such as a wrong password or schema version.
+    /// For example, a wrong password or schema version.
     Never(anyhow::Error),
 }
 
@@ -42,7 +42,7 @@ pub enum StartError {
     },
     /// Reachable but unusable.
     Refused { what: String, source: anyhow::Error },
-    /// The process was told to stop while it waited.
+    /// Shutdown was requested during the wait.
     Interrupted,
 }
 
@@ -67,8 +67,8 @@ impl Error for StartError {
     }
 }
 
-/// Retries `attempt` with backoff (0.1 s to 5 s). Gives up on [`TryError::Never`], on `shutdown`, or after `limit`,
-/// which also cancels a hanging attempt.
+/// Retries `attempt` with backoff (0.1 s to 5 s). Gives up on [`AttemptError::Permanent`], on `shutdown`, or
+/// after `limit`, which also cancels a hanging attempt.
 pub async fn with_backoff<T, F, Fut>(
     what: &str,
     limit: Duration,

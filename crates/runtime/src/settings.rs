@@ -81,9 +81,8 @@ pub struct Settings {
     pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
-    /// The files that were read, by name.
     read_from: Vec<String>,
-    /// Unknown variables that look like misspelt settings.
+    /// Unknown variables that look like misspelled settings.
     misspelt: Vec<Misspelt>,
 }
 
@@ -96,7 +95,8 @@ impl Settings {
             })
             .collect();
         let named = environment.iter().find(|(name, _)| name == FILE_VARIABLE).map(|(_, path)| path.clone());
-        // An installed Deskbell's commands run in any folder, whose files may be another program's.
+        // An installed Deskbell can run from any directory, so ignore local files, which may belong to
+        // another program.
         if let Some(path) = named.as_deref().filter(|path| path.ends_with(DOTENV_FILE)) {
             return Self::from_sources(
                 [read_file(path, SettingsFormat::DotEnv, FILE_VARIABLE)?],
@@ -225,7 +225,7 @@ fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFi
     read_file(path, format, path).map(Some)
 }
 
-/// `named_by` is the name that the error reports.
+/// Errors are reported under `setting_name`.
 fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<SettingsFile, SettingsError> {
     let detail = match std::fs::read_to_string(path) {
         // UTF-16 without a byte order mark passes for UTF-8.

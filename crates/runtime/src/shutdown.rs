@@ -5,10 +5,10 @@ use tokio_util::sync::CancellationToken;
 
 const SECOND_SIGNAL_EXIT_CODE: i32 = 130;
 
-/// A token that is cancelled by the first SIGTERM or SIGINT. The second one ends the process on the spot.
+/// Returns a token that the first SIGTERM or SIGINT cancels. A second signal exits immediately.
 ///
 /// # Panics
-/// Outside a Tokio runtime, or when the kernel refuses a signal handler.
+/// Outside a Tokio runtime, or if a signal handler can't be installed.
 pub fn signal() -> CancellationToken {
     let token = CancellationToken::new();
     let mut signals = Signals {

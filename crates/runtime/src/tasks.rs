@@ -55,7 +55,7 @@ mod tests {
 
     #[tokio::test]
     async fn a_task_that_ends_early_stops_the_process() {
-        for task in [tokio::spawn(async {}), tokio::spawn(async { panic!("on purpose") })] {
+        for task in [tokio::spawn(async {}), tokio::spawn(async { panic!("intentional panic") })] {
             let shutdown = CancellationToken::new();
             let mut tasks = Tasks::new(shutdown.clone());
             tasks.spawn("waiting", shutdown.clone().cancelled_owned());

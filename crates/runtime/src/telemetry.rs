@@ -13,11 +13,11 @@ use repeats::Repeats;
 
 /// Library logs that are sensitive or noisy.
 const SILENT: [&str; 4] = [
-    // Logs a returned message with its body, which holds a customer's words. The bus reports returns itself.
+    // Logs the body of a returned message, which contains customer data. The bus reports returns itself.
     "lapin::returned_messages=off",
     // Logs a closed channel as an error even when the bus only probes what it may declare. The bus reports real errors.
     "lapin::channel=off",
-    // Says that it gives up connecting, although the bus tries again and names the cause.
+    // Logs that it gave up connecting, although the bus retries and logs the cause.
     "lapin::io_loop=off",
     // Logs malformed HTTP, which gets a 400, as an error; that would let anyone trigger the operator's alerts.
     "actix_http::h1::dispatcher=off",
@@ -29,7 +29,7 @@ pub fn init(settings: &TelemetrySettings) {
         filter.add_directive(directive.parse().expect("built-in directives are valid"))
     });
     let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
-    // On a terminal the library chooses colours, unless NO_COLOR is set.
+    // On a terminal the library enables colors, unless NO_COLOR is set.
     let lines = if std::io::stderr().is_terminal() { lines } else { lines.with_ansi(false) };
     // Fails if a subscriber is already set; that one stays.
     let _already_set = match settings.format {

@@ -1,6 +1,6 @@
 //! Runs the `smallest` example as a real process: exit codes, error output and signals.
 
-#![expect(clippy::unwrap_used, reason = "a test that cannot go on has failed")]
+#![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
@@ -27,11 +27,11 @@ impl Process {
         Self { child, lines }
     }
 
-    /// Reads the log up to a line that contains this.
+    /// Reads the log until a line contains `text`.
     #[track_caller]
     fn wait_for(&mut self, text: &str) -> String {
         let found = self.lines.by_ref().map(Result::unwrap).find(|line| line.contains(text));
-        found.unwrap_or_else(|| panic!("the process ended without saying {text:?}"))
+        found.unwrap_or_else(|| panic!("the process exited without logging {text:?}"))
     }
 
     fn signal(&self, name: &str) {

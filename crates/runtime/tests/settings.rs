@@ -28,7 +28,7 @@ fn load_with_dotenv(text: &str, variables: &[(&str, &str)]) -> Result<Settings, 
 }
 
 fn refusal(result: Result<Settings, SettingsError>) -> String {
-    result.expect_err("these settings are broken").to_string()
+    result.expect_err("expected invalid settings").to_string()
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn the_defaults_are_complete_and_need_no_account_and_no_server() {
     assert_eq!(settings.admin_api.bind.port(), 8081);
     assert_eq!(settings.sms_notifier.bind.port(), 8082);
     let SmsProviderSettings::DryRun { reason } = settings.sms_provider().unwrap() else {
-        panic!("no account is set")
+        panic!("expected a dry run")
     };
     assert_eq!(reason, DryRunReason::NoAccount);
 }
@@ -62,7 +62,7 @@ fn the_short_names_work_as_they_stand_with_or_without_quotes() {
     let types: Vec<&str> = settings.notifications.types.iter().map(|kind| kind.as_str()).collect();
     assert_eq!(types, ["new_chat", "urgent_chat", "offline_hours"]);
     let SmsProviderSettings::Twilio(account) = settings.sms_provider().unwrap() else {
-        panic!("the account is complete")
+        panic!("expected a Twilio account")
     };
     assert_eq!(account.account_sid, ACCOUNT);
     assert_eq!(account.auth_token.expose_secret(), "the token");
@@ -279,7 +279,7 @@ fn a_messaging_service_takes_precedence_over_a_number() {
     ])
     .unwrap();
     let SmsProviderSettings::Twilio(account) = settings.sms_provider().unwrap() else {
-        panic!("the account is complete")
+        panic!("expected a Twilio account")
     };
     assert!(matches!(account.sender, SmsSender::MessagingService(_)));
 }
@@ -295,7 +295,7 @@ fn a_sender_is_taken_as_people_write_it() {
         ]);
         match settings.unwrap_or_else(|error| panic!("{number}: {error}")).sms_provider().unwrap() {
             SmsProviderSettings::Twilio(account) => account.sender,
-            SmsProviderSettings::DryRun { .. } => panic!("the account is complete"),
+            SmsProviderSettings::DryRun { .. } => panic!("expected a Twilio account"),
         }
     };
     for (written, country, number) in [
@@ -338,7 +338,7 @@ fn calls_come_from_their_own_number_or_else_from_a_sender_that_is_one() {
         ("24365", "", None),
     ] {
         let SmsProviderSettings::Twilio(account) = with(sender, own).unwrap().sms_provider().unwrap() else {
-            panic!("the account is complete")
+            panic!("expected a Twilio account")
         };
         assert_eq!(account.call_number.as_deref(), expected, "{sender} and {own}");
     }
@@ -409,7 +409,7 @@ fn links_that_phones_cannot_open_are_named_when_texts_are_sent() {
     assert_eq!(
         warned(&[("TWILIO_API_BASE_URL", "http://localhost:8090")]),
         "",
-        "the phones are here as well"
+        "simulated phones can open local links"
     );
     assert_eq!(warned(&[("ENABLE_SMS_NOTIFICATIONS", "false")]), "");
 }

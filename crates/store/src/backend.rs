@@ -28,7 +28,7 @@ impl StoreOptions {
 /// How a database's schema differs from this release's.
 #[derive(Clone, Debug)]
 pub struct Migrations {
-    /// None has been applied.
+    /// Whether no migrations have been applied.
     pub is_empty: bool,
     pub pending: Vec<String>,
     /// Applied by a newer release.
@@ -138,11 +138,11 @@ impl From<GetError> for StoreError {
     }
 }
 
-/// Makes a method of [`Store`] for each row: `read user(id: UserId) -> Option<User> = users::by_id;` calls
-/// `queries::SUBJECT::users::by_id` on whichever database this is.
+/// Generates a [`Store`] method per row: `read user(id: UserId) -> Option<User> = users::user;` calls
+/// `queries::SUBJECT::users::user` on the active backend.
 ///
-/// `read` may get a connection that cannot write, `change` may write, and `forget` repeats a change until it
-/// deletes nothing, and returns the sum.
+/// `read` may get a read-only connection, `change` may write, and `forget` repeats a delete until no rows are
+/// left and returns the total.
 macro_rules! methods {
     (
         in $subject:ident:
@@ -151,14 +151,14 @@ macro_rules! methods {
         impl $crate::Store {$(
             $(#[$doc])*
             $vis async fn $name(&self, $($arg: $type),*) -> $crate::StoreResult<$result> {
-                // An `async fn` is compiled again in every crate that awaits it, and so is all that it awaits.
-                // Behind this box the query is compiled once, here. The arguments are borrowed as one value to give
-                // all their lifetimes one bound.
+                // An `async fn`, and everything it awaits, is recompiled in every crate that awaits it.
+                // Boxing compiles the query once, here. The arguments are borrowed as a tuple so that their
+                // lifetimes share one bound.
                 fn boxed<'a>(
                     store: &'a $crate::Store,
                     arguments: &'a mut Option<($($type,)*)>,
                 ) -> futures_util::future::BoxFuture<'a, $crate::StoreResult<$result>> {
-                    let ($($arg,)*) = arguments.take().expect("they are given below");
+                    let ($($arg,)*) = arguments.take().expect("the caller always passes Some");
                     Box::pin(async move { methods!(@$how store, $subject::$($query)::+($($arg),*)) })
                 }
                 boxed(self, &mut Some(($($arg,)*))).await

@@ -1,4 +1,4 @@
-//! The company's settings.
+//! Business settings.
 
 use std::collections::BTreeMap;
 
@@ -18,12 +18,12 @@ use crate::model::site::{Installation, SiteChange, VersionedSite, WidgetLoad};
 methods! {
     in company:
 
-    /// With the version of the automatic answers, which is 0 until they are changed.
+    /// Also returns the auto-replies' version, which is 0 until they are first changed.
     pub read auto_rules(default_country: Country) -> (AutoRules, i64) = auto_rules::read;
     /// Returns the new version, or `None` if `version` is stale.
     pub change change_auto_answers(answers: &AutoAnswers, version: i64, entry: &AuditEntry) -> Option<i64>
         = auto_rules::change;
-    /// Does nothing if some are stored.
+    /// Does nothing if auto-replies are already stored.
     pub change seed_auto_answers(answers: &AutoAnswers, now: Timestamp) -> () = auto_rules::seed;
 
     pub read quick_replies() -> VersionedReplies = quick_replies::read;
@@ -40,8 +40,8 @@ methods! {
     pub change change_site(change: &SiteChange<'_>) -> Option<i64> = site::change;
     pub change note_installation(seen: &WidgetLoad) -> () = site::note_installation;
     pub read installations() -> Vec<Installation> = site::installations;
-    /// Segments that the provider accepted or may have accepted, per company-local day (counted from 1970-01-01)
-    /// from day `first` on. Days without any are omitted.
+    /// Segments that the provider accepted or may have accepted, per day in the business's time zone (counted
+    /// from 1970-01-01), starting at day `first`. Days without any are omitted.
     pub read segments_by_day(
         first: i64, only: Option<&[NoticeKind]>, settings: &NotificationSettings,
     ) -> BTreeMap<i64, u64> = site::segments_by_day;

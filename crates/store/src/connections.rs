@@ -1,4 +1,4 @@
-//! Webhooks, transcripts, ratings, known customers and tokens.
+//! Webhooks, transcripts, ratings, verified customers and API tokens.
 
 use std::collections::HashMap;
 
@@ -20,19 +20,19 @@ use crate::model::connection::{
 methods! {
     in connections:
 
-    /// With its version, which is 0 until it is changed.
+    /// Also returns the version, which is 0 until the first change.
     pub read after_chat() -> (AfterChat, i64) = sections::after_chat;
     /// False if `version` is stale.
     pub change change_after_chat(settings: &AfterChat, version: i64, entry: &AuditEntry) -> bool = sections::change_after_chat;
-    /// What the website signs its customers' tokens with, and its version.
+    /// The secrets that sign customers' identity tokens, and their version.
     pub read identity() -> (Secrets, i64) = sections::identity;
     pub change change_identity(secrets: &Secrets, version: i64, entry: &AuditEntry) -> bool = sections::change_identity;
 
     /// Conversations without any are omitted.
     pub read extras(ids: &[ConversationId]) -> HashMap<ConversationId, Extras> = extras::of;
-    /// Words that are `None` stay as they are.
+    /// A `comment` of `None` keeps the existing one.
     pub change rate(id: ConversationId, rating: Rating, words: Option<&str>, now: Timestamp) -> Rated = extras::rate;
-    /// False if the chat is another known customer's.
+    /// False if the chat belongs to a different verified customer.
     pub change know_customer(id: ConversationId, customer: &KnownCustomer) -> bool = extras::know;
 
     pub read hooks() -> Vec<Hook> = hooks::list;
@@ -47,17 +47,17 @@ methods! {
 
     /// Newest first.
     pub read outgoing(filter: &OutgoingFilter, limit: i64) -> Vec<Outgoing> = outgoing::list;
-    /// The hooks for which something is due; `None` stands for transcripts.
+    /// The webhooks that have due jobs; `None` means transcripts.
     pub read outgoing_due(now: Timestamp) -> Vec<Option<HookId>> = outgoing::due;
-    /// Counts an attempt for each. Unless it is settled by `lease_until`, it is due again.
+    /// Counts an attempt for each job. Jobs not settled by `lease_until` become due again.
     pub change claim_outgoing(hook: Option<HookId>, now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<Outgoing>
         = outgoing::claim;
     /// Returns the body that was stored first; `None` if the row is gone.
     pub change keep_outgoing_body(id: OutgoingId, body: &str) -> Option<String> = outgoing::keep_body;
-    /// Also switches off a hook that is gone or keeps failing, and tells the owner.
+    /// Also disables a webhook whose endpoint is gone or keeps failing, and notifies the owner.
     pub change settle_outgoing(sent: &Outgoing, tried: &Tried, clock: &dyn Clock, default_country: Country) -> ()
         = outgoing::settle;
-    /// False if there is none.
+    /// False if the job doesn't exist.
     pub change send_outgoing_again(id: OutgoingId, entry: &AuditEntry) -> bool = outgoing::again;
     pub forget forget_outgoing(before: Timestamp) -> usize = outgoing::forget;
 

@@ -33,9 +33,9 @@ const VIEWS_MAX: usize = 5_000;
 methods! {
     in conversations:
 
-    /// The latest first: what is long overdue will not be said anyway.
+    /// Most recently due first, since long-overdue auto-replies are skipped anyway.
     pub read auto_answers_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = auto_answers::due;
-    /// Stores the automatic answer that is due, if any, and the time of the next look.
+    /// Stores the auto-reply that is due, if any, and the time of the next check.
     pub change answer_automatically(id: ConversationId, rules: &AutoRules, clock: &dyn Clock) -> Option<Message>
         = auto_answers::look;
 
@@ -44,7 +44,7 @@ methods! {
     pub read is_number_blocked(phone: &str) -> bool = blocking::is_blocked;
     /// Also blocks the chats that the number started by text, and returns them.
     pub change block_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::block_number;
-    /// Also unblocks its chats and returns them. They stay closed until somebody writes.
+    /// Also unblocks the number's chats and returns them. They stay closed until the next message.
     pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::unblock_number;
 
     pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> Changed
@@ -65,20 +65,20 @@ methods! {
 
     change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize = erase::erase;
 
-    /// The earliest first.
+    /// Earliest first.
     pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> = follow_ups::of_user;
-    /// Replaces the user's earlier one. False if there is no such conversation.
+    /// Replaces the user's previous follow-up. False if there is no such conversation.
     pub change set_follow_up(follow_up: FollowUp) -> bool = follow_ups::set;
     pub change remove_follow_up(id: ConversationId, user: UserId) -> usize = follow_ups::remove;
-    /// Removes the follow-up of whoever has seen to the conversation, if it is due.
+    /// Removes the follow-up of the person who handled the conversation, if it is due.
     pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize = follow_ups::settle;
-    /// Those whose notice is not planned yet.
+    /// Excludes follow-ups whose notice is already planned.
     pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> = follow_ups::due;
     /// Plans the notice, once, unless the follow-up was changed meanwhile.
     pub change remind_of(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> ()
         = follow_ups::remind;
 
-    /// Also plans the colleague's notice, unless they already have the conversation. `None` if not found.
+    /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
     pub change hand_over(
         id: ConversationId, given: HandOver<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
     ) -> Option<Conversation> = hand_over::hand_over;
@@ -99,7 +99,7 @@ methods! {
     pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret = networks::daily_secret;
     pub change forget_daily_secrets(now: Timestamp) -> usize = networks::forget_secrets;
     pub forget forget_emergencies(before: Timestamp) -> usize = networks::forget_emergencies;
-    /// Counts an emergency unless its networks' share is used up. Returns the share as it was before.
+    /// Counts an urgent chat unless its networks' quota is used up. Returns the quota's previous state.
     pub change count_emergency(emergency: &NewEmergency) -> EmergencyShare = networks::count_emergency;
     /// Undoes the count for a message that was a duplicate or was not stored.
     pub change discount_emergency(message_id: MessageId) -> usize = networks::discount_emergency;
@@ -107,7 +107,7 @@ methods! {
     pub change add_note(note: &Note) -> NoteOutcome = notes::add;
     pub read notes(id: ConversationId, limit: i64) -> Vec<Note> = notes::latest;
 
-    /// `None` unless the token opens the conversation.
+    /// `None` unless the token grants access to the conversation.
     pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> = open_windows::opened_by;
     /// The message that introduces a chat to a teammate: the urgent one, or else the first.
     pub read topic(chat: &Conversation) -> Option<Message> = conversation::topic;
@@ -138,7 +138,7 @@ methods! {
     pub change look_at_waits(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &WaitPlan<'_>,
     ) -> Vec<OutboxEvent> = waits::look;
-    /// Like [`Self::look_at_waits`], for messages added during a wait.
+    /// Like [`Self::check_waits`], for messages added during a wait.
     pub change look_at_added(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &AddedPlan<'_>,
     ) -> Vec<OutboxEvent> = waits::look_at_added;
@@ -182,7 +182,7 @@ impl Store {
         Ok(())
     }
 
-    /// Skips customers whom another process has since marked online past `noted_until`.
+    /// Skips customers whom another process has since marked online past `recorded_until`.
     pub async fn note_visitors_left(
         &self,
         ids: &[ConversationId],

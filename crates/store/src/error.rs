@@ -64,7 +64,7 @@ impl From<diesel::result::Error> for StoreError {
 
 const TRANSACTION_POOLING: &str = ". This happens behind a pooler in transaction mode, such as PgBouncer: set pool_mode = session, or connect to PostgreSQL directly";
 
-/// To be appended to the error.
+/// A suggested fix to append to the error message; empty if there is none.
 pub(crate) fn remedy_for(error: &dyn std::fmt::Display) -> &'static str {
     match error.to_string() {
         text if text.contains("permission denied") => {

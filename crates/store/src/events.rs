@@ -33,7 +33,7 @@ methods! {
     /// bus. Only for a process that has the database to itself.
     pub change reclaim(now: Timestamp) -> () = reclaim;
     pub change mark_published(ids: &[EventId], now: Timestamp) -> () = mark_published;
-    /// Lets sweepers take these events from `lease_until` on.
+    /// Lets sweepers claim these events after `lease_until`.
     pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> () = release;
     pub change republish_unrecorded(patience: Duration, now: Timestamp) -> usize = republish_unrecorded;
     pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp> = oldest_unrecorded;

@@ -1,4 +1,4 @@
-//! Taking everything out, and bringing it back.
+//! Data export and import.
 
 use deskbell_domain::people::absence::Absence;
 use deskbell_domain::{RecipientId, Timestamp};
@@ -12,16 +12,16 @@ use crate::model::reach::Silence;
 methods! {
     in export:
 
-    /// As many as are comfortable to hold; none only if there are no more.
+    /// Returns a batch small enough to hold in memory; empty only when no chats remain.
     pub read whole_chats(which: WhichChats<'_>, messages_max: i64) -> Vec<WholeChat> = read::chats;
-    /// The sections of the settings with these names, as they are stored.
+    /// The named settings sections, as stored.
     pub read sections(names: &[&str]) -> Vec<(String, Value)> = read::sections;
     /// A page in address order: address, reason, and time. No reason means opted back in.
     pub read opt_outs_after(address: &str) -> Vec<(String, Option<String>, Timestamp)> = opt_outs::page;
     /// A page in number order.
     pub read blocked_numbers_after(phone: &str) -> Vec<(String, Timestamp)> = opt_outs::blocked_page;
 
-    /// Passes over those whose id is there already. Returns how many were new.
+    /// Skips chats that already exist. Returns how many were new.
     pub change import_chats(chats: &[WholeChat], now: Timestamp) -> usize = write::chats;
     /// Fills in the missing messages of one chat, up to its stored length.
     pub change import_messages(messages: &[Message]) -> () = write::missing_messages;

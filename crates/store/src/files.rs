@@ -1,4 +1,4 @@
-//! What is known of photos, PDFs and voice messages. Their bytes are in the file store.
+//! Metadata for photos, PDFs and voice messages. Their contents are in the file store.
 
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::Attachment;
@@ -11,36 +11,37 @@ use crate::model::file::{FileFacts, FileUsage, MmsFile, PlacedFile};
 methods! {
     in files:
 
-    /// `by` keeps a customer from sending the bytes of the company's files and of texts, and the other way round.
+    /// `by` keeps a customer from uploading the contents of staff or MMS files, and vice versa.
     pub read announced_file(id: ConversationId, file: FileId, by: Option<Author>) -> Option<PlacedFile> = announced;
-    /// `None` unless a message still has it.
+    /// `None` unless the file is still attached to a message.
     pub read file_by_key(key: FileId) -> Option<Attachment> = by_key;
-    /// Of one conversation, or of all.
+    /// Usage for one conversation, or in total.
     pub read file_usage(of: Option<ConversationId>) -> FileUsage = usage;
-    /// Of those that a chat has.
+    /// Considers only files attached to a chat.
     pub read newest_file() -> Option<FileId> = newest;
-    /// Call it before the bytes are written. Unless the file is attached within an hour, it is swept.
+    /// Call this before writing the contents. The file is swept unless it is attached within an hour.
     pub change begin_file(key: FileId, place: &PlacedFile, facts: &FileFacts, now: Timestamp) -> () = begin;
-    /// Leaves the file to be swept if its place is taken or its conversation is gone.
+    /// Leaves the file to be swept if its slot is already filled or its conversation is gone.
     pub change attach_file(key: FileId, place: &PlacedFile, now: Timestamp) -> bool = attach;
-    /// Lets the other side know that it is not on its way any more.
+    /// Marks the upload as rejected, so the other side stops waiting for it.
     pub change refuse_file(place: &PlacedFile, key: FileId, now: Timestamp) -> () = refuse;
-    /// Keeps its place, and leaves its bytes to be swept.
+    /// Leaves a placeholder in the message; the contents are swept later.
     pub change remove_file(place: &PlacedFile, key: FileId, entry: &AuditEntry) -> () = remove;
-    /// Those whose bytes are to be deleted.
+    /// Files whose contents are due for deletion.
     pub read files_to_sweep(now: Timestamp, limit: i64) -> Vec<FileId> = to_sweep;
     pub change forget_file(key: FileId) -> usize = forget;
 
     /// The MMS whose files are due to be fetched.
     pub read mms_due(now: Timestamp, limit: i64) -> Vec<String> = mms::due;
-    /// Its files in their order; none if another process has leased them.
+    /// Returns the MMS's files in order; empty if another process has leased them.
     pub change lease_mms(sid: &str, now: Timestamp, until: Timestamp) -> Vec<MmsFile> = mms::lease;
     pub change fetch_mms_at(sid: &str, at: Timestamp) -> usize = mms::fetch_at;
-    /// Those of its files that have not come count as refused.
+    /// Marks any files that weren't fetched as rejected.
     pub change end_mms(sid: &str, now: Timestamp) -> usize = mms::end;
-    /// A file of an MMS that could not be had, with its conversation and message. It stays the next until it is settled.
+    /// An MMS file that couldn't be fetched, with its conversation and message. Returned repeatedly until
+    /// settled.
     pub read next_missed_mms() -> Option<(FileId, ConversationId, i64)> = mms::next_missed;
     pub change settle_missed_mms(id: ConversationId, seq: i64) -> usize = mms::settle_missed;
-    /// The conversation and message, as far as they are known; `None` if the file was swept meanwhile.
+    /// Returns the conversation and message, if known; `None` if the file has since been swept.
     pub change note_fetched(key: FileId, facts: &FileFacts) -> Option<(Option<ConversationId>, Option<i64>)> = mms::fetched;
 }

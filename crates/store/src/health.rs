@@ -9,7 +9,7 @@ use deskbell_domain::Timestamp;
 use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
 
-/// Customers' requests wait no longer than this either.
+/// Matches the timeout for customers' requests.
 const BEAT_TIMEOUT: Duration = Duration::from_secs(5);
 
 methods! {

@@ -1,9 +1,10 @@
-//! Everything that Deskbell stores, in PostgreSQL or SQLite; the URL's scheme chooses.
+//! Deskbell's persistence layer: PostgreSQL or SQLite, depending on the URL's scheme.
 //!
-//! Each subject has a table of `Store` methods (`conversations.rs`, `notices.rs`, …) and a folder of the same name in
-//! `queries/`. Queries are written once and compiled for both databases; what differs is in `pg` and `sqlite`.
+//! Each subject has a table of `Store` methods (`conversations.rs`, `notices.rs`, …) and a folder of the same
+//! name in `queries/`. Queries are written once and compiled for both databases; backend-specific code is in
+//! `pg` and `sqlite`.
 //!
-//! Rules are in `deskbell_domain`. A query that needs one calls it inside its transaction.
+//! Business rules live in `deskbell_domain`, and queries call them inside their transactions.
 
 mod alerts;
 mod audit;

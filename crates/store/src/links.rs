@@ -13,7 +13,7 @@ methods! {
     pub change open_link(
         token: TokenHash, browser: TokenHash, now: Timestamp, entry: &DescribeLinkOpened<'_>,
     ) -> LinkUse = open_link;
-    /// Also closes the chats opened with them. Returns how many links were still valid.
+    /// Also revokes access for browsers that opened the links. Returns how many links were still valid.
     pub change revoke_links(id: ConversationId, entry: &AuditEntry) -> usize = revoke_links;
     pub read peek_link(token: TokenHash) -> Option<Link> = peek;
     pub read other_chats_of_link(token: TokenHash) -> Vec<ConversationId> = other_chats;

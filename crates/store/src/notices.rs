@@ -20,19 +20,19 @@ use crate::model::sms_answer::{InboundSms, SettleAnswer, SmsAnswer};
 methods! {
     in notices:
 
-    /// None if the notifier has no mail server.
+    /// `None` if the notifier has no SMTP server.
     pub read mail_audience() -> Option<MailAudience> = budgets::announced;
     /// None if the notifier has no number to call from.
     pub read calling() -> Option<Calling> = budgets::announced;
     pub change announce_calling(calling: Option<Calling>) -> () = calls::announce;
-    /// With what it says.
+    /// Also returns the call's script.
     pub read call(attempt: AttemptId) -> Option<(Delivery, String)> = calls::find;
-    /// The recipient has pressed 1. It counts once.
+    /// Records that the recipient pressed 1. Idempotent.
     pub change keep_key(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () = calls::keep_key;
     /// Whether another sender has used this database or is about to.
     pub read has_sender_besides(sender: &str) -> bool = budgets::has_sender_besides;
     pub change budget(sender: &str) -> SenderBudget = budgets::lock;
-    /// Records what a sender can do for customers. `is_alone` clears what other senders have announced.
+    /// Records a sender's capabilities for texting customers. `is_only_sender` clears those of other senders.
     pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_alone: bool) -> () = budgets::announce;
     /// `None` if the notifier cannot text customers.
     pub read sender_kind() -> Option<SenderKind> = budgets::announced;
@@ -56,11 +56,11 @@ methods! {
     pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> = deliveries::next_due_at;
     pub read notice_health(now: Timestamp) -> NoticeHealth = deliveries::health;
     pub read staff_channels(now: Timestamp) -> Channels = staff_reach::channels;
-    /// Whether an urgent chat notifies someone, as admin-api last found.
+    /// Whether an urgent chat would notify anyone, as of admin-api's last check.
     pub read can_notify() -> bool = staff_reach::can_notify;
     pub change set_can_notify(urgent: bool, now: Timestamp) -> () = staff_reach::set_can_notify;
-    /// Recipients whom an urgent chat has rung since `since`, each with the last such notice. Excludes those
-    /// who were later told that the chat is taken.
+    /// Recipients notified of this urgent chat since `since`, each with their latest notice. Excludes those
+    /// later notified that the chat was claimed.
     pub read rung_by(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> = deliveries::rung_by;
     pub read attempt(id: AttemptId) -> Option<(Attempt, Delivery)> = deliveries::attempt;
     pub read deliveries(filter: &DeliveryFilter, limit: i64) -> Vec<Delivery> = deliveries::list;
@@ -78,14 +78,14 @@ methods! {
 
     pub change reschedule(now: Timestamp) -> usize = reschedule::reschedule;
 
-    /// Each notifier calls this every few seconds with whom it can mail. Returns whether any notifier can; if
-    /// none can, pending mails are given up.
+    /// Each notifier calls this every few seconds with the audience it can email. Returns whether any
+    /// notifier can send email; if none can, pending emails are abandoned.
     pub change announce_mail(audience: Option<MailAudience>, now: Timestamp) -> bool = mail::announce;
-    /// Reschedules mails that were refused under a notifier's earlier configuration.
+    /// Reschedules emails that were rejected under a notifier's earlier configuration.
     pub change retry_refused_mails(now: Timestamp) -> () = mail::retry_refused;
-    /// The oldest pending mail, preferring those to recipients, with the server's last response.
+    /// Prefers emails to recipients. Includes the server's last response.
     pub read late_mail(due_before: Timestamp) -> Option<(Delivery, Option<String>)> = mail::late;
-    /// The names of the recipients whose latest mail has failed.
+    /// The names of recipients whose latest email failed.
     pub read recipients_missing_mails() -> Vec<String> = mail::failing_recipients;
 
     /// Ids of the oldest unprocessed SMS.
@@ -103,8 +103,8 @@ methods! {
     pub change take_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
     ) -> Vec<(Delivery, Attempt)> = unconfirmed::take_ambiguous;
-    /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Each is
-    /// scheduled to be asked for again, less and less often.
+    /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Schedules
+    /// each one's next poll, with backoff.
     pub change take_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
     ) -> Vec<Attempt> = unconfirmed::take_unconfirmed;

@@ -1,4 +1,4 @@
-//! What the page Numbers shows. Only period and time of [`Counted`] are looked at.
+//! Queries for the Reports page. They use only the filter's period and time.
 
 use deskbell_domain::numbers::Counted;
 
@@ -9,6 +9,6 @@ methods! {
     in numbers:
 
     pub read tally(counted: &Counted) -> Vec<Tally> = tally;
-    /// Those with the most chats first.
+    /// Ordered by chat count, descending.
     pub read count_pages(counted: &Counted, limit: u8) -> Vec<(String, i64)> = pages;
 }

@@ -91,7 +91,7 @@ methods! {
     pub change add_absence(whose: RecipientId, absence: &Absence, entry: &AuditEntry) -> bool = absences::add;
     pub change remove_absence(id: AbsenceId, entry: &AuditEntry) -> () = absences::remove;
     pub change forget_absences(before: Timestamp) -> usize = absences::forget;
-    /// It is also an absence of their recipient, if they have one.
+    /// Also records time off for the user's recipient, if they have one.
     pub change set_away(id: UserId, until: Option<Timestamp>, clock: &dyn Clock) -> () = absences::set_away;
     pub read count_users() -> i64 = users::count;
     /// Oldest first.

@@ -1,4 +1,4 @@
-//! `http_requests_total` and `http_request_duration_seconds` by method, route pattern and class of status.
+//! `http_requests_total` and `http_request_duration_seconds` by method, route pattern and status class.
 
 use std::cell::RefCell;
 use std::collections::HashMap;

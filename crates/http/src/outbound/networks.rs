@@ -1,12 +1,12 @@
-//! Which addresses belong to the internet, by IANA's registries of special-purpose addresses.
+//! Classifies IP addresses using IANA's special-purpose address registries.
 
 use std::net::{IpAddr, Ipv4Addr};
 
 use ipnet::IpNet;
 
-/// Cloud machines get their credentials there. The last two are Amazon's and Alibaba's.
+/// Cloud metadata endpoints, which serve instance credentials. The last two are AWS and Alibaba Cloud.
 const CLOSED: &str = "169.254.0.0/16 fe80::/10 fd00:ec2::/32 100.100.100.200/32";
-/// With Azure's service for its own machines, which has a public address.
+/// Includes Azure's internal platform endpoint, which uses a public address.
 const NOT_PUBLIC: &str = "0.0.0.0/8 10.0.0.0/8 100.64.0.0/10 127.0.0.0/8 168.63.129.16/32 172.16.0.0/12 192.0.0.0/24 \
     192.0.2.0/24 192.88.99.0/24 192.168.0.0/16 198.18.0.0/15 198.51.100.0/24 203.0.113.0/24 224.0.0.0/3 \
     2001::/23 2001:db8::/32 2002::/16 3fff::/20";
@@ -21,7 +21,7 @@ pub(super) fn is_public(ip: IpAddr) -> bool {
     is_in(ROUTED, unwrapped(ip)) && !is_in(NOT_PUBLIC, unwrapped(ip)) && !is_closed(ip)
 }
 
-/// The IPv4 address that an IPv6 address stands for, if it does.
+/// Converts an IPv4-mapped or NAT64 address to IPv4.
 fn unwrapped(ip: IpAddr) -> IpAddr {
     match ip {
         IpAddr::V6(outer) if is_in(NAT64, ip) => {

@@ -1,4 +1,4 @@
-//! A bad body gets an error that names the fault, never a 500.
+//! An invalid body gets a specific error, never a 500.
 
 use serde_json::json;
 

@@ -49,5 +49,5 @@ fn a_million_keys_need_no_more_memory_than_one_and_few_are_held_back_by_others()
     let clock = FakeRelativeClock::default();
     let limiter = RateLimiter::<u32, _>::with_clock(10, Quota::per_minute, clock);
     let refused = (0..10_000).filter(|key| limiter.check(key).is_err()).count();
-    assert_eq!(refused, 0, "ten thousand clients with one request each are all let in");
+    assert_eq!(refused, 0, "10,000 clients with one request each are all allowed");
 }

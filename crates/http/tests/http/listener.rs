@@ -14,7 +14,9 @@ async fn a_taken_port_is_named_with_the_setting_to_change() {
     let server = TestServer::start().await;
     let mut taken = listener(http_settings(&[]));
     taken.bind.set_port(server.url.rsplit(':').next().unwrap().parse().unwrap());
-    let Err(error) = bind(&taken, CancellationToken::new(), routes) else { panic!("the port is taken") };
+    let Err(error) = bind(&taken, CancellationToken::new(), routes) else {
+        panic!("expected the bind to fail")
+    };
     let port = taken.bind.port();
     assert_eq!(
         error.to_string(),

@@ -60,7 +60,7 @@ async fn lines(path: &str) -> Vec<String> {
 #[tokio::test]
 async fn an_answered_request_is_one_debug_line_with_its_route_and_no_path_or_query() {
     let lines = lines("/items/4711?token=hunter22").await;
-    let [line] = &lines[..] else { panic!("one line was expected: {lines:?}") };
+    let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(
         line.contains("DEBUG") && line.contains("GET /items/{id}") && line.contains("http.status=200"),
         "{line}"
@@ -72,13 +72,13 @@ async fn an_answered_request_is_one_debug_line_with_its_route_and_no_path_or_que
 #[tokio::test]
 async fn a_refused_request_is_one_info_line_with_the_reason() {
     let lines = lines("/page?limit=1000").await;
-    let [line] = &lines[..] else { panic!("one line was expected: {lines:?}") };
+    let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(line.contains("INFO") && line.contains("invalid_query"), "{line}");
 }
 
 #[tokio::test]
 async fn a_failure_is_one_error_line_with_its_cause() {
     let lines = lines("/broken").await;
-    let [line] = &lines[..] else { panic!("one line was expected: {lines:?}") };
+    let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(line.contains("ERROR") && line.contains("the secret cause"), "{line}");
 }

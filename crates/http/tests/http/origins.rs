@@ -82,7 +82,7 @@ async fn pages_of_the_same_host_and_callers_without_origin_may_call() {
     assert_eq!(own.send().await.unwrap().status(), 200);
 }
 
-/// Refusals are logged, so a long origin could flood the log.
+/// Rejections are logged, so a long origin could flood the log.
 #[tokio::test]
 async fn an_endless_origin_is_not_repeated() {
     let server = TestServer::start().await;

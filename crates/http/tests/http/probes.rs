@@ -72,7 +72,7 @@ async fn strangers_who_ask_again_and_again_do_not_reach_the_database() {
     let many = futures_util::future::join_all((0..200).map(|_| server.get("/readyz"))).await;
     assert!(many.iter().all(|response| response.status() == 200));
     let asked = asked.load(Ordering::SeqCst);
-    assert!(asked < 20, "200 requests asked the database {asked} times");
+    assert!(asked < 20, "200 requests checked the database {asked} times");
 }
 
 #[tokio::test]

@@ -92,7 +92,7 @@ async fn a_request_belongs_to_the_callers_trace_or_to_a_new_one() {
     };
     let own = ask(format!("00-{trace}-00f067aa0ba902b7-01")).await;
     assert!(own.starts_with(&format!("00-{trace}-")), "{own}");
-    assert!(!own.contains("00f067aa0ba902b7"), "the handling is a span of its own: {own}");
+    assert!(!own.contains("00f067aa0ba902b7"), "the request gets its own span: {own}");
     for broken in ["", "00-zz-00f067aa0ba902b7-01", &format!("00-{}-00f067aa0ba902b7-01", "0".repeat(32))] {
         let new = ask(broken.to_owned()).await;
         assert_eq!(new.len(), 55, "{new}");

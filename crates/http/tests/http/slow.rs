@@ -20,7 +20,7 @@ async fn connect(server: &TestServer) -> TcpStream {
     TcpStream::connect(server.url.trim_start_matches("http://")).await.unwrap()
 }
 
-/// Sends `head`, then `piece` repeatedly until the connection closes; returns the response.
+/// Sends `head`, then `chunk` repeatedly until the connection closes; returns the response.
 async fn trickle(mut connection: TcpStream, head: &str, piece: &[u8]) -> String {
     let mut answer = Vec::new();
     connection.write_all(head.as_bytes()).await.unwrap();
@@ -52,7 +52,7 @@ async fn a_body_that_trickles_in_ends_with_its_connection() {
     .await;
     for (request, status) in [
         ("POST /echo", "408"),
-        // These are answered without reading the body.
+        // These respond without reading the body.
         ("GET /items/1", "200"),
         ("POST /nowhere", "404"),
         ("DELETE /echo", "405"),

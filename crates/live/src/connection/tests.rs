@@ -212,7 +212,7 @@ async fn mail_waits_for_a_slow_reader_until_it_is_too_much() {
         mailbox.post(Mail { room: None, seq, frame: frame.clone() });
     }
     let waits = tokio::time::timeout(Duration::from_millis(50), connection.next()).await;
-    assert!(waits.is_err(), "the first frame is not taken yet");
+    assert!(waits.is_err(), "the client hasn't read the first frame yet");
     mailbox.post(Mail::without_room(frame));
     closed_with(&connection.next().await, CloseCode::TOO_SLOW);
     let (heard, ()) = tokio::join!(

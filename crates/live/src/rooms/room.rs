@@ -63,14 +63,14 @@ impl Room {
         }
     }
 
-    /// Sends a message that follows the known ones in the database.
+    /// Sends the next message from the database, unless it was already sent.
     pub(super) fn take(&mut self, message: &Message, encoder: &FrameEncoder) {
         if self.last_seq.is_none_or(|last| message.seq <= last) {
             return;
         }
         self.last_seq = Some(message.seq);
         self.tell(message.seq, RoomEvent::Message(message), encoder);
-        // An answer implies that the agent has seen earlier messages, and any message reopens the conversation.
+        // A reply implies that the agent has seen earlier messages, and any message reopens the conversation.
         if message.author == Author::Agent && message.auto.is_none() {
             self.advance_seen(Author::Agent, message.seq, encoder);
         }
@@ -107,7 +107,7 @@ impl Room {
         self.tell(0, RoomEvent::Seen(author, seq), encoder);
     }
 
-    /// The first view initialises the room; later ones emit events for what changed.
+    /// The first view initializes the room; later ones emit events for what changed.
     pub(super) fn apply_view(&mut self, view: &LiveView, encoder: &FrameEncoder) {
         let state = ConversationState::of(view);
         if self.last_seq.is_none() {

@@ -173,7 +173,7 @@ impl Member {
         assert_eq!(found.close, None);
         for mail in found.mail {
             if mail.seq > *known {
-                assert_eq!(mail.seq, *known + 1, "the next one");
+                assert_eq!(mail.seq, *known + 1, "messages arrive in sequence");
                 *known = mail.seq;
             }
         }

@@ -1,4 +1,5 @@
-//! HEIC, in which many phones keep their photos. They are mosaics, so each tile is shrunk before the next is decoded.
+//! Decodes HEIC, the default photo format on many phones. Images are tiled, so each tile is shrunk before the
+//! next is decoded.
 
 use heic_rs::context::Context;
 use heic_rs::{MatrixCoefficients, Mirror, Nclx, PixelLayout, Range, Rotation, Transform};
@@ -8,9 +9,9 @@ use image::{DynamicImage, RgbImage, imageops};
 use super::{Decoded, FULL, SIDE_MAX};
 use crate::Refusal;
 
-/// For the time that decoding takes: phones have up to 50 megapixels.
+/// Bounds decoding time. Phone cameras produce up to 50 megapixels.
 const PIXELS_MAX: u64 = 64_000_000;
-/// A tile takes up to nine bytes a pixel, and the shrunk picture up to 50 MB.
+/// A tile uses up to nine bytes per pixel, and the downscaled image up to 50 MB.
 const TILE_PIXELS_MAX: u64 = 5_000_000;
 
 pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
@@ -21,7 +22,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, Refusal> {
     if width.max(height) > SIDE_MAX || u64::from(width) * u64::from(height) > PIXELS_MAX {
         return Err(Refusal::TooManyPixels);
     }
-    // A power of two divides the tiles of phones, so no seams show.
+    // Phones' tile sizes divide evenly by a power of two, which avoids seams.
     let shrunk_by = 1 << (width.max(height) / FULL.0).clamp(1, 16).ilog2();
     let mut pixels = RgbImage::new(width.div_ceil(shrunk_by), height.div_ceil(shrunk_by));
     for (place, id) in (0_u32..).zip(tiles) {
@@ -59,7 +60,7 @@ fn tile(file: &Context<'_>, id: u32, colours: Option<Nclx>) -> Result<RgbImage, 
     let (about, data) = (file.props(id)?, file.item_data(id)?);
     let codec = about.hvcc.as_ref().ok_or(Refusal::Heic)?;
     let frame = heic_rs::hevc::decode_still(&codec.parameter_sets(), &codec.split_nals(&data)?)?;
-    // iPhones state no colours here, and use those of JPEG.
+    // iPhones omit the color information and use JPEG's defaults.
     let of_jpeg =
         Nclx { matrix: MatrixCoefficients::Bt601, matrix_code: 6, range: Range::Full, ..Nclx::default() };
     let colours = colours.or(about.nclx).unwrap_or(of_jpeg);
@@ -77,7 +78,7 @@ impl From<heic_rs::Error> for Refusal {
 mod tests {
     use super::*;
 
-    /// From libheif: 64 × 128 pixels, red and green above blue and yellow, with a mark to turn it left.
+    /// From libheif: 64 × 128 pixels, red and green above blue and yellow, tagged to rotate counterclockwise.
     const TURNED: &[u8] = include_bytes!("../../tests/turned.heic");
 
     #[test]

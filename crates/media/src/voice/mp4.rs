@@ -1,10 +1,10 @@
-//! AAC-LC in MP4 (ISO 14496-12), with the index before the sound.
+//! Writes AAC-LC in MP4 (ISO 14496-12), with the index before the audio data.
 
 use super::Packet;
 
 const SAMPLES_PER_PACKET: u32 = 1_024;
 const LOW_COMPLEXITY: u16 = 2;
-/// By their number in the codec's configuration.
+/// Sample rates, by their index in the AAC configuration.
 const RATES: [u32; 12] =
     [96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8_000];
 /// In 16.16 and 2.30 fixed point.
@@ -18,7 +18,7 @@ struct Track {
     sizes: Vec<u32>,
 }
 
-/// The file, and its length in milliseconds.
+/// Returns the file and its duration in milliseconds.
 pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)> {
     // Five bits for the profile, four for the rate, four for the channels.
     let config = u16::from_be_bytes(*config.first_chunk()?) & !7;
@@ -34,7 +34,7 @@ pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)>
     Some((file, (u64::from(track.samples) * 1_000 / u64::from(rate)) as u32))
 }
 
-/// Most boxes begin with a word for version and flags. The headers go on with two dates, left at 0.
+/// Most boxes start with 32 bits of version and flags. Header boxes then have two timestamps, left at 0.
 impl Track {
     fn movie(&self, sound_at: u32) -> Vec<u8> {
         let Self { rate, samples, .. } = *self;

@@ -1,19 +1,19 @@
-//! Opus in WebM (RFC 9559), with the index before the sound.
+//! Writes Opus in WebM (RFC 9559), with the index before the audio data.
 
 use super::Packet;
 
 const CLUSTER_MS: u32 = 5_000;
-/// Opus counts time in samples of 48 kHz.
+/// Opus measures time in 48 kHz samples.
 const SAMPLES_PER_MS: u32 = 48;
 
-/// The file, and its length in milliseconds.
+/// Returns the file and its duration in milliseconds.
 pub(super) fn write(head: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)> {
     let [_version, channels @ (1 | 2), skip_low, skip_high, ..] = *head.strip_prefix(b"OpusHead")? else {
         return None;
     };
     let (clusters, duration_ms) = clusters(packets)?;
     let front = [info(duration_ms), tracks(channels, u16::from_le_bytes([skip_low, skip_high]))].concat();
-    // Numbers have a fixed width, so the index is as long wherever it points.
+    // Integers have a fixed width, so the index's size doesn't depend on its offsets.
     let index = cues(&clusters, front.len() + cues(&clusters, 0).len());
     let sound = clusters.into_iter().flat_map(|(_, cluster)| cluster).collect();
     let header = [element(0x4282, b"webm"), number(0x4287, 4), number(0x4285, 2)].concat();
@@ -40,7 +40,7 @@ fn tracks(channels: u8, skipped: u16) -> Vec<u8> {
     element(0x1654_ae6b, &element(0xae, &track.concat()))
 }
 
-/// With the millisecond at which it begins.
+/// The start time in milliseconds, and the encoded bytes.
 type Cluster = (u32, Vec<u8>);
 
 fn clusters(packets: &[Packet]) -> Option<(Vec<Cluster>, u32)> {
@@ -60,7 +60,7 @@ fn clusters(packets: &[Packet]) -> Option<(Vec<Cluster>, u32)> {
     Some((clusters.collect(), samples / SAMPLES_PER_MS))
 }
 
-/// By the packet's first byte (RFC 6716 §3.1).
+/// Reads the sample count from the packet's TOC byte (RFC 6716 §3.1).
 fn samples_in(packet: &[u8]) -> Option<u32> {
     let mode = usize::from(packet.first()? >> 3);
     let frame = match mode {
@@ -91,7 +91,8 @@ fn number(id: u32, value: u64) -> Vec<u8> {
 }
 
 fn element(id: u32, content: &[u8]) -> Vec<u8> {
-    // A size has seven bits in each byte, behind a bit that says how many bytes there are. All ones would mean "unknown".
+    // EBML variable-length integer: a marker bit for the width, then seven bits per byte. All ones means
+    // "unknown".
     let size = content.len() as u64;
     let width = (1..8).find(|width| size < (1 << (7 * width)) - 1).unwrap_or(8);
     let size = (size | 1 << (7 * width)).to_be_bytes();

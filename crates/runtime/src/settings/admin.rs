@@ -11,7 +11,7 @@ const PASSWORD_LENGTH_MIN: usize = 8;
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AdminSettings {
-    /// The first admin's mail address, used when the database has no users yet.
+    /// The first admin's email address, used when the database has no users yet.
     pub email: Option<String>,
     /// The first admin's password. If unset, the log shows a link for creating the first admin.
     pub password: Option<SecretString>,
@@ -19,11 +19,11 @@ pub struct AdminSettings {
     pub session_ttl_s: u64,
     /// A session's absolute lifetime.
     pub session_lifetime_s: u64,
-    /// Log-in attempts from one address in a minute; 0 sets no limit.
+    /// 0 means no limit.
     pub logins_per_ip_per_minute: u32,
     /// How long the link in an SMS is valid.
     pub link_ttl_s: u64,
-    /// Test notifications in an hour, for all users together.
+    /// Shared by all users.
     pub test_notifications_per_hour: u32,
 }
 

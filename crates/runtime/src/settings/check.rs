@@ -22,7 +22,7 @@ impl<'a> Check<'a> {
         Self { section, layers }
     }
 
-    /// Reports `detail` about this key unless the condition holds.
+    /// Reports `detail` for this key unless `is_valid`.
     pub(super) fn expect(&mut self, key: &str, holds: bool, detail: impl Into<String>) {
         if !holds {
             self.layers.report(&format!("{}.{key}", self.section), detail);

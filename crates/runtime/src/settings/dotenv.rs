@@ -40,7 +40,7 @@ pub(super) fn value_of(file: &SettingsFile, name: &str) -> Option<String> {
 fn entries(file: &SettingsFile) -> Result<Vec<Entry>, Error> {
     // Windows Notepad writes a byte order mark.
     let lines = file.text.trim_start_matches('\u{feff}').split_inclusive(['\n', '\r']);
-    // A line that is left empty from the example must not undo one that was added above it.
+    // An empty assignment left over from `.env.example` must not override an earlier line.
     let text: String =
         lines.map(|line| if sets_nothing(line) { format!("#{line}") } else { line.to_owned() }).collect();
     dotenvor::parse_str(&text)

@@ -2,14 +2,14 @@ use std::fmt;
 
 use super::names::environment_name;
 
-/// One setting that is unknown, broken or missing.
+/// A setting that is unknown, invalid or missing.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingProblem {
     /// The name to look for: an environment variable, or `section.key` when the value came from a file.
     pub name: String,
     /// Where the value came from: `environment`, the file's name, or `default`.
     pub origin: String,
-    /// What is wrong and what is expected instead. Never contains the value of a secret.
+    /// The problem and the expected value. Never contains a secret.
     pub detail: String,
 }
 
@@ -24,7 +24,6 @@ impl SettingsError {
         Self { problems }
     }
 
-    /// For a setting that is not set.
     pub(super) fn missing(key: &str, detail: impl Into<String>) -> Self {
         Self::one(key, Origin::Default.to_string(), detail.into())
     }
@@ -63,7 +62,7 @@ impl fmt::Display for SettingsError {
 pub(super) enum Origin {
     Default,
     File(String),
-    /// `place` is the environment or a `.env` file.
+    /// `source` is the environment or a `.env` file.
     Variable {
         name: String,
         place: String,

@@ -36,7 +36,7 @@ pub struct Bucket {
     pub endpoint: Url,
     pub region: String,
     pub name: String,
-    /// Empty, or with a slash at its end.
+    /// Empty, or ends with a slash.
     pub prefix: String,
     pub access_key: String,
     pub secret_key: SecretString,
@@ -63,8 +63,8 @@ impl FilesSettings {
 }
 
 impl Settings {
-    /// By default `files` beside the SQLite database. With PostgreSQL there is no default: the services may run on several
-    /// machines, or in containers whose folders do not last.
+    /// Defaults to `files` next to the SQLite database. PostgreSQL has no default: the services may run on
+    /// several machines, or in containers with ephemeral disks.
     pub fn file_place(&self) -> Option<FilePlace> {
         if let Some(bucket) = self.files.bucket() {
             return Some(FilePlace::Bucket(Box::new(bucket)));
@@ -74,7 +74,7 @@ impl Settings {
         Some(FilePlace::Folder(std::path::absolute(&folder).unwrap_or(folder)))
     }
 
-    /// `None` for a bucket too.
+    /// `None` unless files are stored on disk.
     pub fn file_folder(&self) -> Option<PathBuf> {
         match self.file_place()? {
             FilePlace::Folder(folder) => Some(folder),

@@ -29,17 +29,17 @@ pub enum SettingsFormat {
     DotEnv,
 }
 
-/// Every key there is, as `section.key`, sorted.
+/// All keys, as `section.key`, sorted.
 pub fn keys() -> Vec<String> {
     Layers::defaults().known
 }
 
-/// All values by `section.key`, and the problems met so far.
+/// All values by `section.key`, and the problems found so far.
 pub(super) struct Layers {
     values: BTreeMap<String, (Origin, Value)>,
     known: Vec<String>,
     files: Vec<String>,
-    /// Misspelt variables, with the keys they probably meant.
+    /// Misspelled variables, each with its likely intended key.
     strangers: Vec<(String, Misspelt)>,
     problems: Vec<SettingProblem>,
 }
@@ -69,7 +69,7 @@ impl Source for FlatSource {
 }
 
 impl Layers {
-    /// The embedded defaults, which also define what keys there are.
+    /// The embedded defaults, which also define the valid keys.
     pub(super) fn defaults() -> Self {
         let table =
             File::from_str(DEFAULTS, FileFormat::Toml).collect().expect("the embedded defaults are TOML");
@@ -145,7 +145,7 @@ impl Layers {
         self.values.get(key).is_none_or(|(origin, _)| *origin == Origin::Default)
     }
 
-    /// Only those whose intended setting is unset.
+    /// Misspelled variables whose intended setting is unset.
     pub(super) fn misspelt(&self) -> Vec<Misspelt> {
         self.strangers
             .iter()
@@ -263,7 +263,7 @@ fn flatten(table: Map<String, Value>) -> Vec<(String, Value)> {
     leaves
 }
 
-/// The text without surrounding blanks and without one pair of quotes, which Docker's env files keep.
+/// Trims whitespace and one pair of quotes, which Docker's env files leave in.
 fn unquote(text: &str) -> &str {
     let text = text.trim();
     ['"', '\''].into_iter().find_map(|quote| text.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(text)

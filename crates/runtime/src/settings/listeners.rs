@@ -1,4 +1,4 @@
-//! The HTTP side: listeners, public addresses, limits.
+//! HTTP settings: listeners, public URLs and limits.
 
 use std::net::SocketAddr;
 use std::str::FromStr;
@@ -16,7 +16,7 @@ use super::values;
 /// The header in which a trusted proxy names the client.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub enum ForwardedHeader {
-    /// What nginx, Caddy, Traefik, HAProxy and the clouds' balancers write.
+    /// Used by nginx, Caddy, Traefik, HAProxy and cloud load balancers.
     #[default]
     XForwardedFor,
     /// RFC 7239.
@@ -50,7 +50,7 @@ pub struct HttpSettings {
     pub request_timeout_ms: u64,
     /// How long a connection may be idle, or its client may stop reading.
     pub keep_alive_ms: u64,
-    /// Open connections per HTTP worker, at most.
+    /// Per HTTP worker.
     pub max_connections: usize,
     /// Connections the kernel may hold before they are accepted.
     pub backlog: u32,
@@ -75,17 +75,17 @@ impl Section for HttpSettings {
     }
 }
 
-/// `[public]`: the addresses under which people and Twilio reach the services.
+/// `[public]`: the services' public URLs.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PublicSettings {
-    /// The chat API, as customers reach it.
+    /// The chat API's URL for customers.
     #[serde(deserialize_with = "values::url")]
     pub chat_url: Url,
-    /// The panel, as the owner's phone reaches it: the base of the link in each SMS.
+    /// The admin panel's URL, and the base of the link in each SMS.
     #[serde(deserialize_with = "values::url")]
     pub admin_url: Url,
-    /// The notifier, as Twilio reaches it. If unset, Twilio is polled for message status instead of calling back.
+    /// The URL for Twilio's callbacks. If unset, Twilio is polled for message status.
     #[serde(default, deserialize_with = "values::optional_url")]
     pub notifier_url: Option<Url>,
 }
@@ -151,22 +151,22 @@ pub struct ChatApiSettings {
     pub allowed_origins: Vec<String>,
     /// New conversations from one address in an hour; 0 sets no limit.
     pub conversations_per_ip_per_hour: u32,
-    /// Emergencies from one address in an hour, by urgent word or the customer's mark; further marks are ignored.
-    /// 0 sets no limit. A wider network may raise 3 times as many.
+    /// Urgent chats per address, whether by keyword or marked by the customer; further marks are ignored. 0
+    /// sets no limit. A wider network gets 3 times as many.
     pub urgent_marks_per_hour: u32,
     /// Messages from one address in a minute; also allows this number times 17 KB an hour. 0 sets no limit.
     pub messages_per_ip_per_minute: u32,
     /// Messages in one conversation in a minute; 0 sets no limit.
     pub messages_per_visitor_per_minute: u32,
-    /// A file counts once more for every 4 MB.
+    /// Each 4 MB counts as an additional file.
     pub files_per_ip_per_hour: u32,
     /// Stored megabytes. Chats without a reply get a quarter of this.
     pub file_mb_per_ip_per_day: u32,
     /// Pages of messages read from one address in a minute; 0 sets no limit.
     pub reads_per_ip_per_minute: u32,
-    /// Open chat windows, at most; 0 sets no limit.
+    /// Maximum widget connections; 0 sets no limit.
     pub live_connections: usize,
-    /// Open chat windows of one address; 0 sets no limit.
+    /// Maximum widget connections per address; 0 sets no limit.
     pub live_connections_per_ip: usize,
     /// The average interval at which open chats are reloaded, in case a hint was lost.
     pub live_look_interval_ms: u64,
@@ -203,7 +203,7 @@ impl ChatApiSettings {
         Duration::from_millis(self.live_look_interval_ms)
     }
 
-    /// Normalised to the form that browsers send.
+    /// Normalized to the form that browsers send.
     pub fn allowed_origins(&self) -> Vec<String> {
         let canonical = |text: &String| {
             text.parse().map_or_else(|_| text.trim_end_matches('/').to_owned(), WebOrigin::into)

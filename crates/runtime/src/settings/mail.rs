@@ -4,7 +4,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::check::{Check, Section};
 
-/// `[mail]`: without a `url` no mail is sent.
+/// `[mail]`: email is disabled unless `url` is set.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MailSettings {
@@ -16,7 +16,7 @@ pub struct MailSettings {
 }
 
 impl MailSettings {
-    /// None if mail is not set up.
+    /// `None` if email is not configured.
     pub fn account(&self) -> Option<Account> {
         let reply_to = self.reply_to.as_deref().and_then(mailbox);
         Some(Account { server: self.url.clone()?, from: mailbox(self.from.as_deref()?)?, reply_to })

@@ -1,4 +1,5 @@
-//! The names of settings in the environment: short ones for what most installations set, `DESKBELL__SECTION__KEY` for all.
+//! Environment variable names: `DESKBELL__SECTION__KEY` for every setting, plus short aliases for common
+//! ones.
 
 use std::borrow::Cow;
 
@@ -65,7 +66,7 @@ pub(super) fn meant_by(variable: &str, keys: &[String]) -> Option<String> {
         return keys.iter().find(|key| single(&long_name(key)) == single(&written)).cloned();
     }
     match &*written {
-        // Login shells set it, to the user's mailbox.
+        // Login shells set this to the user's mailbox.
         "MAIL" => return None,
         "TWILIO_NUMBER" | "TWILIO_FROM_NUMBER" => return Some("twilio.phone_number".to_owned()),
         "SMTP_URL" | "SMTP_HOST" => return Some("mail.url".to_owned()),

@@ -35,7 +35,7 @@ pub struct FirstStartSettings {
     /// The country of numbers written without `+`: two letters, ISO 3166.
     #[serde(default, deserialize_with = "values::optional_parsed")]
     default_country: Option<Country>,
-    /// The company's IANA time zone, for countries that have several.
+    /// The business's IANA time zone, for countries that have several.
     #[serde(default, deserialize_with = "values::optional_parsed")]
     pub time_zone: Option<NamedTimeZone>,
 }

@@ -1,4 +1,4 @@
-//! How SMS are sent: pace, retries, what happens when Twilio's answer is lost.
+//! SMS sending: rate limits, retries, and recovery from lost Twilio responses.
 
 use std::time::Duration;
 
@@ -13,15 +13,15 @@ pub struct NotifierSettings {
     pub in_flight: usize,
     /// Concurrent requests to Twilio in the lane reserved for urgent notices.
     pub urgent_in_flight: usize,
-    /// How long one process may hold a delivery before another may take it.
+    /// How long one process may hold a delivery before another may claim it.
     pub lease_ms: u64,
     /// How often the sender polls for due deliveries when nothing wakes it.
     pub claim_poll_ms: u64,
-    /// SMS segments a second from one sender. Carriers take 1 from a US long code, 3 from a toll-free number, about
-    /// 100 from a short code.
+    /// Per sender. Carriers accept 1 from a US long code, 3 from a toll-free number, and about 100 from a
+    /// short code.
     pub segments_per_second: f64,
-    /// New chats texted immediately per ten minutes, and as many reminders; the rest are bundled into one text every
-    /// two minutes. Emergencies get three times as many. 0 turns this bundling off.
+    /// New chats texted immediately per ten minutes, and as many reminders; the rest are bundled into one
+    /// text every two minutes. Urgent chats get three times as many. 0 disables this bundling.
     pub chat_texts_per_10_min: usize,
     pub retry_delay_min_ms: u64,
     pub retry_delay_max_ms: u64,

@@ -9,7 +9,7 @@ use super::values;
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct OutgoingSettings {
-    /// Hosts that may be in a private network, and go without TLS.
+    /// Hosts that may be on a private network and use plain HTTP.
     #[serde(deserialize_with = "hosts")]
     pub private_hosts: Vec<Host>,
 }
@@ -18,7 +18,7 @@ impl Section for OutgoingSettings {
     fn check(&self, _: &mut Check<'_>) {}
 }
 
-/// Also takes a whole address, or a host with its port, for that host.
+/// Also accepts a URL or `host:port`, keeping only the host.
 fn hosts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Host>, D::Error> {
     let host = |text: &str| {
         let url = Url::parse(&format!("http://{}", text.rsplit("://").next()?)).ok()?;

@@ -13,7 +13,7 @@ pub struct ProcessSettings {
     pub worker_threads: usize,
     /// How long a starting process tries to reach its database and broker before it gives up.
     pub startup_timeout_ms: u64,
-    /// How long a stopping process may take to finish what is in flight.
+    /// How long in-flight work may take after shutdown begins.
     pub shutdown_timeout_ms: u64,
 }
 

@@ -5,19 +5,19 @@ use url::{Host, Url};
 use super::check::{Check, Section};
 use super::{Reach, Settings, values};
 
-/// `[push]`: alerts in the app.
+/// `[push]`: push notifications.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PushSettings {
     enabled: bool,
     contact: Option<String>,
-    /// Push services besides those of the browsers' makers.
+    /// Push services allowed in addition to the browser vendors'.
     #[serde(deserialize_with = "values::parsed_list")]
     pub services: Vec<Url>,
 }
 
 impl PushSettings {
-    /// Apple refuses a contact at a name that only one network knows.
+    /// Apple rejects contact addresses on private domains.
     fn mailto(&self) -> Option<String> {
         let address = mailable(self.contact.as_deref()?.trim().trim_start_matches("mailto:"))?;
         let host = format!("https://{}", address.rsplit_once('@')?.1).parse().ok()?;
@@ -42,7 +42,7 @@ impl Section for PushSettings {
 }
 
 impl Settings {
-    /// Whom the push services can ask about this server's alerts (RFC 8292), or why alerts are off.
+    /// The VAPID contact for push services (RFC 8292), or the reason push is disabled.
     pub fn push_contact(&self) -> Result<String, &'static str> {
         if !self.push.enabled {
             return Err("DESKBELL__PUSH__ENABLED is false.");

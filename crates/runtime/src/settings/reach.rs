@@ -5,7 +5,7 @@ use url::{Host, Url};
 /// Suffixes of private networks (RFC 6762, RFC 8375, and names set aside by ICANN and router vendors).
 const LOCAL_NAMES: [&str; 5] = [".local", ".home.arpa", ".internal", ".lan", ".home"];
 
-/// From where an address is reachable, judged without any DNS lookup.
+/// Where an address is reachable from, determined without a DNS lookup.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Reach {
     /// `localhost` (RFC 6761) and the loopback addresses.

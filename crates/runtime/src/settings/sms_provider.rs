@@ -13,7 +13,7 @@ use super::Settings;
 use super::layers::Layers;
 
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
-/// A sender ID with more digits is taken for a mistyped number.
+/// A sender ID with more digits is treated as a mistyped number.
 const SENDER_ID_DIGITS_MAX: usize = 6;
 const SENDER_EXPECTED: &str = "expected a Twilio number with + and country code (such as +1 415 555 \
      2671), a short code, or a sender ID of up to 11 letters and digits";
@@ -59,7 +59,7 @@ pub struct TwilioAccount {
     pub sender: SmsSender,
     /// Additional numbers in E.164 form, excluding the sender's.
     pub chat_numbers: Vec<String>,
-    /// Where calls come from, in E.164 form: `TWILIO_CALL_NUMBER`, or else the sender if that is such a number.
+    /// The caller ID in E.164 form: `TWILIO_CALL_NUMBER`, or else the sender if it is an E.164 number.
     pub call_number: Option<String>,
     pub api_base_url: Url,
     /// For a whole request.
@@ -70,7 +70,7 @@ pub struct TwilioAccount {
 pub struct TwilioApiKey {
     /// `SK…`.
     pub sid: String,
-    /// Shown once by Twilio when the key was made.
+    /// Twilio shows this only when the key is created.
     pub secret: SecretString,
 }
 
@@ -104,7 +104,7 @@ impl SmsSender {
         }
     }
 
-    /// `None` for a short code too.
+    /// `None` for short codes, sender IDs and Messaging Services.
     fn full_number(&self) -> Option<String> {
         match self {
             Self::PhoneNumber(number) if number.starts_with('+') => Some(number.clone()),

@@ -12,7 +12,7 @@ pub struct DatabaseSettings {
     /// `postgres://user:password@host/database` or `sqlite://path/to/file`. With TLS: `?sslmode=verify-full`, and
     /// `&sslrootcert=/path/to/ca.pem` for a CA that the machine does not already trust.
     pub url: SecretString,
-    /// Connections kept open at most (PostgreSQL; SQLite has one writer and a few readers).
+    /// Maximum PostgreSQL connections. SQLite has one writer and a few readers.
     pub pool_size: u32,
     /// How long a request waits for a connection before it fails.
     pub connect_timeout_ms: u64,
@@ -45,7 +45,7 @@ impl Section for DatabaseSettings {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct BackupSettings {
-    /// How many are kept; 0 makes none.
+    /// How many backups to keep; 0 disables them.
     pub days: u16,
     pub folder: Option<PathBuf>,
 }
@@ -95,7 +95,7 @@ pub struct OutboxSettings {
     pub sweep_interval_ms: u64,
     /// When a published event that no consumer has recorded is published again.
     pub republish_after_ms: u64,
-    /// How long one process may hold an event before another may take it.
+    /// How long one process may hold an event before another may claim it.
     pub lease_ms: u64,
 }
 
@@ -122,11 +122,11 @@ impl Section for OutboxSettings {
     }
 }
 
-/// `[retention]`: how long data is kept. 0 keeps it for ever.
+/// `[retention]`: how long data is kept. 0 keeps it forever.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RetentionSettings {
-    /// Conversations without a new message for this long are deleted with all that belongs to them.
+    /// Conversations without a new message for this long are deleted with all related data.
     pub conversations_days: u32,
     /// The delivery log.
     pub deliveries_days: u32,

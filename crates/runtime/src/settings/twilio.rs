@@ -18,12 +18,12 @@ pub struct TwilioSettings {
     pub account_sid: Option<String>,
     /// Callbacks are signed with this token, so it is needed even with an API key.
     pub auth_token: Option<SecretString>,
-    /// Where SMS come from: a number, a short code, or the company's name. See [`SmsSender`](super::SmsSender).
+    /// The SMS sender: a number, a short code, or the business's name. See [`SmsSender`](super::SmsSender).
     pub phone_number: Option<String>,
     /// Additional numbers, so that each chat gets its own thread on a recipient's phone.
     #[serde(deserialize_with = "values::list")]
     pub chat_numbers: Vec<String>,
-    /// Where calls come from, if not from `phone_number`.
+    /// The caller ID, if different from `phone_number`.
     pub call_number: Option<String>,
     /// A Messaging Service to send through instead of one number: `MG` and 32 hexadecimal digits.
     pub messaging_service_sid: Option<String>,

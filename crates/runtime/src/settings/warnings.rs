@@ -10,20 +10,20 @@ use super::{Settings, SmsProviderSettings, SmsSender, TwilioAccount};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SettingsWarning {
     pub topic: WarningTopic,
-    /// What was found, without a full stop.
+    /// The problem, without a trailing period.
     pub finding: String,
     pub remedy: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WarningTopic {
-    /// A misspelt variable.
+    /// A misspelled variable.
     Names,
     /// The links in texts.
     Links,
     /// The proxy in front of this process.
     Proxies,
-    /// Where texts come from.
+    /// The SMS sender.
     Sender,
 }
 
@@ -34,7 +34,7 @@ impl fmt::Display for SettingsWarning {
 }
 
 impl Settings {
-    /// For the services; the commands of `deskbell` show warnings where they apply.
+    /// Called by the services; CLI commands show only the warnings relevant to them.
     pub fn log_warnings(&self) {
         for warning in self.warnings() {
             tracing::warn!("{warning}");

@@ -49,7 +49,7 @@ pub struct Visitor {
     pub phone: Option<String>,
     pub page_url: Option<String>,
     pub locale: Option<String>,
-    /// Follows from their page or their words.
+    /// Derived from the page URL or the message text.
     pub group_id: Option<GroupId>,
 }
 
@@ -87,9 +87,8 @@ pub struct AppendMessage {
     pub by_text: Option<TextPrivacy>,
     /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
     pub needs_answer: bool,
-    /// Whether the message ends an emergency.
     pub is_over: bool,
-    /// Set for an urgent message. Not raised if the conversation recently rang as urgent.
+    /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<PendingEvent>,
 }
 
@@ -111,7 +110,7 @@ pub enum IngestError {
     NotFound,
     #[error("too many messages are waiting to be stored")]
     Overloaded,
-    /// The database did not answer. The message may or may not be stored; retrying is safe.
+    /// The database didn't respond. The message may or may not be stored; retrying is safe.
     #[error("failed to store the message: {0}")]
     Unavailable(String),
 }
@@ -214,7 +213,7 @@ fn decide_append(
         auto: None,
     };
     state.last_message_at = state.last_message_at.max(command.now);
-    // An emergency that nobody has taken is still reported.
+    // An unclaimed urgent chat stays urgent, so staff are still notified.
     let is_over = command.is_over && state.status == ConversationStatus::Open;
     state.urgent_since = state.urgent_since.filter(|_| !is_over);
     let added_before = state.added_due_at;
@@ -223,7 +222,7 @@ fn decide_append(
         wait(state, command.now, auto_due_at);
     }
     if command.urgent_event.is_some() && !state.is_blocked {
-        // It may need safety advice, even if it raises no event.
+        // The message may need safety advice, even if it raises no event.
         state.auto_due_at = auto_due_at.or(state.auto_due_at);
     }
     plan.created_at = plan.created_at.max(command.now);
@@ -241,7 +240,7 @@ fn decide_append(
     Ok(Ingested::Created(message))
 }
 
-/// Automatic answers stand only in the window, so a message by SMS causes none.
+/// Auto-replies appear only in the widget, so an SMS never triggers one.
 fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp> {
     by_text.is_none().then(|| now.plus(auto_answer::PAUSE))
 }
@@ -259,7 +258,7 @@ fn wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Times
         state.unassigned_due_at = Some(now);
         state.auto_due_at = auto_due_at;
     } else if state.status == ConversationStatus::Open || state.unassigned_due_at.is_none() {
-        // The chat is taken or no reminder is due, so the added message may need its own notice.
+        // The chat is claimed or no reminder is due, so the added message may need its own notice.
         state.added_due_at.get_or_insert(now);
     }
 }

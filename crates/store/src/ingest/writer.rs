@@ -29,7 +29,7 @@ const ALONE_MAX: usize = 4;
 pub struct IngestLimits {
     /// Maximum messages per transaction.
     pub batch_max: usize,
-    /// Maximum queued messages; more are refused.
+    /// Maximum queued messages; more are rejected.
     pub queue_max: usize,
     /// How long the writer leases the events' first publication before a sweeper may take them.
     pub publish_lease: Duration,
@@ -136,8 +136,8 @@ struct Writing {
 }
 
 impl Writing {
-    /// Stores a batch and answers its callers. One message must not fail the others: appends to a locked
-    /// conversation are retried until `give_up`, and a rejected batch is retried one message at a time.
+    /// Stores a batch and responds to its callers. One message must not fail the others: appends to a locked
+    /// conversation are retried until `deadline`, and a rejected batch is retried one message at a time.
     async fn write(self, jobs: Vec<Job>, give_up: Instant) {
         let count = jobs.len();
         let commands = jobs.iter().map(|job| job.command.clone()).collect();

@@ -1,12 +1,12 @@
 use deskbell_domain::people::device::Device;
 use deskbell_domain::people::recipient::Recipient;
 
-/// What is needed to alert a recipient.
+/// The data needed to send a recipient a push notification.
 pub struct Alerted {
     pub recipient: Recipient,
     pub devices: Vec<Device>,
     /// The server's private key.
     pub key: Vec<u8>,
-    /// How many customers wait, for the app's badge; 99 at most.
+    /// The number of waiting customers, for the app badge; capped at 99.
     pub waiting: usize,
 }

@@ -1,4 +1,4 @@
-//! What the notifier asks of the store, and gets back.
+//! Inputs and results of the notifier's queries.
 
 use deskbell_domain::delivery::{
     AttemptOutcome, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress, Update,
@@ -14,7 +14,7 @@ pub const NOTIFIER: &str = "sms-notifier";
 pub type PlanEvent<'a> =
     dyn Fn(EventId, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
-/// Plans the notices to colleagues about a recipient who has become unreachable.
+/// Plans the notices to teammates about a recipient who has become unreachable.
 pub type PlanUnreachable<'a> =
     dyn Fn(&Recipient, &NotificationSettings, &[Recipient]) -> Vec<NewDelivery> + Send + Sync + 'a;
 
@@ -73,7 +73,6 @@ pub struct AppliedChange {
     pub conversation_id: Option<ConversationId>,
     /// The delivery's state after the change.
     pub progress: Progress,
-    /// Whether a transition took place.
     pub moved: bool,
 }
 

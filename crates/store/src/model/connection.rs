@@ -7,19 +7,19 @@ use diesel::prelude::*;
 use super::admin::AuditEntry;
 use crate::schema::{api_tokens, conversation_extras, outgoing};
 
-/// What few conversations have.
+/// Optional data that most conversations don't have.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = conversation_extras)]
 pub struct Extras {
-    /// When the customer was asked "Did we help you?"
+    /// When the customer was asked for a rating.
     pub asked_at: Option<Timestamp>,
-    /// Whether the chat has gone on and was closed again since.
+    /// Whether the chat has since continued and been closed again.
     pub is_question_over: bool,
     pub rating: Option<Rating>,
     pub rating_words: Option<String>,
     pub rated_at: Option<Timestamp>,
     pub rating_changes: i32,
-    /// From a token of the website that was checked. Likewise `customer_name`.
+    /// From a verified identity token, as is `customer_name`.
     pub customer_id: Option<String>,
     pub customer_name: Option<String>,
     pub imported_at: Option<Timestamp>,
@@ -41,38 +41,38 @@ pub enum Rated {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TranscriptAsked {
     OnItsWay,
-    /// The company does not offer it, or has not answered yet.
+    /// Transcripts are disabled, or the business hasn't replied yet.
     NotOffered,
     TooOften,
 }
 
-/// A hook that is on, and what it wants to hear.
+/// An enabled webhook and the events it subscribes to.
 #[derive(Clone, Debug)]
 pub(crate) struct Listener {
     pub(crate) id: HookId,
     pub(crate) events: Vec<HookEvent>,
 }
 
-/// Changes a hook, and says how for the audit log.
+/// Edits a webhook and returns the audit entry.
 pub type EditHook<'a> = dyn Fn(&mut Hook) -> AuditEntry + Send + Sync + 'a;
 
-/// A webhook or a transcript.
+/// A queued webhook request or transcript email.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = outgoing)]
 pub struct Outgoing {
     pub id: OutgoingId,
     /// `None` for a transcript.
     pub hook_id: Option<HookId>,
-    /// Of a transcript.
+    /// The email address for a transcript.
     pub address: Option<String>,
-    /// The name of a `HookEvent` or an `AskedBy`, or `test`.
+    /// The webhook event's name, the kind of transcript requester, or `test`.
     pub event: String,
     /// `None` for a test.
     pub conversation_id: Option<ConversationId>,
-    /// Made for the first attempt, and the same for all.
+    /// Built for the first attempt and reused for retries.
     pub body: Option<String>,
     pub attempts: i32,
-    /// `None` once it has arrived or was given up.
+    /// `None` once the job has succeeded or been abandoned.
     pub next_at: Option<Timestamp>,
     pub last_at: Option<Timestamp>,
     pub last_status: Option<i32>,
@@ -86,18 +86,17 @@ pub struct OutgoingFilter {
     /// `Some(None)` selects transcripts.
     pub hook: Option<Option<HookId>>,
     pub conversation: Option<ConversationId>,
-    /// Only those whose last attempt has failed.
+    /// Selects only jobs whose last attempt failed.
     pub failed: bool,
     pub before: Option<OutgoingId>,
 }
 
-/// How an attempt ended.
 #[derive(Clone, Debug, Default)]
 pub struct Tried {
     pub status: Option<u16>,
-    /// For people; `None` if it arrived.
+    /// Human-readable; `None` on success.
     pub error: Option<String>,
-    /// Whether another attempt would be of no use.
+    /// Whether the failure is permanent.
     pub is_final: bool,
     pub took_ms: i32,
 }
@@ -108,10 +107,10 @@ pub struct ApiToken {
     pub id: ApiTokenId,
     pub name: String,
     pub role: UserRole,
-    /// Who made it.
+    /// The token's creator.
     pub user_id: UserId,
     pub created_at: Timestamp,
     pub expires_at: Timestamp,
-    /// To the minute.
+    /// Accurate to the minute.
     pub last_used_at: Option<Timestamp>,
 }

@@ -30,10 +30,10 @@ pub struct Conversation {
     pub last_message_at: Timestamp,
     /// Start of the wait. Closing keeps this and `urgent_since`, so that reopening restores them.
     pub waiting_since: Option<Timestamp>,
-    /// When it last rang as urgent.
+    /// When the last urgent notice was raised.
     pub urgent_since: Option<Timestamp>,
     pub assignee_id: Option<UserId>,
-    /// The recipient who took it by link. Counts only while it is open and no user has it.
+    /// The recipient who claimed the chat by link. Applies only while it is open and not assigned to a user.
     pub taker_id: Option<RecipientId>,
     pub first_reply_at: Option<Timestamp>,
     pub closed_at: Option<Timestamp>,
@@ -42,31 +42,31 @@ pub struct Conversation {
     /// Sequence number of the last message seen; 0 for none. Likewise `seen_by_agent`.
     pub seen_by_visitor: i64,
     pub seen_by_agent: i64,
-    /// Sequence number of an answer that did not reach the customer, until somebody handles it; 0 for none.
+    /// Sequence number of an undelivered reply, until someone handles it; 0 for none.
     pub unreached_seq: i64,
     /// A blocked conversation stays closed and notifies nobody, whatever the customer writes.
     pub is_blocked: bool,
     /// See [`Routing::group`](deskbell_domain::routing::Routing::group).
     pub group_id: Option<GroupId>,
-    /// Set until the new assignee takes it up; unique to each hand-over.
+    /// Set until the new assignee accepts the chat; unique to each assignment.
     pub hand_over_id: Option<EventId>,
     /// Set as long as `hand_over_id` is.
     pub handed_over_by: Option<UserId>,
 }
 
 impl Conversation {
-    /// Whether somebody has to contact the customer in another way.
+    /// Whether someone has to contact the customer through another channel.
     pub fn is_unreached(&self) -> bool {
         self.unreached_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
     }
 
-    /// Also counts the wait for an answer that was written but did not reach the customer.
+    /// An undelivered reply counts as no reply.
     pub fn needs_answer_since(&self) -> Option<Timestamp> {
         let unanswered = self.waiting_since.filter(|_| self.status != ConversationStatus::Closed);
         unanswered.or(self.is_unreached().then_some(self.last_message_at))
     }
 
-    /// Whether it recently rang as urgent.
+    /// Whether an urgent notice was raised recently.
     pub fn is_urgent(&self, now: Timestamp) -> bool {
         self.urgent_since.is_some_and(|since| stays_urgent(since, now))
     }
@@ -102,7 +102,7 @@ pub struct AddedMessages {
     pub waiting: WaitingCustomer,
     /// The last message covered by a notice; 0 if only the first was.
     pub told_seq: i64,
-    /// How many messages up to that one are unread, without automatic answers.
+    /// Unread messages up to `notified_seq`, excluding auto-replies.
     pub told_unread: u32,
     pub is_reminder_due: bool,
 }
@@ -120,7 +120,7 @@ pub struct Preview {
 /// Excludes closed conversations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ConversationCounts {
-    /// The customer is waiting for an answer.
+    /// The customer is waiting for a reply.
     pub waiting: i64,
     pub answered: i64,
     pub mine: i64,
@@ -146,15 +146,16 @@ pub struct Message {
     /// Set if the customer sent it by SMS, or if it's a reply that may only be texted.
     #[diesel(column_name = via)]
     pub by_text: Option<TextPrivacy>,
-    /// Only [`Store::messages`](crate::Store::messages) looks up whether they have come.
+    /// Only [`Store::messages`](crate::Store::messages) loads the files' upload status.
     #[diesel(deserialize_as = Option<String>)]
     pub files: Attachments,
-    /// Set for an automatic answer. Its author is the agent, whom open windows know, but it answers nothing.
+    /// Set for an auto-reply. Its author is `Agent` for compatibility with open widgets, but it doesn't count
+    /// as a reply.
     pub auto: Option<AutoKind>,
 }
 
 impl Message {
-    /// `None` for the chat window.
+    /// `None` for the widget.
     pub fn via(&self) -> Option<Via> {
         self.by_text.map(|_| Via::Text)
     }
@@ -170,7 +171,7 @@ impl Message {
         }
     }
 
-    /// Empty if the text is withheld from the chat window.
+    /// Empty if the text is withheld from the widget.
     pub fn body_for_visitor(&self) -> &str {
         if self.by_text == Some(TextPrivacy::Withheld) { "" } else { &self.body }
     }
@@ -179,7 +180,7 @@ impl Message {
         if self.by_text == Some(TextPrivacy::Withheld) { &[] } else { &self.files }
     }
 
-    /// The words behind a mark for the files: `(photo) Water under the sink`.
+    /// For example, `(photo) Water under the sink`.
     pub fn marked(&self) -> String {
         self.files.marked(&self.body)
     }
@@ -194,16 +195,16 @@ pub struct MessagePage {
 #[derive(Clone, Debug, Default)]
 pub struct ConversationFilter {
     pub status: Option<ConversationStatus>,
-    /// `true`: the customer is waiting, whoever has the chat. `false`: all others that are not closed.
+    /// `true`: the customer is waiting, regardless of assignee. `false`: all others that are not closed.
     pub needs_answer: Option<bool>,
     /// `Some(None)` selects unassigned conversations.
     pub assignee: Option<Option<UserId>>,
     pub urgent: bool,
-    /// Searches the customer's name, mail address and phone, and the messages and notes.
+    /// Searches the customer's name, email and phone, and the messages and notes.
     pub text: Option<String>,
     pub counted: Option<Counted>,
     pub order: ConversationOrder,
-    /// Pagination cursor; see [`ConversationOrder::place`].
+    /// Pagination cursor; see [`ConversationOrder::sort_key`].
     pub after: Option<(Timestamp, ConversationId)>,
 }
 
@@ -217,7 +218,6 @@ pub enum ConversationOrder {
 }
 
 impl ConversationOrder {
-    /// The conversation's sort key.
     pub fn place(self, conversation: &Conversation) -> (Timestamp, ConversationId) {
         let at = match self {
             Self::Recent => conversation.last_message_at,
@@ -230,21 +230,21 @@ impl ConversationOrder {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Assignee {
     User(UserId),
-    /// A recipient who took it by link.
+    /// A recipient who claimed the chat by link.
     Recipient(RecipientId),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ConversationChange {
-    /// Takes it unless somebody else has it.
+    /// Claims the chat unless it is assigned to someone else.
     Claim(UserId),
     /// Like `Claim`, through a link.
     ClaimByLink(RecipientId),
-    /// Assigns it even if somebody else has it.
+    /// Assigns the chat, replacing any current assignee.
     Assign(Assignee),
-    /// Unassigns it; reminders resume if the customer is waiting.
+    /// Unassigns the chat; reminders resume if the customer is waiting.
     Release,
-    /// Marks the last messages as needing no answer. The next message starts a new wait.
+    /// Marks the last messages as needing no reply. The next message starts a new wait.
     EndWait {
         /// Sequence number of the last message that the caller has seen.
         seen: i64,
@@ -252,24 +252,23 @@ pub enum ConversationChange {
     Close {
         /// As in `EndWait`; `None` if unknown.
         seen: Option<i64>,
-        /// Whether the customer may be asked "Did we help you?"
         asks: bool,
     },
     Reopen,
-    /// Closes it as spam, until somebody reopens, takes or answers it.
+    /// Closes the chat as spam, until someone reopens, claims or replies to it.
     Block,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub struct HandOver<'a> {
-    /// The user handing it over, and their name.
+    /// The assigning user's id and name.
     pub by: (UserId, &'a str),
     pub to: Assignee,
     /// Whether the new assignee has the panel open and is not away.
     pub is_at_desk: bool,
 }
 
-/// When a user wants to be reminded of a conversation. It stays until they remove it, or see to it once it is due.
+/// A user's reminder about a conversation. Lasts until they remove it, or handle the chat once it is due.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Queryable, Selectable, Insertable)]
 #[diesel(table_name = follow_ups)]
 pub struct FollowUp {
@@ -299,7 +298,7 @@ pub struct NewReply {
     pub recipient_id: Option<RecipientId>,
     pub body: String,
     pub files: Attachments,
-    /// If set, nothing is stored once somebody else has written after this message, or the chat is closed.
+    /// If set, the reply is rejected when someone else has written after this message or the chat is closed.
     pub last_seen_seq: Option<i64>,
     pub now: Timestamp,
 }
@@ -315,7 +314,7 @@ pub enum Replied {
     NotFound,
 }
 
-/// An emergency that a message is about to raise.
+/// A message that is about to mark its chat as urgent.
 #[derive(Clone, Debug)]
 pub struct NewEmergency {
     pub message_id: MessageId,

@@ -41,7 +41,6 @@ pub struct Passkey {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PasskeyAdded {
     Done,
-    /// The credential is already registered.
     Known,
     TooMany,
 }
@@ -67,7 +66,7 @@ pub struct NewChallenge<'a> {
     pub id: ChallengeId,
     /// The user adding a passkey; `None` for a login.
     pub user: Option<UserId>,
-    /// What the response is verified against.
+    /// The WebAuthn state used to verify the response.
     pub state: &'a Value,
     pub expires_at: Timestamp,
 }

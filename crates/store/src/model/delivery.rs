@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use crate::schema::{attempts, deliveries};
 use crate::sql::either;
 
-/// What a `Delivery` is read from: one column for each of its fields, in their order.
+/// The columns of a `Delivery`, in field order.
 #[diesel::dsl::auto_type(no_type_alias)]
 pub(crate) fn delivery_columns() -> _ {
     (
@@ -74,7 +74,7 @@ pub struct DeliveryFilter {
     pub kind: Option<NoticeKind>,
     /// Empty matches any state.
     pub states: Vec<DeliveryState>,
-    /// Searches the customer's name, mail address and phone, and the recipient's name.
+    /// Searches the customer's name, email and phone, and the recipient's name.
     pub text: Option<String>,
     /// Planned at this instant or later.
     pub from: Option<Timestamp>,
@@ -86,7 +86,7 @@ pub struct DeliveryFilter {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NoticeHealth {
-    /// Due time of the oldest unsettled mail.
+    /// Due time of the oldest unsettled email.
     pub oldest_mail_due_at: Option<Timestamp>,
     /// Due time of the oldest unsettled text.
     pub oldest_due_at: Option<Timestamp>,
@@ -107,10 +107,10 @@ pub struct NoticeHealth {
     pub circuit_code: Option<i32>,
     /// The provider's code for the latest text to a recipient, if that failed.
     pub failure_code: Option<i32>,
-    /// Recipients who answered STOP or whose texts keep failing.
+    /// Recipients who opted out or whose texts keep failing.
     pub unreachable: i64,
-    /// Whether texting is switched on and nobody can be texted.
+    /// Whether SMS is enabled but no recipient can be texted.
     pub is_nobody_reachable: bool,
-    /// Whether the latest notice was only shown, because no provider is configured.
+    /// Whether the latest notice was only logged, because no provider is configured.
     pub is_dry_run: bool,
 }

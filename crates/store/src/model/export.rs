@@ -8,12 +8,12 @@ use super::conversation::{Conversation, FollowUp, Message};
 use super::note::Note;
 use crate::schema::{chat_numbers, customer_reach};
 
-/// A conversation with all that belongs to it.
+/// A conversation with all its related data.
 #[derive(Clone, Debug)]
 pub struct WholeChat {
     pub conversation: Conversation,
     pub extras: Extras,
-    /// The first ones, if fewer were asked for.
+    /// Only the first messages, if the caller set a limit.
     pub messages: Vec<Message>,
     pub notes: Vec<Note>,
     pub follow_ups: Vec<FollowUp>,
@@ -21,14 +21,14 @@ pub struct WholeChat {
     pub chat_numbers: Vec<ChatNumber>,
     /// Not imported. Likewise `segments`.
     pub step: Step,
-    /// Of the texts about it that may have been sent.
+    /// SMS segments that may have been sent for this chat.
     pub segments: i64,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub enum WhichChats<'a> {
     One(ConversationId),
-    /// The next ones by id, of those counted or of all.
+    /// The next page by id, optionally filtered.
     After(Option<ConversationId>, Option<&'a Counted>),
 }
 
@@ -49,7 +49,7 @@ pub struct ContactRecord {
     pub consent_at: Option<Timestamp>,
 }
 
-/// The number that stands for a chat on a recipient's phone. The field names are part of the export format.
+/// The phone number assigned to a chat for one recipient. The field names are part of the export format.
 #[derive(Clone, Debug, Queryable, Selectable, Insertable, Serialize, Deserialize)]
 #[diesel(table_name = chat_numbers)]
 pub struct ChatNumber {

@@ -4,17 +4,17 @@ use diesel::prelude::*;
 
 use crate::schema::files;
 
-/// A file that a message has announced.
+/// A file declared by a message, whether or not it has been uploaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlacedFile {
     pub conversation_id: ConversationId,
     pub seq: i64,
-    /// Among the message's files, from 0.
+    /// Zero-based index among the message's files.
     pub position: i32,
     pub file: Attachment,
 }
 
-/// What is known of a file once its bytes are there.
+/// Available once the file is uploaded.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable, Insertable, AsChangeset)]
 #[diesel(table_name = files)]
 pub struct FileFacts {
@@ -32,7 +32,7 @@ pub struct FileUsage {
     pub bytes: i64,
 }
 
-/// A picture or PDF of an MMS.
+/// An image or PDF attached to an MMS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Queryable)]
 pub struct MmsFile {
     pub key: FileId,

@@ -3,7 +3,7 @@
 pub enum SmsWish {
     Stop,
     Start,
-    /// Acts as `Start` for a sender who has opted out. From anybody else it is an answer.
+    /// Acts as `Start` for a sender who has opted out. Otherwise it is an ordinary reply.
     Yes,
     Help,
 }
@@ -14,6 +14,6 @@ pub enum TakenIn {
     Nothing,
     /// The sender was opted out or in.
     Heeded,
-    /// Stored for a chat, as an answer or as a customer's message.
+    /// Stored for a chat, as a staff reply or a customer's message.
     Kept,
 }

@@ -49,7 +49,7 @@ pub enum Accepted {
     Done(Box<User>),
     /// The invitation is unknown, expired or used, or its user is disabled.
     Gone,
-    /// Another user has taken the mail address in the meantime.
+    /// Another user has since taken the email address.
     EmailTaken,
 }
 

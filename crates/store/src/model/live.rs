@@ -1,7 +1,7 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::{ConversationId, Timestamp};
 
-/// The state of a conversation that open chat windows follow.
+/// The conversation state that connected widgets subscribe to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LiveView {
     pub id: ConversationId,

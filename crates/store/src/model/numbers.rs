@@ -1,10 +1,10 @@
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::numbers::{Step, Waited};
 
-/// Chats that began in the same three hours of the week, waited about as long, came as far, and were rated alike.
+/// A count of chats grouped by three-hour slot of the week, wait time, funnel step and rating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// As in [`Counted`](deskbell_domain::numbers::Counted).
+    /// The three-hour slot of the week, numbered as in the report filter.
     pub cell: u8,
     pub waited: Waited,
     pub step: Step,

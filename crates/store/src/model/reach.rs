@@ -1,4 +1,4 @@
-//! Sending unseen answers to customers by text or mail, and receiving their texts.
+//! Offline replies: sending unseen replies to customers by text or email, and receiving their texts.
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
@@ -61,13 +61,13 @@ impl TextingSetup {
 pub struct Reach {
     /// The channel that the customer's details and opt-outs allow.
     pub way: Result<Via, DeliveryReason>,
-    /// How the next unseen reply would go, or why it wouldn't.
+    /// The channel for the next unseen reply, or the reason it wouldn't be sent.
     pub next: Result<Via, DeliveryReason>,
     /// Whether the next reply is hidden from the widget.
     pub is_text_only: bool,
     /// Whether the last text held only the start of its reply.
     pub was_shortened: bool,
-    /// `None` if the customer has seen every answer.
+    /// `None` if the customer has seen every reply.
     pub progress: Option<ReachProgress>,
 }
 
@@ -75,13 +75,13 @@ pub struct Reach {
 pub enum ReachProgress {
     /// Holds the time of the next check.
     Waiting(Timestamp),
-    /// The state of the text or mail, and when it last changed.
+    /// The state of the text or email, and when it last changed.
     Sent(Via, DeliveryState, Timestamp),
-    /// Somebody has to contact the customer in another way.
+    /// Someone has to contact the customer through another channel.
     Unreached(DeliveryReason),
 }
 
-/// Why a number gets no texts, or an address no mails.
+/// Why a phone number or email address must not be contacted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Silence {
     /// Its owner opted out.
@@ -145,13 +145,13 @@ pub struct TextedChat {
     pub id: ConversationId,
     /// The conversation's token hash, which the ingest writer requires.
     pub token_hash: TokenHash,
-    /// Whether the chat window may show the texts.
+    /// Whether the widget may show the texts.
     pub privacy: TextPrivacy,
     /// When the number was last texted about the chat, or started it.
     pub texted_at: Option<Timestamp>,
 }
 
-/// What a chat's visitor can be told about how they're reached.
+/// The offline reply details that a visitor may see.
 #[derive(Debug, Default)]
 pub struct VisitorReach {
     pub ruled_out: Vec<Via>,

@@ -34,7 +34,7 @@ pub(crate) struct RecipientRow {
     #[diesel(select_expression = has_device())]
     has_device: bool,
     text_after_s: i32,
-    /// They take a query of their own, which most companies never need.
+    /// Loading time off takes a separate query, which most businesses never need.
     #[diesel(select_expression = has_absences())]
     pub(crate) has_absences: bool,
     created_at: Timestamp,

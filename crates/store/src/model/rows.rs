@@ -1,5 +1,5 @@
-//! Rows that are written many at a time. Each names its columns once, for both databases: SQLite takes the rows one
-//! by one, PostgreSQL as one array per column.
+//! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
+//! and PostgreSQL binds one array per column.
 
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, NewAttempt, Resend};
@@ -104,7 +104,7 @@ impl<'a> ConversationInsert<'a> {
 }
 
 row! {
-    /// What a customer's message changes.
+    /// The columns that a customer's message updates.
     #[derive(AsChangeset)]
     ConversationUpdate in conversations {
         id: ConversationId,

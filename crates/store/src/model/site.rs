@@ -6,12 +6,12 @@ use super::event::OutboxEvent;
 use crate::model::admin::AuditEntry;
 use crate::schema::installations;
 
-/// Site settings plus the business name, which is stored in the notification settings.
+/// Widget settings plus the business name, which is stored in the notification settings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VersionedSite {
     pub business_name: String,
     pub site: SiteSettings,
-    /// Increases with every change to the site or the notification settings.
+    /// Increases with every change to the widget or notification settings.
     pub version: i64,
 }
 
@@ -28,7 +28,7 @@ pub struct SiteChange<'a> {
     pub lease_until: Timestamp,
 }
 
-/// A website that has loaded the chat.
+/// A website that has loaded the widget.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = installations)]
 pub struct Installation {

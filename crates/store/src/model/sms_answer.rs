@@ -1,4 +1,4 @@
-//! Recipients' answers by SMS.
+//! Recipients' SMS replies.
 
 use deskbell_domain::conversations::files::{Attachments, FileKind};
 use deskbell_domain::people::recipient::Recipient;
@@ -22,7 +22,7 @@ pub struct InboundSms<'a> {
     pub to: Option<&'a str>,
     /// May be empty. Must not contain NUL, which PostgreSQL rejects.
     pub body: &'a str,
-    /// Its attachments; `None` for one that a chat cannot show.
+    /// One entry per attachment; `None` for an unsupported type.
     pub media: &'a [Option<FileKind>],
     pub received_at: Timestamp,
 }
@@ -34,37 +34,37 @@ pub(crate) struct SmsAnswerRow {
     pub(crate) sid: String,
     pub(crate) recipient_id: RecipientId,
     pub(crate) body: String,
-    /// Whether it has an attachment that cannot be passed on. It has no `files` then.
+    /// Whether the SMS has an unsupported attachment. If so, `files` is empty.
     #[diesel(column_name = has_picture)]
     pub(crate) has_other_media: bool,
     #[diesel(deserialize_as = Option<String>)]
     pub(crate) files: Attachments,
     pub(crate) received_at: Timestamp,
     pub(crate) chat_number: Option<String>,
-    /// Set if it is no SMS, but the key that takes this chat in a call.
+    /// Set if the row is a keypress that claims this chat during a call, rather than an SMS.
     pub(crate) conversation_id: Option<ConversationId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettledAnswer {
-    /// It was meant for no customer, or is held until the sender picks one.
+    /// The SMS wasn't meant for a customer, or is held until the sender picks one.
     Quiet,
-    /// It was added to a chat, or the texts held for a choice were.
+    /// The SMS, or the texts held for a choice, were added to a chat.
     Sent {
         customer: TextedCustomer,
         messages: Vec<Message>,
         /// Whether to confirm to the sender which customer got it.
         is_confirmed: bool,
-        /// A colleague's answer just before this one.
+        /// A teammate's reply just before this one.
         before: Option<Message>,
         outlook: ReplyOutlook,
         /// Whether it's too long for a text.
         is_shortened: bool,
     },
-    /// The sender took the chat, or somebody else already had it.
+    /// The sender claimed the chat, or tried to.
     Taken {
         customer: TextedCustomer,
-        /// Set if somebody else has it.
+        /// Set if someone else had already claimed it.
         by: Option<Assignee>,
     },
     /// The sender pressed the key for a chat that is closed.
@@ -86,11 +86,11 @@ pub enum SettledAnswer {
     Refused,
     /// There is no chat it could belong to.
     NoChat,
-    /// It has an attachment that chats cannot show, and was discarded. Has the customer who was told of last.
+    /// The SMS was discarded. Holds the customer that the sender was last notified about.
     Attachment(Option<TextedCustomer>),
 }
 
-/// A customer whom a recipient was notified about, with what identifies them.
+/// A customer that a recipient was notified about, with identifying details.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextedCustomer {
     pub conversation: Conversation,
@@ -106,11 +106,11 @@ pub struct SmsAnswer {
     pub settled: SettledAnswer,
     /// Number of earlier texts discarded because no customer was chosen for them.
     pub left: usize,
-    /// Whether it came to a chat's own number.
+    /// Whether the SMS was sent to a per-chat number.
     pub is_in_thread: bool,
-    /// Whether it was no SMS, but a key in a call.
+    /// Whether this was a keypress during a call rather than an SMS.
     pub is_key: bool,
-    /// Whether the rate limit is reached, so that the next texts get no reply.
+    /// If true, further texts get no response.
     pub is_last_answered: bool,
 }
 
