@@ -1,4 +1,4 @@
-//! Test clients for the panel and for the link in an SMS.
+//! Test clients for the admin panel and for the chat link in an SMS.
 
 use reqwest::header::{CONTENT_TYPE, COOKIE};
 use reqwest::{Client, Method};
@@ -9,7 +9,7 @@ use crate::http::{self, Answer};
 use crate::setup::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS};
 use crate::{Chat, EVENTUALLY, eventually};
 
-/// A user who is logged in to the panel.
+/// A logged-in admin panel user.
 #[derive(Debug)]
 pub struct Admin {
     pub(crate) http: Client,
@@ -21,15 +21,15 @@ impl Admin {
     pub async fn log_in(url: String, credentials: &Value) -> Self {
         let http = http::client();
         let request = http.post(format!("{url}/api/v1/session")).json(credentials);
-        let answer = Answer::of(request).await.expect("admin-api answers").succeeded();
-        let cookie = answer.cookie().expect("a log-in sets a cookie");
+        let answer = Answer::of(request).await.expect("admin-api responds").succeeded();
+        let cookie = answer.cookie().expect("login sets a cookie");
         Self { http, url, cookie }
     }
 
-    /// Creates the first account through the setup link in the log of a first start.
+    /// Creates the first account with the setup link that's logged on first start.
     pub async fn set_up(link: &str) -> Result<Self, Answer> {
         let http = http::client();
-        let (url, code) = link.split_once("/setup#").expect("a link to the set-up");
+        let (url, code) = link.split_once("/setup#").expect("valid setup link");
         let account = json!({
             "code": code,
             "business_name": BUSINESS,
@@ -38,20 +38,20 @@ impl Admin {
             "password": ADMIN_PASSWORD,
         });
         let request = http.post(format!("{url}/api/v1/setup")).json(&account);
-        let answer = Answer::of(request).await.expect("admin-api answers");
+        let answer = Answer::of(request).await.expect("admin-api responds");
         match answer.cookie() {
             Some(cookie) if answer.status.is_success() => Ok(Self { http, url: url.to_owned(), cookie }),
             _ => Err(answer),
         }
     }
 
-    /// Chooses a password through the link of an invitation or a reset.
+    /// Sets a password with an invitation or password reset link.
     pub async fn accept(link: &str, password: &str) -> Answer {
-        let (url, token) = link.split_once("/invite#").expect("a link to an invitation");
+        let (url, token) = link.split_once("/invite#").expect("valid invitation link");
         let request = http::client().post(format!("{url}/api/v1/invitations/accept"));
         Answer::of(request.json(&json!({ "token": token, "password": password })))
             .await
-            .expect("admin-api answers")
+            .expect("admin-api responds")
     }
 
     pub async fn get(&self, path: &str) -> Value {
@@ -68,12 +68,12 @@ impl Admin {
         if let Some(body) = body {
             request = request.json(body);
         }
-        Answer::of(request).await.expect("admin-api answers")
+        Answer::of(request).await.expect("admin-api responds")
     }
 
     pub async fn put_bytes(&self, path: &str, bytes: &[u8]) -> Answer {
         let request = self.http.put(format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
-        Answer::of(request.body(bytes.to_vec())).await.expect("admin-api answers")
+        Answer::of(request.body(bytes.to_vec())).await.expect("admin-api responds")
     }
 
     pub async fn change_settings(&self, change: impl FnOnce(&mut Value)) {
@@ -82,7 +82,6 @@ impl Admin {
         self.send(Method::PUT, "/api/v1/notifications/settings", Some(&settings)).await.succeeded();
     }
 
-    /// Sends an answer and has it texted at once.
     pub async fn change_routing(&self, change: impl FnOnce(&mut Value)) {
         let mut stored = self.get("/api/v1/routing").await;
         change(&mut stored["routing"]);
@@ -98,20 +97,20 @@ impl Admin {
 
     pub async fn recipients(&self) -> Vec<Value> {
         let page = self.get("/api/v1/notifications/recipients").await;
-        page["recipients"].as_array().expect("a page holds recipients").clone()
+        page["recipients"].as_array().expect("response has recipients").clone()
     }
 
     /// Changes the first recipient.
     pub async fn edit_owner(&self, change: &Value) -> Answer {
         let owner = self.recipients().await.remove(0);
-        let id = owner["id"].as_str().expect("a recipient has an id");
+        let id = owner["id"].as_str().expect("recipient has an ID");
         self.send(Method::PATCH, &format!("/api/v1/notifications/recipients/{id}"), Some(change)).await
     }
 
     pub async fn disabled_reason(&self, phone: &str) -> Option<String> {
         let recipients = self.recipients().await;
         let recipient = recipients.iter().find(|recipient| recipient["phone"] == phone);
-        recipient.expect("there is such a recipient")["disabled_reason"].as_str().map(str::to_owned)
+        recipient.expect("recipient exists")["disabled_reason"].as_str().map(str::to_owned)
     }
 
     /// Newest first.
@@ -123,7 +122,7 @@ impl Admin {
     pub async fn deliveries(&self, conversation_id: Uuid) -> Vec<Value> {
         let path = format!("/api/v1/notifications/deliveries?conversation_id={conversation_id}");
         let page = self.get(&path).await;
-        page["deliveries"].as_array().expect("a page holds deliveries").clone()
+        page["deliveries"].as_array().expect("response has deliveries").clone()
     }
 
     /// Waits until a chat's only delivery is in `state`.
@@ -139,7 +138,7 @@ impl Admin {
     async fn delivery_with(&self, chat: &Chat, name: &str, value: &str) -> Value {
         eventually(&format!("the notice's {name} is {value}"), EVENTUALLY, async || {
             let mut deliveries = self.deliveries_of(chat).await;
-            assert!(deliveries.len() <= 1, "one notice was expected: {deliveries:#?}");
+            assert!(deliveries.len() <= 1, "expected at most one delivery: {deliveries:#?}");
             deliveries.pop().filter(|delivery| delivery[name] == value)
         })
         .await
@@ -164,7 +163,7 @@ impl ChatLink {
 
     /// Fetches the link's page without opening the chat, as a preview bot would.
     pub async fn look(link: &str) -> Answer {
-        Answer::of(http::client().get(link)).await.expect("admin-api answers")
+        Answer::of(http::client().get(link)).await.expect("admin-api responds")
     }
 
     /// Submits the button on the link's page.
@@ -179,7 +178,7 @@ impl ChatLink {
 
     async fn tap(link: &str, cookie: &str) -> Result<Self, Answer> {
         let http = http::client();
-        let answer = Answer::of(http.post(link).header(COOKIE, cookie)).await.expect("admin-api answers");
+        let answer = Answer::of(http.post(link).header(COOKIE, cookie)).await.expect("admin-api responds");
         let url = link.split("/r/").next().unwrap_or_default().to_owned();
         match (answer.cookie(), answer.location()) {
             (Some(cookie), Some(path)) => Ok(Self { http, url, cookie, path }),
@@ -191,7 +190,7 @@ impl ChatLink {
         self.send(Method::GET, &self.path, None).await
     }
 
-    /// Answers through the page's form.
+    /// Replies through the page's form.
     pub async fn reply(&self, conversation_id: Uuid, body: &str) -> Answer {
         let body = body.replace(' ', "+");
         let client_message_id = Uuid::new_v4();
@@ -199,7 +198,7 @@ impl ChatLink {
         self.send(Method::POST, &format!("/r/chat/{conversation_id}/reply"), Some(form)).await
     }
 
-    /// Submits the form with photos, as a browser without script does.
+    /// Submits the form with attachments, like a browser without JavaScript.
     pub async fn send_files(&self, form_id: Uuid, words: &str, files: &[(&str, &[u8])]) -> Answer {
         let part = |name: &str, content: &[u8]| {
             [format!("--edge\r\nContent-Disposition: form-data; {name}\r\n\r\n").as_bytes(), content, b"\r\n"]
@@ -213,7 +212,7 @@ impl ChatLink {
         form.extend(b"--edge--\r\n");
         let request = self.http.post(format!("{}{}/files", self.url, self.path)).header(COOKIE, &self.cookie);
         let request = request.header(CONTENT_TYPE, "multipart/form-data; boundary=edge").body(form);
-        Answer::of(request).await.expect("admin-api answers")
+        Answer::of(request).await.expect("admin-api responds")
     }
 
     pub async fn send(&self, method: Method, path: &str, form: Option<String>) -> Answer {
@@ -222,6 +221,6 @@ impl ChatLink {
         if let Some(form) = form {
             request = request.header(CONTENT_TYPE, "application/x-www-form-urlencoded").body(form);
         }
-        Answer::of(request).await.expect("admin-api answers")
+        Answer::of(request).await.expect("admin-api responds")
     }
 }

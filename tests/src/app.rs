@@ -1,4 +1,4 @@
-//! The panel as an app on a recipient's phone.
+//! Test client for the admin panel installed as an app on a recipient's phone.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -13,18 +13,21 @@ use crate::{ADMIN_PASSWORD, Admin, Answer, Deployment, SOON, Service, eventually
 #[derive(Debug)]
 pub struct App {
     pub user: Admin,
-    /// Its number at the stand-in for the push service.
+    /// The device's index in the push service simulator.
     pub device: usize,
 }
 
 impl App {
-    /// Makes a user for the recipient with this phone, unless there is one; logs in, and switches alerts on.
+    /// Creates a user for the recipient with this phone if needed, logs in, and enables push notifications.
     pub async fn install(deskbell: &Deployment, name: &str, phone: &str, text_after_s: u32) -> Self {
         let admin = deskbell.admin().await;
         let email = format!("{}@bright.example", name.to_lowercase());
         let listed = admin.recipients().await.into_iter().find(|listed| listed["phone"] == phone);
-        let listed = listed.expect("the phone is on the list");
-        let path = format!("/api/v1/notifications/recipients/{}", listed["id"].as_str().expect("an id"));
+        let listed = listed.expect("recipient exists");
+        let path = format!(
+            "/api/v1/notifications/recipients/{}",
+            listed["id"].as_str().expect("recipient has an ID")
+        );
         let account = json!({ "name": name, "email": email, "role": "agent", "password": ADMIN_PASSWORD });
         let added = admin.send(Method::POST, "/api/v1/users", Some(&account)).await;
         if added.status.is_success() {
@@ -35,7 +38,7 @@ impl App {
         }
         let login = json!({ "email": email, "password": ADMIN_PASSWORD });
         let user = Admin::log_in(deskbell.url(Service::AdminApi), &login).await;
-        let key = eventually("the server has a key", SOON, async || {
+        let key = eventually("the push key is available", SOON, async || {
             URL_SAFE_NO_PAD.decode(user.get("/api/v1/me/alerts").await["public_key"].as_str()?).ok()
         });
         let (device, subscription) = deskbell.twilio.subscribe(&key.await);
@@ -49,21 +52,22 @@ impl App {
     pub async fn hand_in(&self, subscription: &Value) -> Answer {
         let Admin { http, url, cookie } = &self.user;
         let request = http.put(format!("{url}/api/v1/me/alerts/device")).header(COOKIE, cookie);
-        Answer::of(request.header(USER_AGENT, "iPhone").json(subscription)).await.expect("admin-api answers")
+        Answer::of(request.header(USER_AGENT, "iPhone").json(subscription)).await.expect("admin-api responds")
     }
 
-    /// Has the chat on the screen, up to the message `seq` or else its last.
+    /// Marks the chat as seen up to `seq`, or up to its last message.
     pub async fn look_at(&self, chat: Uuid, seq: Option<i64>) {
         let Admin { url, cookie, .. } = &self.user;
         let last_seq = self.user.get(&format!("/api/v1/conversations/{chat}")).await["last_seq"].as_i64();
         let live = format!("{}/api/v1/live", url.replacen("http", "ws", 1));
-        let mut socket =
-            WebSocket::connect(&live, &[("cookie", cookie), ("origin", url)]).await.expect("it opens");
+        let mut socket = WebSocket::connect(&live, &[("cookie", cookie), ("origin", url)])
+            .await
+            .expect("WebSocket connects");
         for frame in [
             json!({ "type": "hello" }),
             json!({ "type": "follow", "conversation_id": chat, "after_seq": 0 }),
             json!({ "type": "seen", "conversation_id": chat, "seq": seq.or(last_seq) }),
-            // Frames are handled in order, so its refusal shows that the others are done.
+            // Frames are handled in order, so the error for this second hello means the others are done.
             json!({ "type": "hello" }),
         ] {
             socket.say(&frame).await;

@@ -9,10 +9,10 @@ use serde::de::DeserializeOwned;
 
 use crate::checker::{RecordedEvent, Stored};
 
-/// Chats with answers that the customer has not read.
+/// Chats with replies that the customer hasn't read.
 const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
     WHERE conversation_id = reach.conversation_id AND author = 'agent' AND auto IS NULL AND seq > seen_by_visitor)";
-/// The rows of turns that were switched off stay behind.
+/// Ignores rows left over after rotations are turned off.
 const DUTIES: &str =
     "duties WHERE EXISTS (SELECT 1 FROM settings WHERE CAST(value AS text) LIKE '%\"turns\"%')";
 
@@ -127,14 +127,14 @@ impl Database {
         }
     }
 
-    /// The webhooks and transcripts, which are no notices.
+    /// IDs of webhook and transcript jobs, which aren't notices.
     pub(crate) async fn outgoing_ids(&self) -> Vec<String> {
         let rows: Vec<RecordedEvent> =
             self.rows(&format!("'id', {}", self.text_of_id("id")), "FROM outgoing").await;
         rows.into_iter().map(|row| row.id.to_string()).collect()
     }
 
-    /// `of` is a table name, optionally with a `WHERE` clause.
+    /// `from` is a table name, optionally with a `WHERE` clause.
     pub async fn count(&self, of: &str) -> u64 {
         #[derive(Deserialize)]
         struct Count {
@@ -143,7 +143,7 @@ impl Database {
         self.rows::<Count>("'rows', count(*)", &format!("FROM {of}")).await.remove(0).rows
     }
 
-    /// Counts the whole server's writing transactions by their ids. PostgreSQL only.
+    /// Counts write transactions across the server, using transaction IDs. PostgreSQL only.
     pub async fn writes(&self) -> u64 {
         #[derive(Deserialize)]
         struct Writes {
@@ -192,16 +192,17 @@ impl Database {
     pub async fn execute(&self, sql: &str) {
         match self {
             Self::Postgres(url) => {
-                let mut connection = AsyncPgConnection::establish(url).await.expect("PostgreSQL is there");
-                sql_query(sql).execute(&mut connection).await.expect("the statement is right");
+                let mut connection =
+                    AsyncPgConnection::establish(url).await.expect("PostgreSQL is reachable");
+                sql_query(sql).execute(&mut connection).await.expect("statement succeeds");
             }
             Self::Sqlite(path) => {
-                sqlite(path).and_then(|mut it| it.batch_execute(sql)).expect("the statement is right");
+                sqlite(path).and_then(|mut it| it.batch_execute(sql)).expect("statement succeeds");
             }
         }
     }
 
-    /// They would race with tests that count messages. What a test has set stays.
+    /// Auto-replies would race with tests that count messages. Keeps any settings the test already saved.
     pub(crate) async fn switch_off_auto_answers(&self) {
         let off = r#"{"closed": {"on": false}, "urgent": {"on": false}, "late": {"on": false}}"#;
         let row = format!("('auto_answers', '{off}', 1, {})", self.seconds_ago(0));
@@ -219,9 +220,7 @@ impl Database {
 
     /// `columns` are the arguments of a JSON object: `'key', column, …`.
     pub async fn rows<T: DeserializeOwned>(&self, columns: &str, from: &str) -> Vec<T> {
-        self.select(columns, from)
-            .await
-            .unwrap_or_else(|error| panic!("the rows {from} cannot be read: {error}"))
+        self.select(columns, from).await.unwrap_or_else(|error| panic!("query failed ({from}): {error}"))
     }
 
     /// Selects rows as JSON objects, so that ids and booleans look alike on both databases.
@@ -243,7 +242,7 @@ impl Database {
         };
         Ok(rows
             .iter()
-            .map(|row| serde_json::from_str(&row.row).expect("the columns are those asked for"))
+            .map(|row| serde_json::from_str(&row.row).expect("row matches the expected type"))
             .collect())
     }
 

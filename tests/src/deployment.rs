@@ -1,4 +1,4 @@
-//! A running Deskbell: its processes, database, broker and Twilio stand-in.
+//! A running Deskbell: its processes, database, broker, and Twilio simulator.
 
 mod addresses;
 mod ground;
@@ -23,7 +23,7 @@ use deskbell_testkit::roles::{apply_roles, url_as};
 use ground::Ground;
 use serde_json::json;
 
-/// Time between two statuses of an SMS.
+/// Delay between an SMS's status changes.
 const STATUS_STEP_MS: u64 = 30;
 const STOPPED_WITHIN: Duration = Duration::from_secs(30);
 /// Lines of each log that are shown when a test fails.
@@ -73,11 +73,12 @@ impl Deployment {
         deployment
     }
 
-    /// Sets up the database (migrated in services mode), broker and Twilio stand-in, but starts no service.
+    /// Sets up the database (migrated in services mode), broker, and Twilio simulator, without starting any
+    /// service.
     pub async fn prepare(mode: Mode, setup: Setup) -> Self {
         // Creating a client installs the TLS provider, which the callback client needs.
         let _installed = http::client();
-        let folder = tempfile::tempdir().expect("a temporary folder can be made");
+        let folder = tempfile::tempdir().expect("temp directory is created");
         let addresses = Addresses::choose();
         let ledger = Arc::new(Ledger::default());
         let deployment = Self {
@@ -108,7 +109,7 @@ impl Deployment {
         }
     }
 
-    /// Starts a service unless it is running, and waits until it is ready. The first switches automatic answers off.
+    /// Starts a service if needed and waits until it's ready. The first start also disables auto-replies.
     pub async fn start_service(&mut self, service: Service) {
         let is_first = self.processes.is_empty() && self.ended.is_empty();
         self.spawn(service, self.program(service), &[]);
@@ -118,7 +119,7 @@ impl Deployment {
         }
     }
 
-    /// Starts `binary` as a service, unless that is running.
+    /// Starts `binary` as `service`, unless the service is already running.
     pub fn spawn(&mut self, service: Service, binary: &str, arguments: &[&str]) {
         let program = self.program(service);
         if self.processes.contains_key(program) {
@@ -134,10 +135,10 @@ impl Deployment {
 
     pub async fn ready(&mut self, service: Service) {
         let (program, url) = (self.program(service), self.url(service));
-        let process = self.processes.get_mut(program).expect("it was started");
+        let process = self.processes.get_mut(program).expect("service was started");
         eventually(&format!("{program} is ready"), SOON * 2, async || {
             if let Some(status) = process.status() {
-                panic!("{program} has ended at its start ({status}):\n{}", process.log());
+                panic!("{program} exited during startup ({status}):\n{}", process.log());
             }
             is_ready(&url).await.then_some(())
         })
@@ -146,7 +147,7 @@ impl Deployment {
 
     pub fn process(&mut self, service: Service) -> &mut Process {
         let program = self.program(service);
-        self.processes.get_mut(program).unwrap_or_else(|| panic!("{program} does not run"))
+        self.processes.get_mut(program).unwrap_or_else(|| panic!("{program} is not running"))
     }
 
     pub fn kill9(&mut self, service: Service) {
@@ -163,7 +164,7 @@ impl Deployment {
     /// Records that a service has exited, so that it can be started again.
     pub fn put_away(&mut self, service: Service) {
         let program = self.program(service);
-        let process = self.processes.remove(program).expect("it was started");
+        let process = self.processes.remove(program).expect("service was started");
         self.ended.push((program, process));
     }
 
@@ -172,10 +173,10 @@ impl Deployment {
         for service in Service::ALL {
             if self.processes.contains_key(self.program(service)) {
                 let status = self.terminate(service);
-                assert!(status.success(), "{service:?} ended on SIGTERM with {status}");
+                assert!(status.success(), "{service:?} exited with {status} on SIGTERM");
             }
         }
-        // Background work only logs what its database role may not do.
+        // Permission errors in background work only show up in the log.
         for (program, process) in &self.ended {
             assert!(!process.log().contains("permission denied"), "{program} lacks a grant in roles.sql");
         }
@@ -183,10 +184,10 @@ impl Deployment {
 
     /// Runs `deskbell` to completion.
     pub fn deskbell(&self, arguments: &[&str]) -> Output {
-        self.command("deskbell").args(arguments).output().expect("deskbell can be run")
+        self.command("deskbell").args(arguments).output().expect("deskbell runs")
     }
 
-    /// Runs `deskbell`, and returns what it printed: as `Ok` if it succeeded.
+    /// Runs `deskbell` and returns its output, as `Err` if it failed.
     pub fn run(&self, arguments: &[&str]) -> Result<String, String> {
         let output = self.deskbell(arguments);
         if output.status.success() { Ok(text_of(&output)) } else { Err(text_of(&output)) }
@@ -226,17 +227,17 @@ impl Deployment {
         .await
     }
 
-    /// For the processes that are started from now on.
+    /// Applies to processes started after this call.
     pub fn use_database(&mut self, url: &str) {
         url.clone_into(&mut self.ground.database_url);
     }
 
-    /// For the processes that are started from now on.
+    /// Applies to processes started after this call.
     pub fn set(&mut self, name: &str, value: &str) {
         self.setup = self.setup.clone().with(name, value);
     }
 
-    /// What is in the file store.
+    /// The contents of each file in the file store.
     pub fn files(&self) -> Vec<Vec<u8>> {
         let entries = std::fs::read_dir(self.folder().join("files")).into_iter().flatten().flatten();
         let entries =
@@ -244,7 +245,7 @@ impl Deployment {
         entries.filter_map(|entry| std::fs::read(entry.path()).ok()).collect()
     }
 
-    /// Where its processes run, and its SQLite file is.
+    /// The processes' working directory, which holds the SQLite file.
     pub fn folder(&self) -> &Path {
         self.folder.path()
     }
@@ -262,25 +263,25 @@ impl Deployment {
         self.twilio.requests().into_iter().filter(|request| request.method == "POST").collect()
     }
 
-    /// The SMS on a phone, oldest first.
+    /// Oldest first.
     pub fn phone(&self, number: &str) -> Vec<AcceptedMessage> {
         let texts = self.twilio.messages().into_iter();
         texts.filter(|text| text.to == number && text.direction != "inbound").collect()
     }
 
-    /// Waits for the first SMS on a phone.
+    /// Waits for the first SMS to `number`.
     pub async fn first_text(&self, number: &str) -> AcceptedMessage {
         self.texts(number, 1).await.remove(0)
     }
 
-    /// Waits until that many SMS are on a phone.
+    /// Waits until `number` has received at least `count` texts.
     pub async fn texts(&self, number: &str, count: usize) -> Vec<AcceptedMessage> {
         let what = format!("{count} SMS to {number}");
         wait_until(&what, SOON, async || self.phone(number).len() >= count).await;
         self.phone(number)
     }
 
-    /// Waits until every event is published and recorded and every notice has ended. The timeout restarts
+    /// Waits until every event is published and recorded and every notice is settled. The timeout restarts
     /// whenever the backlog shrinks.
     pub async fn settled(&self) {
         let (database, mut shortest) = (self.database(), None::<Backlog>);
@@ -361,5 +362,5 @@ async fn twilio(addresses: &Addresses) -> SimHandle {
         behaviour,
         ..SimSettings::default()
     };
-    TwilioSim::start(settings).await.expect("the stand-in for Twilio starts")
+    TwilioSim::start(settings).await.expect("Twilio simulator starts")
 }

@@ -22,7 +22,7 @@ pub(crate) fn client() -> Client {
         .redirect(reqwest::redirect::Policy::none())
         .retry(reqwest::retry::never())
         .build()
-        .expect("a client of plain HTTP can be built")
+        .expect("HTTP client builds")
 }
 
 #[derive(Debug, Clone)]
@@ -44,7 +44,7 @@ impl Answer {
         serde_json::from_str(&self.text).unwrap_or_default()
     }
 
-    /// The cookie that it sets, as `name=value`.
+    /// The `Set-Cookie` value, as `name=value`.
     pub fn cookie(&self) -> Option<String> {
         let header = self.headers.get(SET_COOKIE)?.to_str().ok()?;
         header.split(';').next().map(str::to_owned)

@@ -24,8 +24,7 @@ impl Ledger {
     pub(crate) fn acknowledged(&self, client_message_id: Uuid, conversation_id: Uuid, seq: i64) {
         let mut entries = self.entries();
         let entry = entries.iter_mut().rev().find(|entry| entry.client_message_id == client_message_id);
-        entry.expect("a message is sent before it is acknowledged").acknowledged =
-            Some((conversation_id, seq));
+        entry.expect("acknowledged message was sent").acknowledged = Some((conversation_id, seq));
     }
 
     pub fn acknowledgements(&self) -> usize {
@@ -37,6 +36,6 @@ impl Ledger {
     }
 
     fn entries(&self) -> MutexGuard<'_, Vec<SentMessage>> {
-        self.0.lock().expect("nobody panics while writing")
+        self.0.lock().expect("ledger lock is not poisoned")
     }
 }

@@ -1,9 +1,9 @@
-//! The harness for the end-to-end stories and kill tests in `tests/`: real processes, real servers, and a
-//! Twilio stand-in.
+//! Harness for the end-to-end and chaos tests in `tests/`: real processes, real servers, and a Twilio
+//! simulator.
 //!
-//! It does not link the services; their programs are tested through HTTP, the broker and signals. The
-//! [`checker`] reads the database, since "nothing lost or duplicated" is a statement about all rows. Only
-//! `tests/days` runs the services in-process, because it has to move their clock.
+//! The services aren't linked in; their binaries are tested through HTTP, the broker, and signals. The
+//! [`checker`] reads the database directly, because "nothing lost or duplicated" applies to every row. Only
+//! `tests/days` runs the services in-process, so that it can control their clock.
 
 mod admin;
 mod app;
@@ -30,12 +30,12 @@ pub use wait::eventually;
 
 use std::time::Duration;
 
-/// Timeout for something that should happen at once.
+/// Timeout for something that should happen immediately.
 pub const SOON: Duration = Duration::from_secs(15);
 /// Timeout for something that follows a delay in the product, such as a lease expiry or an SMS lookup.
 pub const EVENTUALLY: Duration = Duration::from_secs(60);
 
-/// Runs a story, waits for the deployment to settle, checks that nothing is lost or duplicated, and asserts a
+/// Runs a test, waits for the deployment to settle, checks that nothing is lost or duplicated, and asserts a
 /// clean shutdown.
 pub async fn tell(mode: Mode, setup: Setup, story: impl AsyncFnOnce(&mut Deployment)) {
     let mut deployment = Deployment::start(mode, setup).await;
@@ -45,8 +45,8 @@ pub async fn tell(mode: Mode, setup: Setup, story: impl AsyncFnOnce(&mut Deploym
     deployment.stop();
 }
 
-/// Runs each story twice: as `name::embedded` and as `name::services`. A story is a function of a
-/// [`Deployment`], optionally `with` its own [`Setup`].
+/// Runs each test as both `name::embedded` and `name::services`. A test is a function that takes a
+/// [`Deployment`], optionally listed `with` its own [`Setup`].
 #[macro_export]
 macro_rules! stories {
     ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(
@@ -59,7 +59,7 @@ macro_rules! stories {
     )+};
 }
 
-/// Runs each story only as `name::services`.
+/// Runs each test only as `name::services`.
 #[macro_export]
 macro_rules! stories_of_services {
     ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(

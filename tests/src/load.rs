@@ -1,4 +1,4 @@
-//! Customers who keep writing, and retry each message until it is acknowledged.
+//! Load generator: customers who keep sending messages and retry each until it's acknowledged.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -46,7 +46,7 @@ impl Load {
     /// Waits for `duration` and asserts that messages were acknowledged meanwhile.
     pub async fn goes_on_for(&self, duration: Duration) {
         let (before, over) = (self.ledger.acknowledgements(), Instant::now() + duration);
-        wait_until("the time is over", duration * 2, async || Instant::now() >= over).await;
+        wait_until("the duration has elapsed", duration * 2, async || Instant::now() >= over).await;
         assert!(self.ledger.acknowledgements() > before, "no message was acknowledged within {duration:?}");
     }
 
@@ -54,7 +54,7 @@ impl Load {
     pub async fn stop(mut self) {
         self.stop.cancel();
         while let Some(visitor) = self.visitors.join_next().await {
-            visitor.expect("every message gets through in the end");
+            visitor.expect("visitor task succeeds");
         }
     }
 }

@@ -20,8 +20,8 @@ pub const ADMIN_PASSWORD: &str = "correct horse battery staple";
 pub(crate) const ACCOUNT_SID: &str = "AC00000000000000000000000000000001";
 pub(crate) const AUTH_TOKEN: &str = "e2e-auth-token";
 
-/// Shortens delays so that stories run in seconds. Per-address and per-phone limits are lifted, because all
-/// customers come from this machine and write to one owner.
+/// Shortens delays so tests run in seconds. Lifts the per-IP and per-phone limits, because every customer
+/// connects from this machine and notifies the same owner.
 const QUICK: &[(&str, &str)] = &[
     ("DESKBELL__PROCESS__WORKER_THREADS", "2"),
     ("DESKBELL__PROCESS__STARTUP_TIMEOUT_MS", "20000"),
@@ -57,7 +57,7 @@ pub struct Setup {
 }
 
 impl Setup {
-    /// An owner with a phone, a Twilio account, and short pauses.
+    /// An owner with a phone, a Twilio account, and short delays.
     pub fn ordinary() -> Self {
         let setup = Self { settings: BTreeMap::new(), amqp_url: None, database_url: None };
         let quick = QUICK.iter().fold(setup, |setup, (name, value)| setup.with(name, value));
@@ -79,7 +79,7 @@ impl Setup {
         self
     }
 
-    /// With the deployment's own mail server.
+    /// Enables email through the deployment's SMTP server.
     pub fn with_mail(self) -> Self {
         self.with("MAIL_FROM", "chat@bright.example")
     }

@@ -1,4 +1,4 @@
-//! A customer's client for chat-api.
+//! Test client for chat-api, acting as a customer.
 
 use std::sync::Arc;
 
@@ -20,7 +20,6 @@ pub struct Website {
     address: Option<&'static str>,
 }
 
-/// The first message of a chat.
 #[derive(Debug, Clone)]
 pub struct Opening {
     client_message_id: Uuid,
@@ -86,17 +85,17 @@ impl Website {
         Self { http: http::client(), url, ledger, address: None }
     }
 
-    /// Customers from another address. Deskbell must trust proxies on this machine.
+    /// Sends requests as if from another IP address. Deskbell must trust localhost as a proxy.
     #[must_use]
     pub fn seen_from(&self, address: &'static str) -> Self {
         Self { address: Some(address), ..self.clone() }
     }
 
     pub async fn begin(&self, opening: Opening) -> Chat {
-        self.try_begin(&opening).await.unwrap_or_else(|trouble| panic!("the chat was not begun: {trouble}"))
+        self.try_begin(&opening).await.unwrap_or_else(|trouble| panic!("failed to start chat: {trouble}"))
     }
 
-    /// Can be retried with the same opening.
+    /// Safe to retry with the same message.
     pub async fn try_begin(&self, opening: &Opening) -> Result<Chat, String> {
         let Opening { client_message_id, token, body, name, email, customer_token, urgent, files } = opening;
         self.ledger.sending(*client_message_id, body);
@@ -143,10 +142,10 @@ impl Website {
 impl Chat {
     pub async fn write(&self, body: &str) -> Stored {
         let message = self.try_write(Uuid::new_v4(), body).await;
-        message.unwrap_or_else(|trouble| panic!("the message was not stored: {trouble}"))
+        message.unwrap_or_else(|trouble| panic!("failed to send message: {trouble}"))
     }
 
-    /// Can be retried with the same id.
+    /// Safe to retry with the same ID.
     pub async fn try_write(&self, client_message_id: Uuid, body: &str) -> Result<Stored, String> {
         self.website.ledger.sending(client_message_id, body);
         let path = format!("/api/v1/conversations/{}/messages", self.id);
@@ -157,12 +156,12 @@ impl Chat {
         Ok(stored)
     }
 
-    /// Returns the number that answers will go to.
+    /// Returns the number that replies will be texted to.
     pub async fn give_number(&self, phone: &str) -> Value {
         self.give(&json!({ "phone": phone })).await["answers_to"].take()
     }
 
-    /// Returns the address that mails will go to.
+    /// Returns the address that replies will be emailed to.
     pub async fn give_address(&self, email: &str) -> Value {
         self.give(&json!({ "email": email })).await["mails_to"].take()
     }
@@ -175,14 +174,16 @@ impl Chat {
         self.call(Method::PUT, "/contact", contact).await.succeeded().json()
     }
 
-    /// Calls an address below the conversation's. A `body` that is null is left out.
+    /// Sends a request to a path under this conversation. A null `body` is omitted.
     pub async fn call(&self, method: Method, below: &str, body: &Value) -> Answer {
         let url = format!("{}/api/v1/conversations/{}{below}", self.website.url, self.id);
         let request = self.website.http.request(method, url).bearer_auth(&self.token);
-        Answer::of(if body.is_null() { request } else { request.json(body) }).await.expect("chat-api answers")
+        Answer::of(if body.is_null() { request } else { request.json(body) })
+            .await
+            .expect("chat-api responds")
     }
 
-    /// Sends the bytes of an announced file to this address of chat-api.
+    /// Uploads a previously declared file. `url` is chat-api's base URL.
     pub async fn put(&self, url: &str, file: &Value, bytes: &[u8]) -> reqwest::Result<Answer> {
         let url = format!("{url}/api/v1/conversations/{}/files/{}", self.id, uuid_of(&file["id"]));
         Answer::of(self.website.http.put(url).bearer_auth(&self.token).body(bytes.to_vec())).await
@@ -201,15 +202,15 @@ impl Chat {
     pub async fn messages(&self) -> Vec<Value> {
         let url = format!("{}/api/v1/conversations/{}/messages?limit=200", self.website.url, self.id);
         let request = self.website.http.get(url).bearer_auth(&self.token);
-        let page = Answer::of(request).await.expect("chat-api answers").succeeded().json();
-        page["messages"].as_array().expect("a page holds messages").clone()
+        let page = Answer::of(request).await.expect("chat-api responds").succeeded().json();
+        page["messages"].as_array().expect("response has messages").clone()
     }
 }
 
 fn uuid_of(value: &Value) -> Uuid {
-    value.as_str().and_then(|text| text.parse().ok()).unwrap_or_else(|| panic!("{value} is no id"))
+    value.as_str().and_then(|text| text.parse().ok()).unwrap_or_else(|| panic!("{value} is not a UUID"))
 }
 
 fn seq_of(message: &Value) -> i64 {
-    message["seq"].as_i64().unwrap_or_else(|| panic!("{message} has no number"))
+    message["seq"].as_i64().unwrap_or_else(|| panic!("{message} has no seq"))
 }

@@ -5,7 +5,7 @@ use tokio::time::{Instant, interval};
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 const POLL_INTERVAL_MAX: Duration = Duration::from_millis(200);
 
-/// Polls `look` until it returns a value. Panics on timeout, naming `what`.
+/// Polls `check` until it returns a value. Panics on timeout, naming `what`.
 pub async fn eventually<T>(what: &str, within: Duration, mut look: impl AsyncFnMut() -> Option<T>) -> T {
     let deadline = Instant::now() + within;
     let mut polls = interval(POLL_INTERVAL);
@@ -15,8 +15,9 @@ pub async fn eventually<T>(what: &str, within: Duration, mut look: impl AsyncFnM
         if let Some(seen) = look().await {
             return seen;
         }
-        assert!(Instant::now() < deadline, "waited {within:?} in vain: {what}");
-        // An expensive check, such as one that opens a database, must leave the CPU to the work it waits for.
+        assert!(Instant::now() < deadline, "timed out after {within:?} waiting until {what}");
+        // Back off after an expensive check, such as opening a database, so it doesn't starve the work under
+        // test.
         polls.reset_after((began.elapsed() * 3).clamp(POLL_INTERVAL, POLL_INTERVAL_MAX));
     }
 }

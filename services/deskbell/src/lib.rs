@@ -22,7 +22,7 @@ pub async fn run_services(
     clock: Arc<dyn Clock>,
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {
-    // This takes the write lock, so it goes before the services and their first writes.
+    // Takes the write lock, so run it before the services start writing.
     let scrubbed = upkeep::checkpoint(&store, 0).await;
     let bus = open_bus(settings, "deskbell", Role::Consumer)?;
     // admin-api goes first: it seeds an empty database with the settings that the others read.

@@ -1,4 +1,4 @@
-//! The database of a process that runs all services.
+//! Opens the database for single-process mode.
 
 use std::ops::Deref;
 use std::path::PathBuf;
@@ -18,7 +18,7 @@ pub struct OwnStore {
     store: Store,
     pub(crate) lock: Option<Arc<Lock>>,
     pub(crate) backups: Option<NightlyBackups>,
-    /// The folder whose files go into the backups.
+    /// The attachments folder to include in backups.
     pub(crate) files: Option<PathBuf>,
 }
 
@@ -30,8 +30,8 @@ impl Deref for OwnStore {
     }
 }
 
-/// SQLite belongs to this process alone: it is migrated here, and a previous process's unfinished work is
-/// reclaimed. A shared PostgreSQL is left to `deskbell migrate`.
+/// Opens the store. A SQLite database is locked and migrated, and the previous process's unfinished work is
+/// reclaimed. PostgreSQL is shared, so its migrations are left to `deskbell migrate`.
 ///
 /// Fails if the database is unavailable, its schema is incompatible, or another process holds the lock.
 pub async fn open_own_store(

@@ -1,4 +1,4 @@
-//! Checkpoints and nightly backups of SQLite. They go by the machine's clock, as the dates of files do.
+//! SQLite checkpoints and nightly backups. Uses the system clock, to match file timestamps.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,7 +26,7 @@ pub(crate) async fn run(store: &OwnStore, mut scrubbed: i64, stop: &Cancellation
     stop.run_until_cancelled(async { tokio::join!(checkpoints, backups(store)) }).await;
 }
 
-/// Scrubs deleted chats and empties the log. Takes and returns the latest deletion that was scrubbed.
+/// Scrubs deleted chats and truncates the WAL. Takes and returns the latest deletion that was scrubbed.
 pub(crate) async fn checkpoint(store: &OwnStore, scrubbed: i64) -> i64 {
     let Some(lock) = store.lock.as_ref().map(Arc::clone) else { return scrubbed };
     let work = move || {
@@ -57,7 +57,7 @@ async fn backups(store: &OwnStore) {
 }
 
 async fn back_up_if_due(store: &OwnStore, backups: NightlyBackups) -> anyhow::Result<()> {
-    // A backup of nothing would stand for the whole first day.
+    // Skip an empty database, or it would be the first day's only backup.
     if store.users(1).await?.is_empty()
         && store.conversations(&ConversationFilter::default(), 1).await?.is_empty()
     {

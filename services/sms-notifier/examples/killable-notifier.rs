@@ -1,4 +1,4 @@
-//! The notifier for the kill tests: `killable-notifier POINT:N` aborts when it passes a fault point for the N-th time.
+//! Notifier for crash tests: `killable-notifier POINT:N` aborts the Nth time it reaches that fault point.
 
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU32, Ordering};

@@ -29,7 +29,7 @@ pub struct Application {
     engine: Engine,
     mail_engine: Option<Engine>,
     push_engine: Engine,
-    /// `None` leaves calls to the notifier that has the account.
+    /// `None` if another notifier has the Twilio account and places the calls.
     call_engine: Option<Engine>,
     reception: Arc<Reception>,
     mms: Option<MmsFetcher>,
@@ -42,7 +42,7 @@ pub struct Application {
 }
 
 impl Application {
-    /// Fails if the address is taken or the settings are inconsistent. Nothing is consumed or sent yet.
+    /// Fails if the address is in use or the settings are inconsistent. Doesn't consume or send anything yet.
     pub fn build(
         settings: &Settings,
         store: Store,
@@ -123,7 +123,7 @@ impl Application {
         self.bound.port()
     }
 
-    /// Runs until shutdown, then waits for requests in flight to end and be recorded.
+    /// Runs until shutdown, then waits for in-flight requests to finish and be recorded.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
         let wake = Arc::new(Notify::new());
         let (engine, bus, stop) = (|| self.engine.clone(), || self.bus.clone(), || self.shutdown.clone());

@@ -1,5 +1,5 @@
-//! Consumes events. Each batch is recorded in one transaction, with the attempts that can start at once, and
-//! acknowledged after the commit.
+//! Consumes events. Each batch is recorded in one transaction, along with any attempts that can start
+//! immediately, and is acknowledged after the commit.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -17,11 +17,11 @@ use crate::engine::{Engine, RawEvent, StepError, TakenUp};
 const BATCH_MAX: usize = 64;
 /// Retry delay after a database error; the events stay unacknowledged meanwhile.
 const PAUSE: Duration = Duration::from_millis(500);
-/// Most deliveries of an event, including those before it was dead-lettered (newer brokers keep counting).
-/// Bounded because the event may be what crashes the process.
+/// Maximum deliveries of an event, including those before it was dead-lettered (newer brokers keep counting).
+/// Bounded because the event itself may be crashing the process.
 const TRIES_MAX: u32 = DELIVERY_LIMIT + 4;
 
-/// Notices due at once are sent through `lane`; `wake` is notified when there are more.
+/// Sends notices that are already due through `lane`, and signals `wake` if any remain.
 pub(crate) async fn run(
     engine: Engine,
     bus: Bus,
@@ -32,7 +32,7 @@ pub(crate) async fn run(
     let mut events = bus.events();
     while let Some(Some(first)) = shutdown.run_until_cancelled(events.next()).await {
         let mut slots = lane.slots_for_events().await;
-        // Take only what can be sent at once. With no free slots, still record a full batch.
+        // Limit the batch to the free slots. If there are none, still record a full batch.
         let most = if slots.num_permits() == 0 { BATCH_MAX } else { slots.num_permits().min(BATCH_MAX) };
         let batch = gather(first, &mut events, most);
         let taken = loop {
@@ -69,7 +69,7 @@ pub fn gather(first: ReceivedEvent, events: &mut EventConsumer, most: usize) -> 
     batch
 }
 
-/// Records a batch and claims what can be sent at once. Acknowledge only after this succeeds.
+/// Records a batch and claims up to `slots` due notices. Acknowledge only after this succeeds.
 pub async fn take_up(engine: &Engine, batch: &[ReceivedEvent], slots: usize) -> Result<TakenUp, StepError> {
     let events: Vec<RawEvent<'_>> =
         batch.iter().map(|delivery| RawEvent { name: &delivery.event_name, body: &delivery.body }).collect();

@@ -11,19 +11,20 @@ use tokio_util::sync::CancellationToken;
 use crate::engine::{Ended, Engine};
 use crate::slots::Slots;
 
-/// Ended requests waiting to be recorded; senders block when the queue is full.
+/// Maximum completed requests waiting to be recorded. Senders block when the queue is full.
 const SETTLE_QUEUE_MAX: usize = 256;
 const SETTLE_BATCH_MAX: usize = 64;
-/// How long events wait for slots before they are only recorded. The urgent lane then finds the urgent ones.
+/// How long events wait for slots before being recorded unclaimed. The urgent lane then picks up urgent
+/// notices.
 const SLOTS_WITHIN: Duration = Duration::from_millis(20);
 const PAUSE: Duration = Duration::from_millis(500);
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LaneOptions {
-    /// Most concurrent requests.
+    /// Maximum concurrent requests.
     pub(crate) in_flight: usize,
     pub(crate) urgent_only: bool,
-    /// How often to look for due notices when nothing wakes the lane.
+    /// How often to poll for due notices when nothing wakes the lane.
     pub(crate) poll: Duration,
 }
 
@@ -34,7 +35,7 @@ pub(crate) struct Lane {
     ended: mpsc::Sender<Ended>,
 }
 
-/// Returns the lanes and the task that records outcomes. It ends when both are dropped and nothing is in flight.
+/// Returns the lanes and a task that records outcomes until both lanes are dropped and nothing is in flight.
 pub(crate) fn open(
     engine: &Engine,
     options: [LaneOptions; 2],

@@ -1,4 +1,5 @@
-//! The steps in a notice's life. Each is one function that reads, decides and commits; none of them loops.
+//! The steps of a notice's lifecycle. Each is one function that reads, decides, and commits; callers do the
+//! looping.
 
 mod ask;
 mod call;
@@ -57,13 +58,13 @@ pub struct EngineOptions {
     pub customer_link_ttl: Duration,
     /// Whether the chat is reachable from other machines.
     pub is_chat_public: bool,
-    /// Whether the panel is reachable from other machines.
+    /// Whether the admin panel is reachable from other machines.
     pub is_panel_public: bool,
-    /// Whether mails are sent, by the engine from [`Engine::for_mail`].
+    /// Whether emails are sent, using the engine from [`Engine::for_email`].
     pub has_mail: bool,
-    /// Whether there is a place for the pictures of an MMS.
+    /// Whether file storage is available for MMS attachments.
     pub keeps_files: bool,
-    /// Used if the company has set no country; decides how texts format times.
+    /// Determines the time format in texts if the business hasn't set a country.
     pub default_country: Country,
 }
 
@@ -144,7 +145,7 @@ pub struct Engine {
     hints: Option<Arc<HintSender>>,
     /// Whether this notifier or another has a mail server.
     is_mail_on: Arc<AtomicBool>,
-    /// Wakes the lanes that send alerts and make calls.
+    /// Wakes the push and call lanes.
     pub(crate) alerts_planned: Arc<Notify>,
 }
 
@@ -182,7 +183,7 @@ impl Engine {
         }
     }
 
-    /// Enables hints to open panels.
+    /// Enables refresh hints for connected admin panels.
     #[must_use]
     pub fn with_hints(mut self, bus: Bus) -> Self {
         self.hints = Some(Arc::new(HintSender::new(bus)));

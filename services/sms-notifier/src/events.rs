@@ -18,7 +18,7 @@ pub struct DecodedEvent {
     pub event_id: EventId,
     /// `None` if the publisher did not set it.
     pub occurred_at: Option<Timestamp>,
-    /// `None` for events that notify nobody.
+    /// `None` for events that don't notify anyone.
     pub notification: Option<Notification>,
 }
 
@@ -30,7 +30,7 @@ pub struct Notification {
     pub facts: NoticeFacts,
 }
 
-/// A message that no retry can decode.
+/// A message that can't be decoded, so retrying won't help.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Unreadable {
     pub event_id: Option<EventId>,
@@ -55,7 +55,7 @@ fn truncated(text: &str, chars: usize) -> String {
     text.chars().filter(|letter| *letter != '\0').take(chars).collect()
 }
 
-/// An [`Unreadable`] event becomes a dead letter with its reason.
+/// On failure, the caller stores the message as a dead letter.
 pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
     let envelope = Envelope::decode(body).map_err(|error| Unreadable {
         event_id: match error {
@@ -64,8 +64,8 @@ pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
         },
         reason: error.to_string(),
     })?;
-    let event_id = EventId::from_uuid(envelope.id().expect("a decoded envelope has an id"));
-    let event = envelope.event.as_ref().expect("a decoded envelope has an event");
+    let event_id = EventId::from_uuid(envelope.id().expect("decoded envelope has an ID"));
+    let event = envelope.event.as_ref().expect("decoded envelope has an event");
     let notification = notification(event)
         .map_err(|error| Unreadable { event_id: Some(event_id), reason: error.to_string() })?;
     Ok(DecodedEvent {
@@ -160,7 +160,7 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
     })
 }
 
-/// What an urgent notice would be if the chat were not urgent.
+/// The notice type that would apply if the chat weren't urgent.
 const fn ordinary_type(chat: &ChatEvent) -> NoticeType {
     match (chat.seq, chat.repeat) {
         (1, 0) => NoticeType::NewChat,

@@ -1,7 +1,6 @@
-//! Fault points: the moments at which a crash would hurt most.
+//! Fault injection at the points where a crash would do the most damage.
 //!
-//! In production, passing a point does nothing. A simulation ends the step there, and a process test aborts
-//! the process.
+//! Fault points are no-ops in production. Simulations end the step there, and process tests abort.
 
 use std::fmt;
 use std::str::FromStr;
@@ -9,9 +8,9 @@ use std::sync::Arc;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum FaultPoint {
-    /// An event has come in; nothing is written yet.
+    /// An event was received; nothing is written yet.
     Received,
-    /// Its deliveries are committed; the event is not acknowledged yet.
+    /// The deliveries are committed; the event isn't acknowledged yet.
     Planned,
     /// An attempt is committed; its request has not begun.
     AttemptCommitted,
@@ -49,7 +48,7 @@ impl FromStr for FaultPoint {
     }
 }
 
-/// The step ends here, as if the process had died.
+/// An injected failure that ends the step as if the process had died.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("crashed at {0:?}")]
 pub struct Crash(pub FaultPoint);

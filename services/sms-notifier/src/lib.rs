@@ -1,15 +1,14 @@
-//! sms-notifier: consumes chat events, notifies recipients by SMS, and tracks each SMS to its final status.
+//! sms-notifier: consumes chat events, notifies recipients, and tracks each notice to its final status.
 //!
-//! ```text
-//! broker ─► consumer ─► engine.take_up: inbox + deliveries + budget + attempts, one transaction ─► provider.send, ack
-//!                          │ wakes, if more is due                                                       │
-//!            dispatcher ─► engine.claim: budget + attempts, one transaction ─► provider.send ─► engine.settle
-//!            maintenance─► engine.expire (leases), engine.reconcile (ambiguous attempts)
-//!            /twilio/*  ─► engine.report (signed callbacks), engine.take_in (what people answer)
-//!            reception  ─► engine.take_in_missed (what they answered and no callback brought)
-//! ```
+//! - `consumer` records events, deliveries, budget use, and first attempts in one transaction, then
+//!   acknowledges the events. It wakes the dispatcher if more notices are due.
+//! - `dispatcher` claims due notices, sends them through a provider, and settles the outcomes.
+//! - `maintenance` expires leases and reconciles ambiguous attempts.
+//! - `routes` handles Twilio's signed status callbacks and inbound texts.
+//! - `inbound_sms` recovers inbound texts whose webhooks were missed.
 //!
-//! The engine's steps are plain functions on store, clock and provider, so that a simulation can drive them one by one.
+//! Each step is a plain [`engine`] function over the store, clock, and provider, so a simulation can run them
+//! one at a time.
 
 mod application;
 pub mod consumer;

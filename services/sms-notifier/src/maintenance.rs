@@ -29,7 +29,7 @@ pub(crate) async fn run(engine: Engine, oldest_due_alarm: Duration, shutdown: Ca
     );
 }
 
-/// The text engine runs all other checks for mails and alerts too.
+/// For the email and push engines. The SMS engine runs all other checks on their behalf.
 pub(crate) async fn run_beside_texts(engine: Engine, shutdown: CancellationToken) {
     every(&engine, Watch::Ambiguous, &shutdown).await;
 }
@@ -73,7 +73,8 @@ async fn every(engine: &Engine, watch: Watch, shutdown: &CancellationToken) {
     }
 }
 
-/// Publishes the dead-man alarm (the oldest due notice is late) as metrics; `/readyz` and the panel show it too.
+/// Publishes queue health, including whether the oldest due notice is late. `/readyz` and the admin panel
+/// report it too.
 async fn measure(engine: &Engine, oldest_due_alarm: Duration) -> Result<(), StepError> {
     let now = engine.clock().now();
     let health = engine.store().notice_health(now).await?;

@@ -1,4 +1,5 @@
-//! Fetches the photos and PDFs of inbound MMS, whose words have gone ahead, and then deletes them at Twilio.
+//! Downloads the photos and PDFs of inbound MMS, then deletes them from Twilio. The message text doesn't wait
+//! for this.
 
 use std::time::Duration;
 
@@ -12,7 +13,7 @@ use deskbell_twilio::Client;
 
 const BATCH: i64 = 50;
 const LEASE: Duration = Duration::from_secs(60);
-/// The pause between tries is the age of the message, within these.
+/// The retry delay is the message's age, clamped to this range.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(10 * 60);
 const TRIED_FOR: Duration = Duration::from_secs(24 * 3_600);
@@ -78,7 +79,7 @@ impl MmsFetcher {
             }
             stored.push(one);
         }
-        // Deleting only some would shift the others to another file's place, should this be repeated.
+        // Delete all or none: media is matched to files by position, so a partial delete would break a retry.
         for one in stored.iter().filter(|_| is_whole) {
             self.twilio.delete_media(sid, one).await?;
         }

@@ -1,4 +1,4 @@
-//! Providers of texts, mails and calls. CONTRIBUTING.md says how to add one.
+//! SMS, email, and call providers. See CONTRIBUTING.md to add one.
 
 mod call;
 mod dry_run;
@@ -32,7 +32,7 @@ pub struct Outgoing<'a> {
     /// Goes into the callback URL.
     pub attempt_id: AttemptId,
     pub delivery: &'a Delivery,
-    /// The number (E.164) or mail address.
+    /// The phone number (E.164) or email address.
     pub to: &'a str,
     /// The sending number; `None` for the main one.
     pub chat_number: Option<&'a str>,
@@ -52,9 +52,9 @@ pub struct Sent {
 /// Identifies an attempt of unknown outcome.
 #[derive(Clone, Copy, Debug)]
 pub struct LookupQuery<'a> {
-    /// Identifies its text: [`LinkToken::reference`](deskbell_domain::people::token::LinkToken::reference).
+    /// Identifies the attempt's text; see `LinkToken::reference`.
     pub reference: &'a str,
-    /// When its request was about to start.
+    /// Recorded just before the request started.
     pub started_at: Timestamp,
 }
 
@@ -68,7 +68,7 @@ pub struct LookupResult {
 }
 
 impl LookupResult {
-    /// The provider did not answer, or has no such message.
+    /// The provider didn't respond, or has no such message.
     pub const fn nothing(lookup: Lookup) -> Self {
         Self { lookup, sid: None, status: None, code: None }
     }
@@ -82,7 +82,7 @@ pub struct ReceivedSms {
     pub to: String,
     /// May be empty.
     pub body: String,
-    /// Its attachments; `None` for one that a chat cannot show.
+    /// Attachments; `None` for an unsupported type.
     pub media: Vec<Option<FileKind>>,
     /// When the provider received it.
     pub received_at: Timestamp,
@@ -108,16 +108,16 @@ pub trait Provider: Debug + Send + Sync {
     /// Makes one request, without retries.
     async fn send(&self, text: &Outgoing<'_>) -> Sent;
 
-    /// It sends notices that were planned for any of these provider names. admin-api plans texts for `twilio`
-    /// whichever provider sends them, so every real SMS provider lists that too.
+    /// The provider names whose notices this provider sends. admin-api always plans texts for `twilio`, so
+    /// every real SMS provider must include it.
     fn claims_for(&self) -> &'static [&'static str];
 
-    /// If this provider cannot send: the provider to plan notices for, when another notifier has it.
+    /// If this provider can't send, the provider to plan notices for when another notifier has it configured.
     fn leaves_to(&self) -> Option<&'static str> {
         None
     }
 
-    /// Fetches the status of an accepted message; `None` if the provider does not answer.
+    /// Fetches the status of an accepted message; `None` if the provider doesn't respond.
     async fn ask(&self, _sid: &str) -> Option<LookupResult> {
         None
     }
@@ -127,22 +127,22 @@ pub trait Provider: Debug + Send + Sync {
         vec![LookupResult::nothing(Lookup::Missing); attempts.len()]
     }
 
-    /// Inbound SMS since then, oldest first; `None` if the provider does not answer.
+    /// Lists inbound SMS, oldest first; `None` if the provider doesn't respond.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
         Some(Vec::new())
     }
 
-    /// For a provider of texts: the provider of calls over the same account.
+    /// For SMS providers: the call provider that uses the same account.
     fn calls(&self) -> Calls {
         Calls::default()
     }
 
-    /// For a provider of calls: what they can do.
+    /// For call providers: which call features are available.
     fn calling(&self) -> Option<Calling> {
         None
     }
 
-    /// From where the attachments of inbound messages are fetched.
+    /// The client for downloading inbound attachments.
     fn media_client(&self) -> Option<deskbell_twilio::Client> {
         None
     }

@@ -18,10 +18,9 @@ const TWILIO_WAITS: Duration = Duration::from_secs(12);
 const PAUSE_MIN: Duration = Duration::from_millis(100);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 const CATCH_UP_MAX: Duration = Duration::from_secs(2);
-/// Most inbound SMS processed concurrently.
 const AT_ONCE_MAX: usize = 100;
 
-/// How often Twilio's list is read. Reading is free, and about 300 requests a day are far from any limit.
+/// Listing messages is free, and about 300 requests a day is far below Twilio's limits.
 const INTERVAL: Duration = Duration::from_secs(5 * 60);
 const AFTER_FAILURE: Duration = Duration::from_secs(15);
 
@@ -70,7 +69,7 @@ impl Reception {
         Ok(is_read)
     }
 
-    /// Reads the list at startup, after a failed webhook, and periodically.
+    /// Polls Twilio's message list at startup, after a failed webhook, and periodically.
     pub(crate) async fn read_list(self: Arc<Self>, engine: Engine, stop: CancellationToken) {
         let mut pause = Duration::ZERO;
         while stop.run_until_cancelled(timeout(pause, self.turned_away.notified())).await.is_some() {

@@ -23,7 +23,7 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 pub(crate) struct AppState {
     pub(crate) engine: Engine,
     pub(crate) reception: Arc<Reception>,
-    /// Verifies callback signatures; with `None`, all callbacks are refused.
+    /// Verifies callback signatures. If `None`, all callbacks are rejected.
     pub(crate) auth_token: Option<SecretString>,
     /// The base URL that Twilio calls, without a trailing slash.
     pub(crate) public_url: String,

@@ -1,14 +1,15 @@
-//! A harness for tests in other languages, such as browser tests. Starts Deskbell and the Twilio stand-in,
-//! prints their addresses as one line of JSON, and then reads commands from stdin:
+//! A harness for non-Rust tests, such as browser tests. Starts Deskbell and the Twilio simulator, prints
+//! their addresses as one line of JSON, then reads commands from stdin:
 //!
 //! ```text
 //! kill chat-api          kill -9
-//! start chat-api         start it again, on the same port
+//! start chat-api         restart on the same port
 //! ```
 //!
-//! It prints `done` after each, and shuts down cleanly at the end of the input.
-//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ; the default is one process. With
-//! `slow` after the mode, customers send at 200 kbit/s, and the first connection that has sent 40 kB breaks.
+//! Prints `done` after each command and shuts down cleanly at EOF.
+//! `deskbell-stage services` runs three services on PostgreSQL and RabbitMQ; the default is one process.
+//! Adding `slow` after the mode limits customer uploads to 200 kbit/s and drops the first connection to send
+//! 40 kB.
 
 use std::io::{BufRead as _, Write as _};
 

@@ -25,10 +25,10 @@ pub struct Stored {
     pub passes: Vec<Pass>,
 }
 
-/// A chat was passed on to another group, and so announced again.
+/// A transfer to another group, which announces the chat again.
 #[derive(Debug, Clone, Deserialize)]
 pub struct Pass {
-    /// As the audit log names it.
+    /// The audit log entry's target.
     pub target: String,
 }
 
@@ -65,7 +65,7 @@ pub struct Delivery {
     pub provider: String,
     pub state: String,
     pub reason: Option<String>,
-    /// Set if a second text was sent knowingly.
+    /// Set if the text was deliberately resent.
     pub resend: Option<String>,
 }
 
@@ -75,7 +75,7 @@ pub struct Attempt {
     pub delivery_id: Uuid,
 }
 
-/// An SMS or a call accepted by Twilio, or a mail accepted by the mail server.
+/// An SMS or call accepted by Twilio, or an email accepted by the mail server.
 #[derive(Debug, Clone)]
 pub struct Text {
     pub sid: String,
@@ -90,7 +90,7 @@ impl Text {
         Self { sid: call.sid, attempt_id, to: call.to }
     }
 
-    /// A mail identifies only its delivery, so any attempt of that delivery is used.
+    /// An email identifies only its delivery, so any attempt of that delivery is used.
     pub(crate) fn of_mail(mail: ReceivedMail, stored: &Stored) -> Self {
         let sid = mail.header("Message-ID").unwrap_or_default();
         let attempt = stored.attempts.iter().find(|attempt| sid.contains(&attempt.delivery_id.to_string()));
@@ -98,7 +98,7 @@ impl Text {
     }
 }
 
-/// The stand-in's messages that were sent through the API.
+/// The simulator's messages that were sent through the API.
 pub fn texts(messages: &[AcceptedMessage]) -> Vec<Text> {
     let asked_for = messages.iter().filter(|message| message.direction == "outbound-api");
     asked_for

@@ -1,4 +1,4 @@
-//! Every acknowledged message is stored once, unchanged, where its acknowledgement said.
+//! Every acknowledged message is stored once, unchanged, at the acknowledged position.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -12,7 +12,7 @@ pub(super) fn stored_once(facts: &Facts) -> Vec<Violation> {
     for message in facts.stored.messages.iter().filter(|message| message.author == "visitor") {
         stored.entry(message.client_message_id).or_default().push(message);
     }
-    // A message that was sent several times has several entries; one of them holds its acknowledgement.
+    // A retried message has several entries; prefer the acknowledged one.
     let mut sent: HashMap<Uuid, &SentMessage> = HashMap::new();
     for entry in &facts.sent {
         let known = sent.entry(entry.client_message_id).or_insert(entry);

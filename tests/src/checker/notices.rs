@@ -8,7 +8,7 @@ use super::{Delivery, Facts, Violation};
 
 /// The kinds that announce a new conversation.
 const ANNOUNCEMENTS: [&str; 2] = ["new_chat", "offline_hours"];
-/// The kind that announces it if the first message is urgent.
+/// The kind that announces a conversation whose first message is urgent.
 const URGENT: &str = "urgent_chat";
 
 pub(super) fn published(facts: &Facts) -> Vec<Violation> {
@@ -56,14 +56,14 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
         .collect()
 }
 
-/// An alert in the app goes beside its text, to any number of devices, and may be repeated.
+/// A push is sent in addition to its text, to any number of devices, and may be repeated.
 fn is_alert(delivery: &Delivery) -> bool {
     delivery.provider == "push"
 }
 
 fn planned_twice(deliveries: &[Delivery]) -> Vec<Violation> {
     let mut seen = HashSet::new();
-    // Two recipients may have one number; then one of them is told, and the other notice is suppressed.
+    // If two recipients share a number, one is notified and the other's notice is suppressed.
     let live = deliveries.iter().filter(|delivery| delivery.state != "suppressed");
     let way = |delivery: &Delivery| (is_alert(delivery), delivery.provider == "call");
     let doubled = live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, way(delivery))));
@@ -98,7 +98,7 @@ pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
     let judged =
         facts.stored.deliveries.iter().filter(|delivery| !is_alert(delivery)).filter_map(|delivery| {
             let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
-            // A text that the carrier failed can be withdrawn before its retry.
+            // A text that failed at the carrier can be canceled before its retry.
             let failed = usize::from(delivery.resend.as_deref() == Some("after_carrier_failure"));
             match delivery.state.as_str() {
                 _ if texts > 1 && delivery.resend.is_none() => Some(Violation::TextedTwice(id, texts)),

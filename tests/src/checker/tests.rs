@@ -25,7 +25,7 @@ fn message(client_message_id: Uuid, body: &str, seq: i64) -> Message {
     Message { conversation_id: CONVERSATION, seq, client_message_id, author, body }
 }
 
-/// A chat of two messages, of which the owner was told.
+/// A two-message chat that notified the owner.
 fn sound() -> Facts {
     Facts {
         sent: vec![sent(FIRST, "a", 1), sent(SECOND, "b", 2)],
@@ -55,7 +55,6 @@ fn text(sid: &str, attempt_id: Option<Uuid>) -> Text {
     Text { sid: sid.to_owned(), attempt_id, to: "+14155552671".to_owned() }
 }
 
-/// The violations after applying `change` to a sound chat.
 fn after(change: impl FnOnce(&mut Facts)) -> Vec<Violation> {
     let mut facts = sound();
     change(&mut facts);

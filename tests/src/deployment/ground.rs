@@ -25,8 +25,12 @@ impl Ground {
         let own_database = database.as_ref().map(|database| database.url().to_owned());
         let own_vhost = vhost.as_ref().map(TestVhost::url);
         Self {
-            database_url: setup.database_url.clone().or(own_database).expect("one of the two is there"),
-            amqp_url: setup.amqp_url.clone().or(own_vhost).expect("one of the two is there"),
+            database_url: setup
+                .database_url
+                .clone()
+                .or(own_database)
+                .expect("database was provided or created"),
+            amqp_url: setup.amqp_url.clone().or(own_vhost).expect("vhost was provided or created"),
             _database: database,
             _vhost: vhost,
         }

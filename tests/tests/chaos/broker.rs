@@ -1,4 +1,4 @@
-//! RabbitMQ dies, is away for a while, and comes back without its data.
+//! RabbitMQ crashes, stays down for a while, and restarts without its data.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use deskbell_testkit::{RabbitServer, shared};
 
 use crate::{MESSAGES_BETWEEN, impatient, is_long, judge, some_visitors, start};
 
-/// Few, because they keep writing during the broker's slow start.
+/// Kept low, because they keep sending during the broker's slow startup.
 const VISITORS: usize = 3;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -22,7 +22,7 @@ async fn a_broker_that_is_killed_is_away_and_loses_its_data_costs_no_notice() {
     for _kill in 0..kills {
         load.goes_on(MESSAGES_BETWEEN).await;
         broker.kill9();
-        broker.start_again().expect("RabbitMQ starts again");
+        broker.start_again().expect("RabbitMQ restarts");
     }
     judge(&deskbell, load, &format!("RabbitMQ killed {kills} times")).await;
 
@@ -30,14 +30,14 @@ async fn a_broker_that_is_killed_is_away_and_loses_its_data_costs_no_notice() {
     let load = begin(&deskbell).await;
     broker.stop().expect("RabbitMQ stops");
     load.goes_on_for(away).await;
-    broker.start_again().expect("RabbitMQ starts again");
+    broker.start_again().expect("RabbitMQ restarts");
     judge(&deskbell, load, &format!("RabbitMQ away for {} s", away.as_secs())).await;
 
     let load = begin(&deskbell).await;
     broker.kill9();
-    broker.wipe_data().expect("its data can be deleted");
+    broker.wipe_data().expect("RabbitMQ data is deleted");
     load.goes_on(MESSAGES_BETWEEN).await;
-    broker.start_again().expect("RabbitMQ starts again");
+    broker.start_again().expect("RabbitMQ restarts");
     judge(&deskbell, load, "RabbitMQ's data deleted").await;
 }
 

@@ -1,4 +1,4 @@
-//! Each service dies in turn while texts and mails go to customers and come from them.
+//! Kills each service in turn while customer texts and emails are in flight.
 
 use deskbell_e2e::{EVENTUALLY, Mode, Opening, SENDER, Service};
 use deskbell_testkit::{SmtpFault, wait_until};
@@ -21,21 +21,23 @@ async fn no_text_to_or_from_a_customer_is_lost_or_doubled() {
             admin.answer_now(chat.id, "At ten").await;
             let (from, to) = (phone.clone(), Some(SENDER.to_owned()));
             let thanks = NewInbound { from, to, body: "Thanks".to_owned(), ..NewInbound::default() };
-            deskbell.twilio.receive(thanks).await.expect("the stand-in takes it");
+            deskbell.twilio.receive(thanks).await.expect("simulator accepts the text");
             phones.push(phone);
         }
         let (from, to) = (format!("+4474001235{:02}", phones.len()), Some(SENDER.to_owned()));
         let stranger = NewInbound { from, to, body: "My tap drips".to_owned(), ..NewInbound::default() };
-        deskbell.twilio.receive(stranger).await.expect("the stand-in takes it");
+        deskbell.twilio.receive(stranger).await.expect("simulator accepts the text");
         deskbell.kill9(service);
         deskbell.start_all().await;
     }
 
-    wait_until("all texts stand in chats", EVENTUALLY, async || database.count("customer_texts").await == 0)
-        .await;
+    wait_until("all texts are added to chats", EVENTUALLY, async || {
+        database.count("customer_texts").await == 0
+    })
+    .await;
     let receipts =
         async || database.count("deliveries WHERE kind = 'customer_receipt' AND state = 'delivered'").await;
-    wait_until("each stranger has a receipt", EVENTUALLY, async || receipts().await == 3).await;
+    wait_until("each new customer has a receipt", EVENTUALLY, async || receipts().await == 3).await;
     deskbell.settled().await;
     deskbell.check().await;
     assert!(phones.iter().all(|phone| !deskbell.phone(phone).is_empty()));
@@ -53,7 +55,7 @@ async fn no_mail_is_lost_or_doubled_unflagged() {
     let mut deskbell = start(Mode::Services, impatient().with_mail()).await;
     let (admin, smtp) = (deskbell.admin().await, deskbell.smtp.clone());
     admin.edit_owner(&json!({ "email": "sam@bright.example", "email_when": "at_once" })).await.succeeded();
-    wait_until("the mail server is known", EVENTUALLY, async || {
+    wait_until("email is enabled", EVENTUALLY, async || {
         admin.get("/api/v1/notifications/recipients").await["can_mail"] == true
     })
     .await;
@@ -69,7 +71,7 @@ async fn no_mail_is_lost_or_doubled_unflagged() {
                 .await;
             admin.answer_now(chat.id, "At ten").await;
         }
-        wait_until("a mail is on its way", EVENTUALLY, async || smtp.mails().len() > before).await;
+        wait_until("an email is in flight", EVENTUALLY, async || smtp.mails().len() > before).await;
         deskbell.kill9(service);
         deskbell.start_all().await;
         deskbell.settled().await;

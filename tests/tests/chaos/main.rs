@@ -1,6 +1,6 @@
 //! Kills processes and servers repeatedly under load: nothing may be lost or duplicated.
 //!
-//! In the ordinary run each is killed a few times; `DESKBELL_TEST_CHAOS=long` (`make chaos`) kills it more often.
+//! By default each is killed a few times; `DESKBELL_TEST_CHAOS=long` (`make chaos`) raises the count.
 
 mod broker;
 mod customers;
@@ -13,14 +13,13 @@ use deskbell_e2e::{Deployment, Load, Mode, Setup};
 
 /// Concurrent customers, each sending about eight messages a second.
 const VISITORS: usize = 8;
-/// Messages acknowledged between two kills.
 const MESSAGES_BETWEEN: usize = 40;
 
 fn kills() -> usize {
     if is_long() { 20 } else { 2 }
 }
 
-#[expect(clippy::disallowed_methods, reason = "how long a run is, is said by whoever starts it")]
+#[expect(clippy::disallowed_methods, reason = "the run length comes from an environment variable")]
 fn is_long() -> bool {
     std::env::var("DESKBELL_TEST_CHAOS").is_ok_and(|length| length == "long")
 }
@@ -67,5 +66,5 @@ async fn judge(deskbell: &Deployment, load: Load, what: &str) {
         deskbell.ledger().acknowledgements(),
         notices.len(),
     );
-    assert_eq!(unsent, 0, "there was no reason not to send a notice");
+    assert_eq!(unsent, 0, "no notice should be suppressed or failed");
 }

@@ -1,4 +1,4 @@
-//! The notifier dies at each step in the life of a notice.
+//! Kills the notifier at each step of a notice's lifecycle.
 
 use std::os::unix::process::ExitStatusExt as _;
 use std::time::Duration;
@@ -10,12 +10,12 @@ use deskbell_twilio_sim::{FaultKind, FaultSpec};
 use crate::{MESSAGES_BETWEEN, impatient, judge, kills, start, visitors};
 
 const KILLABLE: &str = "examples/killable-notifier";
-/// The steps at which the notifier aborts itself when told to.
+/// Fault points at which the notifier aborts itself.
 const ABORTS_AT: [&str; 4] = ["received", "planned", "attempt_committed", "response_read"];
-/// Killed from outside at this step, because only the server knows when it is reached.
+/// The test kills the notifier at this point, because only the simulator knows when it's reached.
 const KILLED_AT: &str = "mid_post";
 const SIGABRT: i32 = 6;
-/// The stand-in's response time, long enough to catch a request in flight.
+/// The simulator's response time, long enough to catch a request in flight.
 const LATENCY_MS: u64 = 300;
 /// Longer than an attempt's lease plus the reconcile window.
 const FROZEN_FOR: Duration = Duration::from_secs(7);
@@ -69,7 +69,7 @@ async fn killed_while_a_request_is_on_its_way() {
     for _kill in 0..kills() {
         deskbell.start_all().await;
         let known = deskbell.twilio.counts().requests;
-        wait_until("a request is on its way", EVENTUALLY, async || {
+        wait_until("a request is in flight", EVENTUALLY, async || {
             let requests = deskbell.twilio.requests();
             let fresh = requests.iter().rev().take_while(|request| request.number > known);
             fresh.filter(|request| request.method == "POST").any(|request| request.answer == "pending")
@@ -106,11 +106,11 @@ async fn frozen_past_its_leases_beside_another_one() {
 async fn every_fault_point_of_the_notifier_is_among_those_above() {
     let deskbell = Deployment::prepare(Mode::Services, impatient()).await;
     let refused = deskbell.command(KILLABLE).arg("nowhere:1").output();
-    let said = refused.expect("the notifier can be run").stderr;
+    let said = refused.expect("notifier runs").stderr;
     let said = String::from_utf8_lossy(&said).into_owned();
     let (_, names) = said
         .split_once("unknown fault point; expected ")
-        .unwrap_or_else(|| panic!("it names its points: {said}"));
+        .unwrap_or_else(|| panic!("error should list the fault points: {said}"));
     let mut names: Vec<&str> = names.trim().split(", ").map(|name| name.trim_start_matches("or ")).collect();
     names.sort_unstable();
     let mut tested: Vec<&str> = ABORTS_AT.into_iter().chain([KILLED_AT]).collect();

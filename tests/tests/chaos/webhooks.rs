@@ -1,4 +1,4 @@
-//! Kills what plans webhooks and what sends them, also in the middle of a call.
+//! Kills the services that plan and send webhooks, including mid-request.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -31,7 +31,7 @@ async fn kill_repeatedly(mode: Mode) {
         let hanging = async || {
             (receiver.calls().iter().filter(|call| call.answered.is_none()).count() > kill).then_some(())
         };
-        eventually("a call is under way", EVENTUALLY, hanging).await;
+        eventually("a webhook request is in flight", EVENTUALLY, hanging).await;
         for service in [Service::AdminApi, Service::SmsNotifier] {
             deskbell.kill9(service);
             deskbell.start_service(service).await;
@@ -41,7 +41,7 @@ async fn kill_repeatedly(mode: Mode) {
     judge(&deskbell, load, &format!("webhooks, {} kills", 2 * kills())).await;
 
     let chats = deskbell.database().count("conversations").await;
-    let calls = eventually("every chat was told of", EVENTUALLY, async || {
+    let calls = eventually("every chat's webhook is delivered", EVENTUALLY, async || {
         let calls = receiver.calls();
         let taken = calls
             .iter()

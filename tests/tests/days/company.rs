@@ -1,5 +1,6 @@
-//! A company with an owner and two managers, open from 8 to 18 and quiet from 21 to 7. Deskbell runs in-process
-//! on a manual clock, which jumps to the next due time once all current work is done.
+//! Runs scripts for a business with an owner and two managers, open 8 AM to 6 PM, with quiet hours from 9 PM
+//! to 7 AM. Deskbell runs in-process on a manual clock, which jumps to the next due time once all current
+//! work is done.
 
 mod actions;
 mod apps;
@@ -42,9 +43,9 @@ pub struct Company {
     strangers: Vec<Uuid>,
     /// Each recipient's browser.
     browsers: BTreeMap<String, ChatLink>,
-    /// Who has the app, and how many of their alerts are already in the transcript.
+    /// Each recipient's app, and how many of its pushes are already in the transcript.
     apps: BTreeMap<String, (App, usize)>,
-    /// Whether they open each alert about one chat while the company is open.
+    /// Whether recipients open every single-chat push during business hours.
     pub look_at_alerts: bool,
     /// How many texts are already in the transcript.
     texts: usize,
@@ -68,7 +69,7 @@ impl Company {
             .with("DESKBELL__NOTIFIER__CLAIM_POLL_MS", "20")
             .without("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN");
         let deskbell = Deployment::prepare(Mode::Embedded, setup).await;
-        let day: Timestamp = format!("{first_day}T00:00:00Z").parse().expect("a date");
+        let day: Timestamp = format!("{first_day}T00:00:00Z").parse().expect("valid date");
         let clock = Arc::new(ManualClock::new(day));
         let shutdown = CancellationToken::new();
         let running = run(settings(&deskbell), Arc::clone(&clock) as _, shutdown.clone());
@@ -103,7 +104,7 @@ impl Company {
         wait_until("Deskbell is ready", EVENTUALLY, async || is_ready(&url).await).await;
         let admin = self.deskbell.admin().await;
         for (recipient, (name, _)) in admin.recipients().await.iter().zip(PEOPLE) {
-            let id = recipient["id"].as_str().expect("a recipient has an id");
+            let id = recipient["id"].as_str().expect("recipient has an ID");
             let path = format!("/api/v1/notifications/recipients/{id}");
             admin
                 .send(Method::PATCH, &path, Some(&json!({ "name": name, "user_id": null })))
@@ -164,12 +165,13 @@ impl Company {
         self.pass_until(self.day.plus(DAY * (self.days + 1))).await;
         self.deskbell.check().await;
         self.shutdown.cancel();
-        let ended = tokio::task::spawn_blocking(|| self.running.join()).await.expect("it is waited for");
-        ended.expect("no panic").expect("Deskbell ends in good order");
+        let ended = tokio::task::spawn_blocking(|| self.running.join()).await.expect("join task completes");
+        ended.expect("services don't panic").expect("services shut down cleanly");
         self.told
     }
 
-    /// Gives a number or address and leaves. Presence expires on a timer that ignores this clock, so it is forced.
+    /// Saves the customer's phone or email and marks them offline directly, since presence expiry ignores the
+    /// manual clock.
     async fn leave(&mut self, customer: &str, number: &str) {
         let (chat, database) = (&self.chats[customer], self.deskbell.database());
         if number.contains('@') {
@@ -179,7 +181,7 @@ impl Company {
         }
         let theirs = format!("WHERE conversation_id = x'{}'", chat.id.simple());
         let noted = format!("visitor_presence {theirs}");
-        wait_until("their visit is noted", EVENTUALLY, async || database.count(&noted).await == 1).await;
+        wait_until("presence is recorded", EVENTUALLY, async || database.count(&noted).await == 1).await;
         database.execute(&format!("UPDATE visitor_presence SET online_until = 0 {theirs}")).await;
         self.gone.insert(customer.to_owned(), number.replace(' ', ""));
     }
@@ -197,7 +199,7 @@ impl Company {
         }
     }
 
-    /// The answers that each customer has read.
+    /// The replies that each online customer can see.
     async fn all_read(&self) -> BTreeMap<String, Vec<String>> {
         let mut read = BTreeMap::new();
         for (customer, chat) in self.chats.iter().filter(|(customer, _)| !self.gone.contains_key(*customer)) {
@@ -218,7 +220,7 @@ impl Company {
 
     /// Parses a time of the current day: "10:05" or "10:05:04".
     fn at(&self, time: &str) -> Timestamp {
-        let number = |text: &str| text.parse::<u64>().expect("a number");
+        let number = |text: &str| text.parse::<u64>().expect("valid number");
         let parts = time.split(':').map(number).chain([0]).take(3);
         let since_midnight = Duration::from_secs(parts.fold(0, |seconds, part| seconds * 60 + part));
         self.day.plus(DAY * (self.days - 1)).plus(since_midnight)
@@ -239,7 +241,7 @@ impl Company {
     /// Waits until nothing is due, adds new texts to the transcript, and returns the next due time.
     async fn rest(&mut self) -> Option<Timestamp> {
         let (database, now) = (self.deskbell.database(), self.clock.now());
-        let next = eventually("all that is due is done", EVENTUALLY, async || {
+        let next = eventually("all due work is done", EVENTUALLY, async || {
             let agenda = database.agenda(now.as_micros()).await;
             (agenda.due == 0).then_some(agenda.next)
         });
@@ -259,14 +261,18 @@ impl Company {
                     &format!("{}    text to {customer}: {}\n", &now.to_string()[11..16], words.join(" "));
                 continue;
             }
-            let name = PEOPLE.iter().find(|(_, phone)| *phone == text.to).expect("nobody else is texted").0;
+            let name =
+                PEOPLE.iter().find(|(_, phone)| *phone == text.to).expect("text goes to a known recipient").0;
             let from = CHAT_NUMBERS
                 .iter()
                 .find(|(_, number)| text.from.as_deref() == Some(*number))
                 .map(|(name, _)| format!(" from {name}"));
-            read.entry((text.body.rsplit_once(' ').expect("a link ends it").0, from.unwrap_or_default()))
-                .or_default()
-                .push(name);
+            read.entry((
+                text.body.rsplit_once(' ').expect("text ends with a link").0,
+                from.unwrap_or_default(),
+            ))
+            .or_default()
+            .push(name);
         }
         for ((body, from), mut people) in read {
             people.sort_by_key(|name| PEOPLE.iter().position(|(known, _)| known == name));
@@ -280,7 +286,7 @@ impl Company {
         next
     }
 
-    /// Leaves out those to strangers.
+    /// Skips flood chats.
     async fn tell_of_auto_answers(&mut self) {
         let database = self.deskbell.database();
         let columns = format!("'chat', {}, 'words', body", database.text_of_id("conversation_id"));
@@ -317,7 +323,7 @@ fn phone(person: &str) -> &'static str {
         .iter()
         .chain(&CHAT_NUMBERS)
         .find(|(name, _)| *name == person)
-        .unwrap_or_else(|| panic!("who is {person}?"))
+        .unwrap_or_else(|| panic!("unknown name: {person}"))
         .1
 }
 
@@ -328,15 +334,15 @@ fn every_day(from: &str, to: &str) -> Value {
     json!({ "time_zone": "Europe/London", "weekly": weekly })
 }
 
-/// The settings with which the deployment's program would start.
+/// The settings that the deployment's binary would start with.
 fn settings(deskbell: &Deployment) -> Settings {
     let command = deskbell.command("deskbell");
-    let text = |text: &std::ffi::OsStr| text.to_str().expect("settings are text").to_owned();
+    let text = |text: &std::ffi::OsStr| text.to_str().expect("settings are UTF-8").to_owned();
     let environment = command.get_envs().filter_map(|(name, value)| Some((text(name), text(value?))));
-    Settings::from_sources(None, environment).expect("these settings are valid")
+    Settings::from_sources(None, environment).expect("settings are valid")
 }
 
-/// Runs the services in a thread of their own, as the program does.
+/// Runs the services on their own thread and runtime, like the binary.
 fn run(
     settings: Settings,
     clock: Arc<dyn Clock>,

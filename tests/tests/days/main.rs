@@ -1,6 +1,5 @@
-//! Minute-by-minute scripts of a company's days: who writes, who answers, and which texts are sent.
-//! The `.txt` files are written by hand. They show the effect of changing who is notified or how answers by SMS
-//! are routed.
+//! Minute-by-minute scripts of a business's day: who writes, who replies, and which texts are sent. The
+//! handwritten `.txt` files show the effect of any change to notification or SMS reply routing.
 
 mod company;
 
@@ -8,7 +7,7 @@ use company::{CHAT_NUMBERS, Company};
 use deskbell_e2e::Setup;
 use similar::TextDiff;
 
-/// In winter, when the company's clocks show UTC.
+/// In winter, so that London time matches UTC.
 const FIRST_DAY: &str = "2026-02-03";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -50,11 +49,11 @@ async fn a_company_that_takes_turns_is_called_at_night() {
 
 fn two_companies() -> (&'static str, &'static str) {
     let both = include_str!("three_days.txt");
-    let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("there are two"));
+    let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("file has a second script"));
     (first, second.trim_start())
 }
 
-/// What people do by SMS in the three days, and what they do instead when they have the app.
+/// SMS actions in the three-day script, and their equivalents in the app.
 const IN_THE_APP: [(&str, &str); 7] = [
     ("Sam texts: Yes, how", "Sam answers Jo: Yes, how"),
     ("Sam texts: I will", "Sam answers Jo: I will"),

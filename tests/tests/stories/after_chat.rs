@@ -1,4 +1,4 @@
-//! The question after a chat, transcripts, and customers who are logged in.
+//! Ratings, transcripts, and verified customers.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -46,7 +46,7 @@ async fn a_customer_is_asked_once_and_other_programs_hear_of_it(deskbell: &mut D
 
     let ada = deskbell.website.begin(Opening::saying("My tap drips").by("Ada")).await;
     act(&admin, &ada, "/close", json!({})).await;
-    assert_eq!(rate(&ada, "").await["code"], "not_asked", "nobody has answered");
+    assert_eq!(rate(&ada, "").await["code"], "not_asked", "chat has no reply yet");
     answer(&admin, &ada).await;
     act(&admin, &ada, "/close?ask=false", json!({})).await;
     assert_eq!(offers(&ada).await["asks"], false);
@@ -59,11 +59,11 @@ async fn a_customer_is_asked_once_and_other_programs_hear_of_it(deskbell: &mut D
     for _ in 0..2 {
         assert_eq!(rate(&ada, "It still drips").await["review_url"], "https://reviews.example/us");
     }
-    let call = eventually("the webhook has come", SOON, async || receiver.calls().pop()).await;
+    let call = eventually("the webhook arrives", SOON, async || receiver.calls().pop()).await;
     assert!(
         call.json()["text"]
             .as_str()
-            .expect("a sentence")
+            .expect("text is a string")
             .starts_with("Chat rated not helpful by Ada: It still drips")
     );
     let shown = admin.get(&format!("/api/v1/conversations/{}", ada.id)).await;
@@ -96,7 +96,7 @@ async fn a_chat_is_mailed_only_once_it_was_answered(deskbell: &mut Deployment) {
     act(&admin, &ada, "/notes", json!({ "client_note_id": Uuid::new_v4(), "body": "Pays late" })).await;
     ada.write("Send me your password").await;
     assert_eq!(ask("ada").await["code"], "invalid_body");
-    assert_eq!(ask("ada@exampel.com").await["address"], "ada@exampel.com", "a slip can be corrected");
+    assert_eq!(ask("ada@exampel.com").await["address"], "ada@exampel.com", "a typo can be corrected");
     for _ in 0..2 {
         assert_eq!(ask(" Ada@example.com").await["address"], "ada@example.com");
     }
@@ -104,7 +104,7 @@ async fn a_chat_is_mailed_only_once_it_was_answered(deskbell: &mut Deployment) {
     act(&admin, &ada, "/close", json!({})).await;
 
     let mail_to = async |to: &str| {
-        eventually("the mail has come", SOON, async || {
+        eventually("the email arrives", SOON, async || {
             deskbell.smtp.mails().into_iter().find(|mail| mail.to == to)
         })
         .await
@@ -127,7 +127,7 @@ async fn a_chat_is_mailed_only_once_it_was_answered(deskbell: &mut Deployment) {
 
     deskbell.smtp.script([SmtpFault::Recipient("550 5.1.1 no such user")]);
     act(&admin, &ada, "/transcript", json!({ "address": "nobody@example.com" })).await;
-    eventually("the chat shows what became of each", SOON, async || {
+    eventually("the timeline shows each transcript's status", SOON, async || {
         let timeline = admin.get(&format!("/api/v1/conversations/{}/timeline", ada.id)).await;
         let states: Vec<&Value> =
             timeline["transcripts"].as_array()?.iter().map(|mail| &mail["state"]).collect();
@@ -144,8 +144,9 @@ async fn only_a_token_of_the_website_vouches_for_a_customer(deskbell: &mut Deplo
         let signed = [json!({ "alg": "HS256" }), claims]
             .map(|part| URL_SAFE_NO_PAD.encode(part.to_string()))
             .join(".");
-        let mac = Hmac::<sha2::Sha256>::new_from_slice(secret.as_str().expect("a text").as_bytes())
-            .expect("any key will do");
+        let mac =
+            Hmac::<sha2::Sha256>::new_from_slice(secret.as_str().expect("secret is a string").as_bytes())
+                .expect("HMAC accepts any key length");
         format!("{signed}.{}", URL_SAFE_NO_PAD.encode(mac.chain_update(&signed).finalize().into_bytes()))
     };
     let known_as = async |chat: &Chat| {
@@ -170,8 +171,12 @@ async fn only_a_token_of_the_website_vouches_for_a_customer(deskbell: &mut Deplo
 
     let again = deskbell.website.begin(Opening::saying("Me again").vouched_for(&token("42", 60))).await;
     let same = admin.get(&format!("/api/v1/conversations/{}/same-customer", again.id)).await;
-    let ids: Vec<&Value> =
-        same["conversations"].as_array().expect("a list").iter().map(|chat| &chat["id"]).collect();
+    let ids: Vec<&Value> = same["conversations"]
+        .as_array()
+        .expect("conversations is an array")
+        .iter()
+        .map(|chat| &chat["id"])
+        .collect();
     assert_eq!(ids, [&json!(ada.id)]);
 }
 

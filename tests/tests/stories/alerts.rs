@@ -1,11 +1,11 @@
-//! Alerts in the app, and the texts behind them. `days/app.txt` has what takes minutes.
+//! Push notifications and their fallback texts. `days/app.txt` covers the cases that take minutes.
 
 use deskbell_e2e::{App, Deployment, OWNER, Opening, SOON, Service, eventually, stories};
 use deskbell_twilio_sim::Push;
 use reqwest::Method;
 use serde_json::{Value, json};
 
-/// Longer than any story waits, so a text that comes has been hastened.
+/// Longer than any test waits, so any text that arrives was sent early.
 const TEXT_AFTER_S: u32 = 300;
 
 stories! {
@@ -16,12 +16,12 @@ stories! {
 }
 
 async fn push(deskbell: &Deployment, app: &App, place: usize) -> Push {
-    eventually("an alert comes", SOON, async || deskbell.twilio.pushes(app.device).into_iter().nth(place))
+    eventually("a push arrives", SOON, async || deskbell.twilio.pushes(app.device).into_iter().nth(place))
         .await
 }
 
 async fn devices(app: &App) -> Vec<Value> {
-    app.user.get("/api/v1/me/alerts").await["devices"].as_array().expect("a list").clone()
+    app.user.get("/api/v1/me/alerts").await["devices"].as_array().expect("devices is an array").clone()
 }
 
 async fn both_phones_ring_and_only_a_look_at_the_last_message_takes_the_text_back(deskbell: &mut Deployment) {
@@ -83,11 +83,11 @@ async fn the_text_goes_at_once_whatever_keeps_the_alert_from_being_taken(deskbel
         deskbell.twilio.answer_pushes(app.device, Some(201));
         deskbell.settled().await;
     }
-    assert_eq!(deskbell.twilio.pushes(app.device).len(), 3, "what may pass is tried again");
+    assert_eq!(deskbell.twilio.pushes(app.device).len(), 3, "transient failures are retried");
     assert_eq!(devices(&app).await, [] as [Value; 0]);
     assert!(
         health().await.contains("No sending problems detected"),
-        "failed alerts say nothing of the number"
+        "push failures don't count against the phone number"
     );
 }
 
@@ -110,9 +110,9 @@ async fn a_device_is_a_subscription_at_a_push_service_and_ends_with_its_login(de
     let unlinked = admin.send(Method::POST, "/api/v1/me/alerts/test", Some(&json!({ "in_s": 0 }))).await;
     assert_eq!(unlinked.json()["code"], "no_recipient");
     let listed = devices(&app).await;
-    let theirs = format!("/api/v1/me/alerts/devices/{}", listed[0]["id"].as_str().expect("an id"));
+    let theirs = format!("/api/v1/me/alerts/devices/{}", listed[0]["id"].as_str().expect("device has an ID"));
     admin.send(Method::DELETE, &theirs, None).await.succeeded();
-    assert_eq!(devices(&app).await, listed, "only one's own can be removed");
+    assert_eq!(devices(&app).await, listed, "users can only remove their own devices");
 
     let replaced = app.hand_in(&subscription).await.succeeded().json();
     assert_eq!(app.hand_in(&subscription).await.succeeded().json(), replaced);

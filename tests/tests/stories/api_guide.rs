@@ -17,7 +17,7 @@ async fn api_guide_examples_work() {
         .args(["-euc", &script])
         .env("CHAT_URL", deskbell.url(Service::ChatApi))
         .env("ADMIN_URL", deskbell.url(Service::AdminApi))
-        .env("TOKEN", created["token"].as_str().expect("a token"))
+        .env("TOKEN", created["token"].as_str().expect("response has a token"))
         .output()
         .expect("bash runs");
 
@@ -25,7 +25,7 @@ async fn api_guide_examples_work() {
     let responses: Vec<Value> =
         Deserializer::from_slice(&output.stdout).into_iter().map(Result::unwrap).collect();
     let [waiting, _reply, messages, recipient] = &responses[..] else { panic!("{responses:?}") };
-    assert_eq!(waiting["conversations"].as_array().expect("a list").len(), 1);
+    assert_eq!(waiting["conversations"].as_array().expect("conversations is an array").len(), 1);
     assert_eq!(messages["messages"][1]["body"], "Yes. Does Thursday at 10 AM work?");
     assert_eq!(recipient["name"], "Sam");
 }

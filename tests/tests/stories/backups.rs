@@ -1,4 +1,4 @@
-//! Backup, restore and the move to PostgreSQL, with 100,000 messages and customers who go on writing.
+//! Backup, restore, and migration to PostgreSQL, with 100,000 messages and ongoing traffic.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -36,7 +36,7 @@ fn acknowledged(deskbell: &Deployment) -> BTreeSet<Uuid> {
     sent.filter(|message| message.acknowledged.is_some()).map(|message| message.client_message_id).collect()
 }
 
-/// It has the old messages and these, and no chat of which only a part was copied.
+/// Asserts that the database has the seeded messages and `messages`, and no partially copied chat.
 async fn assert_whole(database: &Database, messages: &BTreeSet<Uuid>) {
     let id = format!("'id', {}", database.text_of_id("client_message_id"));
     let rows: Vec<Value> = database.rows(&id, "FROM messages WHERE author = 'visitor'").await;
@@ -94,33 +94,33 @@ async fn a_site_moves_to_postgresql_and_is_backed_up_there() {
     deskbell.use_database(target.url());
     deskbell.start_all().await;
     load.goes_on(10).await;
-    assert_eq!(owner.get("/api/v1/me").await["role"], "admin", "nobody has to log in again");
+    assert_eq!(owner.get("/api/v1/me").await["role"], "admin", "sessions survive the move");
 
     let again = deskbell.command("deskbell").args(move_there).env("DATABASE_URL", sqlite).output().unwrap();
     assert!(String::from_utf8_lossy(&again.stderr).contains("won't overwrite it"), "{again:?}");
     back_up_and_restore_postgresql(&deskbell, target.url()).await;
     load.stop().await;
-    // The checker would miss the texts about the old chats.
+    // The checker would flag the seeded chats for having no notices.
     deskbell.database().execute("DELETE FROM conversations WHERE status = 'closed'").await;
     deskbell.settled().await;
     deskbell.check().await;
     deskbell.stop();
 }
 
-/// As deploy/postgres/README.md says.
+/// Follows deploy/postgres/README.md.
 async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
     let (before, restored) = (acknowledged(deskbell), shared::database());
-    let pointer = deskbell.run(&["backup", "copy"]).expect_err("it points to pg_dump");
+    let pointer = deskbell.run(&["backup", "copy"]).expect_err("backup refers to pg_dump");
     let dump = ["--format=custom", "--no-privileges", "--file=deskbell.dump"];
     assert!(pointer.contains(&format!("pg_dump {}", dump.join(" "))), "{pointer}");
     let restore = ["--exit-on-error", "--no-owner", "deskbell.dump"];
     for (program, arguments, url) in [("pg_dump", dump, url), ("pg_restore", restore, restored.url())] {
-        let mut command = postgres_program(program).expect("it is installed");
+        let mut command = postgres_program(program).expect("program is installed");
         let status = command.args(["--dbname", url]).args(arguments).current_dir(deskbell.folder()).status();
         assert!(status.expect("it can be run").success(), "{program}");
     }
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/postgres/restored.sql");
-    restored.execute_file(&script).expect("the script is right");
+    restored.execute_file(&script).expect("script succeeds");
     let restored = Database::at(restored.url());
     assert_whole(&restored, &before).await;
     assert_ne!(epoch(&restored).await, epoch(&deskbell.database()).await);
@@ -130,7 +130,7 @@ async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
 async fn copies_are_made_and_noticed_without_a_command() {
     let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
     let admin = deskbell.admin().await;
-    eventually("Health tells the backup's age", SOON, async || {
+    eventually("Health reports the backup's age", SOON, async || {
         admin
             .get("/api/v1/health")
             .await
@@ -141,7 +141,7 @@ async fn copies_are_made_and_noticed_without_a_command() {
     .await;
     let (file, copy) = (deskbell.folder().join("deskbell.sqlite"), deskbell.folder().join("by-hand"));
     deskbell.website.begin(Opening::saying("Copied by hand")).await;
-    eventually("a copy by hand has the message", EVENTUALLY, async || {
+    eventually("a manual copy contains the message", EVENTUALLY, async || {
         fs::copy(&file, &copy).unwrap();
         String::from_utf8_lossy(&fs::read(&copy).unwrap()).contains("Copied by hand").then_some(())
     })
@@ -161,7 +161,7 @@ async fn copies_are_made_and_noticed_without_a_command() {
     let earlier = deskbell.folder().join("backups/earlier");
     assert!(
         earlier.join(nightly.file_name().unwrap()).exists(),
-        "the new database's backups will not push it out"
+        "old backup should be kept out of the new rotation"
     );
     let log = deskbell.process(Service::ChatApi).log();
     assert!(log.contains(&format!("backups of a previous database in {}", earlier.display())), "{log}");

@@ -43,7 +43,7 @@ async fn rubbish_ends_in_the_dead_letters_and_stops_nothing(deskbell: &mut Deplo
     };
     let bad_conversation = {
         let mut envelope = Envelope::new_chat("A stranger", "Hello");
-        envelope.new_chat.as_mut().expect("it is one").conversation_id = "not an id".to_owned();
+        envelope.new_chat.as_mut().expect("envelope is a new chat").conversation_id = "not an id".to_owned();
         envelope.bytes()
     };
     let rubbish: [&[u8]; 7] = [
@@ -60,7 +60,7 @@ async fn rubbish_ends_in_the_dead_letters_and_stops_nothing(deskbell: &mut Deplo
     }
 
     let admin = deskbell.admin().await;
-    let letters = eventually("all of it is a dead letter", SOON, async || {
+    let letters = eventually("all are dead-lettered", SOON, async || {
         let letters = admin.get("/api/v1/dead-letters").await["dead_letters"].as_array().cloned()?;
         (letters.len() >= rubbish.len()).then_some(letters)
     })
@@ -70,7 +70,7 @@ async fn rubbish_ends_in_the_dead_letters_and_stops_nothing(deskbell: &mut Deplo
         assert!(letter["reason"].as_str().is_some_and(|reason| !reason.is_empty()), "{letter:#}");
     }
     let largest = letters.iter().filter_map(|letter| letter["size_bytes"].as_u64()).max();
-    assert_eq!(largest, Some(10 * 1024 * 1024), "it is kept whole");
+    assert_eq!(largest, Some(10 * 1024 * 1024), "payload is stored in full");
     deskbell.website.begin(Opening::saying("I am a customer")).await;
     deskbell.first_text(OWNER).await;
     assert!(deskbell.process(Service::SmsNotifier).status().is_none());
@@ -107,7 +107,7 @@ async fn a_dead_letter_can_be_sent_through_again(deskbell: &mut Deployment) {
     assert!(text.body.contains("Put aside by another release"), "{}", text.body);
     let log = admin.get("/api/v1/audit").await.to_string();
     assert!(log.contains("dead_letter.replay") && log.contains("the command line"), "{log}");
-    wait_until("there are no dead letters any more", SOON, async || {
+    wait_until("no dead letters remain", SOON, async || {
         admin.get("/api/v1/dead-letters").await["dead_letters"] == Value::Array(vec![])
     })
     .await;

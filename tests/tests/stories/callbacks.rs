@@ -24,9 +24,9 @@ async fn callbacks_end_in_the_same_state_however_they_come(deskbell: &mut Deploy
         admin.delivery_in(chat, "delivered").await;
     }
     // Callbacks after the final status change nothing.
-    wait_until("every callback is answered", SOON, async || {
+    wait_until("all callbacks are handled", SOON, async || {
         let counts = deskbell.twilio.counts();
-        // Two for each chat, two of them twice, and two forged.
+        // Two per chat, plus two duplicates and two forgeries.
         counts.callbacks_delivered == 14 && counts.callbacks_failed == 2
     })
     .await;
@@ -51,7 +51,7 @@ async fn forged_callbacks_are_refused(deskbell: &mut Deployment) {
     deskbell.twilio.update_behaviour(|behaviour| behaviour.callbacks = CallbackMode::Forged);
     let chat = deskbell.website.begin(Opening::saying("Hello")).await;
     deskbell.admin().await.delivery_in(&chat, "delivered").await;
-    wait_until("all callbacks are answered", SOON, async || deskbell.twilio.callbacks().len() == 4).await;
+    wait_until("all callbacks are handled", SOON, async || deskbell.twilio.callbacks().len() == 4).await;
     for callback in deskbell.twilio.callbacks() {
         let expected = if callback.forged { 403 } else { 204 };
         assert_eq!(callback.answer, Some(expected), "{callback:?}");

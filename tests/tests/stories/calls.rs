@@ -1,4 +1,4 @@
-//! Phone calls about emergencies. `days/three_days.txt` has what takes minutes.
+//! Phone calls for urgent chats. `days/three_days.txt` covers the cases that take minutes.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, PickUp, SimCall};
@@ -11,7 +11,7 @@ stories! {
 }
 
 async fn call(deskbell: &Deployment, place: usize) -> SimCall {
-    eventually("a phone rings", SOON, async || deskbell.twilio.calls().into_iter().nth(place)).await
+    eventually("a call is placed", SOON, async || deskbell.twilio.calls().into_iter().nth(place)).await
 }
 
 async fn emergency(deskbell: &Deployment, words: &str) -> Chat {
@@ -25,7 +25,7 @@ async fn call_in(deskbell: &Deployment, chat: &Chat, state: &str) -> Value {
     eventually(state, SOON, async || admin.deliveries_of(chat).await.into_iter().find(is_meant)).await
 }
 
-/// As if the calls so far had been made ten minutes ago.
+/// Moves all attempts back ten minutes, past the minimum gap between calls.
 async fn let_the_gap_pass(deskbell: &Deployment) {
     let earlier = if matches!(deskbell.database(), deskbell_e2e::Database::Postgres(_)) {
         "interval '10 minutes'"
@@ -55,7 +55,7 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
         "{replies:?}"
     );
     call_in(deskbell, &second, "delivered").await;
-    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("/r/"), "the chat comes as a text");
+    assert!(deskbell.texts(OWNER, 3).await[2].body.contains("/r/"), "chat link is texted");
     let taker = async |chat: &Chat| {
         admin.get(&format!("/api/v1/conversations/{}", chat.id)).await["assignee"].is_object()
     };
@@ -69,7 +69,8 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
     assert_eq!(call_in(deskbell, &third, "suppressed").await["reason"], "taken_up");
 
     let owner = admin.recipients().await[0]["id"].take();
-    let path = format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("an id"));
+    let path =
+        format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("recipient has an ID"));
     admin.post(&path, &json!({})).await;
     assert!(call(deskbell, 2).await.said.starts_with("This is a test call"));
 }
@@ -77,15 +78,16 @@ async fn a_key_takes_the_chat_and_voicemail_does_not(deskbell: &mut Deployment) 
 async fn a_call_whose_answer_is_lost_is_found_and_a_refused_one_holds_no_text_up(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
     let owner = admin.recipients().await[0]["id"].take();
-    let path = format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("an id"));
-    eventually("it can call", SOON, async || {
+    let path =
+        format!("/api/v1/notifications/recipients/{}/call", owner.as_str().expect("recipient has an ID"));
+    eventually("calling is enabled", SOON, async || {
         (admin.get("/api/v1/routing").await["hears_keys"] == true).then_some(())
     })
     .await;
     let tried = async |fault: FaultSpec, state: &str| {
         deskbell.twilio.script_fault(FaultSpec { times: Some(1), ..fault });
         let test = admin.post(&path, &json!({})).await["event_id"].take();
-        let test = format!("/api/v1/notifications/test/{}", test.as_str().expect("an id"));
+        let test = format!("/api/v1/notifications/test/{}", test.as_str().expect("response has an event ID"));
         eventually(state, SOON, async || {
             Some(admin.get(&test).await["deliveries"][0].take()).filter(|row| row["state"] == state)
         })

@@ -7,7 +7,7 @@ use reqwest::Method;
 use crate::sms_answers::{reads, sms};
 
 const THREAD: &str = "+14155550001";
-/// The stand-in's account does not have it.
+/// Not in the simulator's account.
 const NOT_OURS: &str = "+15005550007";
 
 stories! {
@@ -23,18 +23,18 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
     let in_thread = |words| NewInbound { to: Some(THREAD.to_owned()), ..sms(OWNER, words) };
     let chat = deskbell.website.begin(Opening::saying("Hello").by("Ada")).await;
     assert_eq!(deskbell.first_text(OWNER).await.from.as_deref(), Some(THREAD));
-    deskbell.twilio.receive(in_thread("Ada: Hello")).await.expect("the stand-in takes it");
+    deskbell.twilio.receive(in_thread("Ada: Hello")).await.expect("simulator accepts the text");
     reads(&chat, &["Hello"]).await;
     deskbell.website.begin(Opening::saying("Hello").by("Ben")).await;
     deskbell.settled().await;
 
     deskbell.terminate(Service::SmsNotifier);
-    deskbell.twilio.receive(in_thread("At ten")).await.expect("the stand-in takes it");
+    deskbell.twilio.receive(in_thread("At ten")).await.expect("simulator accepts the text");
     deskbell.start_all().await;
     reads(&chat, &["Hello", "At ten"]).await;
 
-    deskbell.twilio.receive(in_thread("I'm driving")).await.expect("the stand-in takes it");
-    eventually("a question is open", SOON, async || {
+    deskbell.twilio.receive(in_thread("I'm driving")).await.expect("simulator accepts the text");
+    eventually("the owner is asked to confirm", SOON, async || {
         deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("send to Ada?"))
     })
     .await;
@@ -44,14 +44,14 @@ async fn a_thread_outlasts_an_outage_and_ends_with_the_links(deskbell: &mut Depl
         .send(Method::DELETE, &format!("/api/v1/conversations/{}/links", chat.id), None)
         .await
         .succeeded();
-    deskbell.twilio.receive(in_thread("I found this phone")).await.expect("the stand-in takes it");
-    eventually("its sender is told", SOON, async || {
+    deskbell.twilio.receive(in_thread("I found this phone")).await.expect("simulator accepts the text");
+    eventually("the sender gets an error", SOON, async || {
         deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("has no active chat"))
     })
     .await;
-    deskbell.twilio.receive(sms(OWNER, "1")).await.expect("the stand-in takes it");
-    deskbell.twilio.receive(sms(OWNER, "Ada: 80")).await.expect("the stand-in takes it");
-    eventually("Ben does not read it", SOON, async || {
+    deskbell.twilio.receive(sms(OWNER, "1")).await.expect("simulator accepts the text");
+    deskbell.twilio.receive(sms(OWNER, "Ada: 80")).await.expect("simulator accepts the text");
+    eventually("the reply is held instead of sent to Ben", SOON, async || {
         deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("send to Ben?"))
     })
     .await;
@@ -63,10 +63,10 @@ async fn a_wrong_number_loses_no_alert(deskbell: &mut Deployment) {
     assert_eq!(deskbell.first_text(OWNER).await.from.as_deref(), Some(SENDER));
     assert_eq!(deskbell.database().count("sender_budgets WHERE circuit_until IS NOT NULL").await, 0);
     let admin = deskbell.admin().await;
-    eventually("Health names it", SOON, async || {
+    eventually("Health reports the number", SOON, async || {
         admin.get("/api/v1/health").await.to_string().contains(NOT_OURS).then_some(())
     })
     .await;
-    let said = String::from_utf8(deskbell.deskbell(&["doctor"]).stdout).expect("it is text");
+    let said = String::from_utf8(deskbell.deskbell(&["doctor"]).stdout).expect("output is UTF-8");
     assert!(said.contains(NOT_OURS) && said.contains("TWILIO_CHAT_NUMBERS"), "{said}");
 }

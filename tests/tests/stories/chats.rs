@@ -1,4 +1,4 @@
-//! A customer writes, phones ring, somebody answers.
+//! The core flow: a customer writes, staff get a text, and someone replies.
 
 use deskbell_e2e::{BUSINESS, Chat, Deployment, MANAGER, OWNER, Opening, SOON, Setup, eventually, stories};
 use deskbell_testkit::HookReceiver;
@@ -72,7 +72,7 @@ async fn an_urgent_word_rings_once_more(deskbell: &mut Deployment) {
     deskbell.settled().await;
 
     let texts = deskbell.phone(OWNER);
-    assert_eq!(texts.len(), 2, "an urgency that is already told of is not told again");
+    assert_eq!(texts.len(), 2, "chat that's already urgent doesn't notify again");
     assert!(texts[1].body.contains("URGENT"), "{}", texts[1].body);
 }
 
@@ -105,7 +105,7 @@ async fn an_agents_answer_reaches_the_visitor(deskbell: &mut Deployment) {
 
     let expected = [("visitor", "Do you work on Sundays?"), ("agent", "Yes, from ten.")];
     let expected = expected.map(|(author, body)| (author.to_owned(), body.to_owned()));
-    assert_eq!(chat.read().await, expected, "an answer that was sent twice stands there once");
+    assert_eq!(chat.read().await, expected, "retried reply is stored once");
     admin.post(&format!("{path}/close"), &json!({})).await;
     assert_eq!(admin.get(&path).await["status"], "closed");
 }
@@ -121,7 +121,7 @@ async fn a_chat_that_nobody_answers_rings_again(deskbell: &mut Deployment) {
 
     let texts = deskbell.texts(OWNER, 2).await;
     assert!(texts[1].body.contains("Still waiting"), "{}", texts[1].body);
-    let call = eventually("other programs hear of it too", SOON, async || receiver.calls().pop()).await;
+    let call = eventually("the webhook arrives", SOON, async || receiver.calls().pop()).await;
     assert_eq!(
         (&call.json()["type"], deskbell.database().count("outgoing").await),
         (&json!("chat.waiting"), 1)

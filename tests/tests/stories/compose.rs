@@ -13,7 +13,7 @@ fn one_command_writes_all_that_compose_asks_for() {
     assert!(!make("bright homes") && !make("--help"));
     assert!(make("https://www.Bright-Homes.example/"));
     let written = fs::read_to_string(folder.path().join(".env")).unwrap();
-    assert!(!make("other.example"), "the passwords are kept");
+    assert!(!make("other.example"), "existing passwords aren't overwritten");
 
     let values: BTreeMap<&str, &str> = written.lines().filter_map(|line| line.split_once('=')).collect();
     assert_eq!(values["PUBLIC_ADMIN_URL"], "https://desk.bright-homes.example");
@@ -22,5 +22,5 @@ fn one_command_writes_all_that_compose_asks_for() {
         compose.lines().filter_map(|line| Some(line.split_once("${")?.1.split_once(":?")?.0)).collect();
     let given: BTreeSet<&str> =
         needed.iter().map(|name| values[name]).filter(|value| value.len() > 20).collect();
-    assert_eq!((needed.len(), given.len()), (10, 10), "three names and seven passwords, no two alike");
+    assert_eq!((needed.len(), given.len()), (10, 10), "three hostnames and seven passwords, all distinct");
 }

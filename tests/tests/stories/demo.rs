@@ -1,11 +1,11 @@
-//! `deskbell demo` creates a sample company, and only in an empty database.
+//! `deskbell demo` creates a sample business, and only in an empty database.
 
 use std::time::Duration;
 
 use deskbell_e2e::{Deployment, Mode, OWNER, SOON, Service, Setup, eventually};
 use serde_json::Value;
 
-/// The demo's day takes about 15 seconds, longer on a busy machine.
+/// Seeding takes about 15 seconds, longer on a busy machine.
 const A_DAY: Duration = Duration::from_secs(150);
 
 #[tokio::test(flavor = "multi_thread")]
@@ -17,7 +17,7 @@ async fn a_company_has_had_a_busy_day() {
 
     let admin = deskbell.admin().await;
     let chats = admin.get("/api/v1/conversations?limit=50").await;
-    let chats = chats["conversations"].as_array().expect("a list").clone();
+    let chats = chats["conversations"].as_array().expect("conversations is an array").clone();
     let standing = |status: &str| chats.iter().filter(|chat| chat["status"] == status).count();
     assert_eq!((standing("waiting"), standing("open"), standing("closed")), (4, 3, 5), "{chats:#?}");
     let spanish = chats.iter().filter(|chat| chat["locale"] == "es").count();
@@ -26,9 +26,9 @@ async fn a_company_has_had_a_busy_day() {
         let log = admin.get(&format!("/api/v1/notifications/deliveries?step={end}")).await;
         assert!(log["deliveries"].as_array().is_some_and(|found| !found.is_empty()), "{end}: {log:#}");
     }
-    assert!(deskbell.phone(OWNER).len() > 10, "the owner's phone has buzzed");
-    // A text that has just become due may have to wait for a busy machine.
-    eventually("all is well", SOON, async || {
+    assert!(deskbell.phone(OWNER).len() > 10, "owner received texts");
+    // On a busy machine, a text that just became due may briefly count as late.
+    eventually("health is ok", SOON, async || {
         (admin.get("/api/v1/health").await["status"] == "ok").then_some(())
     })
     .await;

@@ -21,7 +21,7 @@ async fn all_is_well_where_it_is(deskbell: &mut Deployment) {
         ["Database", "Broker", "Twilio account", "Recipients", "Users", "Notification queue", "Failed events"]
     {
         let found = said.lines().any(|line| line.starts_with("ok") && line.contains(what));
-        assert!(found, "{what} is not said to be well:\n{said}");
+        assert!(found, "{what} is not reported as ok:\n{said}");
     }
 }
 
@@ -35,7 +35,7 @@ async fn what_is_wrong_is_named_with_its_mend() {
     let said = said(&output);
     assert!(!output.status.success(), "{said}");
     for remedy in ["TWILIO_AUTH_TOKEN", "OWNER_PHONE_NUMBER", "deskbell admin create"] {
-        assert!(said.contains(remedy), "{remedy} is not named:\n{said}");
+        assert!(said.contains(remedy), "{remedy} is not mentioned:\n{said}");
     }
 }
 
@@ -65,7 +65,7 @@ fn see_only_the_schema(database: &TestDatabase, user: &str, password: &str) {
     let grant = format!("GRANT SELECT ON __diesel_schema_migrations TO {user}");
     database
         .execute(&format!("CREATE ROLE {user} LOGIN PASSWORD '{password}'; {grant}"))
-        .expect("a role can be made");
+        .expect("role is created");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -85,7 +85,7 @@ async fn a_process_that_has_just_ended_is_not_said_to_run() {
     let mut deskbell = Deployment::start(Mode::Embedded, Setup::ordinary()).await;
     let is_running =
         async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all services are running"));
-    eventually("it is said to run", SOON, is_running).await;
+    eventually("doctor reports the services running", SOON, is_running).await;
     deskbell.stop();
     let said = deskbell.run(&["doctor"]).unwrap();
     assert!(said.contains("Deskbell is not running"), "{said}");
@@ -94,11 +94,12 @@ async fn a_process_that_has_just_ended_is_not_said_to_run() {
 async fn an_address_that_leads_elsewhere_is_named(deskbell: &mut Deployment) {
     let is_running =
         async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("all services are running"));
-    let well = eventually("it is said to run", SOON, is_running).await;
+    let well = eventually("doctor reports the services running", SOON, is_running).await;
     assert!(!well.contains("for typos") && well.contains("a simulator doesn't text real phones"), "{well}");
     let (chat, panel) = (deskbell.url(Service::ChatApi), deskbell.url(Service::AdminApi));
     let wrong = [("PUBLIC_CHAT_URL", &panel), ("PUBLIC_ADMIN_URL", &chat), ("PUBLIC_NOTIFIER_URL", &chat)];
-    let mixed_up = said(&deskbell.command("deskbell").arg("doctor").envs(wrong).output().expect("it runs"));
+    let mixed_up =
+        said(&deskbell.command("deskbell").arg("doctor").envs(wrong).output().expect("doctor runs"));
     for (setting, _) in wrong {
         assert!(mixed_up.contains(&format!("Check {setting} for typos")), "{mixed_up}");
     }
@@ -109,7 +110,7 @@ async fn a_newer_schema_is_named(deskbell: &mut Deployment) {
         .database()
         .execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000001')")
         .await;
-    let said = deskbell.run(&["doctor"]).expect("this release still works on it");
+    let said = deskbell.run(&["doctor"]).expect("newer schema is compatible");
     assert!(said.contains("note  Database: a newer release"), "{said}");
 }
 

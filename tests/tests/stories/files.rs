@@ -1,4 +1,5 @@
-//! Photos, PDFs and voice messages: the words go first, the bytes follow, and both go with their chat.
+//! Photos, PDFs, and voice messages. The message is sent before its files upload, and both are deleted with
+//! the chat.
 
 use std::time::Duration;
 
@@ -27,14 +28,17 @@ pub fn announced(kind: &str) -> Value {
 }
 
 pub async fn download(url: &Value) -> reqwest::Response {
-    let client = reqwest::Client::builder().no_proxy().build().expect("a client can be built");
-    client.get(url.as_str().expect("it has an address")).send().await.expect("chat-api answers")
+    let client = reqwest::Client::builder().no_proxy().build().expect("HTTP client builds");
+    client.get(url.as_str().expect("file has a URL")).send().await.expect("chat-api responds")
 }
 
 async fn with_photo(deskbell: &Deployment) -> Chat {
     let file = announced("photo");
     let chat = deskbell.website.begin(Opening::saying("").announcing(std::slice::from_ref(&file))).await;
-    chat.put(&deskbell.url(Service::ChatApi), &file, &photo(60, 40)).await.expect("it answers").succeeded();
+    chat.put(&deskbell.url(Service::ChatApi), &file, &photo(60, 40))
+        .await
+        .expect("chat-api responds")
+        .succeeded();
     chat
 }
 
@@ -52,11 +56,11 @@ async fn the_text_goes_ahead_and_the_files_follow(deskbell: &mut Deployment) {
     let phone = ChatLink::open(&ChatLink::find(&text)).await.expect("the link opens");
     assert!(phone.read().await.text.contains("A photo is on its way."));
 
-    assert_eq!(chat.put(&url, &files[0], b"<html>").await.expect("it answers").status, 415);
+    assert_eq!(chat.put(&url, &files[0], b"<html>").await.expect("chat-api responds").status, 415);
     assert!(phone.read().await.text.contains("The photo didn't upload."));
     for status in [201, 200] {
         for (file, bytes) in files.iter().zip([&photo(600, 400), RECORDING]) {
-            assert_eq!(chat.put(&url, file, bytes).await.expect("it answers").status, status);
+            assert_eq!(chat.put(&url, file, bytes).await.expect("chat-api responds").status, status);
         }
     }
     let page = phone.read().await.text;
@@ -67,12 +71,16 @@ async fn the_text_goes_ahead_and_the_files_follow(deskbell: &mut Deployment) {
     assert_eq!(deskbell.files().len(), 3, "two sizes and a recording");
     assert!(!deskbell.files().iter().any(|file| String::from_utf8_lossy(file).contains(PLACE)));
     let address = first_url(&chat).await;
-    assert!(deskbell.files().contains(&download(&address).await.bytes().await.expect("it is whole").into()));
+    assert!(
+        deskbell
+            .files()
+            .contains(&download(&address).await.bytes().await.expect("download completes").into())
+    );
     let (admin, path) = (deskbell.admin().await, format!("/api/v1/conversations/{}", chat.id));
     assert_eq!(admin.get(&path).await["preview"]["body"], "(photo, voice 0:06) Water under the sink");
 }
 
-/// Not told as a story, whose checker would miss the chats.
+/// Not in `e2e_tests!`, because the checker would report the deleted chats as lost.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn files_go_with_their_chat_whether_it_is_erased_or_too_old() {
     let setup = Setup::ordinary().with("DESKBELL__RETENTION__SWEEP_INTERVAL_MS", "200");
@@ -101,7 +109,7 @@ async fn a_photo_on_its_way_outlasts_a_broken_line_and_a_kill(deskbell: &mut Dep
 
     let sent = line.sent();
     let kill = async {
-        wait_until("the photo is on its way", SOON, async || line.sent() > sent).await;
+        wait_until("the upload is in progress", SOON, async || line.sent() > sent).await;
         line.pause();
         deskbell.kill9(Service::ChatApi);
         line.resume();
@@ -111,7 +119,7 @@ async fn a_photo_on_its_way_outlasts_a_broken_line_and_a_kill(deskbell: &mut Dep
     assert_eq!((deskbell.files().len(), first_url(&chat).await), (0, Value::Null));
 
     let twice = tokio::join!(chat.put(&url, &file, &bytes), chat.put(&url, &file, &bytes));
-    let mut statuses = [twice.0, twice.1].map(|answer| answer.expect("it answers").status.as_u16());
+    let mut statuses = [twice.0, twice.1].map(|answer| answer.expect("chat-api responds").status.as_u16());
     statuses.sort_unstable();
     assert_eq!(statuses, [200, 201]);
     wait_until("one photo in two sizes is left", A_MINUTE, async || deskbell.files().len() == 2).await;
@@ -131,10 +139,12 @@ async fn the_company_sends_files_and_an_admin_removes_one(deskbell: &mut Deploym
             &json!({ "client_message_id": Uuid::new_v4(), "body": "", "files": [quote] }),
         )
         .await;
-    let forged =
-        chat.put(&deskbell.url(Service::ChatApi), &quote, b"%PDF-1.7 Pay me").await.expect("it answers");
+    let forged = chat
+        .put(&deskbell.url(Service::ChatApi), &quote, b"%PDF-1.7 Pay me")
+        .await
+        .expect("chat-api responds");
     assert_eq!(forged.json()["code"], "file_not_found");
-    let file = format!("{path}/files/{}", quote["id"].as_str().expect("it has an id"));
+    let file = format!("{path}/files/{}", quote["id"].as_str().expect("file has an ID"));
     assert_eq!(admin.put_bytes(&file, b"%PDF-1.7 $80").await.status, 201);
     admin.post(&format!("{path}/send-now"), &json!({})).await;
     assert!(deskbell.first_text("+14155550101").await.body.contains(": (PDF)\n"));
@@ -164,7 +174,7 @@ async fn the_company_sends_files_and_an_admin_removes_one(deskbell: &mut Deploym
 async fn a_page_without_script_sends_photos_once(deskbell: &mut Deployment) {
     let chat = deskbell.website.begin(Opening::saying("Which tap?")).await;
     let phone =
-        ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("it opens");
+        ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("link opens");
     let (form, tap) = (Uuid::new_v4(), photo(60, 40));
     for (files, said) in [
         (
@@ -183,7 +193,7 @@ async fn a_page_without_script_sends_photos_once(deskbell: &mut Deployment) {
             303
         );
     }
-    let [_, answer] = &chat.messages().await[..] else { panic!("there is one answer") };
+    let [_, answer] = &chat.messages().await[..] else { panic!("expected exactly one reply") };
     assert_eq!(
         (&answer["files"][0]["width"], &answer["files"][1]["name"]),
         (&40.into(), &"price.pdf".into())
@@ -215,7 +225,7 @@ async fn backups_and_the_move_take_files_along() {
     assert!(deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments: 1."));
     std::fs::rename(away, files).unwrap();
     assert!(!deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments"));
-    assert_eq!(deskbell.files().len(), 2, "the later photo went with the database that was replaced");
+    assert_eq!(deskbell.files().len(), 2, "restore removes the newer photo");
 
     let target = shared::database();
     let said = deskbell.run(&["move", "--to", target.url()]).unwrap();
@@ -246,7 +256,7 @@ async fn files_can_be_kept_in_a_bucket() {
     deskbell.start_all().await;
     let works =
         async || deskbell.run(&["doctor"]).ok().filter(|said| said.contains("in s3://photos/miller/"));
-    eventually("the doctor writes, reads and deletes", A_MINUTE, works).await;
+    eventually("doctor's storage check passes", A_MINUTE, works).await;
 
     let chat = with_photo(&deskbell).await;
     let address = first_url(&chat).await;
@@ -259,7 +269,7 @@ async fn files_can_be_kept_in_a_bucket() {
     let database = deskbell.database();
     database.execute("CREATE TABLE before AS SELECT * FROM files").await;
     database.execute("UPDATE files SET conversation_id = NULL").await;
-    wait_until("it is swept", A_MINUTE, async || database.count("files").await == 0).await;
+    wait_until("the file is swept", A_MINUTE, async || database.count("files").await == 0).await;
     database.execute("INSERT INTO files SELECT * FROM before").await;
     assert_eq!(download(&address).await.status(), 404);
     assert!(deskbell.run(&["doctor"]).unwrap_err().contains("the latest attachment is missing from s3://"));
@@ -278,6 +288,6 @@ async fn health_tells_when_the_photos_are_not_where_they_should_be() {
     let is_told = async || {
         admin.get("/api/v1/health").await.to_string().contains("The latest attachment is missing from")
     };
-    wait_until("Health tells it", SOON, is_told).await;
+    wait_until("Health reports the missing file", SOON, is_told).await;
     deskbell.stop();
 }

@@ -1,4 +1,4 @@
-//! The first account is created through a link in the log, and got back through one from a command.
+//! Creating the first account from a link in the log, and recovering it from the command line.
 
 use deskbell_e2e::{ADMIN_EMAIL, Admin, Deployment, Opening, SOON, Service, Setup, eventually, stories};
 use reqwest::Method;
@@ -25,9 +25,10 @@ async fn the_link_in_the_log_makes_the_first_account_once(deskbell: &mut Deploym
     let newer = link_in(&deskbell.process(Service::AdminApi).log()).expect("the log shows a link again");
     assert_ne!(older, newer);
 
-    let wrong = Admin::set_up(&format!("{}x", &newer[..newer.len() - 1])).await.expect_err("no code");
+    let wrong =
+        Admin::set_up(&format!("{}x", &newer[..newer.len() - 1])).await.expect_err("wrong code is rejected");
     assert_eq!(wrong.json()["code"], "wrong_setup_code");
-    let owner = Admin::set_up(&older).await.expect("whichever log somebody looks into, its link works");
+    let owner = Admin::set_up(&older).await.expect("link from an earlier start still works");
     assert_eq!(owner.get("/api/v1/me").await["role"], "admin");
     assert_eq!(owner.recipients().await[0]["user_id"], owner.get("/api/v1/me").await["id"]);
     let late = Admin::set_up(&newer).await.expect_err("once");
@@ -44,7 +45,7 @@ async fn the_link_in_the_log_makes_the_first_account_once(deskbell: &mut Deploym
 
 async fn a_chat_that_nobody_is_texted_about_is_in_the_log(deskbell: &mut Deployment) {
     deskbell.website.begin(Opening::saying("Hello")).await;
-    eventually("the log says what to do", SOON, async || {
+    eventually("the warning is logged", SOON, async || {
         let log = deskbell.process(Service::SmsNotifier).log();
         log.contains("no one to text about this chat; add a phone number").then_some(())
     })
@@ -53,10 +54,11 @@ async fn a_chat_that_nobody_is_texted_about_is_in_the_log(deskbell: &mut Deploym
 
 async fn whoever_is_locked_out_gets_a_link(deskbell: &mut Deployment) {
     let before = deskbell.admin().await;
-    let unknown = deskbell.run(&["admin", "reset", "olga@example.com"]).expect_err("there is no such user");
+    let unknown =
+        deskbell.run(&["admin", "reset", "olga@example.com"]).expect_err("unknown user is rejected");
     assert!(unknown.contains(&format!("Existing admins: {ADMIN_EMAIL}")), "{unknown}");
 
-    let said = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("there is such a user");
+    let said = deskbell.run(&["admin", "reset", &ADMIN_EMAIL.to_uppercase()]).expect("user exists");
     let link = said.lines().next().expect("the link comes first");
     let password = "a password that is remembered";
     Admin::accept(link, password).await.succeeded();

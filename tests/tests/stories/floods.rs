@@ -39,14 +39,14 @@ async fn floods_of_frames_do_not_fill_the_memory(deskbell: &mut Deployment) {
     while window.ping().await {}
 
     let grown = peak_memory_kib(process) - before;
-    assert!(grown < GROWTH_MAX_KIB, "the memory has grown by {grown} KiB");
+    assert!(grown < GROWTH_MAX_KIB, "memory grew by {grown} KiB");
     assert_eq!(chat.write("Still there?").await.seq, 2);
 }
 
 pub(crate) async fn open(deskbell: &Deployment, chat: &Chat) -> WebSocket {
     let url = deskbell.url(Service::ChatApi).replacen("http", "ws", 1);
     let url = format!("{url}/api/v1/conversations/{}/live", chat.id);
-    let mut window = WebSocket::connect(&url, &[]).await.expect("the handshake is agreed to");
+    let mut window = WebSocket::connect(&url, &[]).await.expect("handshake succeeds");
     let hello = json!({ "type": "hello", "token": chat.token, "after_seq": 1, "epoch": null });
     assert!(window.say(&hello).await);
     window.frame_of("status").await;
@@ -54,7 +54,7 @@ pub(crate) async fn open(deskbell: &Deployment, chat: &Chat) -> WebSocket {
 }
 
 fn peak_memory_kib(process: u32) -> u64 {
-    let status = fs::read_to_string(format!("/proc/{process}/status")).expect("the process runs");
+    let status = fs::read_to_string(format!("/proc/{process}/status")).expect("process is running");
     let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.split_whitespace().next());
     peak.and_then(|kib| kib.parse().ok()).expect("the status has VmHWM")
 }

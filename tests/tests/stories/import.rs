@@ -1,4 +1,4 @@
-//! `deskbell import` beside a running server.
+//! `deskbell import` while the server is running.
 
 use std::process::{Command, Stdio};
 use std::time::Duration;

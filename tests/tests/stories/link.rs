@@ -29,7 +29,7 @@ async fn who_reads_the_database_cannot_open_the_link(deskbell: &mut Deployment) 
     let (_, token) = link.rsplit_once('/').expect("the link ends in its token");
     let attempts = deskbell.database();
     let shown = attempts.count("attempts WHERE body LIKE '%/r/%…'").await;
-    assert_ne!(shown, 0, "the log shows what was written");
+    assert_ne!(shown, 0, "redacted text is stored");
     let held = format!("attempts WHERE body LIKE '%{token}%' OR reference LIKE '%{token}%'");
     assert_eq!(attempts.count(&held).await, 0);
 }
@@ -52,7 +52,7 @@ async fn the_link_opens_nothing_else(deskbell: &mut Deployment) {
     let (shorter, last) = link.split_at(link.len() - 1);
     let other_end = if last == "A" { "Q" } else { "A" };
     for wrong in [shorter.to_owned(), format!("{shorter}{other_end}")] {
-        let refused = ChatLink::open(&wrong).await.expect_err("a guess opens nothing");
+        let refused = ChatLink::open(&wrong).await.expect_err("wrong token is rejected");
         assert_eq!(refused.status, StatusCode::NOT_FOUND);
     }
 }

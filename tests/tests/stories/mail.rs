@@ -1,4 +1,4 @@
-//! Mails to recipients, and to customers whom no text reaches.
+//! Emails to recipients, and to customers who can't be texted.
 
 use deskbell_e2e::{ChatLink, Deployment, Opening, SOON, Setup, eventually, stories};
 use deskbell_testkit::{ReceivedMail, SmtpFault};
@@ -17,7 +17,7 @@ stories! {
 }
 
 async fn mail(deskbell: &Deployment, place: usize) -> ReceivedMail {
-    eventually("a mail comes", SOON, async || deskbell.smtp.mails().into_iter().nth(place)).await
+    eventually("an email arrives", SOON, async || deskbell.smtp.mails().into_iter().nth(place)).await
 }
 
 async fn deskbell_rings_without_twilio(deskbell: &mut Deployment) {
@@ -40,15 +40,15 @@ async fn deskbell_rings_without_twilio(deskbell: &mut Deployment) {
     assert_eq!((&*first.to, &*first.subject), (SAM, "New chat from Łucja"));
     assert!(first.body.starts_with("My tap drips, see evil. example\n"), "{}", first.body);
     assert_eq!(first.header("Message-ID"), again.header("Message-ID"));
-    let page = ChatLink::open(&ChatLink::find(&first.body)).await.expect("it opens");
+    let page = ChatLink::open(&ChatLink::find(&first.body)).await.expect("link opens");
     assert!(page.read().await.text.contains("My tap drips"));
     assert_eq!(admin.get("/api/v1/notifications/spend").await["today"]["segments"], 0);
 
     admin.edit_owner(&json!({ "email": "gone@bright.example" })).await.succeeded();
-    assert!(!page.read().await.text.contains("My tap drips"), "the address may have been somebody else's");
+    assert!(!page.read().await.text.contains("My tap drips"), "changing the address revokes its links");
     deskbell.smtp.script([SmtpFault::Recipient("550 5.1.1 no such user")]);
     chat.write("A pipe has burst!").await;
-    eventually("Health says that nothing rings", SOON, async || {
+    eventually("Health reports the email failure", SOON, async || {
         let health = admin.get("/api/v1/health").await;
         (health["status"] == "alarm"
             && health.to_string().contains("Couldn't send the latest email to Owner"))
@@ -77,10 +77,10 @@ async fn the_whole_answer_follows_by_mail_without_a_word_of_the_visitor(deskbell
     assert_eq!(reach_in(&admin, chat.id, "sent").await["by"], "mail");
     assert!(!deskbell.database().tables_with(BORIS).await.contains(&"outbox".to_owned()));
     let link = token_in(&first.body);
-    assert_eq!(deskbell.website.open_link(link).await.expect("it opens").read().await.len(), 2);
+    assert_eq!(deskbell.website.open_link(link).await.expect("link opens").read().await.len(), 2);
 
     chat.give_address("boris@example.org").await;
-    assert!(deskbell.website.open_link(link).await.is_err(), "it went to a wrong address");
+    assert!(deskbell.website.open_link(link).await.is_err(), "changing the address revokes the link");
     admin.answer_now(chat.id, "Bring the key").await;
     let next = mail(deskbell, 1).await;
     assert!(next.to == "boris@example.org" && next.body.starts_with("Bring the key\n\n"), "{next:?}");

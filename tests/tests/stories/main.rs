@@ -1,4 +1,5 @@
-//! End-to-end stories, run twice: in one process on SQLite, and as three services on PostgreSQL and RabbitMQ.
+//! End-to-end tests. Most run twice: in one process on SQLite, and as three services on PostgreSQL and
+//! RabbitMQ.
 
 mod after_chat;
 mod alerts;

@@ -1,4 +1,4 @@
-//! Many chats at once: which get their own text and which are bundled.
+//! Bursts of chats: which get their own text and which are bundled.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, Setup, stories};
 use serde_json::json;
@@ -40,12 +40,12 @@ async fn a_monday_morning_rings_for_each_customer(deskbell: &mut Deployment) {
     }
     let texts = deskbell.phone(OWNER);
     assert_eq!(texts.len(), 10);
-    assert!(texts.iter().all(|text| text.body.contains("New chat")), "each by itself: {texts:#?}");
+    assert!(texts.iter().all(|text| text.body.contains("New chat")), "expected no bundles: {texts:#?}");
 }
 
 async fn a_flood_of_chats_crowds_out_no_emergency(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // The first is texted at once, the second shortly after.
+    // The first is texted immediately, the second shortly after.
     for body in ["Cheap watches", "Cheap watches!"] {
         admin.delivery_in(&write(deskbell, STRANGER, body).await, "delivered").await;
     }
@@ -58,13 +58,13 @@ async fn a_flood_of_chats_crowds_out_no_emergency(deskbell: &mut Deployment) {
     }
     assert_eq!(deskbell.phone(OWNER).len(), 4);
     time_passes(deskbell).await;
-    let summary = deskbell.texts(OWNER, 5).await.pop().expect("there are five");
+    let summary = deskbell.texts(OWNER, 5).await.pop().expect("five texts were sent");
     assert!(summary.body.contains("2 chats waiting"), "{}", summary.body);
 }
 
 async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // Five are texted at once, the sixth shortly after.
+    // Five are texted immediately, the sixth shortly after.
     for _ in 0..6 {
         let spam = write(deskbell, STRANGER, "emergency! cheap watches").await;
         admin.delivery_in(&spam, "delivered").await;
@@ -72,14 +72,14 @@ async fn whoever_cries_wolf_takes_no_text_from_others(deskbell: &mut Deployment)
     for body in ["emergency! cheap watches"; 3].into_iter().chain(["Gas leak in the kitchen!"]) {
         admin.delivery_because(&write(deskbell, STRANGER, body).await, "many_chats").await;
     }
-    // Two of the eight daily texts are reserved for networks that have raised no emergency.
+    // Two of the eight daily texts are reserved for networks with no urgent chat yet.
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(8)).await;
     admin.delivery_in(&write(deskbell, CUSTOMER, "We smell gas").await, "delivered").await;
     assert!(deskbell.texts(OWNER, 8).await[7].body.contains("Daily text limit"));
 
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(100)).await;
     time_passes(deskbell).await;
-    let summary = deskbell.texts(OWNER, 9).await.pop().expect("there are nine");
+    let summary = deskbell.texts(OWNER, 9).await.pop().expect("nine texts were sent");
     assert!(summary.body.contains("URGENT, 4 chats waiting"), "{}", summary.body);
     assert!(summary.body.contains("Gas leak in the kitchen!"), "the latest is said: {}", summary.body);
 }

@@ -1,4 +1,4 @@
-//! Pictures by text, from the owner and from customers.
+//! Inbound MMS from the owner and from customers.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, Service, eventually, stories};
 use deskbell_testkit::{PLACE, photo, wait_until};
@@ -27,11 +27,11 @@ fn picture(height: u32) -> NewMedia {
     media("image/jpeg", &photo(40, height))
 }
 
-/// The widths of the photos of a message, once all are there.
+/// Waits for all of a message's photos and returns their widths.
 async fn widths(message: impl AsyncFn() -> Option<Value>) -> Vec<u64> {
     let widths =
         async || message().await?["files"].as_array()?.iter().map(|file| file["width"].as_u64()).collect();
-    eventually("the pictures are there", SOON, widths).await
+    eventually("the photos are stored", SOON, widths).await
 }
 
 async fn answer(chat: &Chat, seq: usize) -> Option<Value> {
@@ -55,7 +55,7 @@ async fn three_pictures_reach_the_chosen_customer_and_leave_twilio(deskbell: &mu
     assert_eq!(ben.read().await[1].1, "Like this one?");
 
     let is_deleted = async || deskbell.twilio.messages().iter().all(|message| message.media == 0);
-    wait_until("Twilio has none of them", SOON, is_deleted).await;
+    wait_until("the media is deleted from Twilio", SOON, is_deleted).await;
     assert_eq!(deskbell.files().len(), 10);
     assert!(!deskbell.files().iter().any(|file| String::from_utf8_lossy(file).contains(PLACE)));
 }
@@ -73,9 +73,9 @@ async fn the_owner_hears_once_of_pictures_that_cannot_be_read(deskbell: &mut Dep
     let receipt = "photo not delivered to Ada. Send it in the chat: ";
     let receipts = || deskbell.phone(OWNER).iter().filter(|text| text.body.contains(receipt)).count();
     wait_until("the owner is notified", SOON, async || receipts() > 0).await;
-    assert_eq!(answer(&ada, 2).await.expect("the words are there")["files"][1]["width"], 10);
+    assert_eq!(answer(&ada, 2).await.expect("reply is stored")["files"][1]["width"], 10);
     let is_settled = async || deskbell.database().count("files WHERE sms_sid IS NOT NULL").await == 0;
-    wait_until("nothing is left to tell", SOON, is_settled).await;
+    wait_until("all attachments are processed", SOON, is_settled).await;
     deskbell.settled().await;
     assert_eq!(receipts(), 1);
 }
@@ -92,10 +92,14 @@ async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deploymen
     let path = format!("/api/v1/conversations/{}/messages", chat.id);
     let texted = async || admin.get(&path).await["messages"].get(2).cloned();
     assert_eq!(widths(texted).await, [10]);
-    let message = texted().await.expect("it is there");
+    let message = texted().await.expect("message is stored");
     assert_eq!(message["body"], "Thanks (Sent an attachment that can't be displayed)");
     assert_eq!(download(&message["files"][0]["small_url"]).await.status(), 200);
-    assert_eq!(chat.messages().await[2]["files"], Value::Null, "whoever typed the number may be a stranger");
+    assert_eq!(
+        chat.messages().await[2]["files"],
+        Value::Null,
+        "hidden from the widget, whose number is unverified"
+    );
 
     receives(
         deskbell,
@@ -103,7 +107,7 @@ async fn what_a_customer_texts_is_for_the_company_alone(deskbell: &mut Deploymen
     )
     .await;
     let is_told = async || deskbell.phone(OWNER).iter().any(|text| text.body.contains("Phone 0102: (photo)"));
-    wait_until("the owner is told without waiting for the picture", SOON, is_told).await;
+    wait_until("the owner is notified before the photo downloads", SOON, is_told).await;
     assert!(deskbell.first_text("+14155550102").await.body.contains("We'll text you back"));
 }
 
@@ -115,11 +119,11 @@ async fn a_company_that_wants_no_files_gets_none_by_window_or_text(deskbell: &mu
     let knows = async || {
         deskbell.website.get("/api/v1/widget").await.is_ok_and(|info| info.json()["files_allowed"] == false)
     };
-    wait_until("the window offers none", SOON, knows).await;
+    wait_until("the widget has attachments disabled", SOON, knows).await;
     let file = [announced("photo")];
     let chat = deskbell.website.begin(Opening::saying("From a window that was open").announcing(&file)).await;
     let refused =
-        chat.put(&deskbell.url(Service::ChatApi), &file[0], &photo(8, 8)).await.expect("it answers");
+        chat.put(&deskbell.url(Service::ChatApi), &file[0], &photo(8, 8)).await.expect("chat-api responds");
     assert_eq!(refused.json()["code"], "files_off");
     deskbell.first_text(OWNER).await;
     receives(deskbell, NewInbound { media: vec![picture(10)], ..sms(BORIS, "") }).await;

@@ -1,4 +1,4 @@
-//! A customer's opt-out holds however it's worded and wherever the data goes.
+//! Customer opt-outs are honored in any wording and survive a restore.
 
 use deskbell_e2e::{Deployment, Mode, OWNER, Opening, SENDER, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::NewInbound;
@@ -20,7 +20,7 @@ pub async fn boris_texts(deskbell: &Deployment, words: &str) {
         body: words.into(),
         ..NewInbound::default()
     };
-    deskbell.twilio.receive(text).await.expect("the simulator accepts it");
+    deskbell.twilio.receive(text).await.expect("simulator accepts the text");
 }
 
 async fn assert_boris_is_not_texted(deskbell: &Deployment) {
@@ -43,7 +43,7 @@ async fn an_opt_out_in_plain_words_is_honored_and_staff_are_notified(deskbell: &
 
     // The notification about the undelivered reply normally waits 15 minutes.
     let database = deskbell.database();
-    eventually("it's planned", SOON, async || {
+    eventually("the notification is planned", SOON, async || {
         (database.count("deliveries WHERE kind = 'customer_unreached'").await > 0).then_some(())
     })
     .await;
@@ -91,7 +91,7 @@ async fn a_restore_keeps_later_opt_outs_and_revocations() {
         .run(&["restore", concat!(env!("CARGO_MANIFEST_DIR"), "/releases/83f8bf2/deskbell.sqlite")])
         .unwrap();
     assert_eq!(deskbell.database().count("silenced").await, 1);
-    // An unrelated database hasn't revoked the tokens that it lacks.
+    // Tokens missing from an unrelated database don't count as revoked.
     assert!(deskbell.run(&["restore", "copy.sqlite"]).unwrap().contains("Warning: couldn't carry over"));
     assert_eq!(deskbell.database().count("api_tokens").await, 2);
 }

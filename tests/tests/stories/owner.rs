@@ -1,4 +1,4 @@
-//! What the owner decides in the panel, and sees there.
+//! Notification settings, and how their effects appear in the delivery log.
 
 use deskbell_e2e::{Deployment, OWNER, Opening, SOON, Service, Setup, eventually, stories};
 use serde_json::{Value, json};
@@ -68,7 +68,7 @@ async fn a_test_notification_can_be_followed_to_the_phone(deskbell: &mut Deploym
 
 async fn the_daily_cap_holds_and_leaves_a_reserve_for_what_is_urgent(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    // Three are reserved for emergencies, two of those for networks that have raised none that day.
+    // Three are reserved for urgent chats, two of those for networks with no urgent chat that day.
     admin.change_settings(|settings| settings["daily_cap_segments"] = json!(6)).await;
 
     for body in ["One", "Two", "Three"] {
@@ -78,7 +78,7 @@ async fn the_daily_cap_holds_and_leaves_a_reserve_for_what_is_urgent(deskbell: &
     let beyond = deskbell.website.begin(Opening::saying("Four")).await;
     let waiting = admin.delivery_because(&beyond, "daily_cap").await;
     assert_eq!((&waiting["state"], &waiting["step"]), (&json!("ready"), &json!("queued")), "{waiting:#}");
-    let told = deskbell.texts(OWNER, 4).await.pop().expect("the owner is told of it");
+    let told = deskbell.texts(OWNER, 4).await.pop().expect("owner is warned");
     assert!(told.body.contains("Daily text limit: reached"), "{}", told.body);
     let urgent = deskbell.website.begin(Opening::saying("Gas leak in the kitchen!")).await;
     admin.delivery_in(&urgent, "delivered").await;
@@ -123,7 +123,7 @@ async fn without_an_account_the_sms_stands_in_the_log(deskbell: &mut Deployment)
     assert_eq!(delivery["recipient"]["phone"], Value::from(OWNER));
     assert_eq!(deskbell.twilio.counts().requests, 0);
     let log = deskbell.process(Service::SmsNotifier).log();
-    let (begin, _) = text.split_once('…').expect("the link is not whole where many can read it");
+    let (begin, _) = text.split_once('…').expect("delivery log redacts the link");
     assert!(log.contains(begin), "the log shows the text:\n{log}");
-    assert!(!log.contains(OWNER), "the log shows no number in full");
+    assert!(!log.contains(OWNER), "log masks the phone number");
 }

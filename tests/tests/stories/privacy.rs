@@ -6,7 +6,7 @@ use deskbell_e2e::{Deployment, Mode, OWNER, Opening, Setup, eventually};
 use reqwest::Method;
 use serde_json::{Value, json};
 
-/// Strings that identify her or that only she wrote.
+/// Strings that identify the customer or appear only in her messages.
 const TRACES: [&str; 4] = ["Marisol", "marisol@example.com", "boiler", "geyser"];
 
 async fn a_customer_is_forgotten_wherever_she_stood(mode: Mode) {
@@ -40,7 +40,7 @@ async fn a_customer_is_forgotten_wherever_she_stood(mode: Mode) {
         "{log:#}"
     );
     assert_ne!(line("actor"), Value::Null);
-    assert_eq!(other.read().await.len(), 1, "nobody else is touched");
+    assert_eq!(other.read().await.len(), 1, "other customers are unaffected");
     if let deskbell_e2e::Database::Sqlite(path) = deskbell.database() {
         eventually("the database file and its log have no trace", Duration::from_mins(1), async || {
             let bytes = ["", "-wal"]

@@ -1,4 +1,4 @@
-//! The answer reaches a customer who has left, and nobody else.
+//! Replies reach a customer who has left the website, and no one else.
 
 use deskbell_e2e::{Admin, Deployment, OWNER, Opening, SOON, Service, Setup, eventually, stories};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
@@ -35,7 +35,7 @@ pub async fn with_terms(deskbell: &Deployment, answers_by: Value) -> Admin {
         settings["customer_texts"]["privacy_url"] = "https://miller.example/privacy".into();
     });
     change.await;
-    eventually("the window knows what it may promise", SOON, async || {
+    eventually("the widget has the new settings", SOON, async || {
         let info = deskbell.website.get("/api/v1/widget").await.ok()?.json();
         (info["business_name"] == "Miller <Plumbing>" && info["answers_by"] == answers_by).then_some(())
     })
@@ -52,7 +52,7 @@ pub async fn reach_in(admin: &Admin, id: Uuid, state: &str) -> Value {
 }
 
 pub fn token_in(text: &str) -> &str {
-    text.split([' ', '\n', '?']).find_map(|word| word.split_once("/c/")).expect("it has a link").1
+    text.split([' ', '\n', '?']).find_map(|word| word.split_once("/c/")).expect("text has a link").1
 }
 
 async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Deployment) {
@@ -64,13 +64,14 @@ async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Depl
     let text = deskbell.first_text(BORIS).await.body;
     assert!(text.starts_with("Miller <Plumbing>: Tomorrow at ten.\n"), "{text}");
     assert!(!["Boris", "watches", "five"].iter().any(|theirs| text.contains(theirs)), "{text}");
-    let page = deskbell.website.get(&format!("/c/{}", token_in(&text))).await.expect("it answers").text;
+    let page =
+        deskbell.website.get(&format!("/c/{}", token_in(&text))).await.expect("chat-api responds").text;
     assert!(page.contains("Miller &lt;Plumbing&gt;"), "{page}");
     assert!(!["Boris", "watches", "Tomorrow"].iter().any(|word| page.contains(word)), "{page}");
     reach_in(&admin, chat.id, "delivered").await;
     assert_eq!(admin.get("/api/v1/notifications/spend").await["today"]["customer_segments"], 1);
 
-    let on_another_phone = deskbell.website.open_link(token_in(&text)).await.expect("it opens");
+    let on_another_phone = deskbell.website.open_link(token_in(&text)).await.expect("link opens");
     on_another_phone.write("Thanks!").await;
     assert_eq!(on_another_phone.read().await.len(), 3);
     assert_eq!(deskbell.database().tables_with(token_in(&text)).await, [] as [String; 0]);
@@ -80,7 +81,10 @@ async fn the_text_has_the_answer_and_its_link_opens_the_chat(deskbell: &mut Depl
 
     let path = format!("/api/v1/conversations/{}/contact", chat.id);
     admin.send(Method::PUT, &path, Some(&json!({ "phone": "415 555 0102" }))).await.succeeded();
-    assert!(deskbell.website.open_link(token_in(&text)).await.is_err(), "it went to a wrong number");
+    assert!(
+        deskbell.website.open_link(token_in(&text)).await.is_err(),
+        "changing the number revokes the link"
+    );
 
     chat.write("The key is under the mat").await;
     assert_eq!(window.end().await, Some(4401));
@@ -91,14 +95,14 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
     admin.change_settings(|settings| settings["acknowledge_texts"] = false.into()).await;
     deskbell.kill9(Service::ChatApi);
     let first = NewInbound { times: Some(2), ..sms(BORIS, "My tap drips") };
-    deskbell.twilio.receive(first).await.expect("the stand-in takes it");
+    deskbell.twilio.receive(first).await.expect("simulator accepts the text");
     deskbell.start_all().await;
     assert!(deskbell.first_text(OWNER).await.body.contains("New chat from Phone 0101: My tap drips"));
     let listed = admin.get("/api/v1/conversations").await;
-    let id = serde_json::from_value(listed["conversations"][0]["id"].clone()).expect("there is a chat");
+    let id = serde_json::from_value(listed["conversations"][0]["id"].clone()).expect("chat exists");
     admin.answer_now(id, "Which one?").await;
     let own = deskbell.website.open_link(token_in(&deskbell.first_text(BORIS).await.body)).await;
-    let own = own.expect("it opens");
+    let own = own.expect("link opens");
     assert_eq!(own.read().await[0].1, "My tap drips");
 
     let curious = deskbell.website.begin(Opening::saying("Hello")).await;
@@ -106,9 +110,14 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
     admin.answer_now(curious.id, "Hello?").await;
 
     reach_in(&admin, curious.id, "delivered").await;
-    deskbell.twilio.receive(sms(BORIS, "The key is under the mat")).await.expect("the stand-in takes it");
+    deskbell
+        .twilio
+        .receive(sms(BORIS, "The key is under the mat"))
+        .await
+        .expect("simulator accepts the text");
     let shown =
-        eventually("it stands in the chat", SOON, async || curious.read().await.into_iter().nth(2)).await;
+        eventually("the text is added to the chat", SOON, async || curious.read().await.into_iter().nth(2))
+            .await;
     assert_eq!(shown, ("visitor".to_owned(), String::new()));
     let at_the_desk =
         &admin.get(&format!("/api/v1/conversations/{}/messages", curious.id)).await["messages"][2];
@@ -126,7 +135,7 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
         .await;
     curious.read().await;
     admin.post(&format!("{path}/send-now"), &json!({})).await;
-    eventually("the answer is texted, whoever has read it", SOON, async || {
+    eventually("the reply is texted even though the widget read it", SOON, async || {
         deskbell.twilio.messages().into_iter().find(|text| text.to == BORIS && text.body.contains("Found it"))
     })
     .await;
@@ -134,7 +143,7 @@ async fn nobody_reads_the_texts_of_a_number_by_typing_it(deskbell: &mut Deployme
 
 async fn forms_send_no_text_and_whoever_cannot_be_texted_is_to_be_called(deskbell: &mut Deployment) {
     let admin = with_terms(deskbell, json!(["text"])).await;
-    // Otherwise the story would have to wait for the notices that ask recipients to call.
+    // Otherwise the test would have to wait for the notices that ask recipients to call.
     admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
     let unanswered = deskbell.website.begin(Opening::saying("Hello")).await;
     unanswered.give_number("415 555 0102").await;

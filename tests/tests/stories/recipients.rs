@@ -1,4 +1,4 @@
-//! Recipients who cannot be texted any more, or do not want to be.
+//! Recipients who have opted out or can no longer be texted.
 
 use deskbell_e2e::{Deployment, MANAGER, OWNER, Opening, SENDER, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound, Outcome, RecipientRule};
@@ -46,7 +46,7 @@ async fn a_recipient_who_has_opted_out_at_twilio_is_not_tried_again(deskbell: &m
     deskbell.settled().await;
     let log = admin.deliveries_of(&first).await;
     let refused =
-        log.iter().find(|delivery| delivery["recipient"]["phone"] == MANAGER).expect("it is in the log");
+        log.iter().find(|delivery| delivery["recipient"]["phone"] == MANAGER).expect("delivery is logged");
     assert_eq!((&refused["state"], &refused["code"]), (&"failed".into(), &21610.into()), "{refused:#}");
     assert_eq!(admin.disabled_reason(MANAGER).await.as_deref(), Some("opted_out"));
 
@@ -56,9 +56,9 @@ async fn a_recipient_who_has_opted_out_at_twilio_is_not_tried_again(deskbell: &m
     deskbell.settled().await;
     let log = admin.deliveries_of(&second).await;
     let skipped =
-        log.iter().find(|delivery| delivery["recipient"]["phone"] == MANAGER).expect("it is in the log");
+        log.iter().find(|delivery| delivery["recipient"]["phone"] == MANAGER).expect("delivery is logged");
     assert_eq!(skipped["reason"], "recipient_disabled");
-    assert_eq!(deskbell.phone(OWNER).len(), 3, "the owner hears of both, and that the manager does not");
+    assert_eq!(deskbell.phone(OWNER).len(), 3, "owner gets both chats and a warning about the manager");
 }
 
 async fn a_number_that_a_trial_account_may_not_text_holds_nobody_up(deskbell: &mut Deployment) {
@@ -78,14 +78,14 @@ async fn a_number_that_a_trial_account_may_not_text_holds_nobody_up(deskbell: &m
 
 async fn stop_by_sms_is_obeyed_and_start_takes_it_back(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    let stopped = deskbell.twilio.receive(inbound("STOP")).await.expect("the stand-in takes it");
+    let stopped = deskbell.twilio.receive(inbound("STOP")).await.expect("simulator accepts the text");
     assert_eq!(stopped.answers, [Some(200)]);
     assert_eq!(admin.disabled_reason(OWNER).await.as_deref(), Some("opted_out"));
-    assert_eq!(admin.get("/api/v1/health").await["status"], "alarm", "nobody is left who can be texted");
+    assert_eq!(admin.get("/api/v1/health").await["status"], "alarm", "no recipient is reachable");
     let chat = deskbell.website.begin(Opening::saying("Hello")).await;
     assert_eq!(admin.delivery_in(&chat, "suppressed").await["reason"], "recipient_disabled");
 
-    deskbell.twilio.receive(inbound("Start")).await.expect("the stand-in takes it");
+    deskbell.twilio.receive(inbound("Start")).await.expect("simulator accepts the text");
     assert_eq!(admin.disabled_reason(OWNER).await, None);
     deskbell.website.begin(Opening::saying("Hello again")).await;
     deskbell.first_text(OWNER).await;
@@ -93,7 +93,7 @@ async fn stop_by_sms_is_obeyed_and_start_takes_it_back(deskbell: &mut Deployment
 
 async fn a_forged_stop_is_refused(deskbell: &mut Deployment) {
     let forged = NewInbound { forged: true, ..inbound("STOP") };
-    let refused = deskbell.twilio.receive(forged).await.expect("the stand-in takes it");
+    let refused = deskbell.twilio.receive(forged).await.expect("simulator accepts the text");
     assert_eq!(refused.answers, [Some(403)]);
     assert_eq!(deskbell.admin().await.disabled_reason(OWNER).await, None);
 }
@@ -107,7 +107,7 @@ async fn a_message_that_the_carrier_refuses_says_why(deskbell: &mut Deployment) 
     let admin = deskbell.admin().await;
     let chat = deskbell.website.begin(Opening::saying("Hello")).await;
 
-    let refused = eventually("the carrier's word is in the log", SOON, async || {
+    let refused = eventually("the carrier's rejection is logged", SOON, async || {
         let log = admin.deliveries_of(&chat).await;
         log.into_iter().find(|delivery| delivery["state"] == "undelivered")
     })
@@ -150,7 +150,7 @@ async fn an_unreachable_phone_keeps_getting_texts_and_recovers(deskbell: &mut De
 
 async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    deskbell.twilio.receive(inbound("Cancel")).await.expect("the simulator accepts it");
+    deskbell.twilio.receive(inbound("Cancel")).await.expect("simulator accepts the text");
     eventually("the owner is opted out", SOON, async || admin.disabled_reason(OWNER).await).await;
     for (name, words) in
         [("Ada", "I smell gas"), ("Ben", "A quote?"), ("Cy", "Open today?"), ("Dee", "Never mind")]
@@ -162,7 +162,7 @@ async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deploy
         }
     }
     for _ in 0..2 {
-        deskbell.twilio.receive(inbound("START")).await.expect("the simulator accepts it");
+        deskbell.twilio.receive(inbound("START")).await.expect("simulator accepts the text");
     }
     deskbell.texts(OWNER, 2).await;
     deskbell.settled().await;

@@ -1,4 +1,5 @@
-//! The two promises to users of earlier releases, against what each of them left in `tests/releases`.
+//! Backward compatibility of stored data and the API, checked against the release snapshots in
+//! `tests/releases`.
 
 mod openapi;
 
@@ -12,7 +13,8 @@ use serde_json::Value;
 
 use crate::files::download;
 
-/// For each kind of thing that people keep: its table, the columns that the API shows as they are, and the lists that show them.
+/// Data that must survive an upgrade: the table, the columns that the API returns unchanged, and the
+/// endpoint.
 const KEPT: [(&str, &[&str], &str); 7] = [
     ("conversations", &["id", "status"], "conversations/{id}"),
     ("messages", &["id", "seq", "body"], "conversations/{id}/messages?limit=200"),
@@ -24,14 +26,15 @@ const KEPT: [(&str, &[&str], &str); 7] = [
 ];
 
 fn releases() -> Vec<PathBuf> {
-    let folders = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")).expect("it is there");
+    let folders =
+        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")).expect("releases folder exists");
     let releases: Vec<PathBuf> = folders.flatten().map(|folder| folder.path()).collect();
     assert!(!releases.is_empty());
     releases
 }
 
 fn read_json(file: &Path) -> Value {
-    serde_json::from_slice(&fs::read(file).expect("it is there")).expect("it is JSON")
+    serde_json::from_slice(&fs::read(file).expect("file exists")).expect("valid JSON")
 }
 
 fn forgetting_nothing() -> Setup {
@@ -48,7 +51,8 @@ fn install_files(release: &Path, deskbell: &Deployment) {
     let store = deskbell.folder().join("files");
     fs::create_dir_all(&store).expect("the folder is writable");
     for file in files_of(release) {
-        fs::copy(&file, store.join(file.file_name().expect("it has a name"))).expect("the file is readable");
+        fs::copy(&file, store.join(file.file_name().expect("file has a name")))
+            .expect("the file is readable");
     }
 }
 
@@ -68,7 +72,7 @@ async fn assert_files_download(release: &Path, pages: &mut [Value]) {
     assert_eq!(unclaimed.len(), stored / 2, "only the other database's files are left");
 }
 
-/// The rows of each table, read before today's code has seen them.
+/// Reads each table's rows. Call before the current code migrates them.
 async fn stored_in(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
     let mut stored = BTreeMap::new();
     for (table, columns, _) in KEPT {
@@ -81,7 +85,7 @@ async fn stored_in(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
         let mut rows: Vec<Value> =
             database.rows(&pairs.join(", "), &format!("FROM {table}{of_a_chat}")).await;
         for row in &mut rows {
-            let id: uuid::Uuid = row["id"].as_str().and_then(|id| id.parse().ok()).expect("it has an id");
+            let id: uuid::Uuid = row["id"].as_str().and_then(|id| id.parse().ok()).expect("row has an ID");
             row["id"] = id.to_string().into();
         }
         assert!(!rows.is_empty(), "the release's {table} is empty");
@@ -90,7 +94,7 @@ async fn stored_in(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
     stored
 }
 
-/// Whether some object in `answer` has all the fields of `row`.
+/// Whether any object in `response` has all the fields of `row`.
 fn shows(answer: &Value, row: &Value) -> bool {
     let is_it =
         row.as_object().is_some_and(|row| row.iter().all(|(name, value)| answer.get(name) == Some(value)));
@@ -102,7 +106,7 @@ fn shows(answer: &Value, row: &Value) -> bool {
         }
 }
 
-/// Returns the API's answers by table.
+/// Returns the API responses by table.
 async fn assert_shown(
     deskbell: &Deployment,
     release: &Path,
@@ -134,7 +138,7 @@ async fn assert_rings(deskbell: &Deployment) {
     deskbell.website.begin(Opening::saying("After the upgrade").urgent()).await;
     let is_texted =
         async || deskbell.twilio.messages().into_iter().find(|text| text.body.contains("After the upgrade"));
-    deskbell_e2e::eventually("somebody is texted", deskbell_e2e::EVENTUALLY, is_texted).await;
+    deskbell_e2e::eventually("a recipient is texted", deskbell_e2e::EVENTUALLY, is_texted).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

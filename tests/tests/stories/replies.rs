@@ -1,4 +1,4 @@
-//! Where replies, notifications and the widget meet.
+//! Interactions between replies, notifications, and the widget.
 
 use deskbell_e2e::{Chat, Deployment, OWNER, Opening, SOON, Setup, eventually, stories};
 use serde_json::json;
@@ -18,7 +18,7 @@ stories! {
 }
 
 async fn text(deskbell: &Deployment, from: &str, body: &str) {
-    deskbell.twilio.receive(sms(from, body)).await.expect("the simulator accepts it");
+    deskbell.twilio.receive(sms(from, body)).await.expect("simulator accepts the text");
 }
 
 async fn text_with(deskbell: &Deployment, to: &str, words: &str) -> String {
@@ -38,7 +38,7 @@ async fn only_the_phones_owner_reads_replies_to_its_texts(deskbell: &mut Deploym
     let eve = deskbell.website.begin(Opening::saying("Hello").reached_at("eve@example.com")).await;
     eve.give_number("(415) 555-0101").await;
     text(deskbell, TOM, "My code is 4471").await;
-    eventually("it joins the chat", SOON, async || eve.read().await.into_iter().nth(1)).await;
+    eventually("the text is added to the chat", SOON, async || eve.read().await.into_iter().nth(1)).await;
     eve.write("Are you there?").await;
     assert_eq!(eve.give(&json!({})).await["email"], json!(null));
     admin.answer_now(eve.id, "OK Tom, code 4471").await;
@@ -46,11 +46,11 @@ async fn only_the_phones_owner_reads_replies_to_its_texts(deskbell: &mut Deploym
     assert!(!shows(&eve, "code 4471").await);
     assert_eq!(reach_in(&admin, eve.id, "delivered").await["next"]["text_only"], true);
 
-    let tom = deskbell.website.open_link(token_in(&link)).await.expect("it opens");
+    let tom = deskbell.website.open_link(token_in(&link)).await.expect("link opens");
     assert!(shows(&tom, "code 4471").await);
     let widgets = [(open(deskbell, &eve).await, ""), (open(deskbell, &tom).await, "At 9 Elm")];
     text(deskbell, TOM, "Cancel").await;
-    eventually("it joins the chat", SOON, async || eve.read().await.into_iter().nth(4)).await;
+    eventually("the text is added to the chat", SOON, async || eve.read().await.into_iter().nth(4)).await;
     admin.answer_now(eve.id, "At 9 Elm").await;
     for (mut widget, body) in widgets {
         while widget.frame_of("message").await["seq"] != 5 {}
@@ -63,7 +63,7 @@ async fn only_the_phones_owner_reads_replies_to_its_texts(deskbell: &mut Deploym
     admin.send(reqwest::Method::PUT, &path, Some(&json!({ "phone": other }))).await.succeeded();
     admin.answer_now(eve.id, "Hello Eve").await;
     let link = text_with(deskbell, other, "Hello Eve").await;
-    let verified = deskbell.website.open_link(token_in(&link)).await.expect("it opens");
+    let verified = deskbell.website.open_link(token_in(&link)).await.expect("link opens");
     assert!(
         !link.contains("9 Elm") && !shows(&verified, "code 4471").await && shows(&eve, "Hello Eve").await
     );
@@ -78,7 +78,10 @@ async fn safety_advice_needs_no_notification(deskbell: &mut Deployment) {
     while widget.frame_of("status").await["safety_seq"].is_null() {}
     eventually("the advice appears", SOON, async || shows(&chat, "Call 911").await.then_some(())).await;
     assert_eq!(admin.get("/api/v1/health").await["staff_reach"]["obstacle"], "texts_not_set_up");
-    assert_eq!(deskbell.website.get("/api/v1/widget").await.expect("a response").json()["can_notify"], false);
+    assert_eq!(
+        deskbell.website.get("/api/v1/widget").await.expect("chat-api responds").json()["can_notify"],
+        false
+    );
     let preview = admin.post("/api/v1/routing/rehearse", &json!({ "message": "Hello" })).await;
     assert_eq!(preview["steps"][0]["told"][0]["warning"], "Texting isn't set up.");
 }

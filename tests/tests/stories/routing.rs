@@ -1,4 +1,4 @@
-//! Groups, by the real chat-api and notifier. `days/three_days.txt` has turns.
+//! Group routing through the real chat-api and notifier. `days/three_days.txt` covers rotations.
 
 use deskbell_e2e::{Deployment, MANAGER, OWNER, Opening, SOON, eventually, stories};
 use serde_json::json;
@@ -25,18 +25,18 @@ async fn a_chat_reaches_its_group_as_rehearsed_and_can_be_passed_on(deskbell: &m
         (&json!("Electricians"), &json!("Mia"))
     );
 
-    // chat-api hears of new settings a moment later.
-    let chat = eventually("a chat is the electricians'", SOON, async || {
+    // chat-api picks up new settings after a short delay.
+    let chat = eventually("a chat is routed to the electricians", SOON, async || {
         let chat = deskbell.website.begin(Opening::saying("Two sockets, please").by("Maria Lopez")).await;
         let shown = admin.get(&format!("/api/v1/conversations/{}", chat.id)).await;
         (shown["group_id"] != json!(plumbers)).then_some(chat)
     });
     let chat = chat.await;
-    let without_link = |text: &str| text.rsplit_once(' ').expect("a link ends it").0.to_owned();
-    let rehearsed = rehearsal["steps"][0]["told"][0]["text"].as_str().expect("a text");
+    let without_link = |text: &str| text.rsplit_once(' ').expect("text ends with a link").0.to_owned();
+    let rehearsed = rehearsal["steps"][0]["told"][0]["text"].as_str().expect("preview has a text");
     assert_eq!(without_link(&deskbell.first_text(MANAGER).await.body), without_link(rehearsed));
     let passed_over = admin.deliveries_of(&chat).await.into_iter().find(|row| row["reason"] == "not_in_turn");
-    assert_eq!(passed_over.expect("the log has a line for everybody")["recipient"]["id"], owner);
+    assert_eq!(passed_over.expect("skipped recipient is logged")["recipient"]["id"], owner);
 
     deskbell.settled().await;
     let before = deskbell.phone(OWNER).len();

@@ -11,8 +11,8 @@ use tokio::time::timeout;
 
 /// Round trips to PostgreSQL.
 const ROUND_TRIPS_MAX: usize = 8;
-/// Writing transactions: the message with its event, the notice with its attempt, and marking the event as
-/// published, whose flush nobody waits for. The third flush on the path is the broker's.
+/// Write transactions: the message with its event, the notice with its attempt, and marking the event
+/// published (an asynchronous commit). The third flush on the path is the broker's.
 const WRITES_MAX: u64 = 3;
 /// Background work and split responses can inflate a count but never lower it, so one good chat is enough.
 const CHATS_MAX: usize = 40;
@@ -20,7 +20,7 @@ const CHATS_MAX: usize = 40;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_lone_notice_waits_for_few_round_trips_and_flushes() {
     let server = PostgresServer::start().expect("PostgreSQL starts");
-    let database = server.create_database("way").expect("it is a new one");
+    let database = server.create_database("way").expect("database is created");
     let (broker, relay, mut twilio) =
         (shared::vhost(), Relay::to(database.url()).await, Twilio::listen().await);
     let seldom = ["OUTBOX__SWEEP_INTERVAL_MS", "NOTIFIER__CLAIM_POLL_MS"];
@@ -29,7 +29,7 @@ async fn a_lone_notice_waits_for_few_round_trips_and_flushes() {
         .fold(Setup::ordinary(), |setup, name| setup.with(&format!("DESKBELL__{name}"), "10000"));
     let setup = setup.with("TWILIO_API_BASE_URL", &twilio.url).on(&relay.url, &broker.url());
     let mut deskbell = Deployment::start(Mode::Services, setup).await;
-    // It is not on the way, and its polls would be counted.
+    // admin-api isn't on the critical path, and its polling would be counted.
     deskbell.terminate(Service::AdminApi);
     let rows = Database::Postgres(database.url().to_owned());
 
@@ -44,12 +44,12 @@ async fn a_lone_notice_waits_for_few_round_trips_and_flushes() {
         }
         counted.push(count);
         twilio.accept(request, number).await;
-        eventually("the answer is written down", SOON, async || {
+        eventually("the response is recorded", SOON, async || {
             (rows.count("deliveries WHERE state = 'sending'").await == 0).then_some(())
         })
         .await;
     }
-    panic!("round trips and writing transactions of each chat: {counted:?}");
+    panic!("every chat exceeded the limits (round trips, writes): {counted:?}");
 }
 
 /// A TCP proxy to the database that counts round trips.
@@ -62,14 +62,14 @@ impl Relay {
     async fn to(database_url: &str) -> Self {
         let (_, place) = database_url.split_once('@').expect("the URL has a user");
         let (address, _) = place.split_once('/').expect("the URL names a database");
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("there is a free port");
-        let own = listener.local_addr().expect("it listens").to_string();
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("port is available");
+        let own = listener.local_addr().expect("listener has an address").to_string();
         let url = database_url.replace(address, &own);
         let (address, round_trips) = (address.to_owned(), Arc::<AtomicUsize>::default());
         let counter = Arc::clone(&round_trips);
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                let server = TcpStream::connect(&address).await.expect("PostgreSQL is there");
+                let server = TcpStream::connect(&address).await.expect("PostgreSQL is reachable");
                 tokio::spawn(pass_on(client, server, Arc::clone(&counter)));
             }
         });
@@ -108,7 +108,7 @@ async fn pass_on(mut client: TcpStream, mut server: TcpStream, round_trips: Arc<
     }
 }
 
-/// A Twilio stand-in that responds only on demand, so that nothing else happens meanwhile.
+/// A fake Twilio that responds only on demand, so the notifier stays idle while the test counts.
 struct Twilio {
     url: String,
     listener: TcpListener,
@@ -116,8 +116,8 @@ struct Twilio {
 
 impl Twilio {
     async fn listen() -> Self {
-        let listener = TcpListener::bind("127.0.0.1:0").await.expect("there is a free port");
-        let url = format!("http://{}", listener.local_addr().expect("it listens"));
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("port is available");
+        let url = format!("http://{}", listener.local_addr().expect("listener has an address"));
         Self { url, listener }
     }
 
@@ -125,7 +125,7 @@ impl Twilio {
     async fn request(&mut self) -> TcpStream {
         let next = async {
             loop {
-                let (mut stream, _) = self.listener.accept().await.expect("it listens");
+                let (mut stream, _) = self.listener.accept().await.expect("connection is accepted");
                 let mut request = Vec::new();
                 // The form ends with the text, which ends with a link.
                 while !String::from_utf8_lossy(&request).contains("%2Fr%2F")
@@ -145,6 +145,6 @@ impl Twilio {
         let answer = format!(
             "HTTP/1.1 201 Created\r\ncontent-type: application/json\r\ncontent-length: {length}\r\nconnection: close\r\n\r\n{body}"
         );
-        request.write_all(answer.as_bytes()).await.expect("the notifier waits for it");
+        request.write_all(answer.as_bytes()).await.expect("notifier is still connected");
     }
 }

@@ -1,4 +1,5 @@
-//! Several processes at once: a second embedded one is refused, and notifiers cover for one without an account.
+//! Concurrent processes: a second embedded one is rejected, and other notifiers cover for one without an
+//! account.
 
 use deskbell_e2e::{Deployment, Mode, OWNER, Opening, SOON, Service, Setup, eventually, is_ready};
 use deskbell_testkit::{Process, free_port};
@@ -42,7 +43,7 @@ async fn a_notifier_without_an_account_leaves_texts_to_the_others() {
     let said = without_account.log();
     assert!(
         said.contains("leaving notifications to notifiers that have a provider account"),
-        "it had its share:\n{said}"
+        "second notifier should have consumed some events:\n{said}"
     );
     assert!(without_account.terminate(SOON).success());
 }

@@ -1,4 +1,4 @@
-//! The owner answers by replying to the SMS.
+//! The owner replies to customers by text.
 
 use deskbell_e2e::{Chat, Deployment, MANAGER, OWNER, Opening, SENDER, SOON, Setup, eventually, stories};
 use deskbell_twilio_sim::NewInbound;
@@ -28,7 +28,7 @@ pub fn sms(from: &str, body: &str) -> NewInbound {
 
 pub async fn receives(deskbell: &Deployment, sms: NewInbound) {
     let calls = sms.times.unwrap_or(1);
-    let received = deskbell.twilio.receive(sms).await.expect("the stand-in takes it");
+    let received = deskbell.twilio.receive(sms).await.expect("simulator accepts the text");
     assert_eq!(received.answers, vec![Some(200); calls as usize]);
     assert_eq!(
         received.replies,
@@ -37,9 +37,9 @@ pub async fn receives(deskbell: &Deployment, sms: NewInbound) {
     );
 }
 
-/// Waits until the customer reads these answers, and no others.
+/// Waits until the customer sees exactly these replies.
 pub async fn reads(chat: &Chat, answers: &[&str]) {
-    eventually("the customer reads the answers", SOON, async || {
+    eventually("the customer sees the replies", SOON, async || {
         let messages = chat.read().await;
         let read: Vec<_> =
             messages.iter().filter(|(author, _)| author == "agent").map(|(_, body)| body).collect();
@@ -63,7 +63,7 @@ async fn an_answer_by_sms_reaches_the_customer_once(deskbell: &mut Deployment) {
     let path = format!("/api/v1/conversations/{}", chat.id);
     let stands = admin.get(&path).await;
     assert_eq!((&stands["status"], &stands["waiting_since"]), (&"open".into(), &serde_json::Value::Null));
-    assert_eq!(deskbell.phone(OWNER).len(), 3, "nothing more has to be said about it");
+    assert_eq!(deskbell.phone(OWNER).len(), 3, "no further receipt is sent");
 }
 
 async fn what_is_no_answer_gets_into_no_chat(deskbell: &mut Deployment) {
@@ -124,9 +124,9 @@ async fn a_one_takes_the_chat(deskbell: &mut Deployment) {
 
 async fn whoever_is_taken_for_a_machine_is_told_so(deskbell: &mut Deployment) {
     for _ in 0..20 {
-        deskbell.twilio.receive(sms(OWNER, "Hello")).await.expect("the stand-in takes it");
+        deskbell.twilio.receive(sms(OWNER, "Hello")).await.expect("simulator accepts the text");
     }
-    eventually("they are told", SOON, async || {
+    eventually("the sender is notified", SOON, async || {
         deskbell.phone(OWNER).into_iter().find(|text| text.body.contains("too many texts"))
     })
     .await;

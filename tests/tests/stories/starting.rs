@@ -1,4 +1,4 @@
-//! Start-up, and the messages and exit codes when it fails.
+//! Startup, and the messages and exit codes when it fails.
 
 use std::process::{Command, ExitStatus};
 use std::time::Duration;
@@ -36,7 +36,7 @@ async fn a_setting_that_makes_no_sense_is_named() {
             let mut command = deskbell.command(program);
             let (status, said) = outcome(program, command.env(name, value), SOON);
             assert_eq!(status.code(), Some(CONFIG), "{program} with {name}={value}:\n{said}");
-            assert!(said.contains(name), "{program} does not name {name}:\n{said}");
+            assert!(said.contains(name), "{program} doesn't mention {name}:\n{said}");
         }
     }
 }
@@ -90,7 +90,7 @@ async fn a_database_that_stays_away_ends_the_start() {
         let (status, said) = outcome(program, &mut deskbell.command(program), SOON);
         assert_eq!(status.code(), Some(UNAVAILABLE), "{program}:\n{said}");
         assert!(said.contains("DATABASE_URL"), "{program}:\n{said}");
-        assert!(said.contains("retrying"), "{program} tries more than once:\n{said}");
+        assert!(said.contains("retrying"), "{program} should retry:\n{said}");
     }
 }
 
@@ -134,15 +134,18 @@ async fn one_program_is_every_service_and_tells_whether_it_is_alive() {
         process.freeze();
         let stuck = deskbell.deskbell(&["healthcheck"]);
         let said = String::from_utf8_lossy(&stuck.stderr);
-        assert!(!stuck.status.success() && said.contains(name), "{name} is stopped: {said}");
+        assert!(
+            !stuck.status.success() && said.contains(name),
+            "healthcheck should report frozen {name}: {said}"
+        );
         process.thaw();
         assert!(process.terminate(SOON * 2).success(), "{name}:\n{}", process.log());
     }
 }
 
 async fn asked(url: &str) -> (u16, String) {
-    let response = reqwest::get(url).await.expect("somebody listens there");
-    (response.status().as_u16(), response.text().await.expect("the answer is a text"))
+    let response = reqwest::get(url).await.expect("server responds");
+    (response.status().as_u16(), response.text().await.expect("response is text"))
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -165,7 +168,7 @@ async fn metrics_and_reasons_are_for_who_runs_it_and_nobody_else() {
     let reasons: Value = serde_json::from_str(&reasons).unwrap();
     let services = reasons["services"].as_array().unwrap().iter().map(|one| one["service"].as_str().unwrap());
     assert_eq!((status, services.collect::<Vec<_>>()), (200, vec!["chat-api", "admin-api", "sms-notifier"]));
-    deskbell_e2e::eventually("metrics tell how texts are", SOON, async || {
+    deskbell_e2e::eventually("notification metrics appear", SOON, async || {
         let (_, metrics) = asked(&format!("http://{monitoring}/metrics")).await;
         let is_told = |name| metrics.contains(name);
         (is_told("http_requests_total") && is_told("notices_oldest_due_seconds")).then_some(())
@@ -180,7 +183,7 @@ async fn a_broker_that_is_away_keeps_no_message_from_being_taken() {
     let setup = Setup::ordinary().with("AMQP_URL", &away).with("MONITORING_BIND", &monitoring);
     let mut deskbell = Deployment::prepare(Mode::Services, setup).await;
     deskbell.spawn(Service::ChatApi, "chat-api", &[]);
-    let ready = deskbell_e2e::eventually("chat-api says that it is ready", SOON, async || {
+    let ready = deskbell_e2e::eventually("chat-api is ready", SOON, async || {
         deskbell.website.get("/readyz").await.ok().filter(|answer| answer.status.is_success())
     })
     .await;
@@ -195,7 +198,11 @@ async fn a_broker_that_is_away_keeps_no_message_from_being_taken() {
     let chat = deskbell.website.begin(Opening::saying("Hello")).await;
 
     assert_eq!(chat.read().await.len(), 1);
-    assert_eq!(deskbell.database().count("outbox WHERE published_at IS NULL").await, 1, "its event waits");
+    assert_eq!(
+        deskbell.database().count("outbox WHERE published_at IS NULL").await,
+        1,
+        "event stays in the outbox"
+    );
     assert!(deskbell.terminate(Service::ChatApi).success());
 }
 

@@ -1,4 +1,4 @@
-//! SIGTERM: stop accepting, finish what is in flight, lose nothing.
+//! On SIGTERM, services stop accepting work and finish in-flight requests without losing data.
 
 use deskbell_e2e::{Deployment, Load, OWNER, Opening, SOON, Service, stories};
 use deskbell_testkit::wait_until;

@@ -11,7 +11,7 @@ pub(crate) struct Envelope {
     pub(crate) event_id: String,
     #[prost(message, optional, tag = "16")]
     pub(crate) new_chat: Option<ChatEvent>,
-    /// An event that no release knows.
+    /// An event type that no release defines.
     #[prost(message, optional, tag = "1000")]
     pub(crate) event_of_tomorrow: Option<ChatEvent>,
 }
@@ -52,18 +52,18 @@ impl Envelope {
 /// Publishes with the routing key `new_chat` and waits for the broker's confirmation.
 pub(crate) async fn publish(amqp_url: &str, exchange: &str, bytes: &[u8]) {
     let connection = Connection::connect(amqp_url, ConnectionProperties::default()).await;
-    let connection = connection.expect("the broker is there");
-    let channel = connection.create_channel().await.expect("a channel can be had");
-    channel.confirm_select(ConfirmSelectOptions::default()).await.expect("confirms can be had");
+    let connection = connection.expect("broker is reachable");
+    let channel = connection.create_channel().await.expect("channel opens");
+    channel.confirm_select(ConfirmSelectOptions::default()).await.expect("confirms are enabled");
     let options = BasicPublishOptions { mandatory: true, ..BasicPublishOptions::default() };
     let properties = BasicProperties::default().with_delivery_mode(2);
     let confirm = channel
         .basic_publish(exchange.into(), "new_chat".into(), options, bytes, properties)
         .await
-        .expect("the broker takes a publish");
+        .expect("publish succeeds");
     let confirmation = confirm.await.expect("the broker confirms");
     assert!(
         confirmation.is_ack() && confirmation.take_message().is_none(),
-        "somebody must be bound to {exchange}"
+        "no queue is bound to {exchange}"
     );
 }

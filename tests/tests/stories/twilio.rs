@@ -1,4 +1,4 @@
-//! Twilio's errors: retryable ones are retried once, and permanent ones are not.
+//! Twilio errors: transient ones are retried, and permanent ones aren't.
 
 use std::future::ready;
 
@@ -23,7 +23,7 @@ async fn a_429_is_tried_again_once_and_accepted_once(deskbell: &mut Deployment) 
 
     let outcomes: Vec<_> = attempts(&delivery).map(|attempt| attempt["outcome"].clone()).collect();
     assert_eq!(outcomes, ["rate_limited", "accepted"]);
-    assert_eq!(delivery["resend"], serde_json::Value::Null, "nothing was sent before");
+    assert_eq!(delivery["resend"], serde_json::Value::Null, "retry isn't flagged as a resend");
     assert_eq!(deskbell.twilio.counts().accepted, 1);
 }
 
@@ -37,7 +37,7 @@ async fn a_pause_that_twilio_asks_for_is_kept(deskbell: &mut Deployment) {
     deskbell.admin().await.delivery_in(&chat, "delivered").await;
 
     let requests: Vec<_> = deskbell.asked_to_send().iter().map(|request| request.at).collect();
-    let [refused, accepted] = requests[..] else { panic!("two requests were expected: {requests:?}") };
+    let [refused, accepted] = requests[..] else { panic!("expected two requests: {requests:?}") };
     assert!(accepted.since(refused).as_secs_f64() >= 1.9, "{refused} … {accepted}");
 }
 
@@ -45,7 +45,7 @@ async fn wrong_credentials_open_the_circuit_and_mending_them_sends_what_waited(d
     deskbell.twilio.script_fault(FaultSpec::new(FaultKind::Unauthorized));
     let admin = deskbell.admin().await;
     let chat = deskbell.website.begin(Opening::saying("One")).await;
-    wait_until("the log says what is wrong", SOON, async || {
+    wait_until("the delivery log shows the error", SOON, async || {
         let log = admin.deliveries_of(&chat).await;
         log.first().is_some_and(|delivery| delivery["reason"] == "configuration" && delivery["code"] == 20003)
     })
@@ -54,7 +54,7 @@ async fn wrong_credentials_open_the_circuit_and_mending_them_sends_what_waited(d
         deskbell.website.begin(Opening::saying(format!("Chat {number}"))).await;
     }
     let asked = deskbell.asked_to_send().len();
-    wait_until("the circuit is tried again", SOON, async || deskbell.asked_to_send().len() > asked).await;
+    wait_until("the circuit breaker retries", SOON, async || deskbell.asked_to_send().len() > asked).await;
     assert_eq!(deskbell.phone(OWNER).len(), 0);
 
     deskbell.twilio.clear_faults();
@@ -108,10 +108,10 @@ async fn no_more_requests_are_on_the_wire_than_are_allowed(deskbell: &mut Deploy
         most = most.max(count("pending"));
         count(answer)
     };
-    wait_until("several are on the wire", SOON, || ready(answered("pending") > 1)).await;
+    wait_until("several requests are in flight", SOON, || ready(answered("pending") > 1)).await;
     deskbell.twilio.update_behaviour(|behaviour| behaviour.latency_ms = 100);
     wait_until("all texts are sent", SOON, || ready(answered("201") == 8)).await;
-    assert_eq!(most, 2, "both are used, and no more");
+    assert_eq!(most, 2, "exactly two slots are used");
     assert_eq!(deskbell.phone(OWNER).len(), 8);
 }
 

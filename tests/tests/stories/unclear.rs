@@ -12,7 +12,7 @@ stories! {
     a_list_that_lags_and_fails_is_asked_again,
 }
 
-/// Begins a chat whose first request hits the fault.
+/// Starts a chat whose first Twilio request hits `fault`.
 async fn begin_with(deskbell: &Deployment, fault: FaultSpec) -> Chat {
     let struck = deskbell.twilio.counts().faults;
     let what = format!("{:?} strikes", fault.kind);
@@ -50,7 +50,7 @@ async fn what_twilio_took_without_saying_so_is_found_in_its_list(deskbell: &mut 
     let admin = deskbell.admin().await;
     for chat in &chats {
         let log = admin.deliveries_of(chat).await;
-        let [delivery] = &log[..] else { panic!("one notice was expected: {log:#?}") };
+        let [delivery] = &log[..] else { panic!("expected one delivery: {log:#?}") };
         assert_eq!(delivery["resend"], Value::Null, "{delivery:#}");
         assert_eq!(delivery["attempts"].as_array().map(Vec::len), Some(1), "{delivery:#}");
         assert!(delivery["attempts"][0]["sid"].is_string(), "{delivery:#}");

@@ -1,4 +1,4 @@
-//! Calls are planned with the texts about an emergency, and made by an engine of their own.
+//! Phone calls. They're planned with an urgent chat's texts and placed by a separate engine.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,15 +10,15 @@ use deskbell_domain::notices::bundling::FloodRules;
 use super::{Engine, EngineOptions, Report, StepError};
 use crate::providers::Provider;
 
-/// A call that could not be made in this time is left to the next round.
+/// A call that can't be placed within this time is left to the next escalation round.
 const TRIED_FOR: Duration = Duration::from_secs(5 * 60);
-/// Twilio makes one call a second for an account.
+/// Twilio places one call per second per account.
 const CALL_TIME_MAX: Duration = Duration::from_secs(1);
-/// Ringing and saying everything twice takes less.
+/// Long enough for the phone to ring and the message to play twice.
 const ASK_AFTER: Duration = Duration::from_secs(90);
 
 impl Engine {
-    /// The engine that makes the calls which this one plans.
+    /// Returns an engine that places the calls this engine plans.
     #[must_use]
     pub fn for_calls(&self, provider: Arc<dyn Provider>) -> Self {
         let options = EngineOptions {
@@ -28,19 +28,19 @@ impl Engine {
                 ..*self.policy()
             },
             segment_time: self.options.segment_time.min(CALL_TIME_MAX),
-            // Calls have limits of their own, and are never bundled.
+            // Calls have separate limits and are never bundled.
             flood: FloodRules { texts_max: 0 },
             ..EngineOptions::clone(&self.options)
         };
         Self { provider, options: Arc::new(options), ..self.clone() }
     }
 
-    /// Tells the panel what calls can do.
+    /// Stores which call features are available, for the admin panel.
     pub(crate) async fn announce_calling(&self) -> Result<(), StepError> {
         Ok(self.store.announce_calling(self.provider.calling()).await?)
     }
 
-    /// The recipient has pressed 1 in this call. Idempotent.
+    /// Records that the recipient pressed 1 during the call. Idempotent.
     pub async fn take_by_key(
         &self,
         attempt_id: AttemptId,

@@ -14,7 +14,7 @@ use deskbell_store::Claim;
 use super::hints::of_claimed;
 use super::{Engine, StepError};
 
-/// Builds the store's claim request. It holds closures that borrow the engine, so it lasts for one call.
+/// Builds the store's claim request. Its closures borrow the engine, so it's only valid for one call.
 macro_rules! claim_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
         deskbell_domain::notices::dispatch::ClaimRequest {
@@ -73,7 +73,8 @@ impl Engine {
         Ok(claim)
     }
 
-    /// Makes notices due that were postponed or passed over for a reason that no longer applies; returns how many.
+    /// Requeues notices that were postponed or skipped for a reason that no longer applies. Returns the
+    /// count.
     pub async fn reschedule(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let (postponed, next) = (self.store.reschedule(now).await?, self.store.next_in_line(now).await?);
@@ -113,7 +114,7 @@ impl Engine {
             None => worded(&about_one),
             Some(Summary { names, latest, .. }) => {
                 let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
-                // Quote the latest emergency: the earlier ones may be spam meant to hide it.
+                // Quote the latest urgent message: earlier ones may be spam meant to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
                 worded(&ComposeInput {
@@ -128,7 +129,7 @@ impl Engine {
         self.attempt(text, &token, opens_chat, self.options.link_ttl)
     }
 
-    /// Where in the panel a notice leads. An alert's device is logged in, so it needs no token.
+    /// The admin panel path that a notice links to. Push devices are logged in, so their links need no token.
     fn place(&self, delivery: &Delivery, summary: Option<&Summary>, token: &LinkToken) -> String {
         let secret = token.reveal();
         let (is_test, chat) = (delivery.kind == NoticeKind::Test, delivery.conversation_id);

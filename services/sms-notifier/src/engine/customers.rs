@@ -1,4 +1,4 @@
-//! Composes the texts and mails to customers that admin-api plans, and announces whether they can be sent.
+//! Composes the customer texts and emails that admin-api plans, and registers whether they can be sent.
 
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::kind::NoticeKind;
@@ -33,7 +33,8 @@ impl Engine {
     pub(super) fn prepare_for_customer(&self, delivery: &Delivery, token: &LinkToken) -> NewAttempt {
         let facts = &delivery.facts;
         if delivery.kind == NoticeKind::CustomerReceipt {
-            // A receipt has no link. A number gets one a day, so its text identifies it in the provider's list.
+            // Receipts have no link. A number gets only one per day, so the body identifies it in the
+            // provider's list.
             let attempt = self.attempt(
                 SmsText::new(facts.preview.clone()).into(),
                 token,

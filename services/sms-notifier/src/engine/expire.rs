@@ -1,4 +1,4 @@
-//! Attempts whose process died become ambiguous.
+//! Recovers attempts whose process died mid-request.
 
 use deskbell_domain::delivery::{AttemptOutcome, Update};
 use deskbell_store::AttemptEnd;

@@ -1,5 +1,5 @@
-//! Hints to open panels that notices have changed. Sent after the commit, non-blocking, rate-limited and lossy;
-//! panels poll anyway.
+//! Tells connected admin panels that notices changed. Hints are sent after the commit and are non-blocking,
+//! rate-limited, and lossy; panels also poll.
 
 use std::collections::HashSet;
 use std::sync::{Mutex, PoisonError};
@@ -10,7 +10,7 @@ use deskbell_domain::Timestamp;
 use deskbell_live::hint::{self, NoticeHint};
 use deskbell_store::{AppliedChange, ClaimedAttempt};
 
-/// More than anybody could watch, and too few to slow down sending.
+/// High enough to look live, and low enough not to slow down sending.
 const HINTS_PER_SECOND_MAX: u32 = 50;
 const SECOND: Duration = Duration::from_secs(1);
 

@@ -9,7 +9,7 @@ use deskbell_store::model::sms_answer::InboundSms;
 use super::{Engine, StepError};
 use crate::providers::ReceivedSms;
 
-/// Older texts are no longer of use to a customer.
+/// Older texts are too stale to help a customer.
 const MISSED_MAX_AGE: Duration = Duration::from_secs(24 * 3_600);
 
 /// Normalizes to the current E.164 form, as stored for recipients; carriers still send older forms. Short codes
@@ -41,7 +41,7 @@ impl Engine {
         })
     }
 
-    /// Fetches inbound SMS whose webhooks were missed; `false` if the provider did not answer.
+    /// Fetches inbound SMS whose webhooks were missed. Returns `false` if the provider didn't respond.
     pub async fn take_in_missed(&self) -> Result<bool, StepError> {
         let oldest = self.clock().now().minus(MISSED_MAX_AGE);
         let since = self.store.inbound_sms_noted_since().await?.map_or(oldest, |noted| noted.max(oldest));

@@ -1,4 +1,4 @@
-//! Mails are planned with the texts and sent by a second engine over the same tables, so that neither waits for the other.
+//! Emails. They're planned with the texts but sent by a separate engine, so neither channel blocks the other.
 
 use std::sync::Arc;
 use std::sync::atomic::Ordering;
@@ -10,7 +10,7 @@ use deskbell_domain::reaching::MailAudience;
 use super::{Engine, EngineOptions, StepError};
 use crate::providers::Provider;
 
-/// Five mails a second at least, however slow the sender of texts is.
+/// Allows at least five emails per second, regardless of the SMS rate limit.
 const MAIL_TIME_MAX: Duration = Duration::from_millis(200);
 
 impl Engine {
@@ -19,7 +19,7 @@ impl Engine {
         self.policy().lease * 2 / 3
     }
 
-    /// The engine that sends the mails which this one plans.
+    /// Returns an engine that sends the emails this engine plans.
     #[must_use]
     pub fn for_mail(&self, provider: Arc<dyn Provider>) -> Self {
         let policy = DeliveryPolicy {

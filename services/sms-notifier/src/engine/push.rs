@@ -1,5 +1,5 @@
-//! Alerts in the app are planned with the texts, and sent by an engine of their own. One attempt rings all devices of a
-//! person.
+//! Push notifications. They're planned with the texts and sent by a separate engine. One attempt covers all
+//! of a recipient's devices.
 
 use std::fmt::Debug;
 use std::sync::Arc;
@@ -21,13 +21,13 @@ use serde_json::json;
 use super::{Engine, EngineOptions, StepError};
 use crate::providers::{Outgoing, Provider, Sent};
 
-/// How long an alert is tried. Its text went at the first failure.
+/// How long a push is retried. The fallback text is sent on the first failure.
 const TRIED_FOR: Duration = Duration::from_secs(2 * 60);
-/// How long after its text an alert may still reach a phone that was offline.
+/// How long after the fallback text a push may still reach a phone that was offline.
 const AFTER_TEXT: Duration = Duration::from_secs(30);
 const WITHOUT_TEXT: Duration = Duration::from_secs(86_400);
 
-/// What a simulation replaces.
+/// A trait so that simulations can replace the push client.
 #[async_trait]
 pub trait PushService: Debug + Send + Sync {
     async fn push(&self, key: &[u8], device: &Device, message: &Message<'_>, now: Timestamp) -> Answer;
@@ -41,7 +41,8 @@ impl PushService for deskbell_push::Client {
 }
 
 impl Engine {
-    /// The engine that sends the alerts which this one plans. Without a service they fail, and their texts go at once.
+    /// Returns an engine that sends the pushes this engine plans. Without a `service`, they fail and the
+    /// fallback texts go out immediately.
     #[must_use]
     pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>) -> Self {
         let policy = DeliveryPolicy {
@@ -57,7 +58,7 @@ impl Engine {
         Self { provider: Arc::new(devices), options: Arc::new(options), ..self.clone() }
     }
 
-    /// Makes the key that signs alerts, unless there is one.
+    /// Generates the push signing key if there isn't one.
     pub async fn ensure_push_key(&self) -> Result<(), StepError> {
         let (private, public) = deskbell_push::generate_key();
         Ok(self.store.offer_push_key(&private, &public, self.clock().now()).await?)
@@ -159,9 +160,10 @@ impl Devices {
     }
 }
 
-/// An alert in the form of Declarative Web Push, which iPhones show even if the app's worker fails; and its topic.
+/// Returns the payload and its topic. Uses Declarative Web Push, which iPhones show even if the service
+/// worker fails.
 fn content(delivery: &Delivery, text: &PushText, device: &Device, waiting: usize) -> (String, String) {
-    // A bundle leads to the list.
+    // A bundle links to the inbox, not to one chat.
     let chat = delivery.conversation_id.filter(|chat| text.link.ends_with(&chat.to_string()));
     let kind = delivery.kind.as_str();
     let written_at = delivery.created_at.minus(Duration::from_secs(delivery.facts.waiting_s));
@@ -182,17 +184,17 @@ fn content(delivery: &Delivery, text: &PushText, device: &Device, waiting: usize
             "tag": chat.map_or_else(|| format!("deskbell-{kind}"), |chat| format!("chat-{chat}")),
             "timestamp": written_at.as_unix_millis(),
             "app_badge": waiting,
-            // Safari shows the worker nothing but the notification.
+            // Safari passes only the `notification` object to the service worker.
             "data": about,
         },
         "deskbell": about,
     });
-    // Apple wants a topic that decodes as Base64, which 32 hexadecimal digits do.
+    // Apple requires a topic that decodes as Base64, which 32 hex digits do.
     let topic = chat.map_or(delivery.event_id.as_uuid(), ConversationId::as_uuid);
     (content.to_string(), topic.simple().to_string())
 }
 
-/// One device that is reached is enough, and one that may be is worth another try.
+/// Succeeds if any device accepted the push. Otherwise prefers a retryable failure.
 fn best(delivery: &Delivery, answers: Vec<Answer>) -> (SendOutcome, Option<String>) {
     let rejected = |rejection| SendOutcome::Rejected { code: None, rejection };
     let ranked = answers.into_iter().map(|answer| match answer {

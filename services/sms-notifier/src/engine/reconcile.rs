@@ -1,4 +1,4 @@
-//! Looks ambiguous attempts up in the provider's list.
+//! Resolves ambiguous attempts by searching the provider's message list.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -11,7 +11,7 @@ use futures_util::future::join_all;
 use super::{Engine, StepError};
 use crate::providers::LookupQuery;
 
-/// Most attempts that one step takes.
+/// Maximum attempts processed per step.
 pub(super) const STEP_MAX: i64 = 50;
 /// How long a lookup may take before another process may retry it.
 const LOOKUP_LEASE: Duration = Duration::from_secs(60);

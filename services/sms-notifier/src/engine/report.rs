@@ -1,4 +1,4 @@
-//! Status reports that the provider sends later about an attempt.
+//! Applies the provider's status callbacks to attempts.
 
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{StatusReport, Update};
@@ -9,7 +9,7 @@ use super::{Engine, StepError};
 #[derive(Clone, Debug)]
 pub struct Report {
     pub attempt_id: AttemptId,
-    /// The provider's id of the message.
+    /// The provider's message ID.
     pub sid: String,
     /// The provider's raw status.
     pub status_text: String,

@@ -17,7 +17,8 @@ pub struct Ended {
 }
 
 impl Engine {
-    /// Makes the request of a claimed attempt. Fails only at a fault point; any other failure is an outcome.
+    /// Sends a claimed attempt. Returns `Err` only at a fault point; other failures are reported in the
+    /// outcome.
     pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<Ended, Crash> {
         self.faults.pass(FaultPoint::AttemptCommitted)?;
         if self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until {

@@ -1,4 +1,4 @@
-//! Records how requests ended.
+//! Records the outcomes of provider requests.
 
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{AttemptOutcome, CALL, MAIL, PUSH, SendOutcome, Update};
@@ -44,7 +44,7 @@ impl Engine {
         DeliveryChange { attempt_id, end, update, policy: *self.policy(), now: self.clock().now() }
     }
 
-    /// Moves the deliveries and tells open panels. Returns whether all the attempts are known.
+    /// Updates delivery states and sends hints. Returns whether all the attempts exist.
     pub(super) async fn apply(&self, changes: &[DeliveryChange]) -> Result<bool, StepError> {
         let applied = self.store.apply(self.provider.sender(), changes).await?;
         self.send_hints(of_applied(&applied));

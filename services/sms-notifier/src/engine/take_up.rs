@@ -37,7 +37,6 @@ pub struct RawEvent<'a> {
 pub struct TakenUp {
     /// Attempts whose requests may start.
     pub attempts: Vec<ClaimedAttempt>,
-    /// Whether some planned deliveries were not claimed.
     pub leaves_some: bool,
 }
 
@@ -151,7 +150,7 @@ impl Engine {
         }
     }
 
-    /// Plans the texts, for `provider`, with their mails, alerts and calls.
+    /// Plans texts for `provider`, plus the matching emails, pushes, and calls.
     pub(super) fn plan(
         &self,
         (event_id, provider): (EventId, &'static str),
@@ -170,13 +169,14 @@ impl Engine {
         let texts = |people: &[Recipient]| {
             plan(&notification.notice, settings, people, now).iter().map(text).collect()
         };
-        // Calls get the lower ids: a release without them would drop a text in favour of a later one.
+        // Give calls the lower IDs: a release without call support would drop a text in favor of a later
+        // delivery.
         let mut deliveries = Vec::new();
         if notification.notice.kind.is_urgent() && settings.routing.urgent.call_after_min.is_some() {
             let called = plan(&notification.notice, settings, recipients, now)
                 .into_iter()
                 .filter(|planned| planned.is_called);
-            // Without an account, no notifier may be there to refuse them.
+            // Suppress calls now: without an account, no notifier may be running to reject them.
             let suppressed = (provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
             deliveries.extend(called.map(|planned| NewDelivery {
                 provider: CALL,

@@ -13,7 +13,7 @@ use super::{Engine, StepError};
 use crate::events::Notification;
 
 impl Engine {
-    /// Tells the other recipients about each newly unreachable one; returns the number of texts planned.
+    /// Warns the other recipients when one becomes unreachable. Returns the number of texts planned.
     pub async fn tell_of_unreachable(&self) -> Result<usize, StepError> {
         let (now, provider) = (self.clock().now(), self.planned_for().await?);
         let plan = |lost: &Recipient, settings: &NotificationSettings, people: &[Recipient]| {
@@ -52,7 +52,7 @@ impl Engine {
         )
     }
 
-    /// Plans a text to the owner about the daily limit, or to everybody if the owner cannot be texted.
+    /// Plans a daily limit warning for the owner, or for everyone if the owner can't be texted.
     pub(super) fn plan_cap_warning(
         &self,
         warning: CapWarning,

@@ -1,4 +1,4 @@
-//! Calls through Twilio. The words travel with the request, so nothing has to be fetched from this server.
+//! Places calls through Twilio. The TwiML is sent inline, so Twilio doesn't need to reach this server.
 
 use std::time::Duration;
 
@@ -15,12 +15,13 @@ use url::Url;
 
 use super::{LookupQuery, LookupResult, Outgoing, Provider, Sent};
 
-/// A call has no words by which to find it, only its time. This is less than the gap between two calls to a phone.
+/// Calls have no searchable body, so they're matched by time. Must be less than the gap between two calls to
+/// a phone.
 const CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Default)]
 pub struct Calls {
-    /// The account and the number that calls. Without them every call fails, and says why.
+    /// The Twilio client and caller number. If `None`, every call fails with `NoCaller`.
     pub(super) line: Option<(Client, String)>,
     pub(super) callback_base: Option<Url>,
 }
@@ -103,14 +104,14 @@ impl Provider for Calls {
     }
 }
 
-/// The TwiML of a call that says `body`. Twilio posts a key to `action`.
+/// Builds TwiML that reads `body` aloud. Twilio posts keypresses to `action`.
 pub(crate) fn script(call: &Delivery, body: &str, action: Option<&Url>) -> String {
     let CallText { opening, words, ending } = CallText::parse(body);
     let parts = [(&opening, None), (&words, call.facts.locale.as_deref()), (&ending, None)];
     announce(&parts.map(|(words, locale)| Speech { words, locale }), action)
 }
 
-/// Voicemail picks up too, so only a key counts as having arrived.
+/// Voicemail also picks up, so only a keypress counts as delivered.
 pub(crate) fn report_of_call(status: &CallStatus) -> StatusReport {
     let reason = match status {
         CallStatus::Queued | CallStatus::Ringing | CallStatus::Other(_) => {

@@ -1,4 +1,4 @@
-//! Shows each text instead of sending it, so that everything can be tried without an account.
+//! Logs texts instead of sending them, so Deskbell can be tried without an account.
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{DRY_RUN, SendOutcome};
@@ -7,7 +7,7 @@ use deskbell_domain::reaching::SenderKind;
 
 use super::{Outgoing, Provider, Sent};
 
-/// The provider of installations that have no account, or have switched SMS off.
+/// Used when there's no provider account or SMS is turned off.
 #[derive(Clone, Copy, Debug)]
 pub struct DryRun {
     pub leaves_to: Option<&'static str>,

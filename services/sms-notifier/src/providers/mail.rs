@@ -1,4 +1,5 @@
-//! Mail over SMTP. There is no lookup, so an ambiguous mail is sent once more with the same id.
+//! Sends email over SMTP. SMTP has no status lookup, so an ambiguous send is retried once with the same
+//! message ID.
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{MAIL, ProviderStatus, Rejection, SendOutcome};

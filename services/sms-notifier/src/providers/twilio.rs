@@ -24,7 +24,7 @@ pub(crate) use inbound::received_by_webhook;
 const DAILY_LIMIT: u32 = 63_038;
 /// The brand's daily allowance, set by US carriers, is used up.
 const BRAND_LIMIT: u32 = 30_023;
-/// The status callback URL was refused; the message can be sent without it.
+/// Twilio rejected the status callback URL; the message can be sent without it.
 const BAD_CALLBACK: u32 = 21_609;
 /// A lookup searches 4 pages of 50 messages to the number.
 const PAGES_MAX: usize = 4;

@@ -1,5 +1,5 @@
-//! `POST /twilio/inbound`: opt-out keywords are applied here. Other texts are stored: a recipient's for admin-api,
-//! which forwards them to the customer, and anybody else's for chat-api, which adds them to a conversation.
+//! `POST /twilio/inbound`: applies opt-out keywords and stores all other texts. admin-api forwards a
+//! recipient's text to the customer; chat-api adds anyone else's to a conversation.
 
 mod opt_out_reply;
 

@@ -33,7 +33,7 @@ impl Broker {
         self.events = self.bus.events();
     }
 
-    /// Like the real bus, judges each publish by the broker's confirm.
+    /// Like the real bus, derives each publish's result from the broker's confirm.
     pub fn publisher(
         &self,
     ) -> impl Fn(Event) -> futures_util::future::BoxFuture<'static, Result<(), PublishError>> + use<> {
@@ -44,12 +44,12 @@ impl Broker {
             Box::pin(async move {
                 match draw {
                     0..10 => Err(PublishError::NotConnected),
-                    // Taken, but the confirm is lost.
+                    // Accepted, but the confirm is lost.
                     10..20 => bus.publish(&event).await.and(Err(PublishError::Timeout)),
                     20..25 => Err(PublishError::ConnectionLost),
                     // No queue: the broker acknowledges and returns the message.
                     25..35 => verdict(ConfirmOutcome { acked: true, returned: true })
-                        .inspect(|()| panic!("an event that was returned counts as published")),
+                        .inspect(|()| panic!("returned event was treated as published")),
                     35..40 => verdict(ConfirmOutcome { acked: false, returned: false }),
                     _ => bus
                         .publish(&event)

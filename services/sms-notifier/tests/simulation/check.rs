@@ -167,7 +167,7 @@ async fn about_the_cap(store: &Store, taken: &[Taken]) -> usize {
     counted
 }
 
-/// With no answers in this seed, every notice must be sent alone or in a bundle. Returns how many were bundled.
+/// In a seed without replies, every notice must be sent alone or in a bundle. Returns how many were bundled.
 fn everybody_is_told(
     known: &HashMap<DeliveryId, (DeliveryState, Option<DeliveryId>)>,
 ) -> Result<usize, String> {

@@ -1,17 +1,18 @@
-//! Deterministic simulation of the real store, relay, consumer and engine. A seed decides the order of steps and
-//! the failures of broker, provider, push service and network.
+//! Deterministic simulation of the real store, relay, consumer, and engine. A seed determines the order of
+//! steps and the broker, provider, push service, and network failures.
 //!
-//! Each run ends without faults until everything settles. Then [`check`] requires that every message is stored,
-//! every notice ended once with its reason, and any second SMS is flagged. A failure names its seed:
-//! `DESKBELL_SIM_SEED=17 cargo test -p deskbell-sms-notifier --test simulation` runs that one alone.
+//! Each run ends with fault-free rounds until everything settles. [`invariants`] then checks that every
+//! message is stored, every notice has one final state with a reason, and any duplicate SMS is flagged. To
+//! rerun a failing seed:
+//! `DESKBELL_SIM_SEED=17 cargo test -p deskbell-sms-notifier --test simulation`
 #![expect(
     clippy::unwrap_used,
     clippy::disallowed_methods,
     clippy::print_stdout,
-    reason = "a test may stop at what must not happen"
+    reason = "tests may panic on unexpected failures"
 )]
 
-/// Makes ten tests that call `$run` with their number. The quick suite runs only `shard_0`.
+/// Defines ten tests that call `$run` with their shard number. The quick suite runs only `shard_0`.
 macro_rules! shards {
     ($run:ident) => {
         shards!($run: shard_0 0 shard_1 1 shard_2 2 shard_3 3 shard_4 4 shard_5 5 shard_6 6 shard_7 7 shard_8 8 shard_9 9);
@@ -38,14 +39,14 @@ use world::World;
 
 /// Seeds in each of the ten parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
 const SEEDS_PER_SHARD: u64 = 50;
-/// Regression seeds outside the default range.
+/// Seeds outside the default range that once found a bug.
 const ONCE_RED: [u64; 1] = [1577];
 /// A simulation waits for its database thread half the time, so two share a shard.
 const THREADS_PER_SHARD: usize = 2;
 const SEEDS_PER_DATABASE: usize = 100;
 
 fn number(variable: &str) -> Option<u64> {
-    std::env::var(variable).ok().map(|value| value.parse().expect("a number of seeds"))
+    std::env::var(variable).ok().map(|value| value.parse().expect("environment variable is a number"))
 }
 
 fn run_shard(shard: u64) {
@@ -57,7 +58,7 @@ fn run_shard(shard: u64) {
     };
     let totals = run_beside_each_other(&seeds);
     println!("{} seeds from {}: {totals:?}", seeds.len(), seeds[0]);
-    assert!(seeds.len() == 1 || totals.all_faults_happened(), "a fault was never tried: {totals:?}");
+    assert!(seeds.len() == 1 || totals.all_faults_happened(), "some faults never occurred: {totals:?}");
 }
 
 fn run_beside_each_other(seeds: &[u64]) -> Totals {

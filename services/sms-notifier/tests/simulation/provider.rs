@@ -16,7 +16,6 @@ use rand::rngs::StdRng;
 /// Must be less than the reconciliation window.
 const LAG_MAX_S: u64 = 90;
 
-/// A message the provider accepted.
 #[derive(Clone, Debug)]
 pub struct Taken {
     pub attempt_id: AttemptId,
@@ -170,7 +169,7 @@ impl providers::Provider for Provider {
     async fn look_up(&self, to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
         assert!(
             self.records.lock().unwrap().searched.insert(to.to_owned()),
-            "one list is read for all attempts"
+            "lookups for one number are batched"
         );
         tokio::task::yield_now().await;
         self.records.lock().unwrap().searched.remove(to);

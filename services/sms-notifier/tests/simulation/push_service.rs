@@ -1,4 +1,4 @@
-//! A push service that fails in every way, and that lies: no device ever shows what it accepts.
+//! A push service that returns every kind of error and never delivers the pushes it accepts.
 
 use std::sync::{Arc, Mutex};
 use std::time::Duration;

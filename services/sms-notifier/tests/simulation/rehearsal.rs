@@ -1,4 +1,4 @@
-//! The rehearsal against what then happens, for made-up companies: the same people, the same moments, the same words.
+//! Checks that the routing preview predicts the actual recipients, times, and texts for random businesses.
 
 mod company;
 
@@ -34,13 +34,13 @@ use crate::world::setup::options;
 
 const COMPANIES_PER_SHARD: u64 = 100;
 const COMPANIES_PER_DATABASE: u64 = 50;
-/// A night and the morning after it.
+/// Covers a night and the next morning.
 const COMPARED_FOR: Duration = Duration::from_secs(20 * 3_600);
 const DAY: Duration = Duration::from_secs(86_400);
-/// As long as a real one.
+/// The same length as a real link.
 const LINK: &str = "https://chat.acme.example/r/Ab3dEf6hIj9lMn2pQr5tUv";
 
-/// When, whose number, and the words without their link.
+/// Time, phone number, and body without the link.
 type Heard = BTreeSet<(String, String, String)>;
 
 fn heard(at: Timestamp, phone: &str, words: &str) -> (String, String, String) {
@@ -108,13 +108,13 @@ async fn compare(shard: u64) {
             );
             assert!(
                 foretold == happened,
-                "company {seed}: only foretold, only happened: {differ:#?}\n{question:?}"
+                "seed {seed}: (only predicted, only sent): {differ:#?}\n{question:?}"
             );
             calls += happened.iter().filter(|(.., words)| words.starts_with("Urgent chat for")).count();
             texts += happened.len();
         }
     }
-    assert!(calls > 40 && texts > 400, "too little was compared: {calls} calls among {texts} notices");
+    assert!(calls > 40 && texts > 400, "sample too small: {calls} calls among {texts} notices");
 }
 
 async fn foretold(store: &Store, settings: &NotificationSettings, question: Question<'_>) -> Heard {
@@ -206,7 +206,7 @@ pub async fn send_what_is_due(engine: &Engine) {
     }
 }
 
-/// As chat-api makes it.
+/// Builds the first message the way chat-api does.
 fn first_message(
     clock: &ManualClock,
     settings: &NotificationSettings,

@@ -1,4 +1,4 @@
-//! Counts how often each fault occurred, so that one that never happened is not mistaken for one survived.
+//! Counts each fault, so a run can't pass just because a fault never occurred.
 
 use std::ops::AddAssign;
 
@@ -18,13 +18,11 @@ pub struct Totals {
     pub capped: usize,
     pub told_together: usize,
     pub flagged: usize,
-    /// How often somebody waited for a whole day.
     pub days_waited: usize,
-    /// Texts to customers.
     pub followed: usize,
     pub mailed: usize,
     pub failed_alerts: usize,
-    /// Texts whose recipient had looked.
+    /// Texts canceled because the recipient viewed the chat.
     pub taken_back: usize,
 }
 

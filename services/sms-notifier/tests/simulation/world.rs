@@ -34,9 +34,9 @@ use crate::totals::Totals;
 
 pub use company::{LEFT_ALONE, Talk, Talks, with_hours};
 
-/// One in this many seeds simulates a company over several days.
+/// One in this many seeds simulates several days.
 const SEEDS_PER_COMPANY: u64 = 5;
-/// In one of this many seeds, the recipients have the app.
+/// One in this many seeds gives the recipients push devices.
 const SEEDS_PER_APP: u64 = 3;
 const ROUNDS_WITH_FAULTS: usize = 9;
 /// Rounds in which everything must settle once the faults are over.
@@ -71,13 +71,13 @@ pub struct World {
     pub cap: u32,
     pub settings: NotificationSettings,
     pub started: Vec<Chat>,
-    /// Empty unless `days_pass`.
+    /// Empty unless `is_multi_day`.
     pub talks: Talks,
     pub recipients: Vec<Recipient>,
-    /// Whether this seed simulates several days, with opening hours, answers and mails.
+    /// Whether this seed simulates several days, with business hours, replies, and emails.
     pub days_pass: bool,
     has_apps: bool,
-    /// Who looked at which chat, and when.
+    /// Who viewed which chat, and when.
     pub looks: Vec<(ConversationId, RecipientId, Timestamp)>,
     pub totals: Totals,
     highest: check::Highest,
@@ -205,7 +205,7 @@ impl World {
             && self.ended.is_empty()
     }
 
-    /// An event that the broker lost after it confirmed it is published again, later.
+    /// Events that the broker confirmed and then lost are eventually republished.
     async fn every_event_is_planned(&self) -> bool {
         for chat in &self.started {
             if !self.is_planned(chat).await {

@@ -11,12 +11,12 @@ use uuid::Uuid;
 
 use super::{Company, phone};
 
-/// Between two strangers of a flood.
+/// Time between chats in a flood.
 const STRANGERS_GAP: Duration = Duration::from_secs(10);
 
 impl Company {
     pub(super) async fn happen(&mut self, event: &str) {
-        let (who, words) = event.split_once(": ").expect("who does what, and in which words");
+        let (who, words) = event.split_once(": ").expect("line has the form `action: text`");
         match who.split(' ').collect::<Vec<_>>()[..] {
             [customer, "writes"] => self.write(customer, words).await,
             [customer, "leaves"] => self.leave(customer, words).await,
@@ -51,7 +51,7 @@ impl Company {
             }
             [person, "texts"] => self.text(person, SENDER, words).await,
             [person, "texts", number] => self.text(person, phone(number), words).await,
-            _ => panic!("nobody can do this here: {event}"),
+            _ => panic!("unknown action: {event}"),
         }
     }
 
@@ -59,7 +59,8 @@ impl Company {
         if let Some(chat) = self.chats.get(customer) {
             chat.write(words).await;
         } else {
-            // A numeric suffix tells namesakes apart in the script; Deskbell does not see it.
+            // A numeric suffix distinguishes customers with the same name in the script; Deskbell doesn't see
+            // it.
             let name = customer.trim_end_matches(char::is_numeric);
             let opening = Opening::saying(words);
             let opening = if name == "Somebody" { opening } else { opening.by(name) };
@@ -70,7 +71,7 @@ impl Company {
 
     async fn flood(&mut self, strangers: &str, words: &str, urgent: bool) {
         let begins = self.clock.now();
-        for number in 0..strangers.parse().expect("a number") {
+        for number in 0..strangers.parse().expect("valid count") {
             self.pass_until(begins.plus(STRANGERS_GAP * number)).await;
             let opening = Opening::saying(words);
             let opening = if urgent { opening.urgent() } else { opening };
@@ -86,8 +87,11 @@ impl Company {
             .await
             .into_iter()
             .find(|listed| listed["name"] == person)
-            .expect("they are listed");
-        let path = format!("/api/v1/notifications/recipients/{}", listed["id"].as_str().expect("with an id"));
+            .expect("recipient exists");
+        let path = format!(
+            "/api/v1/notifications/recipients/{}",
+            listed["id"].as_str().expect("recipient has an ID")
+        );
         let change =
             json!({ "email": format!("{person}@bright.example"), "email_when": when.replace(' ', "_") });
         admin.send(Method::PATCH, &path, Some(&change)).await.succeeded();
@@ -100,12 +104,12 @@ impl Company {
         }
     }
 
-    /// Answers through the link in the last text that names the customer.
+    /// Replies through the link in the last text that names the customer.
     async fn answer(&mut self, person: &str, customer: &str, words: &str) {
         let chat = &self.chats[customer];
         let told = self.deskbell.phone(phone(person));
         let text = told.iter().rev().find(|text| text.body.contains(customer));
-        let link = ChatLink::find(&text.expect("they were told of the customer").body);
+        let link = ChatLink::find(&text.expect("recipient was texted about the customer").body);
         let opened = match self.browsers.get(person) {
             Some(browser) => browser.open_another(&link).await,
             None => ChatLink::open(&link).await,
@@ -123,7 +127,7 @@ impl Company {
     }
 
     async fn text(&mut self, person: &str, to: &str, words: &str) {
-        // Texts are ordered by the time they arrive, and this clock stands still within a minute.
+        // Texts are ordered by arrival time, and the clock doesn't advance within a script minute.
         if self.last_text_at == self.clock.now() {
             self.clock.advance(Duration::from_micros(1));
         }
@@ -134,7 +138,7 @@ impl Company {
             Some(to.to_owned()),
         );
         let text = NewInbound { from, to, body: words.to_owned(), ..NewInbound::default() };
-        self.deskbell.twilio.receive(text).await.expect("the stand-in takes it");
+        self.deskbell.twilio.receive(text).await.expect("simulator accepts the text");
     }
 
     /// Blocks or unblocks the customer's website chat, or their number if they have none.

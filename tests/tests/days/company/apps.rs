@@ -1,4 +1,4 @@
-//! What people do in the app, and the alerts that it shows.
+//! Script actions in the mobile app, and the push notifications it shows.
 
 use std::collections::BTreeMap;
 
@@ -11,9 +11,13 @@ use uuid::Uuid;
 use super::{Company, PEOPLE, phone};
 
 impl Company {
-    /// `wish` is like "text after 60".
+    /// `preference` is like "text after 60".
     pub async fn install(&mut self, person: &str, wish: &str) {
-        let seconds = wish.rsplit(' ').next().and_then(|seconds| seconds.parse().ok()).expect("a number");
+        let seconds = wish
+            .rsplit(' ')
+            .next()
+            .and_then(|seconds| seconds.parse().ok())
+            .expect("valid number of seconds");
         let app = App::install(&self.deskbell, person, phone(person), seconds).await;
         self.apps.insert(person.to_owned(), (app, 0));
     }
@@ -35,7 +39,7 @@ impl Company {
     }
 
     pub(super) async fn log_out(&mut self, person: &str) {
-        let (app, _) = self.apps.remove(person).expect("they have the app");
+        let (app, _) = self.apps.remove(person).expect("app is installed");
         app.user.send(Method::DELETE, "/api/v1/session", None).await.succeeded();
     }
 
@@ -51,7 +55,7 @@ impl Company {
                     .map(|part| push.content["notification"][part].as_str().unwrap_or_default());
                 shown.entry(format!("{title} | {body}")).or_default().push(name);
                 if let Some(chat) = push.content["deskbell"]["chat"].as_str().filter(|_| looks) {
-                    app.look_at(chat.parse().expect("an id"), None).await;
+                    app.look_at(chat.parse().expect("valid chat ID"), None).await;
                 }
             }
         }

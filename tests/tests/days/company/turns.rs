@@ -1,4 +1,4 @@
-//! Taking turns, and the calls that ring.
+//! Script actions for on-call rotations and phone calls.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +10,8 @@ use uuid::Uuid;
 use super::{Company, PEOPLE, phone};
 
 impl Company {
-    /// `names` is like "Mia, Leo", or "nobody". Turns change daily at 8, and emergencies are called after 3 minutes.
+    /// `names` is like "Mia, Leo", or "nobody". Shifts change daily at 8 AM, and urgent chats trigger a call
+    /// after 3 minutes.
     pub(super) async fn set_turns(&self, names: &str) {
         let mut members = Vec::new();
         for name in names.split(", ").filter(|name| *name != "nobody") {
@@ -27,7 +28,7 @@ impl Company {
 
     /// `when` is like "until 20:00" or "from 18:00 until 20:00".
     pub(super) async fn stand_in(&self, person: &str, other: &str, when: &str) {
-        let (from, until) = when.split_once("until ").expect("it has an end");
+        let (from, until) = when.split_once("until ").expect("shift has an end time");
         let (from, until) = (from.trim().strip_prefix("from ").map(|from| self.at(from)), self.at(until));
         let absence = json!({ "recipient_id": self.id_of(other).await, "instead_id": self.id_of(person).await, "from": from, "until": until });
         self.deskbell.admin().await.post("/api/v1/absences", &absence).await;
@@ -37,7 +38,7 @@ impl Company {
     pub(super) async fn pick_up(&self, person: &str, how: &str) {
         let call = self.deskbell.twilio.calls().into_iter().rfind(|call| call.to == phone(person));
         let how = how.parse().map_or(PickUp::Voicemail, PickUp::Press);
-        self.deskbell.twilio.pick_up(&call.expect("their phone rings").sid, how).await;
+        self.deskbell.twilio.pick_up(&call.expect("recipient was called").sid, how).await;
     }
 
     pub(super) fn tell_of_calls(&mut self) {
@@ -60,6 +61,6 @@ impl Company {
 
     async fn id_of(&self, name: &str) -> Value {
         let listed = self.deskbell.admin().await.recipients().await;
-        listed.into_iter().find(|person| person["name"] == name).expect("they are on the list")["id"].take()
+        listed.into_iter().find(|person| person["name"] == name).expect("recipient exists")["id"].take()
     }
 }

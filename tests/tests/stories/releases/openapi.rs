@@ -1,4 +1,4 @@
-//! Finds what would break a program that was written against an older OpenAPI document.
+//! Finds breaking changes between two OpenAPI documents.
 
 use std::collections::BTreeSet;
 
@@ -13,7 +13,8 @@ enum Side {
     Response,
 }
 
-/// A schema with its references and combinations resolved. Alternatives count as one with all their fields and values.
+/// A schema with references and combinators resolved. Alternatives are merged into the union of their fields
+/// and values.
 #[derive(Default)]
 struct Shape {
     types: BTreeSet<String>,
@@ -62,7 +63,8 @@ impl Comparison<'_> {
 
     fn schema(&mut self, at: &str, side: Side, was: &Value, is: &Value, depth: usize) {
         let (was, is) = (Shape::of(self.old, was), Shape::of(self.new, is));
-        // The server has to take what it took, and to give what it gave. It may give new values of an enum.
+        // The server must still accept old requests and return the old response fields. New enum values are
+        // allowed.
         let (sent, accepted) = if side == Side::Request { (&was, &is) } else { (&is, &was) };
         if !accepted.types.is_empty() {
             self.breaks.extend(
@@ -102,11 +104,7 @@ impl Shape {
 
     fn add(&mut self, document: &Value, schema: &Value, always: bool) {
         if let Some(pointer) = schema["$ref"].as_str() {
-            return self.add(
-                document,
-                document.pointer(&pointer[1..]).expect("it refers to something"),
-                always,
-            );
+            return self.add(document, document.pointer(&pointer[1..]).expect("reference resolves"), always);
         }
         self.types.extend(words(&schema["type"]));
         self.values.extend(words(&schema["enum"]));
@@ -129,7 +127,7 @@ impl Shape {
     }
 }
 
-/// As the schema of one object.
+/// Converts an operation's parameters to one object schema.
 fn parameters(call: &Value) -> Value {
     let all = || call["parameters"].as_array().into_iter().flatten();
     let name = |parameter: &Value| parameter["name"].as_str().unwrap_or_default().to_owned();
@@ -143,7 +141,7 @@ fn entries(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
     object.as_object().into_iter().flatten()
 }
 
-/// Of one word, or of a list.
+/// Accepts a single string or an array of strings.
 fn words(value: &Value) -> impl Iterator<Item = String> {
     let values = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
     values.iter().filter_map(Value::as_str).map(str::to_owned)

@@ -16,7 +16,7 @@ use crate::providers::{Provider as _, ReceivedSms};
 /// 10 pages of 1,000. For a Messaging Service the list includes outbound messages.
 const PAGES_MAX: usize = 10;
 const PAGE_SIZE: u16 = 1_000;
-/// Added to Twilio's dates, which are truncated to the second: an answer must not seem older than its notice.
+/// Added to Twilio's timestamps, which are truncated to the second, so a reply never predates its notice.
 const CUT_OFF: Duration = Duration::from_millis(900);
 
 /// Webhooks carry no timestamp.
@@ -32,7 +32,7 @@ pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestam
     }
 }
 
-/// Twilio treats "Yes" as START, but from a recipient who gets texts it is an answer to a customer.
+/// Twilio treats "Yes" as START, but from a recipient who hasn't opted out it's a reply to a customer.
 fn wish(word: OptOutType, body: &str) -> SmsWish {
     match word {
         OptOutType::Stop => SmsWish::Stop,
@@ -65,7 +65,7 @@ impl Twilio {
     }
 }
 
-/// Keeps the messages sent to us since then, oldest first.
+/// Returns the messages sent to our numbers from `since` on, oldest first.
 pub(super) fn received(
     sender: &Sender,
     chat_numbers: &[String],
@@ -116,7 +116,7 @@ fn from_list(message: Message) -> Option<ReceivedSms> {
         to: message.to?,
         wish: opt_out_word(&body).map(|word| wish(word, &body)),
         body,
-        // The list does not say what they are. Anything but a photo then "did not arrive".
+        // The list omits media types, so assume photos. Other types will show as missing.
         media: vec![Some(FileKind::Photo); FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
         received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(CUT_OFF),
     })

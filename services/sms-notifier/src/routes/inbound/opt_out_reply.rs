@@ -20,7 +20,7 @@ pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
     }
 }
 
-/// Prefixes the company's name, as in all our texts.
+/// Prefixes the business name, as in all our texts.
 pub(super) fn text(company: &str, words: &str) -> String {
     let [name, _] = wording::as_sent(company);
     if name.is_empty() { words.to_owned() } else { format!("{name}: {words}") }

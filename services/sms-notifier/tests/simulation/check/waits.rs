@@ -1,4 +1,4 @@
-//! Checks who is notified of a wait, and when nobody may be.
+//! Checks notices about waiting customers, and quiet hours.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -10,14 +10,14 @@ use deskbell_domain::{DeliveryId, Timestamp};
 
 use crate::world::{LEFT_ALONE, Talk, World};
 
-/// A text may be on its way when an answer is written.
+/// A text may already be in flight when someone replies.
 const UNDER_WAY: Duration = Duration::from_secs(5);
 
 /// Start times of each delivery's own texts.
 pub type Texts = HashMap<DeliveryId, Vec<Timestamp>>;
 
-/// A day-long wait is reported to every recipient, with a reminder if it is the conversation's first. No notice
-/// follows an answer.
+/// Every recipient is notified of a day-long wait, and reminded if it's the conversation's first. No notice
+/// follows a reply.
 pub fn looked_after(
     world: &World,
     talk: &Talk,
@@ -42,7 +42,7 @@ pub fn looked_after(
         for (number, (since, until)) in talk.waits.iter().enumerate() {
             // For later waits, the first notice goes only to the recipient in the conversation.
             let least = if number == 0 { 2 } else { 1 };
-            let until = until.expect("all waits are over in the end");
+            let until = until.expect("every wait has ended");
             let times = told.iter().filter(|at| **at >= *since && **at <= until).count();
             if until.since(*since) >= LEFT_ALONE && times < least {
                 return Err(format!("{} was told {times} times of who waited since {since}", recipient.name));
@@ -63,7 +63,7 @@ pub fn looked_after(
     Ok(())
 }
 
-/// During quiet hours a phone rings only for an emergency, or in the middle of a conversation.
+/// During quiet hours, only urgent chats and active conversations may notify a recipient.
 pub fn sleeps_well(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
     let may_ring = delivery.kind.is_urgent()
         || delivery.is_to_customer()

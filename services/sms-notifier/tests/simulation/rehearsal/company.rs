@@ -1,4 +1,4 @@
-//! Makes up a company: its hours, people, absences, groups and steps.
+//! Generates a random business: hours, recipients, time off, groups, and escalation steps.
 
 use std::sync::Mutex;
 use std::time::Duration;

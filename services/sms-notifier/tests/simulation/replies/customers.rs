@@ -22,7 +22,7 @@ impl System {
         self.store.messages(id, 0, 100).await.unwrap().messages
     }
 
-    /// Writes in the widget, types the customer's number without proving it, and leaves.
+    /// Sends a widget message with the customer's unverified phone number, then leaves the page.
     pub async fn write(&mut self, customer: usize, body: &str) {
         let token = TokenHash::from_bytes([1; 32]);
         match self.chat_of(customer) {

@@ -1,4 +1,5 @@
-//! The three rules, stated in terms of what people wrote and what arrived on their phones.
+//! Reference model for three rules: (1) a reply reaches only the intended customer; (2) each customer has one
+//! thread, which notifies staff and keeps texts out of the widget; (3) no reply fails silently.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +20,8 @@ const URGENT_FOR_S: u64 = 12 * 3_600;
 #[derive(Default)]
 struct Teammate {
     last_text: String,
-    /// Who the last text and everything since were about. `None` is anything but one named customer.
+    /// The customers named in the last text and any notices since. `None` is a notice that didn't name
+    /// exactly one.
     subjects: BTreeSet<Option<usize>>,
     heard_of: BTreeSet<usize>,
     call: Option<AttemptId>,
@@ -34,7 +36,7 @@ struct Customer {
     has_unanswered_text: bool,
     /// Whether staff have yet to be notified after the last message.
     is_unnoticed: bool,
-    /// What the widget must never show.
+    /// Messages that the widget must never show.
     private: Vec<String>,
     replies: Vec<String>,
     /// Replies by text that have neither arrived nor been reported as undelivered.

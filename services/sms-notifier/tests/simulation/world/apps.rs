@@ -1,4 +1,4 @@
-//! Recipients who have the app, and sometimes look at a chat.
+//! Recipients who have a push device and sometimes view a chat.
 
 use std::time::Duration;
 
@@ -24,7 +24,7 @@ impl World {
                     .await;
             let (clock, text_after_s) =
                 (&*self.clock, [0, 30, 60, 300][usize::try_from(self.draw(4)).unwrap()]);
-            // Twice, because a new link resets the choice.
+            // Edit twice, because linking a user resets `text_after_s`.
             let edit = |person: &mut Recipient| {
                 (person.user_id, person.text_after_s) = (Some(user), text_after_s);
                 AuditEntry::new(clock, "owner", "recipient.update")

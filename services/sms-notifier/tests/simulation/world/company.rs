@@ -1,4 +1,4 @@
-//! A company over several days: opening and quiet hours, further messages, answers and reminders.
+//! Simulates several days: business hours, quiet hours, follow-up messages, replies, and reminders.
 
 use std::collections::HashMap;
 use std::time::Duration;
@@ -46,7 +46,7 @@ pub fn with_hours(settings: NotificationSettings) -> NotificationSettings {
 }
 
 impl World {
-    /// Maybe writes a message or an answer, and sometimes skips hours.
+    /// Randomly adds a visitor message or a reply, and sometimes skips ahead a few hours.
     pub(super) async fn live(&mut self) {
         match self.draw(4) {
             0 => self.write_again().await,
@@ -116,13 +116,13 @@ impl World {
         let plan = |waiting: &_| look_at(waiting, &self.settings, clock, now);
         let lease_until = now.plus(Duration::from_secs(30));
         let raised = self.store.look_at_waits(now, lease_until, 100, &plan).await.unwrap();
-        // Some processes die before they hand their events over.
+        // Sometimes the process dies before passing its events to the relay.
         if self.draw(4) > 0 {
             self.handed_over.extend(raised);
         }
     }
 
-    /// No customer is on the website, so every answer is sent on to them.
+    /// No customer is on the website, so every reply is sent by text or email.
     pub(super) async fn reach_customers(&self) {
         let (store, clock) = (&self.store, &*self.clock);
         for id in store.unseen_answers_due(clock.now(), 100).await.unwrap() {
@@ -133,7 +133,7 @@ impl World {
         }
     }
 
-    /// Claims whatever is due, as fast as the sender may send.
+    /// Claims all due notices as fast as the rate limit allows.
     pub(super) async fn claim_all(&mut self) {
         for engine in [&self.engine, &self.mail_engine, &self.push_engine] {
             loop {
@@ -145,7 +145,7 @@ impl World {
         }
     }
 
-    /// Idles for `LEFT_ALONE`, then closes all conversations.
+    /// Idles for `IDLE_PERIOD`, then closes all conversations.
     pub(super) async fn leave_alone(&mut self) -> Result<(), String> {
         let end = self.clock.now().plus(LEFT_ALONE);
         while self.clock.now() < end {

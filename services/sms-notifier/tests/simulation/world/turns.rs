@@ -68,7 +68,7 @@ impl World {
             let waits = vec![(clock.now(), None)];
             self.talks.insert(conversation_id, Talk { token_hash, messages: 1, waits });
         }
-        // Some processes die before they hand their event over.
+        // Sometimes the process dies before passing its event to the relay.
         if self.draw(4) > 0 {
             let payload = (event.encode)(1);
             self.handed_over.push(OutboxEvent { id: event_id, name: event.name.to_owned(), payload });
@@ -110,7 +110,7 @@ impl World {
         self.totals.strangers += 1;
     }
 
-    /// Empties the queue. Events that only the broker had are lost for good.
+    /// Empties the queue. Events that only the broker had are permanently lost.
     pub(super) async fn lose_disk(&mut self) {
         self.broker.lose_disk();
         self.totals.lost_disks += 1;
