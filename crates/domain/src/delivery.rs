@@ -1,18 +1,19 @@
-//! The state machine of a delivery, as pure functions.
+//! The delivery state machine, as pure functions.
 //!
 //! ```text
-//! ready ── cap reserved, attempt committed ──► sending      ─cap reached, or one of many─► ready (later, with the others)
-//!       ─settled meanwhile─► suppressed      ─too old─► failed
-//! sending ─201─► accepted      ─429, or no byte was sent─► ready (backoff, cap given back)
-//!         ─4xx─► failed        ─5xx, timeout, reset, crash─► ambiguous (cap kept)
-//! ambiguous ─callback of the attempt, or found in the provider's list─► accepted
-//!           ─not seen within the window, the list having answered─► ready (possible duplicate) or unknown
-//! accepted → sent → delivered | undelivered | failed      ─no word for minutes─► asked for, a few times
-//!                              └─a passing failure of the carrier─► ready (once more, after the code's pause)
+//! ready ── budget reserved, attempt committed ──► sending   ─cap reached or throttled─► ready (bundled)
+//!       ─no longer needed─► suppressed      ─expired─► failed
+//! sending ─201─► accepted      ─429, or nothing sent─► ready (backoff, budget refunded)
+//!         ─4xx─► failed        ─5xx, timeout, reset, crash─► ambiguous (no refund)
+//! ambiguous ─status callback, or found in the provider's log─► accepted
+//!           ─confirmed missing after the window─► ready (possible duplicate) or unknown
+//! accepted → sent → delivered | undelivered | failed      ─no callback for minutes─► polled a few times
+//!                              └─transient carrier failure─► ready (one retry, delay depends on the code)
 //! ```
 //!
-//! Two invariants: a status never goes backwards, and a request with an unknown outcome is never blindly retried,
-//! because the provider has no idempotency key (Twilio, error 20500: "SMS POSTs are not idempotent").
+//! Two invariants: a status never goes backward, and a request with an unknown outcome is never blindly
+//! retried, because the provider has no idempotency key (Twilio, error 20500: "SMS POSTs are not
+//! idempotent").
 
 mod backoff;
 mod claim;
@@ -44,7 +45,7 @@ use crate::time::Timestamp;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
     pub state: DeliveryState,
-    /// Attempts made so far, the one in flight included.
+    /// Attempts so far, including any in flight.
     pub attempts: u32,
     /// Whether another message for the same notice may have gone out before.
     pub resend: Option<Resend>,
@@ -62,7 +63,7 @@ pub struct DeliveryPolicy {
     pub reconcile_window: Duration,
     /// Whether an attempt that was not found is sent again and marked as a possible duplicate.
     pub resend_when_unresolved: bool,
-    /// A notice older than this is not worth sending any more.
+    /// Notices older than this expire unsent.
     pub expire_after: Duration,
     pub backoff: Backoff,
     /// How long a circuit stays open after a configuration error.
@@ -92,21 +93,21 @@ impl DeliveryPolicy {
     }
 }
 
-/// What was learned about an attempt.
+/// New information about an attempt.
 #[derive(Clone, Debug)]
 pub enum Update {
-    /// Its request has ended.
+    /// The send request finished.
     Ended(SendOutcome, Jitter),
-    /// The provider has told its status, by callback or when asked.
+    /// The provider reported a status, by callback or polling.
     Reported(StatusReport),
-    /// Its lease has expired while its request was in flight.
+    /// The lease expired while the request was in flight.
     Interrupted,
-    /// It was looked for in the provider's list.
+    /// The provider's message log was searched for the attempt.
     LookedUp { lookup: Lookup, started_at: Timestamp },
 }
 
 impl Update {
-    /// `None` if the delivery stays as it is. `is_latest` is whether the attempt is the delivery's latest.
+    /// Returns `None` if the delivery is unchanged. `is_latest` is false if a newer attempt exists.
     pub fn transition(
         &self,
         progress: &Progress,
@@ -130,7 +131,7 @@ impl Update {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transition {
     pub state: DeliveryState,
-    /// When a worker must process it again.
+    /// When a worker must next process the delivery.
     pub next_at: Option<Timestamp>,
     /// The new due time, if the notice is postponed.
     pub due_at: Option<Timestamp>,

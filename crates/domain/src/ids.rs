@@ -1,4 +1,4 @@
-//! Typed ids over UUIDv7 (RFC 9562): they sort by creation time and cannot be mixed up.
+//! Typed UUIDv7 IDs (RFC 9562), which sort by creation time and can't be mixed up.
 
 use std::fmt;
 use std::str::FromStr;
@@ -27,7 +27,7 @@ macro_rules! ids {
                 Self(Uuid::new_v7(uuid::Timestamp::from_unix(NoContext, millis / 1_000, nanos)))
             }
 
-            /// The lowest id that can be minted at an instant: a lower bound for finding newer ids.
+            /// The lowest ID that can be minted at `instant`: a lower bound for finding newer IDs.
             pub fn lowest_at(instant: Timestamp) -> Self {
                 Self(uuid::Builder::from_unix_timestamp_millis(instant.as_unix_millis(), &[0; 10]).into_uuid())
             }
@@ -36,7 +36,7 @@ macro_rules! ids {
                 Self(uuid)
             }
 
-            /// To the millisecond; `None` if the UUID's version has no timestamp.
+            /// The creation time, to the millisecond; `None` if the UUID version has no timestamp.
             pub fn minted_at(self) -> Option<Timestamp> {
                 let (seconds, nanos) = self.0.get_timestamp()?.to_unix();
                 let micros = i64::try_from(seconds).ok()?.checked_mul(1_000_000)?;

@@ -1,4 +1,4 @@
-//! Stable names: how a value of an enum is written in the database, in JSON and in settings.
+//! Stable string names for enum variants, used in the database, JSON, and settings.
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("expected one of {0}")]

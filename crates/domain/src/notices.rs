@@ -1,4 +1,4 @@
-//! Who is told what, when, and in which words.
+//! Notification rules: recipients, timing, channels, and message templates.
 
 pub mod budget;
 pub mod bundling;

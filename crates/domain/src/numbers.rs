@@ -1,4 +1,5 @@
-//! What the page Numbers counts. There are no averages: one chat that waited over a weekend would spoil them.
+//! Metrics for the Reports page. There are no averages, since one chat that waited over a weekend would skew
+//! them.
 
 use std::ops::RangeInclusive;
 use std::time::Duration;
@@ -10,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::conversations::rating::Rating;
 use crate::time::Timestamp;
 
-/// From then on, a chat without an answer counts as [`Waited::Never`].
+/// After this long, a chat with no reply counts as [`WaitBucket::Never`].
 pub const UNANSWERED_AFTER: Duration = Duration::from_secs(3_600);
 pub const HOURS_IN_CELL: u8 = 3;
 pub const CELLS_IN_DAY: u8 = 24 / HOURS_IN_CELL;
@@ -44,7 +45,7 @@ crate::stable_names!(Waited {
 });
 
 impl Waited {
-    /// Its longest wait, in seconds.
+    /// The bucket's longest wait, in seconds.
     pub const fn up_to_s(self) -> Option<u32> {
         match self {
             Self::Minute => Some(60),
@@ -86,35 +87,35 @@ crate::stable_names!(Step {
     Answered = "answered",
 });
 
-/// Whole days of the company, both included.
+/// An inclusive range of days in the business's time zone.
 #[derive(Clone, Debug)]
 pub struct Period {
     pub from: Date,
     pub to: Date,
-    /// Its first second since 1970, and the first after it.
+    /// The start (inclusive) and end (exclusive) in Unix seconds.
     pub seconds: (i64, i64),
     zone: TimeZone,
 }
 
 impl Period {
-    /// `None` unless they are in order, and of this century.
+    /// Returns `None` unless the dates are in order and in this century.
     pub fn new(from: Date, to: Date, zone: TimeZone) -> Option<Self> {
         let midnight = |day: Date| Some(zone.to_timestamp(day.to_datetime(Time::MIN)).ok()?.as_second());
         let seconds = (midnight(from)?, midnight(to.tomorrow().ok()?)?);
         (from <= to && from.year() >= 2000 && to.year() < 2100).then_some(Self { from, to, seconds, zone })
     }
 
-    /// Today is the last of them.
+    /// The last `days` days, including today.
     pub fn last_days(days: u16, zone: TimeZone, now: Timestamp) -> Option<Self> {
         let today =
             jiff::Timestamp::from_microsecond(now.as_micros()).ok()?.to_zoned_datetime(zone.clone()).date();
         Self::new(today.checked_sub(jiff::Span::new().try_days(i64::from(days) - 1).ok()?).ok()?, today, zone)
     }
 
-    /// The clock's offsets from UTC in seconds, each with the second before which it holds.
+    /// The period's UTC offsets in seconds, each with the Unix time at which it ends.
     pub fn offsets(&self) -> Vec<(i32, i64)> {
         let (first, end) = self.seconds;
-        let first = jiff::Timestamp::from_second(first).expect("it was made from one");
+        let first = jiff::Timestamp::from_second(first).expect("period start is a valid timestamp");
         let (mut offsets, mut offset) = (Vec::new(), self.zone.to_offset(first));
         for change in self.zone.following(first).take_while(|change| change.timestamp().as_second() < end) {
             offsets.push((offset.seconds(), change.timestamp().as_second()));
@@ -125,20 +126,20 @@ impl Period {
     }
 }
 
-/// The chats behind a number. Blocked and imported ones are never among them.
+/// Selects the chats in a report. Blocked and imported chats are always excluded.
 #[derive(Clone, Debug)]
 pub struct Counted {
-    /// When they began.
+    /// When the chats started.
     pub period: Period,
     pub now: Timestamp,
-    /// Empty is all.
+    /// Empty matches all chats.
     pub waited: Vec<Waited>,
-    /// Three hours of the week, counted from Monday at midnight.
+    /// The index of a three-hour slot in the week, starting Monday at midnight.
     pub cell: Option<u8>,
     pub steps: RangeInclusive<Step>,
-    /// An address without `?` and `#`.
+    /// A page URL without its query or fragment.
     pub page: Option<String>,
-    /// Empty is all, rated or not.
+    /// Empty matches all chats, rated or not.
     pub ratings: Vec<Rating>,
 }
 

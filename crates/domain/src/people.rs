@@ -1,4 +1,4 @@
-//! Users log in to the panel; recipients are told by phone or mail. One person can be both.
+//! Users log in to the admin panel; recipients are notified by phone or email. One person can be both.
 
 pub mod absence;
 pub mod device;

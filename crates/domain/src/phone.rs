@@ -31,8 +31,8 @@ const E164_MIN_DIGITS: usize = 7;
 
 /// A full, valid number in E.164 form, such as `+14155552671`.
 ///
-/// Serialises in full, for storing and dialling. `Debug` and [`PhoneNumber::masked`] hide the subscriber's
-/// digits, for logs. There is no `Display`, so that callers have to choose between the two.
+/// Serializes in full, for storage and dialing. `Debug` and [`PhoneNumber::masked`] hide the subscriber's
+/// digits for logs. There is no `Display`, so callers must choose one or the other.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct PhoneNumber(String);
@@ -56,9 +56,9 @@ pub enum PhoneError {
 }
 
 impl PhoneNumber {
-    /// Reads a number as people write and paste it: `(415) 555-2671`, `+44 20 7183 8750`, `0030 …`, `٠٥٠ ١٢٣ ٤٥٦٧`.
+    /// Parses a typed or pasted number: `(415) 555-2671`, `+44 20 7183 8750`, `0030 …`, `٠٥٠ ١٢٣ ٤٥٦٧`.
     ///
-    /// A number without international prefix is read as one of `default_country`.
+    /// Numbers without an international prefix are assumed to be in `default_country`.
     pub fn parse(raw: &str, default_country: Country) -> Result<Self, PhoneError> {
         let typed = plain_digits(raw);
         let typed = typed.trim();
@@ -101,7 +101,7 @@ impl PhoneNumber {
         &self.0
     }
 
-    /// The number as people of its own country write it: `(415) 555-2671`.
+    /// The national format: `(415) 555-2671`.
     pub fn national(&self) -> String {
         match phonenumber::parse(None, &self.0) {
             Ok(number) => number.format().mode(Mode::National).to_string(),
@@ -109,7 +109,7 @@ impl PhoneNumber {
         }
     }
 
-    /// `+1 415 555 2671`, which a spreadsheet takes neither for a number nor for a sum.
+    /// Formats as `+1 415 555 2671`, which spreadsheets don't parse as a number or formula.
     pub fn spaced(&self) -> String {
         let written = phonenumber::parse(None, &self.0)
             .map(|number| number.format().mode(Mode::International).to_string());
@@ -123,7 +123,7 @@ impl PhoneNumber {
         }
     }
 
-    /// The number as somebody in that country dials it.
+    /// Formats the number for dialing from `country`.
     pub fn written_in(&self, country: Country) -> String {
         if self.country() == Some(country) { self.national() } else { self.0.clone() }
     }
@@ -150,8 +150,8 @@ impl PhoneNumber {
 
 /// Ignores the default country if the number has an international prefix.
 ///
-/// Given a country, the library strips that country's national prefix from numbers of any other, too: in the United
-/// States `+49 1512 3456789` would lose its `1` and become the number of somebody else.
+/// Given a country, the library strips its national prefix even from foreign numbers: in the US, `+49 1512
+/// 3456789` would lose its `1` and become someone else's number.
 fn read(typed: &str, default_country: Country) -> Result<phonenumber::PhoneNumber, phonenumber::ParseError> {
     let digits: String = typed.chars().filter(char::is_ascii_digit).collect();
     if typed.contains('+') {

@@ -1,7 +1,7 @@
-//! Forwards answers that a customer has not seen on the website by text or mail: when, where to, and how many.
+//! Texts or emails replies that a customer hasn't seen on the website: timing, destination, and limits.
 //!
-//! Only text written by the company is sent, so that the form cannot be used for spam. If the answer cannot be
-//! delivered, the company is told to call.
+//! Only text written by the business is sent, so the form can't be used for spam. If a reply can't be
+//! delivered, staff are asked to call.
 
 mod checks;
 mod forecast;

@@ -1,4 +1,5 @@
-//! Who is told of a chat, and who gets it. Until somebody makes a group, everybody is told at once.
+//! Decides who is notified of a chat and who it's assigned to. With no groups, everyone is notified
+//! immediately.
 
 pub mod duty;
 mod group;
@@ -19,7 +20,7 @@ use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
 const GROUPS_MAX: usize = 10;
-/// The minutes at which an emergency rings anyway.
+/// Escalation steps coincide with an urgent chat's first notice and repeats.
 const STEP_MINUTES: [u8; 4] = [0, 3, 10, 30];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,18 +81,18 @@ impl Routing {
         *self == Self::default()
     }
 
-    /// A chat without a group, or of one that is gone, belongs to the first.
+    /// Falls back to the first group if the chat has none or its group was deleted.
     pub fn group(&self, id: Option<GroupId>) -> Option<&Group> {
         self.groups.iter().find(|group| Some(group.id) == id).or(self.groups.first())
     }
 
-    /// Whether somebody is in a group, but not in this one.
+    /// Whether `person` is in some group, but not this one.
     pub fn is_of_other_groups(&self, person: RecipientId, group: Option<GroupId>) -> bool {
         let has_them = |group: &Group| group.members.contains(&person);
         self.groups.iter().any(has_them) && !self.group(group).is_some_and(has_them)
     }
 
-    /// The group of a new chat: by its page, or else by its words.
+    /// Picks a new chat's group by page, then by keyword.
     pub fn group_for(&self, page_url: Option<&str>, message: &str) -> Option<&Group> {
         let page = page_url.filter(|_| self.groups.len() > 1).and_then(|url| url.parse().ok());
         let by_page = self.groups.iter().find(|group| page.as_ref().is_some_and(|page| group.has_page(page)));
@@ -100,7 +101,8 @@ impl Routing {
             .or(self.groups.first())
     }
 
-    /// Keeps the same people on call where only the members differ from `before`, which had these `recipients`.
+    /// Keeps the same people on call when only a group's members changed. `before` and `recipients` are the
+    /// old state.
     pub fn keep_current_shifts(
         &mut self,
         before: &NotificationSettings,
@@ -116,7 +118,7 @@ impl Routing {
         }
     }
 
-    /// Checks what an admin has typed, and tidies it.
+    /// Validates and normalizes admin input.
     pub fn checked(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
         require(self.groups.len() <= GROUPS_MAX, "/groups", "have 10 groups or fewer")?;
         let mut known = (HashSet::new(), HashSet::new());

@@ -29,11 +29,11 @@ const LIST_PRICE: Amount = Amount::from_millionths(8_300);
 /// Unknown fields are ignored, because another release may have stored the document.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct NotificationSettings {
-    /// Whether anybody is texted at all.
+    /// The main on/off switch for notifications.
     pub enabled: bool,
-    /// Every text begins with it.
+    /// The prefix of every text.
     pub business_name: String,
-    /// `None` falls back to the zone of the opening hours, then to that of the country.
+    /// `None` falls back to the business hours' time zone, then the country's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub time_zone: Option<NamedTimeZone>,
     /// For phone numbers without a country code; `None` uses the installation's default.
@@ -44,28 +44,28 @@ pub struct NotificationSettings {
     /// How long a customer's reply may stay unread before recipients are notified.
     #[serde(default = "customer_reply_after_s")]
     pub customer_reply_after_s: u32,
-    /// How long a customer may wait for an answer before the first reminder.
+    /// How long a customer may wait for a reply before the first reminder.
     pub unassigned_after_s: u32,
-    /// Stored only if the owner has changed them, so that everyone else gets a new release's defaults.
+    /// Stored only if customized, so other installations pick up new defaults on upgrade.
     #[serde(default, skip_serializing_if = "UrgentWords::is_default")]
     pub urgent_words: UrgentWords,
     #[serde(default)]
     pub other_scripts: OtherScripts,
     pub visitor_may_mark_urgent: bool,
-    /// Urgent notices ignore them.
+    /// Ignored by urgent notices.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub quiet_hours: Option<QuietHours>,
     /// `None` means always open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub opening_hours: Option<OpeningHours>,
-    /// Per day in the company's time zone.
+    /// Per day in the business's time zone.
     pub daily_cap_segments: u32,
     #[serde(default)]
     pub customer_texts: CustomerTexts,
-    /// Whether customers who cannot be texted get the answer by mail.
+    /// Whether to email replies to customers who can't be texted.
     #[serde(default = "on")]
     pub mail_customers: bool,
-    /// Whether somebody who texts the company is told "We have it".
+    /// Whether customers who text the business get an automatic acknowledgment.
     #[serde(default = "on")]
     pub acknowledge_texts: bool,
     /// `None` hides costs.
@@ -197,7 +197,7 @@ mod tests {
         assert_eq!(read, NotificationSettings::default());
         stored["price_per_segment"] = serde_json::Value::Null;
         let read: NotificationSettings = serde_json::from_value(stored).unwrap();
-        assert_eq!(read.price_per_segment, None, "the owner does not want costs shown");
+        assert_eq!(read.price_per_segment, None, "explicit null hides costs");
     }
 
     #[test]

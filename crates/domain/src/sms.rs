@@ -1,4 +1,4 @@
-//! The telephone network's rules for a text: character sets and segments (3GPP TS 23.038).
+//! SMS encoding rules: character sets and segments (3GPP TS 23.038).
 
 pub(crate) mod direction;
 pub mod gsm7;

@@ -1,7 +1,8 @@
-//! How the domain's values are stored, so that Diesel reads and writes them without wrappers.
+//! Diesel mappings, so domain types can be read and written without wrappers.
 //!
-//! PostgreSQL stores ids, timestamps and documents as `uuid`, `timestamptz` and `jsonb`; SQLite as 16 bytes,
-//! microseconds and text. Enums are text in both. A value that cannot be decoded is an error, never a default.
+//! PostgreSQL stores IDs, timestamps, and documents as `uuid`, `timestamptz`, and `jsonb`; SQLite as 16
+//! bytes, microseconds, and text. Enums are text in both. A value that can't be decoded is an error, never a
+//! default.
 
 use std::io::Write as _;
 

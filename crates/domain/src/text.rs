@@ -1,4 +1,4 @@
-//! Cleaning and comparing what people type.
+//! Cleanup and comparison of user input.
 
 pub(crate) mod simplify;
 pub mod typed;

@@ -61,8 +61,8 @@ impl Timestamp {
         self > now.plus(CLOCK_SKEW_MAX)
     }
 
-    /// Returns `now` for a stored instant that is more than `most` ahead, which means that the clock has since
-    /// been set back.
+    /// Returns `now` if this stored time is more than `max_ahead` in the future, which means the clock was
+    /// set back.
     #[must_use]
     pub fn within(self, most: Duration, now: Self) -> Self {
         if self > now.plus(most) { now } else { self }
@@ -125,7 +125,7 @@ impl Clock for SystemClock {
     }
 }
 
-/// A clock that stands still until it is moved.
+/// A test clock that only moves when advanced or set.
 #[derive(Debug)]
 pub struct ManualClock(AtomicI64);
 

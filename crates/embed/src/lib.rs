@@ -1,7 +1,7 @@
-//! For build scripts: embeds the built web files in a binary.
+//! Build script helper that embeds the built web assets in a binary.
 //!
-//! Where `make web` has not built them, a release build makes its own with npm. A debug build needs no node: it embeds a
-//! placeholder that says how to build them. The output is a `deskbell_http::WebFiles` expression:
+//! If `make web` hasn't been run, a release build runs npm itself. A debug build doesn't need Node.js: it
+//! embeds a placeholder with build instructions. The output is a `deskbell_http::WebFiles` expression:
 //!
 //! `static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));`
 
@@ -14,14 +14,14 @@ use std::{env, fs};
 /// The fallback folder, next to the build script.
 const PLACEHOLDER: &str = "placeholder";
 
-/// From a service's folder.
+/// Relative to a service's folder.
 const WEB: &str = "../../web";
 
-/// Embeds `web/{part}/dist`, which counts as built when all of `needed` are there.
+/// Embeds `web/{part}/dist`, which counts as built if all `required_files` exist.
 ///
 /// # Panics
 /// On an I/O error.
-#[expect(clippy::print_stdout, reason = "it is how a build script tells cargo something")]
+#[expect(clippy::print_stdout, reason = "build scripts send instructions to Cargo on stdout")]
 pub fn embed(part: &str, needed: &[&str]) {
     let (package, out) = (variable("CARGO_MANIFEST_DIR"), variable("OUT_DIR"));
     let (web, workshop, copy) = (package.join(WEB), out.join("npm"), out.join("web"));
@@ -60,7 +60,7 @@ fn source_of(dist: &Path, needed: &[&str], is_release: bool) -> Source {
     }
 }
 
-/// Replaces `to`. What npm has installed is left out.
+/// Replaces `to` with a copy of `from`, skipping `node_modules`.
 fn copy_folder(from: &Path, to: &Path) {
     let _not_there_at_first = fs::remove_dir_all(to);
     fs::create_dir_all(to).expect("the output folder should be writable");

@@ -1,4 +1,4 @@
-//! Builds one part of `web/` in a copy of it: a build script may write only below `OUT_DIR`.
+//! Builds one workspace in a copy of `web/`, because build scripts may only write under `OUT_DIR`.
 
 use std::io;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::Command;
 
 const NEEDED: &str = "Install Node.js 20.19 or newer with npm, and try again";
 
-/// Returns the folder with the built files, or one line that says what to do.
+/// Returns the output folder, or a one-line error with the fix.
 pub(crate) fn build(web: &Path, part: &str, workshop: &Path) -> Result<PathBuf, String> {
     crate::copy_folder(web, workshop);
     let npm = |arguments: &[&str]| {

@@ -86,6 +86,7 @@ impl Envelope {
 }
 
 fn timestamp(micros: i64) -> Timestamp {
-    let within_second = i32::try_from(micros.rem_euclid(MICROS_PER_SECOND)).expect("less than a million");
+    let within_second =
+        i32::try_from(micros.rem_euclid(MICROS_PER_SECOND)).expect("remainder is below one million");
     Timestamp { seconds: micros.div_euclid(MICROS_PER_SECOND), nanos: within_second * NANOS_PER_MICRO }
 }

@@ -3,23 +3,23 @@ use crate::v1::{ChatEvent, Event};
 /// The name of an event: its field in the envelope's `oneof`, the AMQP routing key and the AMQP `type` property.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EventName {
-    /// A customer has written for the first time, within opening hours.
+    /// A customer started a chat during business hours.
     NewChat,
     /// A customer's message is urgent.
     UrgentChat,
-    /// A customer has written for the first time, outside opening hours.
+    /// A customer started a chat outside business hours.
     OfflineHours,
-    /// A customer writes again, and nobody has read it.
+    /// A customer's follow-up message is unread.
     CustomerReply,
-    /// Nobody has answered or claimed a chat for too long.
+    /// A chat has gone too long without a reply or claim.
     UnassignedChat,
     TestNotification,
     SettingsChanged,
     /// A recipient asked to be texted a new link to a chat.
     LinkRequested,
-    /// Somebody has taken an urgent chat that another recipient was alerted to.
+    /// Someone claimed an urgent chat that another recipient was notified of.
     ChatTaken,
-    /// Tells a recipient who answered by SMS what became of the answer.
+    /// Reports the outcome of an SMS reply to the recipient who sent it.
     AnswerReceipt,
 }
 

@@ -71,7 +71,7 @@ impl Decoder {
     }
 }
 
-/// Blames the file only if the child got as far as decoding it and nobody else stopped the child.
+/// Rejects the file only if the child started decoding it and wasn't killed externally.
 fn outcome(kind: FileKind, status: ExitStatus, output: &[u8]) -> Result<Remade, FileError> {
     let signal = status.signal().and_then(Signal::from_named_raw);
     let was_stopped = matches!(signal, Some(Signal::TERM | Signal::INT | Signal::HUP | Signal::KILL));

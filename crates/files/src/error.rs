@@ -8,7 +8,7 @@ use deskbell_store::StoreError;
 
 const RETRY_AFTER: Duration = Duration::from_secs(5);
 
-/// Each is worded for whoever sent the file.
+/// The error messages are shown to the uploader.
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
     #[error(transparent)]
@@ -38,7 +38,7 @@ pub enum FileError {
 }
 
 impl FileError {
-    /// Whether a client gives up on it.
+    /// Whether the client should stop retrying.
     pub(crate) fn lasts(&self) -> bool {
         matches!(
             self,
@@ -60,7 +60,7 @@ impl From<FileError> for Problem {
             FileError::ChatFull | FileError::OverQuota => (StatusCode::CONFLICT, "chat_files_full"),
             FileError::Full => (StatusCode::SERVICE_UNAVAILABLE, "files_full"),
             FileError::Busy | FileError::Decoder(_) => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),
-            // Trying again every few seconds would not free the disk.
+            // Retrying won't help when the disk is full.
             FileError::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull => {
                 (StatusCode::SERVICE_UNAVAILABLE, "files_full")
             }

@@ -1,4 +1,4 @@
-//! Takes in, keeps and deletes the bytes of photos, PDFs and voice messages. Who may send or see them is up to the services.
+//! Receives, stores, and deletes photos, PDFs, and voice messages. The services handle authorization.
 
 pub mod decoder;
 mod error;
@@ -38,7 +38,7 @@ pub struct Files {
 }
 
 impl Files {
-    /// A store that does not work stops no service: words go on without files.
+    /// Unwritable storage doesn't prevent startup: chat still works without attachments.
     pub fn open(settings: &Settings, store: Store, bus: Bus, clock: Arc<dyn Clock>) -> anyhow::Result<Self> {
         let storage = settings.file_place().map(Storage::open).transpose()?;
         if let Some(Err(error)) = storage.as_ref().map(Storage::prepare) {
@@ -69,7 +69,7 @@ impl Files {
         self.storage.as_ref().ok_or(FileError::Off)
     }
 
-    /// Files that are on their way do not count, so a limit can be passed by those.
+    /// In-progress uploads aren't counted, so they can exceed a limit.
     pub async fn check_room(&self, chat: Option<ConversationId>) -> Result<(), FileError> {
         self.storage()?;
         if chat.is_some() {
@@ -84,7 +84,8 @@ impl Files {
         Ok(())
     }
 
-    /// Stores an announced file, room or not. False if it came a second time meanwhile, or is no longer wanted.
+    /// Stores an announced file without checking capacity. Returns false if it was already uploaded or is no
+    /// longer needed.
     pub async fn keep(&self, place: &PlacedFile, file: Ready) -> Result<bool, FileError> {
         let clock = &*self.addresses.clock;
         let key = FileId::mint(clock);
@@ -95,7 +96,7 @@ impl Files {
         Ok(is_kept)
     }
 
-    /// Stores a file of an MMS, whose row is there already.
+    /// Stores an MMS attachment whose row already exists.
     pub async fn keep_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
         self.check_room(None).await?;
         let received = self.spool(bytes).await?;
@@ -110,12 +111,12 @@ impl Files {
         Ok(())
     }
 
-    /// Has open windows and panels read a message again.
+    /// Signals open widgets and admin panels to refetch a message.
     pub fn tell(&self, chat: ConversationId, seq: i64) {
         hint::publish_activity(&self.bus, chat, ConversationActivity::File { seq });
     }
 
-    /// Deletes what belongs to no chat. Safe to run in several processes at once.
+    /// Deletes orphaned files. Safe to run in several processes concurrently.
     pub async fn sweep(&self) -> Result<(), FileError> {
         while self.has_place() {
             let keys = self.store.files_to_sweep(self.addresses.clock.now(), SWEPT_AT_ONCE).await?;

@@ -1,4 +1,4 @@
-//! The file store: named bytes, in a folder or in an S3 bucket.
+//! Blob storage, backed by a local folder or an S3 bucket.
 
 mod bucket;
 mod folder;
@@ -28,7 +28,7 @@ enum Backend {
 }
 
 impl Storage {
-    /// Touches neither disk nor network.
+    /// Performs no I/O.
     pub fn open(place: FilePlace) -> anyhow::Result<Self> {
         Ok(Self(match place {
             FilePlace::Folder(path) => Backend::Folder(path.into()),
@@ -47,14 +47,14 @@ impl Storage {
         self.folder().map_or(Ok(()), folder::make)
     }
 
-    /// In the folder if there is one, since `/tmp` is often memory.
+    /// Uses the storage folder if there is one, since `/tmp` is often in memory.
     pub fn nameless_file(&self) -> io::Result<File> {
         self.prepare()?;
         let folder = self.folder().map_or_else(tempfile::env::temp_dir, Path::to_owned);
         tempfile::tempfile_in(&folder).map_err(|error| folder::named(&folder, &error))
     }
 
-    /// Once it returns, the bytes outlast a crash.
+    /// The data is durable once this returns.
     pub async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
         match &self.0 {
             Backend::Folder(path) => folder::write(path.join(name), bytes).await,
@@ -62,7 +62,7 @@ impl Storage {
         }
     }
 
-    /// `range` is not empty. An unknown name is [`io::ErrorKind::NotFound`].
+    /// `range` must not be empty. A missing file returns [`io::ErrorKind::NotFound`].
     pub async fn read(&self, name: &str, range: Range<u64>) -> io::Result<Pieces> {
         match &self.0 {
             Backend::Folder(path) => folder::read(path.join(name), range).await,
@@ -70,7 +70,7 @@ impl Storage {
         }
     }
 
-    /// An unknown name is no error.
+    /// Succeeds if the file doesn't exist.
     pub async fn delete(&self, name: &str) -> io::Result<()> {
         let deleted = match &self.0 {
             Backend::Folder(path) => folder::delete(path.join(name)).await,

@@ -1,13 +1,13 @@
 use std::time::Duration;
 
-/// Exponential backoff: `first`, twice that, and so on up to `most`.
+/// Exponential backoff: starts at `initial` and doubles up to `max`.
 #[derive(Clone, Copy, Debug)]
 pub struct Backoff {
     pub first: Duration,
     pub most: Duration,
 }
 
-/// A random fraction drawn by the caller: 0 is none, 255 nearly all.
+/// A random fraction supplied by the caller, in 256ths.
 #[derive(Clone, Copy, Debug)]
 pub struct Jitter(pub u8);
 

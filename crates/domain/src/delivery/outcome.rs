@@ -16,18 +16,18 @@ use crate::time::Timestamp;
 pub enum SendOutcome {
     /// HTTP 201.
     Accepted {
-        /// The provider's id of the message.
+        /// The provider's message ID.
         sid: String,
         report: StatusReport,
     },
-    /// Not one byte of the request left this machine.
+    /// No part of the request was sent.
     NotSent,
     /// HTTP 429.
     RateLimited {
         /// From `Retry-After`.
         retry_after: Option<Duration>,
     },
-    /// A permanent refusal (HTTP 4xx).
+    /// A permanent rejection (HTTP 4xx).
     Rejected { code: Option<u32>, rejection: Rejection },
     /// The provider may or may not have accepted it: 5xx, timeout, reset, unreadable response.
     Ambiguous,
@@ -67,7 +67,7 @@ crate::stable_names!(AttemptOutcome {
 });
 
 impl AttemptOutcome {
-    /// Whether the provider certainly does not charge for it.
+    /// Whether the attempt is guaranteed not to be billed.
     pub const fn is_free(self) -> bool {
         matches!(self, Self::NotSent | Self::RateLimited | Self::Rejected | Self::Simulated)
     }
@@ -86,18 +86,18 @@ impl From<&SendOutcome> for AttemptOutcome {
     }
 }
 
-/// Refusals, grouped by remedy.
+/// Provider rejections, grouped by remedy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rejection {
     /// The number cannot receive texts, now or later.
     Recipient,
     /// There is no such mailbox.
     Address,
-    /// There is no device to alert.
+    /// The recipient has no push subscriptions.
     NoDevice,
-    /// The push services of all devices refuse this server, or this alert.
+    /// Every device's push service rejected this server or this notification.
     Push,
-    /// A call was not made or not taken, for this reason. It says nothing about texts.
+    /// The call wasn't placed or wasn't answered. Texts are unaffected.
     Call(DeliveryReason),
     /// The recipient opted out; only they can opt in again.
     OptedOut,
@@ -107,13 +107,13 @@ pub enum Rejection {
     NotAllowed,
     /// The sender may be unsuitable for this number or for all; other numbers may be affected too.
     Sender,
-    /// The account's own daily allowance is used up.
+    /// The provider account reached its daily limit.
     DailyLimit,
     /// Specific to this one request.
     Request,
 }
 
-/// `current` is false if a later attempt of the same delivery exists; then only success counts.
+/// `is_latest` is false if the delivery has a newer attempt, in which case only success counts.
 pub fn after_send(
     progress: &Progress,
     current: bool,
@@ -144,8 +144,8 @@ pub fn after_send(
     })
 }
 
-/// If a text from a conversation's own number fails, that number may be at fault: retries at once from the
-/// main number, without any effect on the recipient or the account.
+/// Immediately retries a failed text from the main number, since the per-chat number may be the cause. Has no
+/// effect on the recipient or the account.
 pub fn or_from_main_number(transition: Transition, now: Timestamp) -> Transition {
     let has_failed = matches!(transition.state, DeliveryState::Failed | DeliveryState::Undelivered);
     if !has_failed && transition.reason != Some(DeliveryReason::Configuration) {
@@ -156,12 +156,12 @@ pub fn or_from_main_number(transition: Transition, now: Timestamp) -> Transition
     Transition { code, refund, resend, ..again(DeliveryReason::ChatNumberFailed, now) }
 }
 
-/// To be looked up at once.
+/// Marks the outcome as ambiguous and schedules a lookup for `now`.
 pub(super) fn ambiguous(reason: DeliveryReason, now: Timestamp) -> Transition {
     Transition { next_at: Some(now), ..Transition::because(DeliveryState::Ambiguous, reason) }
 }
 
-/// Certainly not sent, and to be tried again.
+/// Refunds and retries an attempt that definitely wasn't sent.
 fn again(reason: DeliveryReason, next_at: Timestamp) -> Transition {
     let ready = Transition::because(DeliveryState::Ready, reason);
     Transition { next_at: Some(next_at), refund: true, ..ready }

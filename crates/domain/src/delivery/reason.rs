@@ -197,7 +197,7 @@ impl DeliveryReason {
         matches!(self, Self::ManyChats | Self::DailyCap)
     }
 
-    /// Whether the release before cannot read it. The store keeps these apart, so each must be final: no query finds them.
+    /// The store keeps these reasons separately, where queries don't see them, so each must be terminal.
     pub const fn is_new(self) -> bool {
         matches!(
             self,
@@ -221,7 +221,7 @@ impl DeliveryReason {
         self.words().1
     }
 
-    #[expect(clippy::too_many_lines, reason = "a table")]
+    #[expect(clippy::too_many_lines, reason = "lookup table")]
     const fn words(self) -> (&'static str, &'static str) {
         const NOTHING: &str = DeliveryReason::NO_ACTION;
         const CALL: &str = "Call the customer.";

@@ -18,15 +18,15 @@ pub enum Lookup {
     NoAnswer,
 }
 
-/// The lease expired while the request was in flight: its worker died or hangs.
+/// Handles a lease that expired mid-request because the worker crashed or hung.
 pub fn after_crash(progress: &Progress, now: Timestamp) -> Option<Transition> {
     (progress.state == DeliveryState::Sending).then(|| ambiguous(DeliveryReason::Interrupted, now))
 }
 
-/// An urgent text that the provider does not list after this long is resent: in an emergency a duplicate is
-/// better than minutes of delay. The provider usually lists a message at once.
+/// An urgent text that the provider doesn't list after this long is resent: in an emergency, a duplicate is
+/// better than minutes of delay. Messages are usually listed immediately.
 ///
-/// Longer than a lease, so that there are two lookups even after a crash.
+/// Longer than a lease, so there are two lookups even after a crash.
 pub(super) const URGENT_WINDOW: Duration = Duration::from_secs(40);
 
 /// `started_at` is when the request began. A failed lookup proves nothing, so it does not end the window.
@@ -64,8 +64,8 @@ pub fn after_lookup(
 /// How long a message without a final status is polled; some carriers never confirm anything.
 const ASKED_FOR: Duration = Duration::from_secs(6 * 3_600);
 
-/// When to next poll the status of an accepted message: the delay equals its age, counted from `started_at`,
-/// when the request began. `None` once polling is given up.
+/// When to next poll an accepted message's status. The delay equals the time since the request began
+/// (`started_at`). Returns `None` once polling should stop.
 pub fn ask_again_at(started_at: Timestamp, policy: &DeliveryPolicy, now: Timestamp) -> Option<Timestamp> {
     let age = now.since(started_at);
     (age < ASKED_FOR).then(|| now.plus(age.max(policy.ask_after)))

@@ -13,64 +13,64 @@ use crate::time::{Clock, Timestamp};
 
 /// Priorities below this are urgent.
 pub const URGENT_BELOW: i32 = 2;
-/// Texts to customers go after all others.
+/// Texts to customers are sent last.
 const CUSTOMER_PRIORITY: i32 = 4;
 
-/// The provider of notices that are shown instead of sent.
+/// The provider name for notices that are logged instead of sent.
 pub const DRY_RUN: &str = "dry_run";
 pub const TWILIO: &str = "twilio";
-/// Both the provider and the sender name of mails.
+/// The provider and sender name for emails.
 pub const MAIL: &str = "mail";
-/// Both the provider and the sender name of alerts in the app.
+/// The provider and sender name for push notifications.
 pub const PUSH: &str = "push";
-/// Both the provider and the sender name of phone calls.
+/// The provider and sender name for phone calls.
 pub const CALL: &str = "call";
-/// Each of these is counted and compared apart from the texts.
+/// Each of these is counted and compared separately from texts.
 pub const BESIDE_TEXTS: [&str; 3] = [MAIL, PUSH, CALL];
 
-/// One notice on its way to one recipient or customer. The store reads its columns in the order of these fields.
+/// The delivery of one notice to one recipient or customer. Field order must match the store's column order.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
 pub struct Delivery {
     pub id: DeliveryId,
     pub event_id: EventId,
-    /// `None` for a test.
+    /// `None` for a test notification.
     pub conversation_id: Option<ConversationId>,
     /// `None` if there was no recipient.
     pub recipient_id: Option<RecipientId>,
-    /// As it was when the delivery was planned.
+    /// Captured at planning time.
     pub recipient_name: String,
-    /// As it was when the delivery was planned; empty if there was no recipient.
+    /// Captured at planning time; empty if there was no recipient.
     pub recipient_role: String,
-    /// The number (E.164) or mail address; empty if there was no recipient.
+    /// The E.164 number or email address; empty if there was no recipient.
     pub phone: String,
     /// `twilio`, `dry_run`, `mail`, `push` or `call`.
     pub provider: String,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
     pub state: DeliveryState,
-    /// Why it is in this state; `None` if all is well.
+    /// The reason for `state`; `None` in the normal case.
     pub reason: Option<DeliveryReason>,
     /// The provider's error code, if any.
     pub code: Option<i32>,
     pub resend: Option<Resend>,
     pub attempts: i32,
     pub due_at: Timestamp,
-    /// When it is next processed.
+    /// When a worker next processes the delivery.
     pub next_at: Option<Timestamp>,
     pub created_at: Timestamp,
     pub updated_at: Timestamp,
     /// The delivery whose bundle included this notice.
     pub told_with: Option<DeliveryId>,
-    /// When somebody followed up on a delivery that may not have arrived.
+    /// When someone followed up on a delivery that may not have arrived.
     pub acknowledged_at: Option<Timestamp>,
-    /// How long it stays behind its alert; `due_at` includes that. 0 once the alert has failed.
+    /// The delay after the push notification, included in `due_at`. Reset to 0 if the push fails.
     pub text_after_s: i32,
-    /// When a device showed the alert.
+    /// When a device displayed the push notification.
     pub shown_at: Option<Timestamp>,
-    /// When its recipient looked at the chat after the alert, or `taken_by` took it.
+    /// When the recipient viewed the chat after the push, or `taken_by` claimed it.
     pub seen_at: Option<Timestamp>,
-    /// The name of the colleague who took or answered the chat after the alert.
+    /// The name of the teammate who claimed or replied to the chat after the push.
     pub taken_by: Option<String>,
 }
 
@@ -146,7 +146,7 @@ impl Delivery {
             .next_at
             .filter(|_| self.is_text() || self.is_call() || transition.state.is_unsettled());
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
-            // Cap the backoff, so that it is given up in time for somebody to call.
+            // Cap the backoff so the delivery fails in time for someone to call the customer.
             self.next_at = self.next_at.min(Some(self.created_at.plus(TRIED_FOR)));
         }
         self.due_at = transition.due_at.unwrap_or(self.due_at);
@@ -166,7 +166,7 @@ impl Delivery {
         NoticeKind::TO_CUSTOMERS.contains(&self.kind)
     }
 
-    /// Whether it is certain that the delivery has not arrived and never will.
+    /// Whether the message is known not to have arrived and never will.
     pub fn has_reached_nobody(&self) -> bool {
         match self.state {
             DeliveryState::Suppressed => self.attempts == 0,
@@ -197,12 +197,12 @@ impl Delivery {
         Duration::from_secs(self.text_after_s.unsigned_abs().into())
     }
 
-    /// When it would be due without an alert before it.
+    /// The due time without the push notification's head start.
     pub fn due_without_push(&self) -> Timestamp {
         self.due_at.minus(self.text_after())
     }
 
-    /// Its alert has failed, so it stays behind no longer.
+    /// Removes the delay after the push notification has failed.
     pub fn stop_waiting_for_push(&mut self, now: Timestamp) {
         if self.reason.is_none() {
             self.due_at = self.due_without_push();
@@ -211,7 +211,7 @@ impl Delivery {
         }
     }
 
-    /// Sequence number of the last answer that it carries or refers to; 0 for other kinds.
+    /// Sequence number of the last reply included or referenced; 0 for other notice kinds.
     pub fn answer_seq(&self) -> i64 {
         self.facts.answer.as_ref().map_or(0, |answer| answer.seq)
     }
@@ -237,7 +237,7 @@ pub struct NewDelivery {
     pub provider: &'static str,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
-    /// `None` if it is ready to send.
+    /// `None` if the delivery is ready to send.
     pub suppressed: Option<DeliveryReason>,
     pub due_at: Timestamp,
     /// See [`Delivery::text_after_s`].

@@ -44,7 +44,7 @@ crate::stable_names!(DeliveryState {
 });
 
 impl DeliveryState {
-    /// Whether Deskbell still has work to do on it.
+    /// Whether the delivery still needs processing.
     pub const fn is_unsettled(self) -> bool {
         matches!(self, Self::Ready | Self::Sending | Self::Ambiguous)
     }

@@ -9,7 +9,7 @@ use crate::time::Timestamp;
 /// A message's status as the provider reports it (Twilio, Messages resource).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProviderStatus {
-    /// `accepted`, `scheduled`, `queued`, `sending`: taken, not out yet; also any status this product does not know.
+    /// `accepted`, `scheduled`, `queued`, `sending`, or any unrecognized status: not sent yet.
     Accepted,
     /// `sent`: handed to the carrier.
     Sent,
@@ -49,13 +49,13 @@ impl From<ProviderStatus> for StatusReport {
     }
 }
 
-/// If the retry is further off than this, the other recipients are told that texts fail.
+/// If a retry is delayed longer than this, the other recipients are notified that texts are failing.
 const PASSES_WITHIN: Duration = Duration::from_secs(10 * 60);
 
-/// Ignores a status that does not outrank the current state. After a resend for a carrier failure, late or
+/// Ignores a status that doesn't outrank the current state. After a resend for a carrier failure, late or
 /// duplicate reports about the first message count only if it was delivered after all.
 ///
-/// `current` is false if a later attempt exists. A failure is ignored then, and also once a resend is scheduled.
+/// Failures are also ignored if a newer attempt exists (`is_latest` is false) or a resend is scheduled.
 pub fn after_status(
     progress: &Progress,
     current: bool,

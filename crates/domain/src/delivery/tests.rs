@@ -19,7 +19,7 @@ fn sent(state: DeliveryState, outcome: &SendOutcome) -> Option<Transition> {
 fn an_unclear_answer_is_never_ready_to_be_sent_again() {
     let transition = sent(DeliveryState::Sending, &SendOutcome::Ambiguous).unwrap();
     assert_eq!(transition.state, DeliveryState::Ambiguous);
-    assert!(!transition.refund, "the money may have been spent");
+    assert!(!transition.refund, "the message may have been billed");
 }
 
 #[test]
@@ -50,13 +50,15 @@ fn each_refusal_has_its_own_remedy() {
     assert_eq!(refused(Rejection::Recipient).state, DeliveryState::Failed);
     assert_eq!(refused(Rejection::Request).effect, Effect::None);
     for of_one_number in [Rejection::NotAllowed, Rejection::Sender] {
-        assert_eq!(refused(of_one_number).effect, Effect::None, "others are texted all the same");
+        assert_eq!(refused(of_one_number).effect, Effect::None, "other recipients are unaffected");
     }
-    assert_eq!(refused(Rejection::Sender).state, DeliveryState::Ready, "it may be the sender that is wrong");
+    assert_eq!(refused(Rejection::Sender).state, DeliveryState::Ready, "the sender may be misconfigured");
     assert_eq!(refused(Rejection::Configuration).state, DeliveryState::Ready);
     assert!(matches!(refused(Rejection::Configuration).effect, Effect::OpenCircuit(_)));
-    let Effect::OpenCircuit(until) = refused(Rejection::DailyLimit).effect else { panic!("no circuit") };
-    assert_eq!(until.since(NOW), Duration::from_secs(3_600), "its limit counts the last 24 hours");
+    let Effect::OpenCircuit(until) = refused(Rejection::DailyLimit).effect else {
+        panic!("expected an open circuit")
+    };
+    assert_eq!(until.since(NOW), Duration::from_secs(3_600), "the limit is a rolling 24 hours");
 }
 
 #[test]
@@ -67,7 +69,10 @@ fn whom_the_sender_cannot_text_is_tried_less_and_less_often() {
         after_send(&progress, true, &outcome, &DeliveryPolicy::default(), Jitter(0), NOW).unwrap()
     };
     let pause = |attempts| after(attempts).next_at.unwrap().since(NOW).as_secs() / 60;
-    assert!(pause(1) < pause(2) && pause(2) < pause(4) && pause(9) < 60, "in minutes");
+    assert!(
+        pause(1) < pause(2) && pause(2) < pause(4) && pause(9) < 60,
+        "delay grows but stays under an hour"
+    );
     assert_eq!(
         [1, 2, 3, 9].map(|attempts| after(attempts).effect == Effect::TextsFail),
         [false, false, true, true]
@@ -111,13 +116,21 @@ fn an_urgent_text_that_is_not_found_is_sent_again_soon() {
     let urgent = Progress { is_urgent: true, ..ambiguous };
     assert_eq!(state_after(urgent, Lookup::Missing, 39), DeliveryState::Ambiguous);
     assert_eq!(state_after(urgent, Lookup::Missing, 40), DeliveryState::Ready);
-    assert_eq!(state_after(urgent, Lookup::NoAnswer, 40), DeliveryState::Ambiguous, "it may be there");
-    assert_eq!(state_after(ambiguous, Lookup::Missing, 40), DeliveryState::Ambiguous, "no hurry");
+    assert_eq!(
+        state_after(urgent, Lookup::NoAnswer, 40),
+        DeliveryState::Ambiguous,
+        "a failed lookup proves nothing"
+    );
+    assert_eq!(
+        state_after(ambiguous, Lookup::Missing, 40),
+        DeliveryState::Ambiguous,
+        "non-urgent texts use the full window"
+    );
     let twice = Progress { resend: Some(Resend::PossibleDuplicate), ..urgent };
     assert_eq!(
         state_after(twice, Lookup::Missing, 40),
         DeliveryState::Ambiguous,
-        "nothing is won by giving up"
+        "with no resend left, the full window applies"
     );
 
     let after_crash = after_lookup(&urgent, Lookup::Missing, NOW, &policy, NOW.plus(policy.lease)).unwrap();
@@ -160,7 +173,7 @@ fn the_repeat_waits_for_as_long_as_the_code_says() {
     let again = after_status(&progress(DeliveryState::Sent), true, &failure, &policy, NOW).unwrap();
     let then = NOW.plus(blocked);
     assert_eq!((again.next_at, again.due_at), (Some(then), Some(then)));
-    assert_eq!(again.effect, Effect::TextsFail, "nobody waits for a day without the others knowing");
+    assert_eq!(again.effect, Effect::TextsFail, "teammates are warned of a long delay");
     let due = Progress { due_at: then, ..progress(DeliveryState::Ready) };
     assert_eq!(if_too_old(&due, &policy, then), None);
 }
@@ -180,7 +193,7 @@ fn bad_news_of_an_earlier_attempt_says_nothing_of_the_delivery() {
     assert_eq!(
         after_status(&repeated, true, &StatusReport::from(ProviderStatus::Failed), &policy, NOW),
         None,
-        "the next one is decided on"
+        "a resend is already scheduled"
     );
 }
 

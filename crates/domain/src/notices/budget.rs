@@ -1,11 +1,11 @@
 //! The sender's rate limit and daily cap. Checked before each request, under a lock on the sender's row.
 //!
-//! Rate: each segment occupies the sender for `1 / segments_per_second` and the next message waits for that, so
-//! the rate holds in every time window, however many processes send (GCRA with no burst). Above 20 segments a
-//! second the sender may run up to 50 ms ahead, so that it can be given batches.
+//! Rate: each segment occupies the sender for `1 / segments_per_second` and delays the next message, so the
+//! rate holds in every time window across all processes (GCRA with no burst). Above 20 segments per second,
+//! the sender may run up to 50 ms ahead to allow batching.
 //!
-//! Cap: segments are reserved on admission and refunded only if the message was certainly not sent. Days follow
-//! the company's time zone; notices over the cap wait for the next day.
+//! Cap: segments are reserved on admission and refunded only if the message definitely wasn't sent. Days
+//! follow the business's time zone; notices over the cap wait for the next day.
 
 use std::time::Duration;
 
@@ -35,11 +35,11 @@ pub enum Reserve {
 pub struct SenderBudget {
     /// When the sender may start the next message.
     pub next_free_at: Timestamp,
-    /// The day that `segments` belongs to, as [`CompanyDay::number`].
+    /// The day that `segments` counts, as [`BusinessDay::number`].
     pub day: i64,
     /// Segments reserved on that day.
     pub segments: u32,
-    /// The highest usage threshold that the owner has been told about on that day.
+    /// The highest usage threshold the owner has been warned about that day.
     pub told_segments: u32,
     /// Nothing is sent before this instant, because of a configuration or account error.
     pub circuit_until: Option<Timestamp>,
@@ -47,7 +47,7 @@ pub struct SenderBudget {
 
 #[derive(Clone, Copy, Debug)]
 pub struct SpendRules {
-    /// Sender time that one segment takes; Twilio: a US long code sends one segment a second.
+    /// Send time per segment. On Twilio, a US long code sends one segment per second.
     pub segment_time: Duration,
     pub daily_cap: u32,
     pub today: CompanyDay,
@@ -64,8 +64,8 @@ impl SpendRules {
         self.slack() + self.segment_time.saturating_mul(TEXT_SEGMENTS_MAX)
     }
 
-    /// The part of the cap kept for emergencies: a tenth, or enough for one emergency to ring several phones
-    /// repeatedly, but never more than half.
+    /// The part of the cap reserved for emergencies: a tenth, or enough for one emergency to notify several
+    /// phones repeatedly, but never more than half.
     fn urgent_reserve(&self) -> u32 {
         (self.daily_cap / 10).max(URGENT_RESERVE_MIN).min(self.daily_cap / 2)
     }
@@ -147,7 +147,7 @@ impl SenderBudget {
         self.circuit_until.filter(|until| *until > now)
     }
 
-    /// Only for a message that was certainly not sent. `day` is the day of the reservation.
+    /// Refunds a message that definitely wasn't sent. `day` is the day of the reservation.
     pub fn refund(&mut self, segments: u32, day: CompanyDay) {
         if day.number == self.day {
             self.segments = self.segments.saturating_sub(segments);
@@ -271,7 +271,7 @@ mod tests {
             );
             assert!(
                 matches!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Wait(_)),
-                "the rate holds"
+                "rate limit still applies"
             );
         }
     }

@@ -1,9 +1,10 @@
-//! Flood control. The first few new conversations within ten minutes are each texted at once; the rest are
-//! bundled into one text every two minutes. Conversations with the same words or from the same network count as
-//! one, so that spam cannot crowd out customers.
+//! Flood control. The first few new conversations within ten minutes are each texted immediately; the rest
+//! are bundled into one text every two minutes. Conversations with the same text or from the same network
+//! count as one, so spam can't crowd out customers.
 //!
-//! Emergencies have their own, higher limit, plus one per network; beyond it they wait a minute at most. Reminders
-//! have their own limit too. Replies within a conversation are never held back: the company's answers limit them.
+//! Emergencies have a separate, higher limit, plus one per network; beyond it they wait a minute at most.
+//! Reminders have their own limit too. Customer replies are never held back, since staff replies already
+//! bound their number.
 
 use std::time::Duration;
 
@@ -46,9 +47,9 @@ pub struct FloodMark {
     /// The start of the customer's message, simplified; `None` if it has no words.
     words: Option<String>,
     network: Option<NetworkHash>,
-    /// Whether its network has used up its share of emergencies, so that it is bundled.
+    /// Whether the network has exhausted its urgent quota, which forces bundling.
     is_used_up: bool,
-    /// False for a reminder or a further urgent chat from a network. Those never delay a first one.
+    /// False for a reminder or a repeat urgent chat from a network. These never delay a first urgent chat.
     is_first: bool,
 }
 
@@ -85,9 +86,9 @@ pub struct FloodRules {
 }
 
 impl FloodRules {
-    /// Until when a notice is held back; `None` to send it now. `earlier` are the notices of its lane to the same
-    /// phone within [`WINDOW`], `shared_at` is when that phone last got a held-back text, and `has_waited` is
-    /// whether this notice was already held back.
+    /// When a held-back notice can be sent; `None` to send it now. `earlier` holds the notices in the same
+    /// lane to the same phone within [`WINDOW`]. `last_bundle_at` is when that phone last got a held-back
+    /// text. `has_waited` is true if this notice was already held back.
     pub fn held_until<'a>(
         self,
         notice: &FloodMark,
@@ -124,17 +125,18 @@ impl FloodRules {
     }
 }
 
-/// With more customers than this, quotes for the nameless ones would crowd out the names.
+/// With more customers than this, quotes from anonymous customers would crowd out the names.
 const QUOTED_MAX: usize = 3;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
     pub customers: usize,
-    /// Their names, or else their first words; longest wait first.
+    /// Each customer's name, or the start of their message; longest wait first.
     pub names: Vec<String>,
-    /// When the longest wait began, formatted for the company.
+    /// When the longest wait began, in the business's local format.
     pub longest_since: String,
-    /// The name, if given, and the words of the customer with the shortest wait. A network's first urgent chat takes precedence.
+    /// The name and message of the customer with the shortest wait. A network's first urgent chat takes
+    /// precedence.
     pub latest: (Option<String>, String),
 }
 
@@ -185,7 +187,7 @@ mod tests {
         FloodMark::of(NoticeKind::Chat(kind), &facts).unwrap()
     }
 
-    /// The second at which each notice is sent, given its arrival second and words.
+    /// The second at which each notice is sent, given its arrival second and text.
     fn told(kind: NoticeType, came: &[(i64, &str)]) -> Vec<i64> {
         let (mut shared_at, mut waits_until): (Option<i64>, Option<i64>) = (None, None);
         let mut told = Vec::new();
@@ -239,7 +241,7 @@ mod tests {
     fn emergencies_have_a_wider_bound_and_wait_for_a_minute_at_most() {
         let came: Vec<_> = (0..40).map(|at| (at, "Gas leak!")).collect();
         let told = told(NoticeType::UrgentChat, &came);
-        assert!(told[..30].iter().copied().eq(0..30), "two streets may have one");
+        assert!(told[..30].iter().copied().eq(0..30), "identical urgent chats count separately");
         assert_eq!((told[30], told[31], told[39]), (31, 91, 91));
     }
 

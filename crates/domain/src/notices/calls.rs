@@ -1,4 +1,4 @@
-//! Phone calls about emergencies. Carriers block a number that calls too often, so they have limits of their own.
+//! Rate limits for urgent phone calls. Carriers block numbers that call too often.
 
 use std::time::Duration;
 
@@ -14,11 +14,11 @@ pub const COUNTED_FOR: Duration = Duration::from_hours(24);
 const RESERVED_PER_CHAT: usize = 2;
 
 struct Limits {
-    /// To one phone.
+    /// Per phone.
     per_hour: usize,
-    /// To all phones, within [`COUNTED_FOR`].
+    /// Across all phones, within [`CALL_LIMIT_WINDOW`].
     per_day: usize,
-    /// After a call about another chat. A shorter gap puts a call ahead of those that are waiting.
+    /// Minimum delay after a call about another chat. A shorter gap puts a call ahead of queued calls.
     gap: Duration,
 }
 
@@ -30,17 +30,17 @@ const fn limits(reserve: Reserve) -> Limits {
     }
 }
 
-/// What calls can do here.
+/// The call features this deployment supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Calling {
-    /// Twilio cannot reach this server to tell it of a key.
+    /// Twilio can't reach this server to report key presses.
     WithoutKeys,
     WithKeys,
 }
 
 crate::stable_names!(Calling { WithoutKeys = "calls_without_keys", WithKeys = "calls_with_keys" });
 
-/// The calls within [`COUNTED_FOR`], without tests.
+/// Calls within [`CALL_LIMIT_WINDOW`], excluding test calls.
 #[derive(Clone, Debug, Default)]
 pub struct RecentCalls(pub Vec<(RecipientId, Option<ConversationId>, Timestamp)>);
 

@@ -1,7 +1,7 @@
-//! Decides which of the due notices are sent now, alone or in a bundle, and what becomes of the others.
+//! Decides whether each due notice is sent, bundled, delayed, or dropped.
 //!
-//! The store reads the rows, lets [`Dispatch`] decide, and writes the result, all in one transaction under the
-//! sender's lock.
+//! The store reads the rows, runs [`Dispatch`], and writes the result in one transaction under the sender's
+//! lock.
 
 mod bundle;
 mod conversations_now;
@@ -44,20 +44,20 @@ pub type PlanCapWarning<'a> =
 pub struct ClaimRequest<'a> {
     /// The sender whose budget is charged.
     pub sender: &'a str,
-    /// The sender's additional numbers; each stands for one chat on a recipient's phone.
+    /// The sender's per-chat numbers. Each represents one chat on a recipient's phone.
     pub chat_numbers: &'a [String],
     /// Only these providers' notices are claimed; the rest are left to notifiers with credentials for them.
     pub providers: &'a [&'a str],
     pub limit: usize,
     pub urgent_only: bool,
-    /// Sender time per segment. The daily cap comes from the stored settings.
+    /// Send time per segment. The daily cap comes from the stored settings.
     pub segment_time: Duration,
     /// Rate limit per phone.
     pub flood: FloodRules,
     /// Sets the attempt's lease and the maximum age of notices.
     pub policy: &'a DeliveryPolicy,
     pub now: Timestamp,
-    /// Used if the company has not set a country.
+    /// Used if the business hasn't set a country.
     pub default_country: Country,
     pub prepare: &'a PrepareText<'a>,
     pub plan_cap_warning: &'a PlanCapWarning<'a>,
@@ -68,7 +68,7 @@ impl ClaimRequest<'_> {
         self.sender == MAIL
     }
 
-    /// Whether the delivery goes the same way as those that are claimed: by text, mail, alert or call.
+    /// Whether the delivery uses the channel being claimed: text, email, push, or call.
     pub fn is_same_way(&self, delivery: &Delivery) -> bool {
         if BESIDE_TEXTS.contains(&self.sender) {
             delivery.provider == self.sender
@@ -80,7 +80,7 @@ impl ClaimRequest<'_> {
     fn rules(&self, settings: &NotificationSettings) -> SpendRules {
         SpendRules {
             segment_time: self.segment_time,
-            // A low cap is meant for texts: mails are free, and calls have their own.
+            // A low cap is meant for texts: emails are free, and calls have their own limits.
             daily_cap: settings.daily_cap_segments.max(if BESIDE_TEXTS.contains(&self.sender) {
                 MAILS_PER_DAY
             } else {
@@ -98,14 +98,14 @@ pub struct Company {
     pub recipients: Vec<Recipient>,
 }
 
-/// What became of a due notice that is not sent now.
+/// The outcome for a due notice that isn't sent now.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// Waits for a bundle, the end of quiet hours or tomorrow's cap.
     HeldBack,
-    /// Is no longer needed.
+    /// No longer needed.
     Withdrawn,
-    /// Is too old, or does not fit under the cap and is of no use tomorrow.
+    /// Expired, or over the cap and useless by tomorrow.
     GivenUp,
     /// Stays due for a later claim.
     Left,
@@ -143,7 +143,7 @@ pub struct Dispatch<'a> {
     pub budget: SenderBudget,
     pub granted: Vec<(Bundle, NewAttempt)>,
     pub others: Vec<(Delivery, Fate)>,
-    /// When the budget allows more, if it held something back.
+    /// When sending can resume, if the budget delayed a notice.
     pub wait_until: Option<Timestamp>,
     is_cap_reached: bool,
     has_neared_customer_cap: bool,
@@ -169,7 +169,7 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// Decides on the notices to recipients, in their order.
+    /// Processes notices to staff, in order.
     pub fn alerts(&mut self, due: Vec<Delivery>, conversations: &ConversationsNow, mut recent: RecentTexts) {
         let mut texts = Vec::new();
         let mut calls = conversations.calls.clone();
@@ -185,7 +185,7 @@ impl<'a> Dispatch<'a> {
         }
         let now = self.request.now;
         for text in texts {
-            // A bundle's companions can make more texts than were asked for.
+            // Notices loaded along with a bundle can push the number of texts over the limit.
             let is_full = self.granted.len() >= self.request.limit;
             if let Some(until) = self.wait_until.or(is_full.then_some(now)) {
                 self.leave(text, until);
@@ -203,7 +203,7 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// Decides on texts to customers, which get the sender's time that the alerts have left.
+    /// Processes texts to customers, using the send capacity left after staff notices.
     pub fn answers(&mut self, due: Vec<Delivery>, mut checks: CustomerChecks<'_>) {
         let (request, settings) = (self.request, checks.texting.settings);
         let (rules, now) = (request.rules(settings), request.now);
@@ -228,7 +228,7 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// The warning about the daily cap that is due after these decisions. The budget notes that it was given.
+    /// Returns the daily cap warning that is now due, if any, and records it in the budget.
     pub fn cap_warning(&mut self) -> Option<CapWarning> {
         if self.has_neared_customer_cap && !self.request.is_mail() {
             return Some(CapWarning::CustomersNear);
@@ -249,7 +249,7 @@ impl<'a> Dispatch<'a> {
         self.others.iter().filter(|(_, its)| *its == fate).count()
     }
 
-    /// Why a notice is not sent now, whatever the budget; `None` if nothing speaks against it.
+    /// Returns the transition that delays or cancels a notice regardless of budget; `None` if it can be sent.
     fn objection(
         &self,
         delivery: &mut Delivery,
@@ -289,12 +289,12 @@ impl<'a> Dispatch<'a> {
         }
     }
 
-    /// Reserves budget for a text, and starts its attempt if there is some.
+    /// Reserves budget for a text and, if granted, starts its attempt.
     fn admit(&mut self, mut text: Bundle) {
         let (request, settings) = (self.request, &self.company.settings);
         let (rules, now, kind) = (request.rules(settings), request.now, text.delivery.kind);
         let attempt = (request.prepare)(&text.delivery, text.summary(settings, request).as_ref(), settings);
-        // An urgent notice's first attempt ignores an open circuit: the fault may be fixed.
+        // An urgent notice's first attempt bypasses an open circuit, in case the problem has been fixed.
         let tries_anyway = kind.is_urgent() && text.delivery.attempts == 0;
         let circuit = self.budget.circuit_until.take_if(|_| tries_anyway);
         let admission = self.budget.admit(attempt.segments, text.reserve(), &rules, now);
@@ -331,7 +331,7 @@ impl<'a> Dispatch<'a> {
         self.others.push((delivery, fate));
     }
 
-    /// New notices, and those of a bundle that is being resent, have to be written for a later claim to find them.
+    /// New notices, and those in a bundle being resent, must be saved so a later claim can find them.
     fn leave(&mut self, text: Bundle, until: Timestamp) {
         for mut delivery in text.into_deliveries() {
             if delivery.next_at.is_none() || self.new.contains(&delivery.id) {

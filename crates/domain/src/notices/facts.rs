@@ -1,4 +1,4 @@
-//! What a text is composed from.
+//! The data that notification templates are filled from.
 
 use std::time::Duration;
 
@@ -19,28 +19,28 @@ pub struct NoticeFacts {
     pub preview: String,
     /// How long the customer had waited when this was planned; 0 for an immediate notice.
     pub waiting_s: u64,
-    /// Whether it is urgent only because the customer marked it so.
+    /// Whether the chat is urgent only because the customer marked it urgent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_only_marked: bool,
-    /// Whether it belongs to a conversation that its recipient is in the middle of.
+    /// Whether the recipient is actively chatting with the customer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_conversation: bool,
-    /// Whether it answers a text sent to a conversation's own number.
+    /// Whether the notice responds to a text sent to a per-chat number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_thread: bool,
-    /// Whether it was put off until its recipient is back.
+    /// Whether the notice was postponed until the recipient's time off ends.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub waits_for_return: bool,
     /// The customer's network, if known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkHash>,
-    /// For an emergency: how many its network has raised before.
+    /// For an urgent chat: how much of its urgent quota the network had used.
     #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
     pub emergency_share: EmergencyShare,
-    /// Who was on duty, if that is why it is not sent.
+    /// Who was on call, if that's why the notice was suppressed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_duty: Option<String>,
-    /// For an emergency: the customer's language, in which a call reads their words.
+    /// For an urgent chat: the customer's language, used to read their message aloud in a call.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
     /// What made the chat urgent, if the preview lacks it and the recipient may not know.
@@ -49,25 +49,25 @@ pub struct NoticeFacts {
     /// The teammate who has the urgent chat, unless that's the recipient.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claimed_by: Option<String>,
-    /// What other programs are told when it is planned. Not stored.
+    /// The webhook event to emit when the notice is planned. Not stored.
     #[serde(skip)]
     pub hook_event: Option<HookEvent>,
-    /// For answers that are texted to a customer, or have not reached them.
+    /// Set for replies that are texted to a customer or weren't delivered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub answer: Option<AnswerFacts>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AnswerFacts {
-    /// The sequence number of the last answer in its conversation.
+    /// The sequence number of the last reply in the conversation.
     pub seq: i64,
     pub locale: Option<String>,
-    /// Whether somebody has texted from the customer's number, or opened a link that was sent there.
+    /// Whether someone has texted from the customer's number or opened a link sent to it.
     pub is_confirmed: bool,
     /// Whether it is the chat's first text to that number.
     pub is_first: bool,
-    /// Whether the answers reply to a text. If so, being shown in a chat window, which may be someone else's,
-    /// does not count as seen.
+    /// Whether the replies respond to a text. If so, appearing in a widget, which may be someone else's,
+    /// doesn't count as seen.
     pub answers_a_text: bool,
     /// Whether no email may replace the text, because the address may be someone else's.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
@@ -96,7 +96,7 @@ impl NoticeFacts {
         }
     }
 
-    /// Whether the customer had been waiting for a while when this was planned: it is a reminder, or late.
+    /// Whether the customer was already waiting at planning time, as with a reminder or a late notice.
     pub const fn is_overdue(&self) -> bool {
         self.waiting_s > 0
     }

@@ -6,9 +6,8 @@ use crate::time::Timestamp;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {
-    /// The customer marked it as urgent.
     Visitor,
-    /// It contains one of the owner's urgent words.
+    /// The message contains an urgent keyword.
     Word,
 }
 

@@ -1,4 +1,4 @@
-//! The text sent to someone when a colleague hands them a conversation, or when they wanted to be reminded of it.
+//! Notifications for chat assignments and follow-up reminders.
 
 use std::time::Duration;
 
@@ -11,9 +11,9 @@ use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Time to open the conversation before being texted: an open panel does not prove that anyone is at it.
+/// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
 const DESK_GRACE: Duration = Duration::from_secs(2 * 60);
-/// More than a text shows.
+/// More than fits in a text.
 const WORDS_MAX: usize = 160;
 
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +43,7 @@ impl Occasion<'_> {
         recheck(notice, settings, (Some(to), &[]), ChatSince::default(), at).map(|(_, due_at)| due_at)
     }
 
-    /// The customer's first words give the topic, and stand in for a missing name.
+    /// The customer's first message provides the topic and replaces a missing name.
     pub fn facts(
         self,
         customer: Option<&str>,

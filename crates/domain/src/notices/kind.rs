@@ -1,4 +1,4 @@
-//! Every kind of notice, with its words and rules in one table.
+//! The table of notice kinds, with each kind's headline and rules.
 
 use std::collections::BTreeSet;
 use std::str::FromStr;
@@ -47,37 +47,37 @@ pub struct KindRules {
     pub(super) headline: Headline,
     /// Replaces the headline when the customer has been waiting.
     pub(super) overdue_headline: Option<Headline>,
-    /// Whether the text lists customers to choose from, whose names have to stay readable whatever that costs.
+    /// Whether the text lists customers to choose from. Their names must stay readable, even at extra cost.
     pub(super) lists_names: bool,
     segments: u32,
-    /// How much of the emergency reserve it may use.
+    /// How much of the emergency reserve this kind may use.
     reserve: Reserve,
-    /// The limit that it counts against in a flood; `None` is exempt.
+    /// The flood limit this kind counts against; `None` if exempt.
     pub lane: Option<FloodLane>,
-    /// Whether it is still worth sending late. If not, it is sent at once: also at night, and with texts
-    /// switched off.
+    /// Whether the notice is still useful if delayed. If not, it's sent immediately, even during quiet hours
+    /// or with notifications turned off.
     pub can_wait: bool,
-    /// Whether an unverified number gets it too. No such text may lead into a chat.
+    /// Whether unverified numbers receive this kind. Such texts must never link to a chat.
     pub(super) reaches_unverified: bool,
-    /// Why it is dropped once what it asks for has been done; `None` is sent all the same.
+    /// The suppression reason once the requested action is done; `None` to send regardless.
     pub(super) when_settled: Option<DeliveryReason>,
-    /// Whether it gives its conversation a number of its own on the recipient's phone.
+    /// Whether the notice allocates a per-chat number for the recipient.
     pub opens_thread: bool,
-    /// Path and fragment of the panel's page that its link opens in place of a conversation.
+    /// The path and fragment of the admin page to link to instead of a conversation.
     pub panel_page: Option<(&'static str, &'static str)>,
 }
 
 /// The first words of a text.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Headline {
-    /// `{wait}` stands for how long the customer has waited.
+    /// `{wait}` is replaced with the customer's wait time.
     pub(super) words: &'static str,
     pub(super) before_name: &'static str,
-    /// Leads to the name of the customer's script; `None` if the rest of the text is our own wording.
+    /// The separator before the name of the customer's writing system; `None` if the customer isn't quoted.
     pub(super) before_script: Option<&'static str>,
 }
 
-/// A notice in our own words that cannot wait.
+/// Base rules for a system notice that is sent immediately.
 const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
     KindRules {
         headline: Headline { words, before_name, before_script: None },
@@ -94,7 +94,7 @@ const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
     }
 }
 
-/// A notice that quotes a customer who waits.
+/// Base rules for a notice that quotes a waiting customer.
 const fn chat(words: &'static str, before_name: &'static str, before_script: &'static str) -> KindRules {
     KindRules {
         headline: Headline { words, before_name, before_script: Some(before_script) },
@@ -110,7 +110,7 @@ macro_rules! kinds {
         with a switch { $($type:ident => $type_rules:expr,)+ }
         without { $($(#[$doc:meta])* $kind:ident = $name:literal => $rules:expr,)+ }
     ) => {
-        /// Why someone is notified: one of the switchable types, or a kind that has no switch.
+        /// Why someone is notified: a configurable [`NoticeType`], or a kind with no setting of its own.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
         #[serde(try_from = "String", into = "String")]
         pub enum NoticeKind {
@@ -161,7 +161,7 @@ kinds! {
         },
     }
     without {
-        /// An admin pressed "send a test".
+        /// An admin clicked "Send test".
         Test = "test_notification" => KindRules {
             reserve: Reserve::Whole,
             reaches_unverified: true,
@@ -169,7 +169,7 @@ kinds! {
         },
         /// A recipient asked for a new link because theirs is used or expired.
         NewLink = "new_link" => plain("New link to your chat", " with "),
-        /// Someone has taken an urgent conversation that recipients were notified of.
+        /// Someone claimed an urgent chat that recipients were notified of.
         ChatTaken = "chat_taken" => plain("Urgent chat", " with "),
         /// The daily limit of texts is nearly or fully used up.
         DailyLimit = "daily_limit" => KindRules {
@@ -178,20 +178,20 @@ kinds! {
             panel_page: Some(("notifications?", "#limits")),
             ..plain("Daily text limit", ": ")
         },
-        /// Texts do not reach another recipient any more.
+        /// Texts to another recipient are failing.
         RecipientUnreachable = "recipient_unreachable" => KindRules {
             can_wait: true,
             panel_page: Some(("notifications?", "")),
             ..plain("Can't text", " ")
         },
-        /// The outcome of an answer sent by SMS, when it is not obvious.
+        /// The outcome of an SMS reply, when it isn't obvious.
         AnswerReceipt = "answer_receipt" => KindRules {
             lists_names: true, segments: 3, reserve: Reserve::Whole,
             ..plain("Your reply", ": ")
         },
-        /// An answer, texted to the customer who has not seen it. `CustomerText` words it.
+        /// An unread reply, texted to the customer. Composed by `CustomerText`.
         CustomerAnswer = "customer_answer" => KindRules { lists_names: true, ..plain("Your reply", ": ") },
-        /// An answer has not reached its customer, who may have an emergency.
+        /// A reply didn't reach the customer, who may have an emergency.
         CustomerUnreached = "customer_unreached" => KindRules {
             // The customer's number must not be cut off.
             segments: 2,
@@ -200,9 +200,9 @@ kinds! {
             when_settled: Some(DeliveryReason::Answered),
             ..plain("Reply not delivered to", " ")
         },
-        /// "We have it", to a customer who has texted the company. `receipt` words it.
+        /// Acknowledges a customer's text to the business. Composed by `receipt`.
         CustomerReceipt = "customer_receipt" => Self::CustomerAnswer.rules(),
-        /// A colleague has handed the recipient a conversation.
+        /// A teammate assigned a chat to the recipient.
         HandedOver = "handed_over" => KindRules {
             can_wait: true,
             when_settled: Some(DeliveryReason::TakenUp),
@@ -211,14 +211,14 @@ kinds! {
         },
         /// The recipient has asked to be reminded of a conversation.
         FollowUp = "follow_up" => Self::HandedOver.rules(),
-        /// The recipient's turn begins, or a colleague has taken it over.
+        /// The recipient's shift is starting, or a teammate is covering it.
         OnDuty = "on_duty" => KindRules {
-            // Its dates must not be cut off.
+            // The dates must not be cut off.
             segments: 2,
             can_wait: true,
             ..plain("On call", ": ")
         },
-        /// Another program is no longer told of chats.
+        /// A webhook was disabled.
         HookOff = "hook_off" => KindRules {
             can_wait: true,
             panel_page: Some(("connections?", "")),
@@ -235,8 +235,8 @@ impl NoticeKind {
         matches!(self, Self::Chat(NoticeType::UrgentChat))
     }
 
-    /// How much of the emergency reserve it may use. An urgent chat loses half if it has no urgent keyword, and
-    /// half if its network has had one before.
+    /// How much of the emergency reserve the notice may use. An urgent chat loses half if it has no urgent
+    /// keyword, and half if it isn't the first from its network.
     pub const fn reserve(self, facts: &NoticeFacts) -> Reserve {
         match (self.is_urgent(), facts.is_only_marked, facts.emergency_share.is_untouched()) {
             (true, true, false) => Reserve::Nothing,
@@ -245,7 +245,8 @@ impl NoticeKind {
         }
     }
 
-    /// How long its text may be. A recipient in mid-conversation may be reading only the texts, and gets more.
+    /// The segment limit. A recipient in mid-conversation gets more, since they may be reading only the
+    /// texts.
     pub const fn segments(self, facts: &NoticeFacts) -> u32 {
         let needs_room =
             facts.is_in_conversation || facts.urgent_preview.is_some() || facts.claimed_by.is_some();

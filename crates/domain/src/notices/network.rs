@@ -70,20 +70,20 @@ impl DailySecret {
 pub struct NetworkShare {
     pub network: NetworkHash,
     pub times: u32,
-    /// How many of its urgent chats each day can use the whole reserve.
+    /// How many of the network's urgent chats per day can use the full reserve.
     pub reserved: u32,
 }
 
-/// How much of their emergency allowance the customer's networks have used.
+/// How much of their urgent chat quota the customer's networks have used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum EmergencyShare {
     /// No emergency that day, or unknown.
     #[default]
     Untouched,
-    /// They have raised other emergencies that day.
+    /// The networks have had other urgent chats that day.
     Begun,
-    /// One of them has reached its hourly limit.
+    /// One of the networks has reached its hourly limit.
     UsedUp,
 }
 
@@ -126,7 +126,8 @@ mod tests {
 
     const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 
-    /// The share of a narrow and a wide network, each given as (emergencies in the last hour, earlier ones).
+    /// Quota usage for a narrow and a wide network, each given as (urgent chats in the last hour, earlier
+    /// ones).
     fn share(narrow: (usize, usize), wide: (usize, usize)) -> EmergencyShare {
         let networks = [(1, 1), (2, 4)].map(|(number, times)| NetworkShare {
             network: NetworkHash::from_number(number),

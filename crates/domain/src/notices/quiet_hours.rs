@@ -1,13 +1,13 @@
-//! When phones stay silent, and what rings all the same. Urgent notices always do.
+//! Quiet hours and their exemptions. Urgent notices are always exempt.
 //!
-//! | Who asks | Whose hours | What else rings |
+//! | Case | Hours used | Also exempt |
 //! |---|---|---|
-//! | A notice that is planned | the recipient's, or else the company's | a customer's reply to the one who talks with them |
-//! | A delayed notice that is claimed | the same | any notice to somebody in the middle of that conversation |
-//! | Messages added during a wait | the company's | those to somebody in the middle of that conversation |
-//! | Reminders | the company's, and its closing hours | nothing |
+//! | Planning a notice | the recipient's, else the business's | a customer reply to whoever is in the chat |
+//! | Claiming a delayed notice | the same | any notice to someone active in that chat |
+//! | Additional messages during a wait | the business's | notices to someone active in that chat |
+//! | Reminders | the business's, plus closed hours | nothing |
 //!
-//! Texts to customers have a night of their own, in `reaching`.
+//! Texts to customers have separate quiet hours; see `offline_replies`.
 
 use super::facts::NoticeFacts;
 use super::kind::{NoticeKind, NoticeType};
@@ -15,7 +15,7 @@ use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Most alternating closed and quiet periods to follow; a pause that outlasts them is ignored.
+/// The maximum number of consecutive closed and quiet periods to skip. A longer pause is ignored.
 const PAUSES_MAX: usize = 8;
 
 /// `now`, or the end of the recipient's quiet hours.
@@ -36,7 +36,7 @@ pub(super) fn is_company_quiet(settings: &NotificationSettings, now: Timestamp) 
     settings.quiet_hours.as_ref().is_some_and(|hours| hours.is_quiet(now))
 }
 
-/// When the company is next open and outside quiet hours; `None` if it already is, or never will be.
+/// When the business is next open and outside quiet hours; `None` if it already is, or never will be.
 pub(super) fn reminders_resume_at(settings: &NotificationSettings, at: Timestamp) -> Option<Timestamp> {
     let next = |at: &Timestamp| {
         let opening = settings.opening_hours.as_ref().filter(|hours| !hours.is_open(*at));

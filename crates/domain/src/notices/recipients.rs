@@ -17,7 +17,7 @@ use crate::routing::steps::Steps;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// The longest that a notice waits for somebody who is away.
+/// The longest a notice is delayed for a recipient's time off.
 const RESTS_MAX: Duration = Duration::from_secs(24 * 3_600);
 
 #[derive(Clone, Copy, Debug)]
@@ -27,11 +27,11 @@ pub struct Notice {
     pub in_place_of: Option<NoticeType>,
     /// The one recipient to text; `None` means all.
     pub only: Option<RecipientId>,
-    /// The group of its chat.
+    /// The chat's routing group.
     pub group: Option<GroupId>,
-    /// The user or recipient who has its chat.
+    /// The user or recipient the chat is assigned to.
     pub assignee: Option<uuid::Uuid>,
-    /// How long the customer has waited, or their emergency has; 0 unless it is a reminder.
+    /// Time since the wait began or the chat became urgent; 0 except for reminders.
     pub waited_s: u64,
 }
 
@@ -49,7 +49,7 @@ impl Notice {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Disposition {
     Send {
-        /// The kind that this recipient is told, which may differ from the notice's.
+        /// The kind sent to this recipient, which may differ from the notice's.
         kind: NoticeKind,
         /// Now, or the end of the quiet hours.
         not_before: Timestamp,
@@ -59,12 +59,12 @@ pub enum Disposition {
 
 #[derive(Clone, Copy, Debug)]
 pub struct Planned<'a> {
-    /// `None` records that there is nobody to tell.
+    /// `None` records that there is no one to notify.
     pub recipient: Option<&'a Recipient>,
     pub disposition: Disposition,
-    /// Whether they are called beside their text.
+    /// Whether the recipient also gets a phone call.
     pub is_called: bool,
-    /// Whose turn it is, if that is why they are not told.
+    /// Who is on call, if that's why this recipient is skipped.
     pub on_duty: Option<&'a Recipient>,
 }
 
@@ -115,8 +115,8 @@ pub fn plan<'a>(
     planned.collect()
 }
 
-/// If the one intended recipient has left the list or does not want the notice, everyone is told instead, so
-/// that the customer is not forgotten.
+/// Notifies everyone if the intended recipient was removed or doesn't want the notice, so the customer isn't
+/// missed.
 fn or_to_everybody(
     notice: Notice,
     settings: &NotificationSettings,
@@ -134,14 +134,14 @@ fn or_to_everybody(
 /// What has happened in the conversation while a notice was waiting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ChatSince {
-    /// Whether what the notice asks for has been done, such as answering the customer.
+    /// Whether the requested action, such as replying to the customer, is done.
     pub is_settled: bool,
-    /// Whether a later notice about it goes to the same recipient.
+    /// Whether the same recipient has a newer notice about the conversation.
     pub is_overtaken: bool,
 }
 
-/// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the reason
-/// to drop it. `colleagues` are those who may stand in for a recipient who is away.
+/// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the
+/// reason to drop it. `teammates` may cover for a recipient who has time off.
 pub fn recheck<'a>(
     (kind, facts): (NoticeKind, &NoticeFacts),
     settings: &NotificationSettings,
@@ -150,7 +150,7 @@ pub fn recheck<'a>(
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
     let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
-    // An urgent notice may have been planned for a recipient who only wants out-of-hours conversations.
+    // An urgent notice may have been planned for a recipient who only wants after-hours chats.
     let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
     let notice = Notice { in_place_of, ..Notice::of(kind) };
     let rings_at_night = quiet_hours::rings_when_claimed(kind, facts);
@@ -170,7 +170,8 @@ pub fn recheck<'a>(
     }
 }
 
-/// An absence rests what quiet hours would, provided that a colleague is told. Where there are groups, [`Steps`] decides.
+/// Time off delays the same notices as quiet hours, provided a teammate is notified. With routing groups,
+/// [`EscalationSteps`] decides instead.
 fn decide_among(
     notice: &Notice,
     settings: &NotificationSettings,
@@ -228,8 +229,8 @@ fn decide(
     Disposition::Send { kind, not_before }
 }
 
-/// The type that a recipient is told, if any. A recipient who only wants out-of-hours conversations gets an
-/// out-of-hours emergency as urgent, so that it does not wait for the quiet hours to end.
+/// The type sent to a recipient, if any. Someone who only wants after-hours chats gets an after-hours
+/// emergency as urgent, so it bypasses quiet hours.
 fn effective_type(
     kind: NoticeType,
     in_place_of: Option<NoticeType>,

@@ -1,19 +1,19 @@
-//! Schedules the notices of a wait that follow a conversation's first notice.
+//! Schedules the notices that follow a conversation's first notice while the customer waits.
 //!
-//! A wait runs from the first unanswered message, whatever the conversation's status, until the company answers or
-//! closes it. A mere courtesy starts no wait. Each check of a due wait returns the notice to send and the time of
-//! the next check:
+//! A wait runs from the first unanswered message, regardless of status, until staff reply or close the chat.
+//! A simple thank-you doesn't start one. Each check of a due wait returns the notice to send and the next
+//! check time:
 //!
-//! - The first wait of a conversation: a reminder (`unassigned_chat`) after some minutes, then with growing gaps.
-//! - A later wait: `customer_reply`, once. A recipient who has just answered from their phone is told at once, and
-//!   nobody else. Otherwise everyone is, unless the message has been read. One reminder to everyone follows.
-//! - Reminders pause while the company is closed and in its quiet hours, and resume one interval afterwards.
-//! - Reminders due in the same minute move to its start, so that they can be bundled.
-//! - An urgent conversation goes to everyone as `urgent_chat`, at night too, and again after 3, 10 and 30 minutes,
-//!   until it is answered or taken or the reply is read. A recipient who took it by phone is reminded once, half an
-//!   hour later, in case they fell asleep. Further reminders pause like any other.
-//! - [`added`] handles further messages during a wait. In an urgent conversation everyone is told again if the
-//!   person who has it does not read them.
+//! - First wait: a reminder (`unassigned_chat`) after a few minutes, then at increasing intervals.
+//! - Later waits: one `customer_reply`. If a recipient just replied by phone, only they are notified,
+//!   immediately. Otherwise everyone is, unless the message has been read. One reminder to everyone follows.
+//! - Reminders pause outside business hours and during quiet hours, and resume one interval later.
+//! - Reminders due in the same minute move to its start so they can be bundled.
+//! - An urgent chat notifies everyone with `urgent_chat` at any hour, repeating after 3, 10, and 30 minutes
+//!   until someone replies, claims it, or reads the customer's reply. A recipient who claimed it by phone is
+//!   reminded once after 30 minutes, in case they fell asleep. Later reminders pause as usual.
+//! - [`extra_messages`] handles additional messages during a wait. In an urgent chat, everyone is notified
+//!   again if the assignee doesn't read them.
 
 pub mod added;
 
@@ -26,11 +26,11 @@ use crate::notices::kind::NoticeType;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// Most reminders for the first wait of a conversation.
+/// The maximum number of reminders for a conversation's first wait.
 const REMINDERS_MAX: u32 = 8;
-/// How long after their answer somebody is still in the conversation.
+/// How long a recipient counts as active in a chat after replying.
 pub const IN_CONVERSATION: Duration = minutes(30);
-/// The shortest reminder gap once someone has taken the conversation.
+/// The minimum reminder interval once the chat is claimed.
 const TAKEN_GAP_MIN: Duration = minutes(30);
 /// The longest gap between reminders, unless the first is longer.
 const GAP_MAX: Duration = minutes(60);
@@ -62,11 +62,11 @@ pub struct Wait {
     /// When a message last raised `urgent_chat`; `None` if the conversation is not urgent.
     pub urgent_since: Option<Timestamp>,
     pub is_taken: bool,
-    /// The recipient who took it, if they did so through a link.
+    /// The recipient who claimed the chat, if they did so through a link.
     pub taken_by_phone: Option<RecipientId>,
-    /// Whether somebody of the company has seen the customer's last message.
+    /// Whether staff have seen the customer's last message.
     pub is_read: bool,
-    /// Who wrote the company's last answer and when, if it came through a link.
+    /// The author and time of the last staff reply, if it came through a link.
     pub answered_by_phone: Option<(RecipientId, Timestamp)>,
     pub last_word_at: Timestamp,
     /// Notices that earlier checks of this wait have raised.
@@ -77,9 +77,9 @@ pub struct Wait {
 pub struct WaitNotice {
     /// `customer_reply`, or the reminder `unassigned_chat`.
     pub kind: NoticeType,
-    /// The one recipient to tell; `None` means everyone.
+    /// The only recipient to notify; `None` means everyone.
     pub only: Option<RecipientId>,
-    /// Whether it is told as `urgent_chat` instead.
+    /// Whether to send the notice as `urgent_chat` instead.
     pub is_urgent: bool,
 }
 
@@ -101,7 +101,7 @@ impl Wait {
         let urgent_from = self.urgent_from(settings, now);
         let remind_at = match urgent_from {
             Some(from) => after_gap(from, settings.urgent_repeats()[0]),
-            // The person who took the emergency has read the latest message.
+            // The person who claimed the urgent chat has read the latest message.
             None if self.urgent_since.is_some() && self.is_taken && self.is_read => {
                 after_gap(self.last_word_at, TAKEN_GAP_MIN)
             }
@@ -154,7 +154,7 @@ impl Wait {
         WaitLook { notice: Some(notice), again_at: urgent_repeat.or_else(reminder) }
     }
 
-    /// The gap until the next reminder, after `told` notices.
+    /// The interval until the next reminder, after `notice_count` notices.
     fn gap(&self, told: u32, settings: &NotificationSettings) -> Duration {
         if self.is_taken {
             settings.taken_reminder_interval(told)
@@ -163,8 +163,8 @@ impl Wait {
         }
     }
 
-    /// The start of the urgent repeats. `None` if not urgent, if taken and the customer has been silent for a
-    /// while, or if the message was read: someone who reads an address may drive there without answering.
+    /// When urgent repeats start. `None` if the chat isn't urgent, is claimed and the customer has gone
+    /// quiet, or the message was read: someone who reads an address may drive there without replying.
     fn urgent_from(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         let from = self.urgent_since?.max(self.since);
         let is_known = self.is_read && (self.is_taken || !self.began_chat);
@@ -173,14 +173,14 @@ impl Wait {
         (settings.types.contains(&NoticeType::UrgentChat) && !is_looked_after).then_some(from)
     }
 
-    /// Whether an urgent chat was taken when it began, and nobody has been told of it since.
+    /// Whether an urgent chat is in its first wait and has had no reminder yet.
     fn is_forgotten(&self, settings: &NotificationSettings) -> bool {
         let is_urgent = self.urgent_since.is_some() && settings.types.contains(&NoticeType::UrgentChat);
         is_urgent && self.began_chat && self.told == 0
     }
 
-    /// The recipient who answered from their phone shortly before the customer wrote at `went_on_at`. `None` if a
-    /// colleague has taken the conversation by phone.
+    /// The recipient who replied by phone shortly before the customer's message at `message_at`. `None` if a
+    /// teammate has claimed the chat by phone.
     fn in_conversation(&self, went_on_at: Timestamp) -> Option<RecipientId> {
         let (recipient, answered_at) = self.answered_by_phone?;
         if self.taken_by_phone.is_some_and(|taker| taker != recipient) {
@@ -214,7 +214,7 @@ impl NotificationSettings {
         self.reminds().then(|| after_gap(now, self.unassigned_reminder_interval(0)))
     }
 
-    /// The next reminder for a conversation that has just been taken.
+    /// The next reminder for a conversation that was just claimed.
     pub fn taken_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
         self.reminds().then(|| after_gap(now, self.taken_reminder_interval(0)))
     }
@@ -227,7 +227,7 @@ impl NotificationSettings {
         reminders_resume_at(self, at).unwrap_or(at).plus(gap)
     }
 
-    /// Until when reminders are held for a phone told of the customer at `told_at`; `None` if that has passed.
+    /// When reminders resume for a phone last notified at `notified_at`; `None` if they already have.
     pub fn reminder_waits_until(
         &self,
         told_at: Timestamp,
@@ -259,7 +259,8 @@ impl NotificationSettings {
         [first.min(self.unassigned_reminder_interval(0)), second, third]
     }
 
-    /// `at`, or if reminders are paused then, one interval after they resume (at once if paused again by then).
+    /// Returns `at` unless reminders are paused then. Otherwise returns one interval after the pause ends, or
+    /// the end of the pause if another would have begun by then.
     fn after_pause(&self, at: Timestamp) -> Timestamp {
         let Some(end) = reminders_resume_at(self, at) else { return at };
         let later = end.plus(self.unassigned_reminder_interval(0));

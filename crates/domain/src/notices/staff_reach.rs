@@ -7,12 +7,12 @@ use crate::ids::RecipientId;
 use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 
-/// What the server can send right now.
+/// The channels the server can currently send on.
 #[derive(Clone, Debug, Default)]
 pub struct Channels {
-    /// What stops every channel.
+    /// A problem that blocks every channel.
     pub outage: Option<Obstacle>,
-    /// What stops texts to everyone.
+    /// A problem that blocks all texts.
     pub text_obstacle: Option<Obstacle>,
     pub has_email: bool,
     /// Recipients with a working device.
@@ -93,7 +93,7 @@ impl Channels {
         StaffReach { by_text, by_push, by_email, urgent, obstacle, why: obstacle.map(Obstacle::explanation) }
     }
 
-    /// Text, push and email.
+    /// Returns `[text, push, email]`.
     fn working(&self, person: &Recipient) -> [bool; 3] {
         [
             self.text_obstacle_for(person).is_none(),

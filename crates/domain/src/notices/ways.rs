@@ -1,7 +1,7 @@
-//! One notice by all ways: text, mail, and alert in the app.
+//! Plans one notice across text, email, and push.
 //!
-//! A text is planned together with its alert, and is only due later. So nothing about an alert has to succeed for the
-//! text to go out.
+//! A text is planned together with its push notification, with a later due time, so it never depends on the
+//! push succeeding.
 
 use std::time::Duration;
 
@@ -30,7 +30,8 @@ pub fn by_all_ways(recipients: &[Recipient], has_mail: bool, texts: &PlanTexts<'
     for (text, person) in like_texts(has_devices).filter(|(text, person)| is_pushed(text.kind, person)) {
         let mut push = NewDelivery { provider: PUSH, ..text };
         for other in planned.iter_mut().filter(|other| is_to(other, person)) {
-            // A release without alerts takes this one for a text, and would drop an earlier one in its favour.
+            // Releases that predate push treat this delivery as a text, and would let it supersede one with a
+            // lower ID.
             (push.id, other.id) = (push.id.min(other.id), push.id.max(other.id));
             stay_behind(other, person);
         }
@@ -45,7 +46,7 @@ fn mail(text: NewDelivery, person: &Recipient) -> Option<NewDelivery> {
     Some(NewDelivery { provider: MAIL, recipient: Some(recipient), due_at, ..text })
 }
 
-/// What answers a text, or replaces its link, belongs among the texts.
+/// SMS reply receipts and replacement links belong in the SMS thread, so they aren't pushed.
 fn is_pushed(kind: NoticeKind, person: &Recipient) -> bool {
     person.has_device && !matches!(kind, NoticeKind::AnswerReceipt | NoticeKind::NewLink)
 }
@@ -54,7 +55,7 @@ fn is_to(notice: &NewDelivery, person: &Recipient) -> bool {
     notice.suppressed.is_none() && notice.recipient.as_ref().is_some_and(|to| to.id == person.id)
 }
 
-/// A mail that stands in for a failed text waits with that text. Emergencies never wait.
+/// Gives the push a head start over the text and any fallback email. Urgent notices are never delayed.
 fn stay_behind(notice: &mut NewDelivery, person: &Recipient) {
     let is_ordinary = matches!(notice.kind, NoticeKind::Chat(_)) && !notice.kind.is_urgent();
     if is_ordinary && (notice.provider != MAIL || person.is_mailed_only_without_text(notice.kind)) {
@@ -73,7 +74,7 @@ mod tests {
     use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
     use crate::time::ManualClock;
 
-    /// The ways by which it is sent, each with the seconds until it is due.
+    /// Returns each channel used, with the seconds until it's due.
     fn ways(kind: NoticeKind, person: Recipient) -> Vec<(&'static str, u64)> {
         let clock = ManualClock::new(NOW);
         let text = |person: &Recipient| NewDelivery {

@@ -1,7 +1,7 @@
 //! Composes a notice: `Acme Plumbing: New chat from Maria: Water is leaking... https://chat.acme.example/r/…`
 //!
-//! It fits the limit, one GSM-7 segment by default. When it is too long, the customer's words are cut first, then
-//! the two names; the headline and the link never are. The link is the only thing in it that can be clicked.
+//! The limit is one GSM-7 segment by default. To fit, the customer's message is truncated first, then the two
+//! names, but never the headline or the link. Only the link is clickable.
 //!
 //! Non-Latin scripts are sent as written, which takes UCS-2 and twice the segments. With
 //! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
@@ -35,14 +35,14 @@ pub use push::PushText;
 
 const ELLIPSIS: &str = "...";
 const TEAMMATE_CHARS: usize = 20;
-/// A text that would be truncated to fewer septets is left out.
+/// A part that would be truncated to fewer septets is omitted.
 const WORTH_SHOWING_SEPTETS: u32 = 8;
 /// The business name's minimum when it competes with the customer's name for room.
 const BUSINESS_KEEPS_SEPTETS: u32 = 24;
-/// The provider refuses bodies of more than 1,600 characters.
+/// The provider rejects bodies over 1,600 characters.
 const SEGMENTS_MAX: u32 = 10;
 
-/// How much a notice may cost, in septets.
+/// A notice's length limit, in septets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct MaxLength(u32);
 
@@ -73,20 +73,20 @@ pub enum OtherScripts {
 /// A UCS-2 segment holds less than half as much as a GSM-7 one.
 const OTHER_SCRIPTS_SEGMENTS: u32 = 2;
 
-/// All texts but the link may be untrusted; they are transliterated and made unclickable.
+/// Every string except the link may be untrusted, so each is transliterated and made unclickable.
 #[derive(Clone, Copy)]
 pub struct ComposeInput<'a> {
     pub business_name: &'a str,
     pub kind: NoticeKind,
     /// How long the customer has waited.
     pub waiting_s: u64,
-    /// Set if the text tells of several customers.
+    /// Set if the text covers several customers.
     pub bundle: Option<&'a Summary>,
     pub customer_name: Option<&'a str>,
     pub claimed_by: Option<&'a str>,
-    /// The customer's words; as much of them as fits is shown.
+    /// The customer's message, truncated to fit.
     pub preview: &'a str,
-    /// Must be ASCII without white space; it is sent unchanged.
+    /// Must be ASCII without whitespace; sent unchanged.
     pub link: &'a str,
     /// The length limit for Latin script.
     pub max_length: MaxLength,
@@ -94,7 +94,7 @@ pub struct ComposeInput<'a> {
 }
 
 impl<'a> ComposeInput<'a> {
-    /// For a notice about one customer, which was held back for so long.
+    /// Builds the input for a single-customer notice that was delayed by `held_back`.
     pub fn new(
         (kind, facts): (NoticeKind, &'a NoticeFacts),
         held_back: Duration,
@@ -186,8 +186,8 @@ impl SmsText {
         }
     }
 
-    /// Drops a customer's non-Latin words and name, and only names the script. Names within our own wording are
-    /// transliterated, since they tell customers apart.
+    /// Replaces a customer's non-Latin name and message with the name of the script. Names in system notices
+    /// are transliterated instead, since they identify customers.
     fn in_latin(
         input: &ComposeInput<'_>,
         headline: &str,
@@ -198,7 +198,7 @@ impl SmsText {
         };
         let spelt_out = |text: &str| unlink(&to_gsm7(text, usize::MAX));
         let shown = |text: &str| if naming(text).is_some() { String::new() } else { spelt_out(text) };
-        // Arabic and Hebrew are written without vowels, so a transliterated company name is unreadable.
+        // Arabic and Hebrew are written without vowels, so a transliterated business name is unreadable.
         let is_unreadable = business.chars().find_map(is_right_to_left) == Some(true);
         let business = if is_unreadable { String::new() } else { spelt_out(&business) };
         let words = [business, shown(&customer), shown(&preview)];
@@ -206,7 +206,7 @@ impl SmsText {
         Self::fit(input, &headline, &words, Encoding::Gsm7, input.max_length.0)
     }
 
-    /// Puts business, customer and preview into the room that headline and link leave.
+    /// Fits the business name, customer name, and preview into the space left by the headline and link.
     fn fit(
         input: &ComposeInput<'_>,
         headline: &str,
@@ -218,7 +218,8 @@ impl SmsText {
         let joint = input.headline().before_name;
         let (business, customer) = fit_names(encoding, business, customer, joint, room);
         let mut body = String::with_capacity(input.max_length.0 as usize);
-        // Phones take a text's direction from its first letter. Ours are English, whatever the company's name.
+        // Phones infer text direction from the first letter. Notices are in English even if the business name
+        // isn't.
         if business.chars().find_map(is_right_to_left) == Some(true) {
             body.push(LEFT_TO_RIGHT);
             room = room.saturating_sub(1);

@@ -1,14 +1,14 @@
 use crate::ids::{AbsenceId, RecipientId, UserId};
 use crate::time::Timestamp;
 
-/// For one recipient, of those that have not ended.
+/// The maximum number of current and upcoming entries per recipient.
 pub const ABSENCES_MAX: usize = 50;
 
-/// A time in which a recipient is away. A holiday, an illness, a swap and a takeover are all this.
+/// A period when a recipient is away: vacation, sick leave, a swap, or a covered shift.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Absence {
     pub id: AbsenceId,
-    /// Who has their turns meanwhile; `None` is the next in turn.
+    /// Who covers their shifts; `None` means the next person in the rotation.
     pub instead: Option<RecipientId>,
     pub from: Timestamp,
     pub until: Timestamp,

@@ -1,4 +1,4 @@
-//! A browser or installed app that gets alerts. It belongs to one login, and ends with it.
+//! A browser or installed app that receives push notifications. It's tied to one session and ends with it.
 
 use std::fmt;
 use std::time::Duration;
@@ -7,29 +7,29 @@ use crate::ids::DeviceId;
 use crate::time::Timestamp;
 
 pub const DEVICES_PER_USER_MAX: usize = 10;
-/// A device whose alerts have been refused for this long is removed.
+/// A device is removed after its pushes have been rejected for this long.
 pub const FAILING_MAX: Duration = Duration::from_secs(7 * 86_400);
 
 const PHONES: [&str; 3] = ["iPhone", "iPad", "Android"];
 const COMPUTERS: [&str; 3] = ["Mac", "Windows", "Linux"];
 
-/// The store reads its columns in the order of these fields.
+/// Field order must match the store's column order.
 #[derive(Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
 pub struct Device {
     pub id: DeviceId,
-    /// The hash of its login's token.
+    /// The hash of the session token.
     pub session: Vec<u8>,
-    /// Its address at the browser's push service.
+    /// The subscription URL at the browser's push service.
     pub endpoint: String,
-    /// Its public key and its secret, for encryption (RFC 8291).
+    /// The public key, used with the `auth` secret for encryption (RFC 8291).
     pub p256dh: Vec<u8>,
     pub auth: Vec<u8>,
     pub name: String,
     pub created_at: Timestamp,
-    /// When it last showed an alert.
+    /// When the device last displayed a notification.
     pub shown_at: Option<Timestamp>,
-    /// Since when its push service has refused every alert.
+    /// When the push service began rejecting every notification.
     pub failing_since: Option<Timestamp>,
 }
 
@@ -38,25 +38,25 @@ impl Device {
         PHONES.into_iter().chain(COMPUTERS).find(|name| user_agent.contains(name)).unwrap_or("Browser")
     }
 
-    /// Whether its owner carries it around, and does not sit in front of it.
+    /// Whether this is a phone or tablet rather than a computer.
     pub fn is_phone(&self) -> bool {
         PHONES.contains(&&*self.name)
     }
 }
 
-/// Leaves out the address and the keys.
+/// Omits the endpoint and keys.
 impl fmt::Debug for Device {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Device").field("id", &self.id).field("name", &self.name).finish_non_exhaustive()
     }
 }
 
-/// What an alert has shown about a device.
+/// The result of a push to one device.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DeviceFate {
     Reached,
     Refused,
-    /// The app was deleted, or its permission withdrawn.
+    /// The app was deleted or its permission was revoked.
     Gone,
 }
 

@@ -73,30 +73,30 @@ crate::stable_names!(MailWhen { Never = "never", AtOnce = "at_once", IfTextFails
 pub struct Recipient {
     pub id: RecipientId,
     pub name: String,
-    /// Their panel account, if they have one.
+    /// The linked admin panel account, if any.
     pub user_id: Option<UserId>,
     pub phone: PhoneNumber,
-    /// Normalised by [`crate::conversations::body::mailable`].
+    /// The normalized email address.
     pub email: Option<String>,
     pub email_when: MailWhen,
     pub role: RecipientRole,
-    /// The types of notice they want; `None` is all that are switched on.
+    /// The notice types the recipient wants; `None` means all enabled types.
     pub types: Option<BTreeSet<NoticeType>>,
-    /// Overrides the company's quiet hours; urgent notices ignore both.
+    /// Overrides the business's quiet hours; urgent notices ignore both.
     pub quiet_hours: Option<QuietHours>,
-    /// Place in the list, from 0.
+    /// Zero-based position in the list.
     pub position: i32,
     /// Until the number is verified, it only gets tests.
     pub verified_at: Option<Timestamp>,
     pub disabled_reason: Option<DisabledReason>,
-    /// Set when the last [`TEXTS_FAIL_AFTER`] texts failed or one is delayed for long. The recipient is still
-    /// texted; the next delivered text clears it.
+    /// Set when the last [`TEXTS_FAIL_AFTER`] texts failed or one has a long delay. The recipient is still
+    /// texted; the next delivered text clears the flag.
     pub texts_fail: bool,
-    /// Whether their user has alerts switched on somewhere.
+    /// Whether the linked user has push notifications enabled on any device.
     pub has_device: bool,
-    /// How long a text leaves them to look at its alert; 0 sends both at once.
+    /// The delay between a push notification and its text; 0 sends both together.
     pub text_after_s: i32,
-    /// Some may have passed.
+    /// May include past entries.
     pub absences: Vec<Absence>,
     pub created_at: Timestamp,
 }
@@ -106,12 +106,11 @@ impl Recipient {
         self.verified_at.is_some() && self.disabled_reason.is_none()
     }
 
-    /// Whether texts have stopped reaching them.
     pub const fn is_lost(&self) -> bool {
         self.disabled_reason.is_some() || self.texts_fail
     }
 
-    /// Their address, if they want mails.
+    /// The email address, if email notifications are enabled.
     pub fn mailed_at(&self) -> Option<&str> {
         self.email.as_deref().filter(|_| self.email_when != MailWhen::Never)
     }
@@ -128,13 +127,13 @@ impl Recipient {
         self.away_until(now).is_some()
     }
 
-    /// A copy for planning mails and alerts: STOP and a bad number only stop texts.
+    /// A copy for planning emails and pushes, since STOP and a bad number only block texts.
     #[must_use]
     pub fn beside_texts(&self) -> Self {
         Self { disabled_reason: None, texts_fail: self.is_lost(), ..self.clone() }
     }
 
-    /// How long a mail waits for the text to arrive; `None` if they get no mail of this kind.
+    /// How long an email waits for the text to arrive; `None` if this kind isn't emailed.
     pub fn mail_delay(&self, kind: NoticeKind, are_texts_sent: bool) -> Option<Duration> {
         self.mailed_at().filter(|_| kind != NoticeKind::AnswerReceipt)?;
         let waits = self.is_mailed_only_without_text(kind) && are_texts_sent && !self.is_lost();

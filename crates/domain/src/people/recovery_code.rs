@@ -9,12 +9,12 @@ use sha2::{Digest, Sha256};
 
 use crate::people::token::{TokenError, TokenHash};
 
-/// How many a user gets.
+/// The number of codes per user.
 pub const RECOVERY_CODES: usize = 10;
 
 const CHARS: usize = 16;
 const GROUP: usize = 4;
-/// Crockford's: no i, l, o, u.
+/// Crockford's Base32, which omits i, l, o, and u.
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
 /// `Debug` never shows the code.

@@ -17,9 +17,9 @@ use subtle::ConstantTimeEq;
 #[error("invalid token")]
 pub struct TokenError;
 
-/// What is stored of a token: its SHA-256.
+/// A token's SHA-256, the only form that is stored.
 ///
-/// `==` is for tests and keys of maps; to decide about access use [`TokenHash::matches`].
+/// `==` is for tests and map keys; use [`TokenHash::matches`] for access checks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub struct TokenHash([u8; 32]);
 
@@ -71,7 +71,7 @@ macro_rules! tokens {
                 Self(bytes)
             }
 
-            /// Accepts only the canonical text form: exact length, no padding, no white space.
+            /// Accepts only the canonical text form: exact length, no padding, no whitespace.
             pub fn parse(text: &str) -> Result<Self, TokenError> {
                 if text.len() != Self::CHARS {
                     return Err(TokenError);
@@ -106,13 +106,13 @@ tokens! {
     VisitorToken: 32 bytes, 43 chars;
     /// Opens one conversation for one recipient from the link in an SMS; short, because SMS space costs money.
     LinkToken: 16 bytes, 22 chars;
-    /// A session of the panel, held in its cookie.
+    /// An admin panel session, stored in a cookie.
     SessionToken: 32 bytes, 43 chars;
-    /// Lets a program call the panel's API.
+    /// Authenticates requests to the admin API.
     ApiSecret: 32 bytes, 43 chars;
-    /// Creates a user of the panel, or resets a password.
+    /// Creates an admin panel user or resets a password.
     InvitationToken: 32 bytes, 43 chars;
-    /// Creates the first user of the panel; printed in the service's log.
+    /// Creates the first admin panel user; printed in the service log.
     SetupCode: 16 bytes, 22 chars;
 }
 

@@ -14,7 +14,7 @@ pub struct CountryError;
 impl Country {
     pub const US: Self = Self(phonenumber::country::Id::US);
 
-    /// Case-insensitive. Accepts `UK`, which nearly everybody writes for `GB`.
+    /// Case-insensitive. Accepts `UK` as a common alias for `GB`.
     pub fn parse(code: &str) -> Result<Self, CountryError> {
         let code = code.trim();
         if code.len() != 2 {

@@ -8,16 +8,17 @@ use phonenumber::metadata::{DATABASE, Descriptor};
 use super::{Country, E164_MAX_DIGITS, read};
 use crate::text::typed::plain_digits;
 
-/// How many digits a number that no numbering plan knows must have to be worth dialling.
+/// The digit count required to dial a number that matches no numbering plan.
 const DIALLED_DIGITS: RangeInclusive<usize> = 5..=E164_MAX_DIGITS + 3;
-/// What people write between two numbers, and hardly ever within one.
+/// Separators that appear between numbers but rarely within one.
 const BETWEEN_NUMBERS: [&str; 4] = [" / ", " - ", " – ", "&"];
 
-/// The first number in a text, to dial: in E.164 form where libphonenumber knows it, otherwise its digits as they stand.
-/// Extensions and words are left out; `None` if there is no number.
+/// Returns the first number in `text`: in E.164 form if libphonenumber recognizes it, otherwise as typed.
+/// Ignores extensions and words.
 ///
-/// A number without international prefix is read as one of `country`. Whether it may be texted is for
-/// [`Texting::number`](crate::reaching::Texting::number) to say.
+/// Numbers without an international prefix are assumed to be in `country`.
+/// [`OfflineReplyPolicy::textable_number`](crate::offline_replies::OfflineReplyPolicy::textable_number)
+/// decides whether one may be texted.
 pub fn dialled(text: &str, country: Country) -> Option<String> {
     parts(&plain_digits(text)).find_map(|part| number(part, country))
 }
@@ -27,7 +28,7 @@ pub fn tel_uri(text: &str, country: Country) -> Option<String> {
     dialled(text, country).map(|number| format!("tel:{number}"))
 }
 
-/// Whether the text contains a number that is valid by libphonenumber. For numbers published to others.
+/// Whether libphonenumber finds a valid number in the text. Used for numbers that are shown publicly.
 pub fn names_a_number(text: &str, country: Country) -> bool {
     parts(&plain_digits(text)).any(|part| first_known_number(part, country).is_some())
 }
@@ -59,7 +60,7 @@ fn number(part: &str, country: Country) -> Option<String> {
         .or_else(|| as_it_stands(BETWEEN_NUMBERS.iter().find_map(|between| part.split_once(between))?.0))
 }
 
-/// The first of the numbers that stand side by side, `020 7946 0018 / 07700 900123`, in E.164 form.
+/// The first of several adjacent numbers, as in `020 7946 0018 / 07700 900123`, in E.164 form.
 fn first_known_number(part: &str, country: Country) -> Option<String> {
     let known = |text: &str| known_number(text, country);
     let before = |between: &&str| known(part.split_once(*between)?.0);
@@ -111,7 +112,7 @@ mod tests {
             ("US", "(415) 555-2671 & 2672", Some("+14155552671")),
             ("DE", "0151/23456789 / 030/123456", Some("+4915123456789")),
             ("DE", "030 123456 - 0151 23456789", Some("+4930123456")),
-            // Not valid in that country: dialled as typed.
+            // Not valid in that country, so dialed as typed.
             ("US", "0171 2345678", Some("01712345678")),
             ("US", "ask next door", None),
             ("US", "555", None),

@@ -1,4 +1,4 @@
-//! The last look at a text or mail to a customer, in the transaction that claims it.
+//! Final checks on a text or email to a customer, run in the transaction that claims it.
 
 use std::collections::{HashMap, HashSet};
 
@@ -14,9 +14,9 @@ pub struct CustomerChecks<'a> {
     pub texting: Texting<'a>,
     /// The last message that each customer has seen.
     pub seen: HashMap<ConversationId, i64>,
-    /// Conversations whose wait is over.
+    /// Conversations where the customer is no longer waiting.
     pub settled: HashSet<ConversationId>,
-    /// Each customer's present number, or address if mails are claimed.
+    /// Each customer's current number, or email address when claiming emails.
     pub addresses: HashMap<ConversationId, Option<String>>,
     pub silenced: Vec<(String, DeliveryReason)>,
     pub sent: Vec<SentText>,

@@ -16,7 +16,7 @@ pub struct ContactHistory {
 }
 
 impl Texting<'_> {
-    /// Unlike [`Self::destination`], this also foresees what would stop the text when it's sent.
+    /// Unlike [`Self::destination`], also applies the limits that are checked at send time.
     pub fn forecast(
         &self,
         phone: Option<&str>,
@@ -46,7 +46,7 @@ impl Texting<'_> {
 pub enum ReplyOutlook {
     /// The customer is on the website, or a text or email will follow.
     Sent,
-    /// Its text waits until this morning.
+    /// The text is held until the given time in the morning.
     Held(Timestamp),
     Undeliverable,
 }

@@ -7,11 +7,11 @@ use crate::phone::PhoneNumber;
 /// Goes before the message, so that staff see it even in a shortened notification.
 pub const OPTED_OUT_MARK: &str = "(Opted out of texts)";
 const NOT_SHOWN: &str = "(Sent an attachment that can't be displayed)";
-/// More than a provider passes on, and less than the limit for a message.
+/// Above the provider's SMS limit and below our message limit.
 const CHARS_MAX: usize = 3_000;
 const NAMED_DIGITS: usize = 4;
 
-/// `None` if it is empty or the sender is not a phone number: short codes and sender names are machines.
+/// Returns `None` if the SMS is empty or not from a phone number: short codes and sender names are automated.
 pub fn message_of_text(from: &str, body: &str, files: &Attachments, has_others: bool) -> Option<MessageBody> {
     PhoneNumber::from_e164_stored(from).ok()?;
     let words: String = body.chars().take(CHARS_MAX).collect();

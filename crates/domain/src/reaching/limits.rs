@@ -20,16 +20,16 @@ const CONFIRMED_PER_DAY: usize = 30;
 /// A text to a customer that was sent, may have been, or is about to be.
 #[derive(Clone, Debug)]
 pub struct SentText {
-    /// E.164, or the address of a mail.
+    /// An E.164 number or email address.
     pub phone: String,
-    /// Whether somebody had texted from that number by then, or opened a link that was sent there.
+    /// Whether, at send time, someone had texted from the number or opened a link sent to it.
     pub is_confirmed: bool,
     pub segments: u32,
-    /// When its request began.
+    /// When the send request began.
     pub at: Timestamp,
 }
 
-/// `earlier` holds that day's texts, and those to the same number within [`LIMITS_LOOK_BACK`].
+/// `earlier` holds that day's texts, plus texts to the same number within [`LIMITS_WINDOW`].
 pub fn check_limits(
     text: &SentText,
     earlier: &[SentText],
@@ -61,7 +61,7 @@ pub fn check_limits(
     Ok(())
 }
 
-/// Anyone can trigger a receipt, so receipts leave half of the day's limit for answers.
+/// Anyone can trigger a receipt, so half of the daily limit is reserved for replies.
 pub fn check_receipt_limit(
     receipt: &SentText,
     earlier: &[SentText],
@@ -76,7 +76,7 @@ pub fn check_receipt_limit(
     }
 }
 
-/// `earlier` holds that day's mails.
+/// `earlier` holds that day's emails.
 pub fn check_mail_limits(
     mail: &SentText,
     earlier: &[SentText],

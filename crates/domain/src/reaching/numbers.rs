@@ -1,4 +1,4 @@
-//! Whether customers are texted at all, and which numbers may be.
+//! Decides whether customer texts are enabled and which numbers are eligible.
 
 use serde::{Deserialize, Serialize};
 use url::Url;
@@ -44,7 +44,7 @@ impl Default for CustomerTexts {
 }
 
 impl CustomerTexts {
-    /// Whether a company there has to link its terms and its privacy policy before it texts customers.
+    /// Whether businesses in `country` must link their terms and privacy policy before texting customers.
     pub fn need_terms_in(country: Country) -> bool {
         matches!(country.code(), "US" | "CA")
     }
@@ -83,7 +83,7 @@ pub(crate) fn is_page(address: &str) -> bool {
 pub enum SenderKind {
     /// Only displays texts, for trying Deskbell out.
     Simulated,
-    /// Sends under a name, which nobody can reply to, not even with STOP.
+    /// Sends from an alphanumeric sender ID, which can't receive replies, even STOP.
     OneWay,
     /// Sends from a number.
     TwoWay,
@@ -91,7 +91,7 @@ pub enum SenderKind {
 
 crate::stable_names!(SenderKind { Simulated = "simulated", OneWay = "one_way", TwoWay = "two_way" });
 
-/// Everything that decides whether a customer is texted or mailed, except opt-outs and limits.
+/// The inputs that decide whether a customer is texted or emailed, apart from opt-outs and limits.
 #[derive(Clone, Copy, Debug)]
 pub struct Texting<'a> {
     pub settings: &'a NotificationSettings,
@@ -101,7 +101,7 @@ pub struct Texting<'a> {
     pub sender: Option<SenderKind>,
     /// None while no notifier has a mail server.
     pub mail: Option<MailAudience>,
-    /// Their numbers are never texted as customers: their replies are treated as answers to customers.
+    /// Staff numbers are never texted as customers, since texts from them are treated as staff replies.
     pub recipients: &'a [Recipient],
 }
 

@@ -27,7 +27,7 @@ fn number(settings: &NotificationSettings, typed: &str) -> Result<String, Delive
     texting.number(Some(typed)).map(|number| number.as_e164().to_owned())
 }
 
-/// British clocks go forward in the night after the 28th.
+/// UK daylight saving time starts early on March 29.
 fn march(day_and_time: &str) -> Timestamp {
     format!("2026-03-{day_and_time}Z").parse().unwrap()
 }

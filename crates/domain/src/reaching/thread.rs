@@ -10,7 +10,8 @@ use crate::time::Timestamp;
 
 /// A text that arrives later than this starts a new chat.
 pub const CONTINUES_FOR: Duration = Duration::from_secs(30 * 86_400);
-/// For this long after a text in an open chat, typing the number elsewhere doesn't draw the next one away.
+/// For this long after a text in an open chat, entering the number in another chat doesn't redirect its
+/// texts.
 const ACTIVE_FOR: Duration = Duration::from_secs(2 * 86_400);
 
 /// A chat that has the sender's number.
@@ -25,8 +26,8 @@ pub struct Candidate {
     pub last_message_at: Timestamp,
 }
 
-/// An open emergency. Otherwise the chat with the most recent text, unless that has ended and the customer has
-/// since come back to the website.
+/// Picks an open urgent chat if there is one. Otherwise picks the chat with the most recent text, unless it
+/// has ended and the customer has since returned to the website.
 pub fn chat_for_text(candidates: &[Candidate], now: Timestamp) -> Option<ConversationId> {
     let texted = candidates.iter().max_by_key(|chat| {
         (chat.is_open && chat.is_emergency, chat.texted_at, chat.is_open, chat.last_message_at)

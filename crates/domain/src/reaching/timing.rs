@@ -1,4 +1,4 @@
-//! When unseen answers are texted: all in one text once the company pauses, and not at night.
+//! Schedules offline replies: unseen replies are sent in one text once staff pause, but not at night.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::time::Timestamp;
 
 /// The longest delay of a text, except at night.
 pub const GRACE_MAX: Duration = Duration::from_secs(5 * 60);
-/// A text not sent within this time is given up, so that the company calls instead.
+/// A text not sent within this time fails, so staff can call instead.
 pub const TRIED_FOR: Duration = Duration::from_secs(3_600);
 /// How long the provider may queue a text: a late "I'm at the door" is useless.
 pub const TEXT_VALIDITY: Duration = Duration::from_secs(4 * 3_600);
@@ -21,7 +21,7 @@ const AWAKE: Duration = Duration::from_secs(2 * 3_600);
 const MORNING_HOUR: i8 = 8;
 const NIGHT_HOUR: i8 = 21;
 
-/// Where a customer would read an answer.
+/// Where a customer would read a reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Whereabouts {
     OnWebsite,
@@ -31,7 +31,7 @@ pub enum Whereabouts {
 }
 
 impl Whereabouts {
-    /// How long a text waits after the company's last answer, and at most after its first.
+    /// The delay after the last staff reply, and the maximum delay after the first.
     const fn grace(self) -> (Duration, Duration) {
         match self {
             Self::OnWebsite => (Duration::from_secs(120), GRACE_MAX),
@@ -41,7 +41,7 @@ impl Whereabouts {
     }
 }
 
-/// Answers that a customer has not seen and that have not been forwarded yet.
+/// Replies that the customer hasn't seen and that haven't been forwarded yet.
 #[derive(Clone, Copy, Debug)]
 pub struct UnseenAnswers {
     pub first_at: Timestamp,
@@ -50,7 +50,7 @@ pub struct UnseenAnswers {
     /// When the customer last wrote.
     pub asked_at: Timestamp,
     pub is_urgent: bool,
-    /// If false, the company is told without waiting for the morning.
+    /// If false, staff are notified without waiting for morning.
     pub can_be_texted: bool,
 }
 
@@ -65,7 +65,7 @@ impl UnseenAnswers {
         self.morning_after(settings, now)
     }
 
-    /// The morning for which their text will wait, if it falls due at night.
+    /// The morning send time, if the text is due at night.
     pub fn held_until(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         self.morning_after(settings, self.due_at().max(now))
     }
@@ -94,7 +94,7 @@ impl UnseenAnswers {
     }
 }
 
-/// `None` during the day, or if the company's time zone is unknown.
+/// `None` during the day, or if the business's time zone is unknown.
 fn end_of_night(settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
     let zone = settings.known_time_zone()?.into();
     let local = jiff::Timestamp::from_microsecond(now.as_micros()).ok()?.to_zoned_datetime(zone);

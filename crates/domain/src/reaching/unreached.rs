@@ -1,4 +1,4 @@
-//! The notice that an answer has not reached its customer.
+//! Notifies staff that a reply didn't reach the customer.
 
 use std::time::Duration;
 
@@ -13,25 +13,25 @@ use crate::people::recipient::Recipient;
 use crate::phone::{PhoneNumber, dialled};
 use crate::time::Timestamp;
 
-/// Time for a user who answered in the panel to deal with it there; shorter in an emergency.
+/// Time for a user who replied in the admin panel to handle the failure there; shorter for urgent chats.
 const DESK_GRACE: Duration = Duration::from_secs(15 * 60);
 const URGENT_DESK_GRACE: Duration = Duration::from_secs(3 * 60);
-/// A recipient who answered within this time is assumed to be awake.
+/// A recipient who replied within this time is assumed to be awake.
 const AWAKE: Duration = Duration::from_secs(30 * 60);
 
 #[derive(Clone, Copy, Debug)]
 pub struct Unreached<'a> {
-    /// The conversation's marker for this answer. The notice is dropped once the marker changes.
+    /// The conversation's marker for this reply. The notice is dropped once the marker changes.
     pub seq: i64,
     pub answered_at: Timestamp,
     pub reason: Option<DeliveryReason>,
-    /// The recipient who answered from their phone; `None` for the panel.
+    /// The recipient who replied by phone; `None` for the admin panel.
     pub by_phone: Option<RecipientId>,
     pub is_urgent: bool,
     pub name: Option<&'a str>,
-    /// The conversation's first words, which identify a customer without a name.
+    /// Identifies a customer who gave no name.
     pub first_words: &'a str,
-    /// What made the chat urgent. For a teammate, this notice may be the first news of it.
+    /// The message that made the chat urgent. A teammate may not have seen it yet.
     pub urgent_words: Option<&'a str>,
     /// As the customer typed it.
     pub phone: Option<&'a str>,
@@ -39,8 +39,8 @@ pub struct Unreached<'a> {
 }
 
 impl Unreached<'_> {
-    /// The notice's facts, and who gets it when: the recipient who answered from their phone, or else everyone who
-    /// is told of replies, provided they can call or mail the customer.
+    /// Returns the notice's facts, recipients, and send times. It goes to the recipient who replied by phone,
+    /// or else to everyone subscribed to customer replies, provided they can call or email the customer.
     pub fn notices<'a>(
         &self,
         texting: &Texting<'a>,
@@ -118,7 +118,7 @@ const fn in_short(reason: Option<DeliveryReason>) -> &'static str {
     }
 }
 
-/// Why a customer gets no text, as a sentence for the person answering.
+/// Explains to the reply's author why the customer didn't get it.
 pub const fn why_not(reason: DeliveryReason) -> &'static str {
     match reason {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),

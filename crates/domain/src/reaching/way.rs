@@ -1,14 +1,14 @@
-//! Chooses an answer's channel: a text if the customer's number may get one, otherwise a mail.
+//! Chooses an offline reply's channel: text if the customer's number is eligible, otherwise email.
 
 use super::Texting;
 use crate::conversations::Via;
 use crate::conversations::body::mailable;
 use crate::delivery::DeliveryReason;
 
-/// Whom a notifier with a mail server can write to.
+/// Who a notifier with a mail server can email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MailAudience {
-    /// Not customers: their links would not work.
+    /// Staff only, because customer links wouldn't work.
     Recipients,
     Everybody,
 }
@@ -18,7 +18,7 @@ crate::stable_names!(MailAudience { Recipients = "mail_to_recipients", Everybody
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Destination {
     pub via: Via,
-    /// E.164, or a mail address.
+    /// An E.164 number or email address.
     pub address: String,
 }
 
@@ -27,13 +27,13 @@ impl Texting<'_> {
         self.mail == Some(MailAudience::Everybody) && self.settings.enabled && self.settings.mail_customers
     }
 
-    /// The address to mail, from what the customer typed, or why there is none.
+    /// The normalized address the customer entered, or why it can't be emailed.
     pub fn mailbox(&self, typed: Option<&str>) -> Result<String, DeliveryReason> {
         mailable(typed.filter(|_| self.mails()).ok_or(DeliveryReason::MailOff)?)
             .ok_or(DeliveryReason::BadAddress)
     }
 
-    /// The customer's usable number and address, to look up whether they are silenced.
+    /// The customer's usable number and address, for suppression lookups.
     pub fn addresses(&self, phone: Option<&str>, email: Option<&str>) -> Vec<String> {
         self.number(phone)
             .map(|number| number.as_e164().to_owned())
@@ -42,8 +42,8 @@ impl Texting<'_> {
             .collect()
     }
 
-    /// `silenced` lists the numbers and addresses that get nothing, each with its reason. The error is about the
-    /// number, or about the address if the customer left no number.
+    /// `suppressed` lists numbers and addresses that must not be contacted, with reasons. The error refers to
+    /// the number, or to the address if the customer left no number.
     pub fn destination(
         &self,
         phone: Option<&str>,

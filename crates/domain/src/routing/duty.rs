@@ -1,4 +1,4 @@
-//! Whose turn it is. Turns change by the company's wall clock, and nothing is stored of them but absences.
+//! Computes who is on call. Shifts change at the business's local time and aren't stored; only time off is.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use crate::ids::RecipientId;
 use crate::people::recipient::Recipient;
 use crate::time::Timestamp;
 
-/// How far ahead shifts are worked out.
+/// How far ahead shifts are computed.
 pub const FORESEEN: Duration = Duration::from_secs(100 * 86_400);
 
 /// How often the on-call shift changes.
@@ -52,7 +52,7 @@ impl Turns {
         if self.every == Every::Week { 7 } else { 1 }
     }
 
-    /// The number of the turn, counted from `since`, and its end. `None` outside the calendar.
+    /// The current shift's index, counted from `since`, and its end. `None` if the date is out of range.
     fn at(self, now: Timestamp, zone: &TimeZone) -> Option<(i64, Timestamp)> {
         let length = self.days();
         let start = |turn: i64| {
@@ -67,8 +67,8 @@ impl Turns {
 }
 
 impl Group {
-    /// Moves the rotation's start so that whoever had the current shift among the members `before` keeps it. If they
-    /// have left, it goes to the next member.
+    /// Moves the rotation's start so the member on call under the old list, `before`, stays on call. If they
+    /// were removed, the shift goes to the next member.
     pub(super) fn keep_current_shift(&mut self, before: &[RecipientId], zone: &TimeZone, now: Timestamp) {
         let shifted = || {
             let turns = self.turns?;
@@ -86,18 +86,18 @@ impl Group {
     }
 }
 
-/// A time in which one person is on duty.
+/// A period when one person is on call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shift<'a> {
     /// `None` if all members are away.
     pub recipient: Option<&'a Recipient>,
-    /// Whose turn it would be, if they were not away.
+    /// The scheduled member, if they're away.
     pub in_place_of: Option<&'a Recipient>,
     pub from: Timestamp,
     pub until: Timestamp,
 }
 
-/// The turns of one group.
+/// One group's on-call rotation.
 #[derive(Debug)]
 pub struct Rota<'a> {
     turns: Turns,
@@ -107,13 +107,13 @@ pub struct Rota<'a> {
 }
 
 impl<'a> Rota<'a> {
-    /// `None` if the group takes no turns, or has nobody left.
+    /// Returns `None` if the group has no rotation or no remaining members.
     pub fn of(group: &Group, recipients: &'a [Recipient], zone: TimeZone) -> Option<Self> {
         let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
         Some(Self { turns: group.turns?, members, recipients, zone })
     }
 
-    /// Who is on duty, until the next moment at which that may change.
+    /// Who is on call from `now` until the next possible change.
     pub fn at(&self, now: Timestamp) -> Shift<'a> {
         let (turn, ends_at) = self.turns.at(now, &self.zone).unwrap_or((0, Timestamp::from_micros(i64::MAX)));
         let count = self.members.len();
@@ -127,7 +127,7 @@ impl<'a> Rota<'a> {
         Shift { recipient, in_place_of, from: now, until: edges.fold(ends_at, Ord::min) }
     }
 
-    /// The shifts between two times, cut off at both.
+    /// The shifts in a time range, clipped to it.
     pub fn shifts(&self, from: Timestamp, until: Timestamp) -> Vec<Shift<'a>> {
         let mut shifts: Vec<Shift<'a>> = Vec::new();
         let mut at = from;
@@ -144,8 +144,8 @@ impl<'a> Rota<'a> {
         shifts
     }
 
-    /// What to tell whom if somebody else than `before` is on duty now. `before` comes with the end that they expect.
-    /// `group` names it where there are several.
+    /// The messages to send if the on-call person has changed. `before` is the previous person and their
+    /// expected end time. `group` is the group's name, if there are several.
     pub fn news(
         &self,
         before: Option<(RecipientId, Timestamp)>,
@@ -165,7 +165,7 @@ impl<'a> Rota<'a> {
         let then = next.and_then(|next| next.recipient).map(|next| format!(" Next: {}.", next.name));
         let relieved = before.and_then(|(id, expected)| {
             let person = self.recipients.iter().find(|person| person.id == id)?;
-            // Who has entered their own absence needs no word of it.
+            // Don't notify people of time off they entered themselves.
             let words = if person.absences_at(now).any(|absence| absence.created_by != person.user_id) {
                 format!("{} is covering {}", new.name, until(shifts.get(1)))
             } else if now < expected && !person.is_away(now) {
@@ -181,7 +181,7 @@ impl<'a> Rota<'a> {
             .collect()
     }
 
-    /// What to tell those who get or lose a coming turn in somebody's place, compared with `before`.
+    /// The messages for people who gain or lose an upcoming substitute shift, compared with `before`.
     pub fn news_ahead(
         &self,
         before: &Rota<'_>,
@@ -191,11 +191,11 @@ impl<'a> Rota<'a> {
     ) -> Vec<(RecipientId, String)> {
         let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
         let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
-        // Whoever goes on duty now hears from `news` for how long.
+        // `handoff_messages` already announces a shift that starts now.
         let (first, ahead) = (id(&self.at(now)), self.shifts(now, now.plus(FORESEEN)));
         let begun = ahead.iter().take_while(|shift| id(shift) == first && first != id(&before.at(now)));
         let told_until = begun.last().map_or(now, |shift| shift.until);
-        // For each person the first change, and the end of the last of several.
+        // Each person's first change, plus the end of their last change if there are several.
         let mut news: Vec<(RecipientId, String, Option<Timestamp>)> = Vec::new();
         for old in before.shifts(now, now.plus(FORESEEN)) {
             let changed = self.shifts(old.from, old.until).into_iter();
@@ -221,14 +221,14 @@ impl<'a> Rota<'a> {
         news.into_iter().map(|(to, words, last)| (to, words + &last.map(more).unwrap_or_default())).collect()
     }
 
-    /// The person, or whom they have named if they are away. The absence that was entered last counts.
+    /// Returns the person, or their substitute if they're away. The most recently entered time off wins.
     fn or_stand_in(&self, person: &'a Recipient, now: Timestamp) -> Option<&'a Recipient> {
         let stand_in = |away: &&'a Recipient| {
             let named = away.absences_at(now).filter(|absence| absence.instead.is_some());
             let id = named.max_by_key(|absence| absence.id)?.instead?;
             self.recipients.iter().find(|other| other.id == id)
         };
-        // People who are all away may have named each other.
+        // Bound the chain, since substitutes can form a cycle.
         let mut chain = std::iter::successors(Some(person), stand_in).take(self.recipients.len());
         chain.find(|person| !person.is_away(now))
     }

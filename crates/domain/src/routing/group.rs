@@ -9,7 +9,7 @@ use crate::conversations::urgency::UrgentWords;
 use crate::ids::{GroupId, RecipientId};
 use crate::people::recipient::Recipient;
 
-/// Of members, pages and words each.
+/// Applies separately to members, pages, and keywords.
 const LIST_MAX: usize = 50;
 const NAME_MAX: usize = 40;
 
@@ -37,7 +37,7 @@ pub struct Group {
 }
 
 impl Group {
-    /// Those who are still on the list, in the group's order.
+    /// The members who are still recipients, in group order.
     pub fn members_among<'a>(&self, recipients: &'a [Recipient]) -> Vec<&'a Recipient> {
         self.members.iter().filter_map(|id| recipients.iter().find(|person| person.id == *id)).collect()
     }
@@ -73,7 +73,7 @@ impl Group {
     }
 }
 
-/// They are matched as an owner's English urgent words are: whole, in any inflection, whatever their case.
+/// Matched like custom English urgent keywords: whole words, in any inflection or case.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<String>", into = "Vec<String>")]
 pub struct GroupWords(Option<UrgentWords>);

@@ -1,4 +1,4 @@
-//! A notice that has failed for all whose turn it was goes to those who were passed over.
+//! When a notice fails for everyone it was routed to, sends it to the recipients who were skipped.
 
 use std::collections::HashSet;
 
@@ -10,8 +10,8 @@ use crate::notices::quiet_hours;
 use crate::people::recipient::RecipientRole;
 use crate::time::Timestamp;
 
-/// Which of a chat's deliveries to send after all: the owner's, or else everybody's, and last of those who are away.
-/// Whoever can be texted now goes before those in their quiet hours. Only the latest notice counts.
+/// Picks which skipped deliveries of a chat's latest notice to send: the owner's, then everyone else's, then
+/// those of people who are away. People who can be texted now come before those in quiet hours.
 pub fn next_in_line<'a>(of_chat: &'a [Delivery], company: &Company, now: Timestamp) -> Vec<&'a Delivery> {
     let notices = || of_chat.iter().filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)));
     let latest = notices().max_by_key(|delivery| delivery.id).map(|delivery| delivery.event_id);
@@ -62,7 +62,7 @@ mod tests {
     const AWAY: Fate = (Suppressed, Some(Away));
     const FAILED: Fate = (Failed, None);
 
-    /// Each notice has the fates of four people, the owner's first. Returns who is next, by their places.
+    /// Each notice lists outcomes for four people, owner first. Returns the indexes of those notified next.
     fn next(notices: &[[Fate; 4]]) -> String {
         next_while_quiet(&[], NoticeType::NewChat, notices)
     }

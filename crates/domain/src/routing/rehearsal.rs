@@ -1,5 +1,5 @@
-//! What would happen if a customer wrote and nobody answered. It steps the real rules on a clock that leaps; a
-//! property test of the notifier compares it with what then happens.
+//! Previews the notifications for a chat that no one replies to, by running the real rules on a simulated
+//! clock. A property test in the notifier compares the preview with actual behavior.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// A wait raises nine notices at most, but with reminders switched off it is looked at for ever.
+/// A wait raises at most nine notices, but with reminders off it's rechecked forever.
 const LOOKS_MAX: usize = 40;
 
 #[derive(Clone, Copy, Debug)]
@@ -25,7 +25,7 @@ pub struct Question<'a> {
     pub at: Timestamp,
     pub message: &'a str,
     pub page_url: Option<&'a str>,
-    /// Whether the customer marks it as urgent.
+    /// Whether the customer marks the chat as urgent.
     pub is_marked: bool,
 }
 
@@ -36,7 +36,7 @@ pub struct Rehearsal<'a> {
     pub rounds: Vec<Round<'a>>,
 }
 
-/// One notice, to everybody on the list.
+/// One notice and its outcome for every recipient.
 #[derive(Debug)]
 pub struct Round<'a> {
     pub at: Timestamp,
@@ -48,7 +48,7 @@ pub struct Round<'a> {
 pub struct Fate<'a> {
     pub recipient: &'a Recipient,
     pub on_duty: Option<&'a Recipient>,
-    /// What they are texted and when, or why not.
+    /// The text's kind and send time, or why it's suppressed.
     pub text: Result<(NoticeKind, Timestamp), DeliveryReason>,
     pub call_at: Option<Timestamp>,
 }
@@ -122,7 +122,8 @@ fn fate<'a>(planned: Planned<'a>, notice: &Notice, at: Timestamp) -> Option<Fate
     Some(Fate { recipient: planned.recipient?, on_duty: planned.on_duty, text, call_at })
 }
 
-/// One person's texts as they are claimed: a reminder keeps its distance, and a later notice replaces one that waits.
+/// Simulates claiming one person's texts: reminders are spaced out, and a later notice supersedes a queued
+/// one.
 fn claim_texts(fates: &mut [&mut Fate<'_>], settings: &NotificationSettings, recipients: &[Recipient]) {
     let mut last: Option<(bool, Timestamp)> = None;
     for place in 0..fates.len() {

@@ -1,4 +1,5 @@
-//! Which desk is offered a chat. An offer changes nothing about the wait: until a person acts, the chat is nobody's.
+//! Decides which agent is offered each chat. An offer doesn't affect the wait: the chat is unassigned until
+//! someone acts.
 
 use std::time::Duration;
 
@@ -6,24 +7,23 @@ use super::Sharing;
 use crate::ids::{ConversationId, UserId};
 use crate::time::Timestamp;
 
-/// Somebody who has the panel open and is not away.
+/// A user who has the admin panel open and isn't away.
 #[derive(Clone, Copy, Debug)]
 pub struct Desk {
     pub user: UserId,
-    /// The chats that they have and that are going on, without offers.
+    /// The agent's active chats, excluding offers.
     pub chats: usize,
     pub last_offer_at: Option<Timestamp>,
 }
 
-/// A customer for whom nobody is there.
 #[derive(Clone, Debug)]
 pub struct Unclaimed {
     pub id: ConversationId,
     pub is_urgent: bool,
     pub since: Timestamp,
-    /// Whom it is offered now, and since when.
+    /// The agent the chat is currently offered to, and since when.
     pub offer: Option<(UserId, Timestamp)>,
-    /// All who were offered it in this wait, or belong to other groups only.
+    /// Agents who were already offered the chat during this wait, or who belong only to other groups.
     pub not_for: Vec<UserId>,
 }
 
@@ -32,7 +32,7 @@ impl Sharing {
         offered_at.plus(Duration::from_secs(u64::from(self.back_after_min) * 60))
     }
 
-    /// The chats whose offer changes, each with whom it is offered from now on.
+    /// Returns each chat whose offer changes, with its new agent.
     pub fn hand_out(
         self,
         mut waiting: Vec<Unclaimed>,

@@ -1,4 +1,4 @@
-//! Whom a notice about a chat is for: first whoever is on duty or has the chat, then the owner too, then everybody.
+//! Escalates a chat notice: first the on-call person and the assignee, then also the owner, then everyone.
 
 use super::duty::Rota;
 use crate::delivery::DeliveryReason;
@@ -18,16 +18,16 @@ enum Step {
 pub(crate) struct Steps<'a> {
     /// Empty if there are no groups.
     first: Vec<&'a Recipient>,
-    /// How far the notice goes; `None` tells all, also those who are away.
+    /// How far the notice has escalated; `None` notifies everyone, including people who are away.
     told: Option<Step>,
-    /// How far calls go, if there are any.
+    /// How far calls have escalated, if any are made.
     called: Option<Option<Step>>,
     pub(crate) on_duty: Option<&'a Recipient>,
     now: Timestamp,
 }
 
 impl<'a> Steps<'a> {
-    /// `is_texted` says whether the notice would be sent to somebody, if it were their turn.
+    /// `is_texted` reports whether a recipient would get the notice if it were routed to them.
     pub(crate) fn of(
         notice: &Notice,
         settings: &NotificationSettings,
@@ -52,7 +52,7 @@ impl<'a> Steps<'a> {
             NoticeType::UnassignedChat => Step::Everybody,
             _ => Step::OnDuty,
         };
-        // A step that reaches nobody is passed over.
+        // Skip steps that reach no one.
         let reaches = |step: &Step| {
             recipients
                 .iter()
@@ -70,7 +70,7 @@ impl<'a> Steps<'a> {
         steps
     }
 
-    /// Why somebody is not told at this step.
+    /// Why `person` isn't notified at this step.
     pub(crate) fn objection(&self, person: &Recipient) -> Option<DeliveryReason> {
         let reason = if person.is_away(self.now) { DeliveryReason::Away } else { DeliveryReason::NotInTurn };
         (!self.has(self.told, person)).then_some(reason)
@@ -88,8 +88,8 @@ impl<'a> Steps<'a> {
     }
 }
 
-/// The minute for which an emergency rings, and that of the round before. A repeat comes up to a minute early, to be
-/// bundled; the first one earlier still if reminders do.
+/// The nominal minute of the current and previous urgent repeat. Repeats fire up to a minute early for
+/// bundling; the first can be earlier still if the reminder interval is shorter.
 const fn rounds(waited_s: u64) -> (u8, u8) {
     match waited_s / 60 {
         _ if waited_s == 0 => (0, 0),

@@ -16,14 +16,14 @@ use crate::time::{ManualClock, Timestamp};
 use crate::{AbsenceId, ConversationId, UserId};
 
 const MINUTE: Duration = Duration::from_secs(60);
-/// In Sam's week.
+/// During Sam's shift.
 const SUNDAY_NIGHT: &str = "2026-12-27T02:00:00Z";
 
 fn at(instant: &str) -> Timestamp {
     instant.parse().unwrap()
 }
 
-/// Ana owns the company. Sam, she and Ben take weeks, from Monday 08:00 in Berlin.
+/// Ana is the owner. Sam, Ana, and Ben rotate weekly on Mondays at 08:00 Berlin time.
 fn company() -> (NotificationSettings, Vec<Recipient>) {
     let people =
         [("Ana", RecipientRole::Owner), ("Sam", RecipientRole::Manager), ("Ben", RecipientRole::Manager)];
@@ -55,7 +55,7 @@ fn group(name: &str, mut rest: Value) -> Group {
     serde_json::from_value(rest).unwrap()
 }
 
-/// The first four rounds: the minute, who is texted, and with a `+` who is called too.
+/// The first four rounds: the minute and who is texted. `+` marks those who are also called.
 fn told(settings: &NotificationSettings, people: &[Recipient], message: &str) -> String {
     let question = Question { at: at(SUNDAY_NIGHT), message, page_url: None, is_marked: false };
     let rounds = rehearse(question, settings, people).rounds.into_iter().take(4).map(|round| {
@@ -135,7 +135,11 @@ fn whoever_is_relieved_hears_of_it_unless_their_turn_ends_as_planned() {
     assert_eq!(news(&people, (ana, now.plus(MINUTE)))[0], "Sam took over for you until Mon 08:00.");
     let created_by = Some(UserId::from_uuid(uuid::Uuid::from_u128(1)));
     people[1].absences.push(Absence { created_by, ..away(now, at("2026-12-30T00:00:00Z")) });
-    assert_eq!(news(&people, (sam, now))[0], "Ana is covering until Mon 08:00.", "her own week follows");
+    assert_eq!(
+        news(&people, (sam, now))[0],
+        "Ana is covering until Mon 08:00.",
+        "Ana's own shift starts then"
+    );
 }
 
 #[test]
@@ -169,8 +173,12 @@ fn a_stand_in_hears_of_a_coming_turn_when_it_is_given_and_when_it_is_taken_back(
         let absence = away(now, at("2026-12-31T07:00:00Z"));
         at_once[person].absences.push(Absence { instead: Some(usual[2].id), ..absence });
     }
-    assert_eq!(news(&usual, &at_once), [], "Ben's turn begins now, and that text names its end");
-    assert_eq!(news(&usual, &with("2027-01-05T07:00:00Z", "2027-01-07T07:00:00Z")), [], "it is Ben's week");
+    assert_eq!(news(&usual, &at_once), [], "Ben's shift starts now, so the handoff text covers it");
+    assert_eq!(
+        news(&usual, &with("2027-01-05T07:00:00Z", "2027-01-07T07:00:00Z")),
+        [],
+        "Ben is already on call that week"
+    );
 }
 
 #[test]
@@ -253,7 +261,7 @@ fn chats_go_to_the_emptiest_desk_and_on_to_the_next_but_never_back() {
         let initial = |chat: &Unclaimed| chat.offer.map_or('-', |(to, _)| if to == ana { 'A' } else { 'B' });
         chats.iter().map(initial).collect::<String>()
     };
-    assert_eq!(after(0, &[ana, ben]), "AAB-B", "the emergency first, to who has waited longest for a chat");
+    assert_eq!(after(0, &[ana, ben]), "AAB-B", "the urgent chat goes first, to the longest-idle agent");
     assert_eq!(after(1, &[ana, ben]), "AAB-B");
     assert_eq!(after(1, &[ana]), "AA---");
     assert_eq!(after(2, &[ana, ben]), "BBA-A");

@@ -1,9 +1,10 @@
 //! The GSM 7-bit default alphabet and its extension table (3GPP TS 23.038 §6.2.1).
 
-/// Septets that a character takes: 1 in the default alphabet, 2 in the extension table (escape and character),
-/// `None` when it is in neither.
+/// The septets needed for `c`: 1 in the default alphabet, 2 in the extension table (escape plus character),
+/// or `None` if it's in neither.
 ///
-/// As the provider counts: the backtick is in neither, the lower-case `ç` is in neither, form feed is an extension.
+/// Matches the provider's counting: the backtick and lowercase `ç` are in neither, and form feed is an
+/// extension.
 pub const fn septets(c: char) -> Option<u32> {
     match c {
         '\n' | '\r' | ' '..='Z' | 'a'..='z' | '_' => Some(1),
@@ -34,7 +35,7 @@ mod tests {
     #[test]
     fn the_alphabet_has_its_127_characters_and_9_extensions_and_form_feed() {
         let all = || ('\0'..=char::MAX).filter_map(septets);
-        // 128 codes less the escape itself.
+        // 128 codes minus the escape character.
         assert_eq!(all().filter(|&cost| cost == 1).count(), 127);
         assert_eq!(all().filter(|&cost| cost == 2).count(), 10);
     }

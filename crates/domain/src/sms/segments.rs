@@ -51,7 +51,7 @@ impl Encoding {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SegmentCount {
     pub encoding: Encoding,
-    /// 1 for an empty text, which the provider refuses.
+    /// 1 for an empty text, which the provider rejects.
     pub segments: u32,
     /// Septets in GSM-7, UTF-16 code units in UCS-2.
     pub units: u32,

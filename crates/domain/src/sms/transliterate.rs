@@ -1,26 +1,26 @@
 //! Converts text for SMS: `“Déjà vu – ça va?” 😀` becomes `"Déjà vu - ca va?"`.
 //!
-//! One character outside of the GSM 7-bit alphabet more than halves what fits into a segment. What the alphabet has is kept
-//! (`é`, `ñ`, `Ω`); typography has plain equivalents; Latin letters lose the accents that the alphabet lacks; emoji go. Other
-//! scripts are kept as they are: spelt out in Latin letters (`الماء` as `lm'`) nobody reads them.
+//! One character outside GSM-7 cuts segment capacity by more than half. GSM-7 characters (`é`, `ñ`, `Ω`) are
+//! kept, typographic ones are replaced, and unsupported accents and emoji are dropped. Non-Latin scripts are
+//! kept, since transliterations (`lm'` for `الماء`) are unreadable.
 
 use unicode_normalization::UnicodeNormalization;
 use unicode_script::{Script, UnicodeScript};
 
 use super::gsm7;
 
-/// The text on one line: white space and control characters are single spaces, none at the ends. Stops soon after `enough`
-/// characters, so that a long message costs no more than a short one.
+/// Converts text to one trimmed line, collapsing whitespace and control characters to single spaces. Stops
+/// soon after `max_chars` to bound the work on long messages.
 pub(crate) fn readable(text: &str, enough: usize) -> String {
     translate(text, enough, true)
 }
 
-/// Like [`readable`], but also transliterates other scripts, so that the result is GSM-7.
+/// Like [`normalize_line`], but also transliterates other scripts so the result is GSM-7.
 pub(crate) fn to_gsm7(text: &str, enough: usize) -> String {
     translate(text, enough, false)
 }
 
-/// Applies [`readable`] line by line, unless a symbol would be lost or changed, as in "1½ hours ✅".
+/// Applies [`normalize_line`] to each line, unless a symbol would be lost or changed, as in "1½ hours ✅".
 pub(crate) fn faithful(text: &str) -> String {
     let is_plain = |c: char| {
         c.is_alphabetic() || c.is_whitespace() || gsm7::septets(c).is_some() || typography(c).is_some()
@@ -187,7 +187,11 @@ mod tests {
             assert_eq!(other_script(latin), None, "{latin}");
         }
         assert_eq!(to_gsm7("1 李明, 2 Ben", usize::MAX), "1 Li Ming, 2 Ben");
-        assert_eq!(readable("你好。example。com", usize::MAX), "你好.example.com", "dots are dots");
+        assert_eq!(
+            readable("你好。example。com", usize::MAX),
+            "你好.example.com",
+            "ideographic periods become ASCII"
+        );
     }
 
     #[test]

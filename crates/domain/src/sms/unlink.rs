@@ -1,9 +1,9 @@
-//! Makes links in other people's words unclickable.
+//! Makes links in untrusted text unclickable.
 //!
-//! Phones turn into links whatever has the form of an address: a scheme, a host with a dot, four numbers with dots.
-//! All of them need a `.` or a `:` with something right behind it, so a space is put there: `evil.com` becomes
-//! `evil. com`, `https://evil.com` becomes `https: //evil. com`. It costs one septet, can be read, and leaves prices
-//! (`9.30`), times (`9:30`) and dates (`24.12.2026`) alone. Phone numbers and email addresses stay.
+//! Phones auto-link URL schemes, dotted host names, and IPv4 addresses. All need a `.` or `:` directly
+//! followed by another character, so we insert a space: `evil.com` becomes `evil. com`, and
+//! `https://evil.com` becomes `https: //evil. com`. This costs one septet and stays readable. Prices
+//! (`9.30`), times (`9:30`), dates (`24.12.2026`), phone numbers, and email addresses are unchanged.
 
 /// A run of digits with this many dots counts as an IPv4 address.
 const IPV4_DOTS: usize = 3;
@@ -47,7 +47,7 @@ fn break_links(text: &str) -> String {
     out
 }
 
-/// Whether the character joins its neighbours to something like an address.
+/// Whether `c` joins its neighbors into something that looks like a URL.
 fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
     // Roman numerals are numeric and letters too: browsers read `ⅽⅾ.ⅽⅽ` as `cd.cc`.
     let between_digits = [before, after].iter().all(|c| c.is_numeric() && !c.is_alphabetic());
@@ -62,7 +62,7 @@ fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
     }
 }
 
-/// How many dots the run of digits and dots around the byte position has.
+/// Counts the dots in the run of digits and dots around byte offset `at`.
 fn dots_of_digit_run(text: &str, at: usize) -> usize {
     let in_run = |byte: &&u8| byte.is_ascii_digit() || **byte == b'.';
     let is_dot = |byte: &&u8| **byte == b'.';
@@ -77,8 +77,8 @@ pub(crate) mod tests {
 
     use super::*;
 
-    /// Anything that the link detectors of Android (`Patterns.WEB_URL`,  `IP_ADDRESS`) and iOS might
-    /// take for a link. Stricter than they are, and implemented independently of `unlink`.
+    /// Matches anything that Android (`Patterns.WEB_URL`, `IP_ADDRESS`) or iOS might detect as a link.
+    /// Stricter than both, and implemented independently of `unlink`.
     pub(crate) fn looks_like_a_link(text: &str) -> bool {
         text.split_whitespace().filter(|word| !is_email(word)).any(|word| {
             let core = word.trim_matches(|c: char| !c.is_alphanumeric());

@@ -1,4 +1,4 @@
-//! Normalises text for comparison: lower case, no accents, one space around and between words.
+//! Normalizes text for comparison: lowercase, no accents, one space around and between words.
 
 use unicode_normalization::char::{canonical_combining_class, decompose_compatible};
 
@@ -33,9 +33,9 @@ fn simplify_char(c: char, simplified: &mut Simplified) {
     });
 }
 
-/// Folds a word or phrase to search for; `None` when it has no letter or digit.
+/// Folds a word or phrase to search for; `None` if it has no letters or digits.
 ///
-/// Chinese, Japanese, Thai, Lao, Khmer and Burmese write no spaces between words: there it may match anywhere.
+/// Chinese, Japanese, Thai, Lao, Khmer, and Burmese don't separate words with spaces, so they match anywhere.
 pub(crate) fn simplify_phrase(phrase: &str) -> Option<String> {
     let simplified = simplify(phrase);
     match simplified.trim() {

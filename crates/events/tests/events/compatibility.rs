@@ -72,7 +72,7 @@ fn an_unknown_enum_value_is_kept_as_its_number() {
     let bytes = Envelope::new(Uuid::nil(), 0, event).encode_to_bytes();
 
     let Some(Event::UrgentChat(read)) = Envelope::decode(&bytes).unwrap().event else {
-        panic!("an urgent chat was written")
+        panic!("expected an urgent chat event")
     };
 
     assert_eq!(read.urgent_reason, 77);

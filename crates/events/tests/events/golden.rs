@@ -62,7 +62,7 @@ fn compare(file: String, found: &[u8]) -> Option<String> {
 }
 
 fn read_golden(file: &str) -> Vec<u8> {
-    fs::read(golden(file)).expect("the golden file is there")
+    fs::read(golden(file)).expect("the golden file should exist")
 }
 
 fn golden(file: &str) -> PathBuf {

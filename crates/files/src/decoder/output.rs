@@ -1,4 +1,4 @@
-//! What the decoder process writes: [`STARTED`], a line of JSON, the thumbnail, and the full file.
+//! The decoder's output format: [`STARTED`], a line of JSON, the thumbnail, and the full file.
 
 use std::io::{self, Write};
 
@@ -6,7 +6,7 @@ use deskbell_media::{Refusal, Remade};
 use serde::{Deserialize, Serialize};
 
 pub(super) const STARTED: &[u8] = b"started\n";
-/// The type becomes a response header, so the server doesn't take the child's word for it.
+/// An allowlist, since the untrusted child's media type becomes a response header.
 const MEDIA_TYPES: [&str; 3] = ["image/jpeg", "audio/mp4", "audio/webm"];
 
 #[derive(Serialize, Deserialize)]

@@ -1,4 +1,4 @@
-//! Any server that speaks S3. The bucket stays private: its signed addresses never leave this file.
+//! S3-compatible storage. The bucket stays private: presigned URLs never leave this module.
 
 use std::ops::Range;
 use std::time::Duration;
@@ -13,10 +13,10 @@ use secrecy::ExposeSecret as _;
 
 use super::Pieces;
 
-/// Allows for a clock that is some minutes off.
+/// Allows for several minutes of clock skew.
 const SIGNED_FOR: Duration = Duration::from_secs(15 * 60);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// For a write, a deletion, and each piece that is read.
+/// Applies to each write, delete, and chunk read.
 const TIMEOUT: Duration = Duration::from_secs(60);
 
 #[derive(Debug)]
@@ -80,7 +80,7 @@ async fn send(request: RequestBuilder) -> io::Result<Response> {
     let body = String::from_utf8_lossy(&body);
     let code =
         body.split_once("<Code>").and_then(|(_, rest)| rest.split_once('<')).map_or("", |(code, _)| code);
-    // A mistyped bucket must not pass for "deleted".
+    // A missing bucket also returns 404, and must not look like a deleted file.
     let is_missing = status == StatusCode::NOT_FOUND && code == "NoSuchKey";
     let kind = if is_missing { io::ErrorKind::NotFound } else { io::ErrorKind::Other };
     Err(io::Error::new(kind, format!("the storage server returned {status} {code}").trim_end()))

@@ -19,7 +19,7 @@ pub(super) fn named(folder: &Path, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{}: {error}", folder.display()))
 }
 
-/// Needs no temporary name: nothing reads a file before the database says that it is there.
+/// No temporary name is needed, since files aren't read until the database marks them as stored.
 pub(super) async fn write(path: PathBuf, bytes: Vec<u8>) -> io::Result<()> {
     blocking(move || {
         let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path)?;

@@ -105,13 +105,13 @@ pub(super) fn words(simplified: &str) -> Vec<String> {
 }
 
 impl Language {
-    /// By its BCP 47 tag; the region does not matter.
+    /// Looks up a language by BCP 47 tag, ignoring the region.
     pub(super) fn find(tag: &str) -> Option<&'static Self> {
         let primary = tag.split('-').next().unwrap_or_default();
         LANGUAGES.iter().find(|language| language.tag.eq_ignore_ascii_case(primary))
     }
 
-    /// Its index in [`LANGUAGES`].
+    /// The index into [`LANGUAGES`].
     pub(super) fn place(&self) -> usize {
         LANGUAGES.iter().take_while(|language| language.tag != self.tag).count()
     }
@@ -119,7 +119,8 @@ impl Language {
     pub(super) fn stem(&self, word: &str) -> String {
         let word = match self.tag {
             "de" => without_digraphs(word),
-            // The stem "t" shares no prefix with "not", so the sign is empty and "cant" passes the prefilter.
+            // The stem "t" shares no prefix with "not", so its needle is empty and "cant" passes the
+            // prefilter.
             "en" if word == "not" => "t".into(),
             // Arabic attaches "and the" to the next word.
             "ar" => word.strip_prefix('و').filter(|rest| rest.starts_with("ال")).unwrap_or(word).into(),
@@ -148,7 +149,7 @@ impl Language {
     }
 }
 
-/// This many common words identify a language.
+/// The number of stop words needed to identify a language.
 const SURE: usize = 2;
 
 /// Folds German typed without umlauts, so that "ueber" matches "über".

@@ -1,4 +1,4 @@
-//! Matches one urgent word or phrase.
+//! Matches one urgent keyword or phrase.
 
 use std::cell::OnceCell;
 use std::iter;
@@ -9,7 +9,7 @@ use super::situations::SITUATIONS;
 use super::{defaults, synonyms};
 use crate::text::simplify::{simplify, simplify_phrase};
 
-/// Most words allowed between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
+/// Maximum words between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
 const BETWEEN_MAX: usize = 3;
 const SIGN_CHARS: usize = 5;
 
@@ -24,7 +24,7 @@ pub(super) enum Rule {
 
 pub(super) struct Phrase {
     language: &'static Language,
-    /// Each with its synonyms.
+    /// Each word, paired with its synonyms.
     words: Vec<(Word, &'static [Word])>,
     /// Built-in phrases also match synonyms, and are ignored when not about the present.
     is_built_in: bool,
@@ -32,7 +32,8 @@ pub(super) struct Phrase {
 
 pub(super) struct Word {
     pub(super) stem: String,
-    /// A prefix of all its forms (one letter in Arabic), for the prefilter: cheaper than stemming the text.
+    /// A prefix of every inflection (one letter in Arabic). Prefiltering on it is cheaper than stemming the
+    /// text.
     sign: String,
 }
 
@@ -64,7 +65,7 @@ impl Part {
 }
 
 impl Rule {
-    /// `None` when there is no letter or digit in it.
+    /// Returns `None` if the phrase has no letters or digits.
     pub(super) fn new(language: &str, phrase: &str) -> Option<Self> {
         if let Some((_, rows)) = SITUATIONS.iter().find(|(example, _)| *example == phrase) {
             return Some(Self::Situation(rows));

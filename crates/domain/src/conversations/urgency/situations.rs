@@ -1,6 +1,6 @@
 //! Emergencies that no single phrase captures: "AC is out, 105 degrees, my mother is 90".
 //!
-//! Each stands in the English list under an example phrase, so an owner can remove it like any other.
+//! Each appears in the English keyword list as an example phrase, so an owner can remove it like any other.
 
 /// A message has to contain one alternative from each row, anywhere. All are simplified.
 #[rustfmt::skip]

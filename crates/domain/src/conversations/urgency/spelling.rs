@@ -1,4 +1,4 @@
-//! Corrects typos in the English words that emergencies are reported with.
+//! Corrects typos in English emergency keywords.
 
 use std::sync::LazyLock;
 
@@ -8,7 +8,7 @@ const KEYWORDS: &str = "alarm arcing backing basement boiler breaker broke broke
     melting monoxide newborn outlet overflowing overheating oxygen panel pouring propane ripped \
     rising rotten ruptured septic sewage shattered shocked shutoff skylight smell smells smoke \
     smoking sparking sparks spraying storm toilet trapped urgent water";
-/// Too short or too far off for the general rule.
+/// Typos that are too short or too distant for the edit-distance rule.
 #[rustfmt::skip]
 const KNOWN: &[(&str, &str)] = &[
     ("gss", "gas"), ("gass", "gas"), ("gsa", "gas"), ("fier", "fire"), ("frie", "fire"), ("firr", "fire"), ("haet", "heat"),
@@ -47,7 +47,7 @@ fn correction(word: &str) -> Option<&'static str> {
     };
     let is_real = || WORDS.contains(&word) || NOT_TYPOS.split(' ').any(|real| real == word);
     let known = KNOWN.iter().find(|(typo, _)| *typo == word).map(|(_, keyword)| *keyword);
-    // A final "s" or "d" is grammar.
+    // A trailing "s" or "d" is an inflection, not a typo.
     known.or_else(|| {
         WORDS.iter().copied().find(is_near).filter(|keyword| {
             !is_real()

@@ -39,8 +39,9 @@ fn the_defaults_find_emergencies_in_five_languages() {
     }
 }
 
-/// Sample messages written and labelled by a model, one per line: language, `u` (urgent) or `n` (not), text. An
-/// empty line separates two halves with the same pass mark; calm messages in the second sound like emergencies.
+/// Sample messages written and labeled by a model, one per line: language, `u` (urgent) or `n` (not), text. A
+/// blank line separates two sets with the same threshold; routine messages in the second resemble
+/// emergencies.
 const SENTENCES: &str = include_str!("tests/sentences.tsv");
 
 #[test]
@@ -67,7 +68,8 @@ fn the_defaults_tell_emergencies_from_everyday_questions() {
     }
 }
 
-/// The misjudged messages with this label. A model wrote and labelled both files without seeing the rules.
+/// Returns the misclassified messages with this label. A model wrote and labeled both files without seeing
+/// the rules.
 fn misjudged<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
     let texts = messages.lines().filter_map(|line| line.strip_prefix(label));
     texts.filter(|text| UrgentWords::default().matches(text).is_some() != (label == "urgent")).collect()
@@ -153,7 +155,11 @@ fn an_owners_own_phrase_is_found_in_its_own_words_at_any_time() {
     assert_eq!(words.matches("Could I have a quote next year?"), Some("quote"));
     assert_eq!(words.matches("Last year water was shooting out"), Some("water shooting"));
     assert_eq!(words.matches("Water is gushing out"), None);
-    assert_eq!(words.matches("The flood last year damaged my fence"), None, "a built-in one");
+    assert_eq!(
+        words.matches("The flood last year damaged my fence"),
+        None,
+        "built-in keywords respect time cues"
+    );
 }
 
 #[test]
@@ -213,7 +219,7 @@ fn words_match_whole_only() {
     for text in ["firefly", "misfire", "fire1", "firé1", "Vegas leak", "gas leakproof", "124h"] {
         assert_eq!(words.matches(text), None, "{text:?}");
     }
-    assert_eq!(words.matches("fire and gas leak"), Some("gas leak"), "the first of the list");
+    assert_eq!(words.matches("fire and gas leak"), Some("gas leak"), "first keyword in the list wins");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::notices::budget::Reserve;
 use crate::notices::bundling::{Summary, is_shared};
 use crate::settings::NotificationSettings;
 
-/// One text: `delivery` carries it, and `others` are told with it.
+/// One text, sent as `delivery`, that also covers `others`.
 #[derive(Debug)]
 pub struct Bundle {
     pub delivery: Delivery,
@@ -26,7 +26,7 @@ impl Bundle {
         let shared = if can_be_bundled(&delivery) { texts.iter_mut().find(is_same) } else { None };
         match shared {
             Some(text) => {
-                // The delivery with the most attempts carries the bundle, which keeps the count.
+                // Send as the delivery with the most attempts, to preserve the attempt count.
                 if delivery.attempts > text.delivery.attempts {
                     std::mem::swap(&mut delivery, &mut text.delivery);
                 }
@@ -52,7 +52,7 @@ impl Bundle {
         (told.len() > 1).then(|| Summary::of(&told, &clock))
     }
 
-    /// How much of the emergency reserve it may use.
+    /// How much of the emergency reserve the bundle may use.
     pub(super) fn reserve(&self) -> Reserve {
         let reserves = self.deliveries().map(|delivery| delivery.kind.reserve(&delivery.facts));
         reserves.max().unwrap_or(Reserve::Nothing)

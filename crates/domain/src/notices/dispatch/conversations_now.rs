@@ -1,4 +1,4 @@
-//! What has changed since a notice was planned, as read in the transaction that claims it.
+//! Rechecks a notice against changes since it was planned, as read in the transaction that claims it.
 
 use std::collections::{HashMap, HashSet};
 use std::time::Duration;
@@ -15,24 +15,25 @@ use crate::time::Timestamp;
 /// Notices about events more recent than this are not checked again.
 const FRESH: Duration = Duration::from_secs(5);
 
-/// Stays empty if all due notices are fresh.
+/// The current state of the due notices' conversations. Empty if all the notices are fresh.
 #[derive(Debug, Default)]
 pub struct ConversationsNow {
-    /// Conversations whose wait is over.
+    /// Conversations where the customer is no longer waiting.
     pub settled: HashSet<ConversationId>,
-    /// Mails whose text was delivered.
+    /// Emails whose corresponding text was delivered.
     pub told_by_text: Vec<DeliveryId>,
-    /// Answers that did not reach their customers and are still unhandled.
+    /// Undelivered replies that no one has followed up on.
     pub unreached: Vec<(ConversationId, i64)>,
-    /// Hand-overs that nobody has taken up, and follow-ups that are not done.
+    /// Unacknowledged assignments and unfinished follow-ups.
     pub hand_overs: Vec<EventId>,
     pub latest: LatestNotices,
     pub first_urgent: FirstUrgentChats,
-    /// Read only for a claim of calls.
+    /// Loaded only when claiming calls.
     pub calls: RecentCalls,
 }
 
-/// The latest notice per conversation and recipient. Urgent ones are kept apart, since only they ring at night.
+/// The latest notice per conversation and recipient. Urgent notices are tracked separately because they
+/// bypass quiet hours.
 #[derive(Debug, Default)]
 pub struct LatestNotices(HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>);
 
@@ -87,7 +88,7 @@ impl ConversationsNow {
         let beside_texts = person.filter(|_| !delivery.is_text()).map(Recipient::beside_texts);
         let (notice, people) =
             ((delivery.kind, &delivery.facts), (beside_texts.as_ref().or(person), &**recipients));
-        // A text behind an alert is judged by the alert's time: quiet hours that have begun since do not hold it.
+        // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
         let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
         if (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some() {
             return Err(DeliveryReason::TakenUp);
@@ -116,13 +117,13 @@ fn of_colleague(delivery: &Delivery, recipients: &[Recipient]) -> ChatSince {
     }
 }
 
-/// Sort key among a chat's notices. Time comes first, because erasing a chat passes its bundle's delivery,
-/// id and all, on to another chat.
+/// Orders a chat's notices. Time comes first because erasing a chat moves its bundle's delivery, including
+/// the ID, to another chat.
 fn place(delivery: &Delivery) -> (Timestamp, DeliveryId) {
     (delivery.created_at, delivery.id)
 }
 
-/// Whether it was planned just now, to be sent at once. A call always gets one more look.
+/// Whether the notice was just planned for immediate sending. Calls are always rechecked.
 pub fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
     let happened_at = delivery.event_id.minted_at();
     delivery.due_at <= delivery.created_at

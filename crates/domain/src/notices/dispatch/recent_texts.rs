@@ -1,4 +1,4 @@
-//! What each phone was told lately, which decides whether a notice rings now or waits for a bundle.
+//! Tracks recent texts to each phone to decide whether a notice is sent now or bundled.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::time::Duration;
@@ -19,7 +19,7 @@ pub struct RecentTexts {
     shared_at: HashMap<(RecipientId, bool), Timestamp>,
     /// The texts that are assumed to have arrived: whether each was urgent, and when it was sent.
     arrived: HashMap<DeliveryId, (bool, Timestamp)>,
-    /// When a recipient was last told of a conversation, keyed by urgency.
+    /// When a recipient was last notified of a conversation, keyed by urgency.
     told: HashMap<(RecipientId, ConversationId, bool), Timestamp>,
 }
 
@@ -44,12 +44,12 @@ impl RecentTexts {
         recent
     }
 
-    /// The texts whose notices [`Self::note_told`] asks for. Only reminders need them.
+    /// The texts whose notices should be passed to [`Self::record_notified`]. Only needed for reminders.
     pub fn arrived(&self) -> Vec<DeliveryId> {
         self.arrived.keys().copied().collect()
     }
 
-    /// Notes that `text` told a recipient of a conversation, alone or in a bundle.
+    /// Records that `text` notified a recipient of a conversation, alone or in a bundle.
     pub fn note_told(&mut self, text: DeliveryId, recipient: RecipientId, chat: ConversationId) {
         if let Some(&(is_urgent, at)) = self.arrived.get(&text) {
             let latest = self.told.entry((recipient, chat, is_urgent)).or_insert(at);
@@ -57,7 +57,8 @@ impl RecentTexts {
         }
     }
 
-    /// Until when a reminder waits because its recipient was just notified of the chat, for example in a bundle.
+    /// When a reminder can be sent, if its recipient was just notified of the chat (for example, in a
+    /// bundle).
     pub(super) fn reminder_waits_until(
         &self,
         delivery: &Delivery,
@@ -75,8 +76,8 @@ impl RecentTexts {
         settings.reminder_waits_until(told_at, is_urgent, now)
     }
 
-    /// Until when a text is held back for bundling; `None` unless all its notices have to wait. Also counts the
-    /// text for later calls.
+    /// When a held-back text can be sent; `None` unless all its notices must wait. Also counts the text
+    /// toward the flood limit.
     pub(super) fn held_until(&mut self, text: &Bundle, now: Timestamp) -> Option<Timestamp> {
         let own: HashSet<DeliveryId> = text.deliveries().map(|delivery| delivery.id).collect();
         let waits = text.deliveries().map(|delivery| self.waits_until(delivery, &own, now));

@@ -11,7 +11,7 @@ const NEW: NoticeKind = NoticeKind::Chat(NoticeType::NewChat);
 const URGENT: NoticeKind = NoticeKind::Chat(NoticeType::UrgentChat);
 const HOUR: Duration = Duration::from_secs(3_600);
 
-/// One recipient's due notices, and what the sender may do.
+/// One recipient's due notices and the sender's limits.
 struct Scene {
     company: Company,
     due: Vec<Delivery>,
@@ -24,7 +24,7 @@ struct Scene {
 }
 
 impl Scene {
-    /// Each notice is about a conversation of its own, was planned so long ago, and held back for so long.
+    /// Takes `(kind, age, time held back)` for each notice. Each gets its own conversation.
     fn of(notices: &[(NoticeKind, Duration, Duration)]) -> Self {
         let owner = recipient("+14155552671", RecipientRole::Owner);
         let plan = |&(kind, age, held_back): &(NoticeKind, Duration, Duration)| {
@@ -61,7 +61,7 @@ impl Scene {
         Self::of(&kinds.iter().map(|kind| (*kind, Duration::ZERO, Duration::ZERO)).collect::<Vec<_>>())
     }
 
-    /// How many notices each text tells of, and what became of the rest.
+    /// Returns the number of notices in each text and the outcomes of the unsent notices.
     fn dispatch(mut self) -> (Vec<usize>, Vec<(Fate, Option<DeliveryReason>)>) {
         let flood = FloodRules { texts_max: self.texts_max };
         let request = ClaimRequest {
@@ -90,10 +90,10 @@ impl Scene {
         self.conversations.first_urgent = FirstUrgentChats::of(&self.earlier_urgent, &request);
         let (new, count) = (self.due.iter().map(|delivery| delivery.id).collect(), self.due.len());
         let later = choose(&mut Vec::new(), self.due.clone(), &request);
-        assert_eq!(later.len(), count.saturating_sub(self.limit), "no more are chosen than the limit");
+        assert_eq!(later.len(), count.saturating_sub(self.limit), "selection respects the limit");
         let mut dispatch = Dispatch::new(&request, &self.company, self.budget, &new);
         dispatch.alerts(self.due, &self.conversations, RecentTexts::new(flood, &[], &[]));
-        assert_eq!(dispatch.decided().count(), count, "a new notice that is not written is lost");
+        assert_eq!(dispatch.decided().count(), count, "every new notice must be saved");
         assert!(dispatch.granted.iter().all(|(text, _)| text.delivery.state == DeliveryState::Sending));
         (
             dispatch.granted.iter().map(|(text, _)| text.deliveries().count()).collect(),

@@ -96,7 +96,7 @@ fn each_reason_not_to_send_is_named() {
 
 #[test]
 fn own_quiet_hours_take_the_place_of_the_companys() {
-    // It is 20:26:40 in UTC.
+    // `NOW` is 20:26:40 UTC.
     let settings = NotificationSettings { quiet_hours: Some(hours("20:00", "22:00")), ..Default::default() };
     let mut people =
         [recipient("+14155552671", RecipientRole::Owner), recipient("+14155552672", RecipientRole::Manager)];
@@ -120,7 +120,7 @@ fn own_quiet_hours_take_the_place_of_the_companys() {
 
 #[test]
 fn who_does_not_want_urgency_still_hears_of_what_it_is_besides() {
-    // It is a Thursday evening.
+    // `NOW` is a Thursday evening.
     let hours = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "08:00", "to": "18:00"}]}}"#;
     let open = NotificationSettings::default();
     let closed =
@@ -141,7 +141,11 @@ fn who_does_not_want_urgency_still_hears_of_what_it_is_besides() {
     let every_evening = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "20:00", "to": "24:00"}]}}"#;
     let quiet =
         NotificationSettings { quiet_hours: Some(serde_json::from_str(every_evening).unwrap()), ..closed };
-    assert_eq!(told(NoticeType::OfflineHours, began, &quiet), send(NoticeType::UrgentChat), "not at dawn");
+    assert_eq!(
+        told(NoticeType::OfflineHours, began, &quiet),
+        send(NoticeType::UrgentChat),
+        "bypasses quiet hours"
+    );
     let no_urgency =
         NotificationSettings { types: [NoticeType::OfflineHours].into(), quiet_hours: None, ..quiet.clone() };
     assert_eq!(told(NoticeType::OfflineHours, began, &no_urgency), send(NoticeType::OfflineHours));
@@ -194,7 +198,7 @@ fn what_had_to_wait_is_looked_at_again() {
     let urgent = NoticeKind::Chat(NoticeType::UrgentChat);
     let at_night = Recipient { types: Some([NoticeType::OfflineHours].into()), ..owner.clone() };
     assert_eq!(again(urgent, &settings, Some(&at_night), waits), to_owner);
-    // A link that somebody asked for opens an answered chat just as well.
+    // A requested link is still useful after the chat has a reply.
     assert_eq!(again(NoticeKind::NewLink, &settings, Some(&owner), settled), to_owner);
     let off = NotificationSettings { enabled: false, ..settings };
     assert_eq!(again(kind, &off, Some(&owner), waits), Err(DeliveryReason::SwitchedOff));

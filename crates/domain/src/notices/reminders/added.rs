@@ -1,10 +1,10 @@
-//! Notices for further messages during a wait.
+//! Notices for additional customer messages during a wait.
 //!
-//! The recipient who has the conversation on their phone gets all of them: "my mother is still inside" cannot wait
-//! for a reminder. Messages are batched, and the delay grows with the number that were sent on but not read.
+//! The recipient handling the chat by phone gets all of them: "my mother is still inside" can't wait for a
+//! reminder. Messages are batched, and the delay grows with the number forwarded but still unread.
 //!
-//! Everyone is told if a user in the panel has an emergency and does not read it, or if a customer comes back when
-//! no reminder is pending.
+//! Everyone is notified if an urgent chat claimed in the admin panel goes unread, or if a customer returns
+//! when no reminder is pending.
 
 use std::time::Duration;
 
@@ -14,19 +14,19 @@ use crate::notices::quiet_hours::is_company_quiet;
 use crate::settings::NotificationSettings;
 use crate::time::{CLOCK_SKEW_MAX, Timestamp};
 
-/// The initial batching delay for the recipient who has the conversation.
+/// The initial batching delay for the recipient handling the chat.
 const MOMENT: Duration = Duration::from_secs(10);
 const MOMENT_MAX: Duration = minutes(60);
 /// The longest time from one check to the next.
 pub const ADDED_LOOK_MAX: Duration = MOMENT_MAX.saturating_add(CLOCK_SKEW_MAX);
-/// The delay doubles with each such number of unread messages: in an ordinary conversation, in an emergency.
+/// The number of unread messages per doubling of the delay: `[normal, urgent]`.
 const DOUBLES_AFTER: [u32; 2] = [4, 8];
-/// A customer who writes again this long into a wait counts as coming back.
+/// A customer who writes again this long into a wait counts as returning.
 const COMES_BACK_AFTER: Duration = minutes(15);
 
 #[derive(Clone, Copy, Debug)]
 pub struct AddedWords {
-    /// When the first added message was written.
+    /// When the first additional message was sent.
     pub since: Timestamp,
     /// Earlier messages that raised a notice and are still unread.
     pub told_unread: u32,
@@ -38,7 +38,7 @@ pub struct AddedWords {
 pub struct AddedLook {
     pub notice: Option<WaitNotice>,
     pub again_at: Option<Timestamp>,
-    /// When everybody is to be reminded at the latest.
+    /// The deadline for reminding everyone.
     pub remind_at: Option<Timestamp>,
 }
 

@@ -4,7 +4,7 @@ use crate::time::ManualClock;
 
 const BEGINNING: Timestamp = Timestamp::from_micros(0);
 
-/// A conversation's first wait, which nobody has acted on.
+/// A conversation's first wait, which no one has acted on.
 const FIRST: Wait = Wait {
     since: BEGINNING,
     began_chat: true,
@@ -16,7 +16,7 @@ const FIRST: Wait = Wait {
     last_word_at: BEGINNING,
     told: 0,
 };
-/// The same after an answer.
+/// A wait that follows a staff reply.
 const LATER: Wait = Wait { began_chat: false, ..FIRST };
 
 const REMINDER: WaitNotice = WaitNotice { kind: NoticeType::UnassignedChat, only: None, is_urgent: false };
@@ -39,11 +39,11 @@ fn told(wait: Wait, settings: &NotificationSettings, first_look: u64) -> Vec<(u6
             told.push((now.since(BEGINNING).as_secs(), notice));
             wait.told += 1;
         }
-        assert!(look.again_at.is_none_or(|next| next > now), "it would be looked at for ever: {wait:?}");
+        assert!(look.again_at.is_none_or(|next| next > now), "next check must be in the future: {wait:?}");
         let until_then = look.again_at.map_or(0, |next| next.since(now).as_secs()) / 60;
         for minute in 0..until_then {
             let latest = settings.latest_look_at(now.plus(minutes(minute)));
-            assert!(look.again_at <= Some(latest), "it would be looked at too early: {wait:?}");
+            assert!(look.again_at <= Some(latest), "next check exceeds its upper bound: {wait:?}");
         }
         due_at = look.again_at;
     }
@@ -127,11 +127,11 @@ fn a_type_that_is_off_tells_nobody() {
     assert_eq!(settings.unassigned_reminder_at(BEGINNING), None);
     for wait in [FIRST, LATER] {
         let look = WaitLook { notice: None, again_at: Some(after(600)) };
-        assert_eq!(wait.look(&settings, after(300)), look, "until it is switched on again");
+        assert_eq!(wait.look(&settings, after(300)), look, "keeps checking in case the type is re-enabled");
     }
 }
 
-/// A company in London that is open from 8 to 18 every day, and quiet from 21 to 7.
+/// A London business that is open 08:00-18:00 daily, with quiet hours 21:00-07:00.
 fn with_hours() -> NotificationSettings {
     let every_day = |from: &str, to: &str| {
         let days = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"];
@@ -184,7 +184,7 @@ fn hours_that_never_meet_do_not_silence_a_chat_for_ever() {
             .unwrap();
     assert_eq!(told(FIRST, &settings, 300).len(), 8);
     let settings = NotificationSettings { unassigned_after_s: 12 * 3_600, ..with_hours() };
-    assert!(!told(FIRST, &settings, 43_200).is_empty(), "an interval after opening is after closing");
+    assert!(!told(FIRST, &settings, 43_200).is_empty(), "interval is longer than the business day");
 }
 
 #[test]
@@ -199,7 +199,7 @@ fn an_urgent_chat_rings_again_at_night_until_somebody_has_it() {
 
     let taken = Wait { is_taken: true, ..urgent };
     let settings = NotificationSettings::default();
-    assert_eq!(told(taken, &settings, 30 * 60)[0], (30 * 60, REMINDER), "had for half an hour");
+    assert_eq!(told(taken, &settings, 30 * 60)[0], (30 * 60, REMINDER), "claimed for 30 minutes");
     let sleeper = Some(anybody());
     let asked = told(Wait { taken_by_phone: sleeper, ..taken }, &settings, 30 * 60);
     let at_once = WaitNotice { only: sleeper, is_urgent: true, ..REMINDER };
@@ -230,7 +230,7 @@ fn a_customer_who_goes_on_in_an_urgent_chat_is_urgent_too() {
     let to_partner = urgent(0, WaitNotice { only: Some(partner), ..REPLY });
     assert_eq!(told(by_phone, &settings, 0)[..3], [to_partner, repeats[0], repeats[1]]);
     let read = Wait { is_read: true, taken_by_phone: Some(partner), ..reply };
-    assert_eq!(told(read, &settings, 0), [(30 * 60, REMINDER)], "they drive there");
+    assert_eq!(told(read, &settings, 0), [(30 * 60, REMINDER)], "the claimant may be on the way");
 }
 
 #[test]
@@ -238,11 +238,11 @@ fn urgency_rings_once_in_half_an_hour_and_is_over_after_half_a_day() {
     assert!(rings_as_urgent(None, after(0)));
     assert!(!rings_as_urgent(Some(after(0)), after(30 * 60 - 1)));
     assert!(rings_as_urgent(Some(after(0)), after(30 * 60)));
-    assert!(rings_as_urgent(Some(after(3 * 86_400)), after(0)), "a clock was ahead");
+    assert!(rings_as_urgent(Some(after(3 * 86_400)), after(0)), "clock was set back");
     assert!(stays_urgent(after(0), after(12 * 3_600 - 1)) && !stays_urgent(after(0), after(12 * 3_600)));
 }
 
-/// Runs the checks for added messages to the end; returns the elapsed seconds and the last result.
+/// Runs the extra-message checks to completion; returns the elapsed seconds and the last result.
 fn told_of_added(wait: Wait, added: AddedWords, settings: &NotificationSettings) -> (u64, AddedLook) {
     let mut now = added.since;
     loop {
@@ -278,7 +278,11 @@ fn whoever_has_the_chat_hears_each_word_and_everybody_hears_of_an_emergency_that
     let everybody = WaitNotice { is_urgent: true, ..REMINDER };
     assert_eq!(goes_on.look(&settings, remind_at).notice, Some(everybody));
     let read = Wait { is_read: true, ..goes_on };
-    assert_eq!(read.look(&settings, remind_at), WaitLook::later(after_minutes(35)), "they know it");
+    assert_eq!(
+        read.look(&settings, remind_at),
+        WaitLook::later(after_minutes(35)),
+        "the claimant has read the message"
+    );
     assert_eq!(read.look(&settings, after_minutes(35)).notice.unwrap().only, sleeper);
 
     let (after_s, look) = told_of_added(taken, ADDED, &settings);
@@ -293,7 +297,11 @@ fn an_emergency_that_somebody_has_at_a_desk_is_everybodys_if_they_do_not_read_on
     let (after_s, look) = told_of_added(at_a_desk, ADDED, &settings);
     assert_eq!((after_s, look.notice), (30, Some(WaitNotice { is_urgent: true, ..REPLY })));
     let nobodys = Wait { is_taken: false, ..at_a_desk };
-    assert_eq!(told_of_added(nobodys, ADDED, &settings).1, AddedLook::default(), "it rings again anyway");
+    assert_eq!(
+        told_of_added(nobodys, ADDED, &settings).1,
+        AddedLook::default(),
+        "urgent repeats already cover it"
+    );
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! What a call says.
+//! The script that is read aloud in a phone call.
 
 use std::fmt;
 
@@ -12,11 +12,11 @@ use crate::sms::unlink::unlink;
 const NAME_MAX: usize = 40;
 const WORDS_MAX: usize = 330;
 
-/// `Display` gives the form stored in the log: the three parts, a line each.
+/// `Display` produces the form stored in the log: one line per part.
 #[derive(Debug, PartialEq, Eq)]
 pub struct CallText {
     pub opening: String,
-    /// The customer's, which may be in another language.
+    /// The customer's message, which may be in another language.
     pub words: String,
     pub ending: String,
 }
@@ -67,7 +67,7 @@ impl fmt::Display for CallText {
     }
 }
 
-/// On one line, and without links and mail addresses, which a voice would spell out.
+/// Collapses text to one line and removes links and email addresses, which text-to-speech would spell out.
 fn spoken(text: &str, chars_max: usize) -> String {
     let is_word = |word: &&str| !word.contains('@') && *word != "/" && unlink(word) == *word;
     preview(&text.split_whitespace().filter(is_word).collect::<Vec<_>>().join(" "), chars_max)

@@ -1,4 +1,4 @@
-//! The text that brings an answer to a customer: `Miller Plumbing: Tomorrow at ten. Answer here: https://chat.example/c/…`
+//! Composes an offline reply: `Miller Plumbing: Tomorrow at ten. Reply at https://chat.example/c/…`
 //!
 //! It never contains anything the customer wrote, because the number may be a stranger's.
 
@@ -15,7 +15,7 @@ pub(crate) fn language(locale: &str) -> String {
     locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
 }
 
-/// The fixed wording, in one of the widget's languages.
+/// Template strings in one of the widget's languages.
 struct Words {
     answer_here: &'static str,
     answer_this: &'static str,
@@ -24,7 +24,7 @@ struct Words {
 }
 
 impl Words {
-    /// Wording in Latin script stays within GSM-7.
+    /// Latin-script strings must stay within GSM-7.
     fn of(locale: &str) -> Self {
         let [answer_here, answer_this, all_of_it, stop] = match &*language(locale) {
             "es" => ["Responde en:", "Responde por SMS o en:", "Texto completo:", "STOP para darte de baja."],
@@ -49,7 +49,7 @@ pub struct CustomerText<'a> {
     pub link: &'a str,
     /// Whether the sender can receive texts.
     pub can_be_answered: bool,
-    /// Whether the customer has reacted to a text before, and so needs no instructions.
+    /// Whether the customer has responded to a text before, so instructions can be omitted.
     pub is_confirmed: bool,
 }
 

@@ -1,4 +1,4 @@
-//! The mail version of a text: nothing is truncated or transliterated.
+//! Email templates. Unlike texts, emails are never truncated or transliterated.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ pub struct MailText {
 }
 
 impl MailText {
-    /// To a recipient. As in a text, only our link can be clicked.
+    /// Composes a staff notification. As in a text, only our link is clickable.
     pub fn notice(input: &ComposeInput<'_>, opens_chat: bool) -> Self {
         let ComposeInput { customer_name, preview, link, .. } = *input;
         let plain = |text| unlink(&single_line(text).collect::<String>());
@@ -30,7 +30,8 @@ impl MailText {
         }
     }
 
-    /// To a customer. Contains nothing they wrote, because the address may be a stranger's.
+    /// Composes an offline reply. It contains nothing the customer wrote, because the address may be a
+    /// stranger's.
     pub fn answer(&CustomerText { business_name, answers, locale, link, .. }: &CustomerText<'_>) -> Self {
         let [subject, answer_here, no_more] = match &*language(locale) {
             "es" => [

@@ -1,4 +1,4 @@
-//! The version of a text that the app shows as an alert.
+//! Push notification templates.
 
 use std::fmt;
 
@@ -8,11 +8,11 @@ use crate::notices::kind::NoticeKind;
 use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UrgentChat};
 use crate::sms::unlink::unlink;
 
-/// In characters. With four bytes each, an alert stays within the 2,048 bytes to which all are padded.
+/// In characters. At four bytes each, the payload stays within the 2,048 bytes it's padded to.
 const NAME_MAX: usize = 60;
 const BODY_MAX: usize = 200;
 
-/// `Display` gives the form stored in the log: title, words and link, a line each.
+/// `Display` produces the form stored in the log: title, body, and link on separate lines.
 #[derive(Debug, Default)]
 pub struct PushText {
     pub title: String,
@@ -21,7 +21,7 @@ pub struct PushText {
 }
 
 impl PushText {
-    /// Phones offer to open addresses in an alert, so none in a customer's words stays one.
+    /// URLs from the customer are made unclickable, since phones offer to open links in notifications.
     pub fn notice(input: &ComposeInput<'_>) -> Self {
         let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
         let is_news = input.bundle.is_none() && input.waiting_s == 0 && input.claimed_by.is_none();
@@ -33,11 +33,11 @@ impl PushText {
             (_, Some(name)) => format!("{}{}{name}", input.first_words(), input.headline().before_name),
         };
         let mut body = unlink(&preview(input.preview, BODY_MAX));
-        // In a text, our own words follow a colon.
+        // System messages start in lowercase because they follow a colon in texts.
         if let Some(first) = body.get_mut(..1).filter(|_| !matches!(input.kind, NoticeKind::Chat(_))) {
             first.make_ascii_uppercase();
         }
-        // In a text, the link follows here.
+        // Replaces the link that ends the SMS version.
         if input.kind.rules().panel_page.is_some() {
             body.push_str(if body.ends_with(':') { " tap here." } else { " Tap for details." });
         }

@@ -119,7 +119,10 @@ fn numbers_stay_beside_their_names() {
     let cheap = SmsText::compose(&ComposeInput { other_scripts: OtherScripts::Named, ..hebrew }).into_body();
     assert_eq!(cheap, format!("New chat from Ben: Hi {LINK}"));
     let sentence = "اليوم, 3";
-    assert!(SmsText::compose(&input(None, sentence)).body().contains(sentence), "an Arabic sentence");
+    assert!(
+        SmsText::compose(&input(None, sentence)).body().contains(sentence),
+        "Arabic messages are unchanged"
+    );
 }
 
 #[test]
