@@ -13,7 +13,7 @@ const CONNECTIONS: usize = 32;
 #[derive(Debug, Clone)]
 pub struct Chat {
     pub id: String,
-    /// Empty if the stack needs none.
+    /// Empty if the stack doesn't use visitor tokens.
     pub token: String,
 }
 

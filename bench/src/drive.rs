@@ -21,7 +21,7 @@ pub enum Until {
     Sent(u64),
 }
 
-/// The result of a closed loop. Any refused or failed request fails the whole run.
+/// The result of a closed loop. Any rejected or failed request fails the whole run.
 #[derive(Debug)]
 pub struct Load {
     /// Excludes the warm-up.
@@ -50,7 +50,7 @@ struct Loop {
     latencies: RefCell<Latencies>,
 }
 
-/// Each connection has one request in flight. `warm` is called when the warm-up ends.
+/// Keeps one request in flight per connection. Calls `on_warmed_up` when the warm-up ends.
 pub async fn closed_loop(
     address: SocketAddr,
     connections: usize,
@@ -110,8 +110,8 @@ async fn send(connection: &mut Connection, request: &Request, number: u64) -> Re
     Ok(())
 }
 
-/// Sends at `rate` per second without waiting for responses. `due` gets each message's scheduled time before
-/// it is sent.
+/// Sends at `rate` per second without waiting for responses. Calls `on_scheduled` with each message's
+/// scheduled time before sending it.
 pub async fn open_loop(
     address: SocketAddr,
     request: Request,

@@ -1,4 +1,4 @@
-//! Every measured figure, with its unit and target.
+//! Benchmark metrics, with their units and targets.
 
 #[derive(Debug, PartialEq)]
 pub struct Figure {
@@ -10,9 +10,9 @@ pub struct Figure {
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Bar {
     None,
-    /// Relative to the other stack.
+    /// Relative to the baseline.
     TimesAtLeast(f64),
-    /// Relative to the other stack.
+    /// Relative to the baseline.
     TimesAtMost(f64),
     /// An absolute limit.
     AtMost(f64),

@@ -1,5 +1,5 @@
-//! Holds idle windows open in a second instance of this program. One process may not have enough file
-//! descriptors for both ends, and this way the measured time and memory are the server's.
+//! Holds idle widget connections open in a child process. One process may not have enough file descriptors
+//! for both ends, and this keeps client time and memory out of the measurement.
 
 use std::cell::{Cell, RefCell};
 use std::io::{Write as _, stdin};
@@ -17,7 +17,6 @@ use tokio::time::timeout;
 
 use crate::window::{Opening, Window};
 
-/// The flag that starts the child process.
 pub const HOLD: &str = "--hold-windows";
 const AT_ONCE: usize = 64;
 const OPENED_WITHIN: Duration = Duration::from_secs(300);
@@ -59,7 +58,7 @@ impl Holder {
         Ok(Self { child, told, took: Duration::from_secs_f64(seconds) })
     }
 
-    /// Returns how many windows were still open.
+    /// Returns the number of connections that were still open.
     pub async fn close(mut self) -> Result<usize> {
         drop(self.child.stdin.take());
         let line = self.told.next_line().await?.context("child process reported no connection count")?;
@@ -69,7 +68,8 @@ impl Holder {
     }
 }
 
-/// The child process: opens the windows, reports, holds them until stdin closes, and reports again.
+/// Opens the connections, reports the time taken, holds them until stdin closes, then reports how many
+/// survived.
 pub async fn hold() -> Result<()> {
     let job: Job = serde_json::from_str(&next_line()?)?;
     let start = Instant::now();

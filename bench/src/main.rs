@@ -1,4 +1,4 @@
-//! `make bench`: measures Deskbell on this machine, alternating with another stack for comparison.
+//! `make bench`: benchmarks Deskbell on this machine, alternating runs with a baseline stack.
 
 mod chat;
 mod drive;
@@ -23,7 +23,7 @@ use tokio::task::LocalSet;
 
 fn main() -> anyhow::Result<()> {
     let options = runner::Options::parse();
-    // One thread for either stack, so that the driver takes the same CPU from both.
+    // Single-threaded, so the load generator uses the same CPU for both stacks.
     let runtime = Builder::new_current_thread().enable_all().build()?;
     LocalSet::new().block_on(&runtime, runner::run(options))
 }

@@ -32,7 +32,7 @@ pub fn anonymous_memory(pid: u32) -> Result<u64> {
     status(pid, "RssAnon:")
 }
 
-/// The most that was ever resident, in KiB.
+/// Peak resident memory, in KiB.
 pub fn peak_memory(pid: u32) -> Result<u64> {
     status(pid, "VmHWM:")
 }
@@ -43,7 +43,7 @@ fn status(pid: u32, name: &str) -> Result<u64> {
     Ok(field.with_context(|| format!("process status is missing {name}"))?.parse()?)
 }
 
-/// User and system time that a process and its living descendants have used.
+/// User and system time used by a process and its running descendants.
 pub fn cpu_time(root: u32) -> Duration {
     let mut used = HashMap::new();
     for entry in fs::read_dir("/proc").into_iter().flatten().flatten() {

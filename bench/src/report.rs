@@ -49,7 +49,7 @@ impl Line {
         (!ratios.is_empty()).then(|| median(&ratios))
     }
 
-    /// The target as text, and whether it was met; `None` if a relative target has no other stack.
+    /// The formatted target and whether it was met; `None` for a relative target with no baseline.
     fn verdict(&self) -> (String, Option<bool>) {
         let ratio = self.ratio();
         match self.figure.bar {

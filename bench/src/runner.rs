@@ -43,7 +43,7 @@ pub struct Options {
     /// Directory containing the Node.js baseline server, with its dependencies installed.
     #[arg(long)]
     pub seed_peer: Option<PathBuf>,
-    /// See [`crate::holder`].
+    /// Runs as the child process that holds idle connections.
     #[arg(long, hide = true)]
     pub hold_windows: bool,
 }

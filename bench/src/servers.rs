@@ -52,7 +52,6 @@ impl Servers {
         Ok(site)
     }
 
-    /// Switches PostgreSQL's `fsync`.
     pub async fn set_flushing(&self, is_on: bool) -> Result<()> {
         let server = self.postgres.server();
         server.execute(&format!("ALTER SYSTEM SET fsync = {is_on}"))?;

@@ -1,5 +1,5 @@
-//! A minimal stand-in for Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. It accepts every message
-//! at once and records its tag and arrival time.
+//! A minimal stub of Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. Accepts every message
+//! immediately and records its tag and arrival time.
 
 use std::cell::Cell;
 use std::net::SocketAddr;

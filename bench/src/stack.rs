@@ -30,7 +30,6 @@ pub enum Urgency {
 #[derive(Debug)]
 pub enum Stack {
     Deskbell(Deskbell),
-    /// The stack that Deskbell is compared with.
     Seed(SeedStack),
 }
 
@@ -50,7 +49,7 @@ impl Stack {
     pub async fn prepare_site(&self, site: &Site) -> Result<()> {
         match self {
             Self::Deskbell(_) => deskbell::prepare_site(site).await,
-            // It creates its tables at start-up and reads its recipients from the environment.
+            // The baseline creates its tables at startup and reads its recipients from the environment.
             Self::Seed(_) => Ok(()),
         }
     }
@@ -77,7 +76,7 @@ impl Stack {
         }
     }
 
-    /// The request that begins the conversation with this number.
+    /// Builds the request that starts conversation `number`.
     pub fn beginning(&self, server: SocketAddr, number: u64) -> String {
         match self {
             Self::Deskbell(_) => deskbell::request(server)(number),
@@ -85,7 +84,7 @@ impl Stack {
         }
     }
 
-    /// Parses the response to [`beginning`](Self::beginning).
+    /// Parses the response to [`Self::start_chat_request`].
     pub fn begun(&self, number: u64, answer: &[u8]) -> Result<Chat> {
         match self {
             Self::Deskbell(_) => deskbell::begun(answer),
@@ -100,7 +99,7 @@ impl Stack {
         }
     }
 
-    /// The frame that sends the message with this number.
+    /// Builds the frame that sends message `number`.
     pub fn said(&self, chat: &Chat, number: u64, urgency: Urgency) -> String {
         match self {
             Self::Deskbell(_) => deskbell::said(number, urgency),

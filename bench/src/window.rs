@@ -1,4 +1,4 @@
-//! An open chat window, in the protocol of either stack.
+//! A widget's WebSocket connection, speaking either stack's protocol.
 
 use std::net::SocketAddr;
 
@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::socket::Socket;
 
-/// Prefix of the last frame of Deskbell's welcome.
+/// Prefix of the last frame in Deskbell's handshake.
 const STATUS: &str = r#"{"type":"status""#;
 const ACK: &str = r#"{"type":"ack""#;
 /// Packet prefixes of Engine.IO 4 and Socket.IO 5.
@@ -32,7 +32,7 @@ pub enum Opening {
 pub struct Window(Socket);
 
 impl Window {
-    /// Waits until the server has accepted the window.
+    /// Waits until the server has accepted the connection.
     pub async fn open(address: SocketAddr, opening: &Opening) -> Result<Self> {
         match opening {
             Opening::Deskbell { path, hello } => {
@@ -56,7 +56,7 @@ impl Window {
         self.0.say(text).await
     }
 
-    /// Answers and skips Engine.IO pings.
+    /// Responds to Engine.IO pings and skips them.
     pub async fn receive(&mut self) -> Result<String> {
         loop {
             let text = self.0.receive().await?;

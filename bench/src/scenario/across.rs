@@ -1,4 +1,4 @@
-//! Latency between two windows of a conversation, including storing the message and its event.
+//! Latency between two widgets in one conversation, including storing the message and its event.
 
 use std::time::{Duration, Instant};
 
@@ -17,7 +17,7 @@ use crate::window::Window;
 const PAIRS: u64 = 128;
 const WARMUP: Duration = Duration::from_secs(2);
 const HEARD_WITHIN: Duration = Duration::from_secs(20);
-/// The seed stack accepts a window before it has joined its room.
+/// The baseline accepts a connection before adding it to its room.
 const SETTLE: Duration = Duration::from_secs(1);
 
 #[derive(Debug)]

@@ -1,4 +1,4 @@
-//! Latency from one window to the last of many others on the same conversation.
+//! Latency from one widget to the last of many others in the same conversation.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ const PHASES: [(u32, Urgency); 3] = [(20, Urgency::Ordinary), (60, Urgency::Ordi
 /// Pause between messages, so that they do not overlap and stay under the frame rate limit.
 const REST: Duration = Duration::from_millis(80);
 const HEARD_WITHIN: Duration = Duration::from_secs(20);
-/// The seed stack accepts a window before it has joined its room.
+/// The baseline accepts a connection before adding it to its room.
 const SETTLE: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
@@ -69,7 +69,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 
 impl Audience {
     async fn listen(self: Rc<Self>, mut window: Window) {
-        // A lost window shows up as a timeout in `told`.
+        // A dropped connection shows up as a timeout in `time_broadcast`.
         while let Ok(text) = window.receive().await {
             let number = tag::find(text.as_bytes());
             if number.is_some() && number == self.number.get() {
@@ -81,7 +81,7 @@ impl Audience {
         }
     }
 
-    /// Sends a message and returns the time until every window has received it.
+    /// Sends a message and returns the time until every widget has received it.
     async fn told(&self, author: &mut Window, number: u64, text: &str) -> Result<Duration> {
         self.number.set(Some(number));
         self.heard.set(0);

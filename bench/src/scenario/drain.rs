@@ -23,7 +23,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let request = stack.request(server.address);
     closed_loop(server.address, bench.options.connections, request, Duration::ZERO, count, || {}).await?;
     if stack.is_ours() {
-        // Deskbell acknowledges a message before publishing its event; the seed stack does so after.
+        // Deskbell acknowledges a message before publishing its event; the baseline publishes first.
         let published =
             "DO $$ BEGIN ASSERT NOT EXISTS (SELECT FROM outbox WHERE published_at IS NULL); END $$";
         let is_published = || async { site.database.execute(published).is_ok() };
@@ -39,7 +39,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     Ok(vec![(&figures::DRAIN_RATE, rate)])
 }
 
-/// SMS a second, from the first to the last.
+/// Texts per second, from the first arrival to the last.
 async fn drained(sink: &mut Sink, count: u64) -> Option<f64> {
     let first = sink.arrivals.recv().await?;
     let mut last = first;

@@ -1,4 +1,4 @@
-//! Idle memory of the two essential processes.
+//! Idle memory of the chat server and the notifier.
 
 use std::time::Duration;
 

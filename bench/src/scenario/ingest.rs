@@ -21,7 +21,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     Ok(samples)
 }
 
-/// Starts the site's server, loads it, and leaves it running.
+/// Starts the chat server, applies load, and leaves the server running.
 pub(super) async fn measure(bench: &Bench, stack: &Stack, site: &Site) -> Result<(Vec<Sample>, Service)> {
     let server = stack.chat(site).start().await?;
     let used = || [Some(server.pid()), bench.servers.postgres_pid()].map(|pid| pid.map(cpu_time));

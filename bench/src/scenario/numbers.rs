@@ -1,4 +1,4 @@
-//! Counts a month and a year on both databases. The chats have four messages each, and one text.
+//! Latency of 30-day and one-year reports on both databases. Each chat has four messages and one text.
 
 use std::time::Instant;
 
@@ -16,10 +16,10 @@ use crate::stack::{Launch, Stack};
 use crate::timing::median;
 
 const READS: usize = 7;
-/// A little less than a year, so that nothing is deleted meanwhile.
+/// Just under a year, so retention deletes nothing during the run.
 const SECONDS: u64 = 363 * 86_400;
 
-/// How a database writes the id of number `n`, bytes, and the time `s` seconds from now.
+/// Database-specific SQL for the ID of row `n`, a 32-byte hash, and the time `s` seconds from now.
 struct Dialect {
     id: &'static str,
     bytes: &'static str,
@@ -81,7 +81,7 @@ async fn measure(launch: Launch, chats: u64) -> Result<[f64; 2]> {
     Ok(medians)
 }
 
-/// One chat in ten has no answer, and one in five a rating.
+/// One chat in ten has no reply, and one in five has a rating.
 fn fill(Dialect { id, bytes, at }: &Dialect, chats: u64) -> [String; 5] {
     let numbers = format!(
         "WITH RECURSIVE numbers (n) AS (SELECT CAST(1 AS bigint) UNION ALL SELECT n + 1 FROM numbers WHERE n < {chats})"

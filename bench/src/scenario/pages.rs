@@ -55,7 +55,7 @@ async fn pages(deskbell: &Deskbell, stack: &Stack, small: &Site, large: &Site) -
     Ok(samples)
 }
 
-/// Each page, the figure for its ratio, and optionally one for its absolute time.
+/// Each page, its ratio metric, and an optional metric for its absolute time.
 static TABLE: &[(Page, &Figure, Option<&'static Figure>)] = &[
     (Page::HistoryFirst, &figures::HISTORY_FIRST, None),
     (Page::HistoryLast, &figures::HISTORY_LAST, Some(&figures::HISTORY_MS)),

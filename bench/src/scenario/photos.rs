@@ -1,4 +1,5 @@
-//! Whether files slow the texts: first a photo a second as windows send them, then ten senders of the largest that are taken.
+//! Effect of uploads on SMS latency: first one widget-sized photo per second, then ten clients uploading the
+//! largest files allowed.
 
 use std::cell::Cell;
 use std::net::SocketAddr;
@@ -84,10 +85,11 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     Ok(samples)
 }
 
-/// Photos of 24 and 12 megapixels, a PDF of 25 MB, and a small JPEG that would unpack to 10 GB.
+/// 24- and 12-megapixel photos, a 25 MB PDF, and a small JPEG that would decompress to 10 GB.
 fn heavy() -> [File; 4] {
     let mut bomb = photo(16, 16);
-    let frame = bomb.windows(4).position(|at| at == [0xff, 0xc0, 0, 17]).expect("a JPEG has a frame");
+    let frame =
+        bomb.windows(4).position(|at| at == [0xff, 0xc0, 0, 17]).expect("JPEG should have a frame header");
     bomb[frame + 5..frame + 9].fill(0xea);
     [
         File { kind: "photo", bytes: photo(5_712, 4_284), answered_by: 201 },
@@ -97,7 +99,7 @@ fn heavy() -> [File; 4] {
     ]
 }
 
-/// Senders end by themselves only if they fail.
+/// A sender only exits early on failure.
 async fn stop(senders: &mut JoinSet<Result<()>>) -> Result<()> {
     let ended = senders.try_join_next();
     senders.shutdown().await;

@@ -1,4 +1,4 @@
-//! Latency from a customer's POST to the SMS request, against a Twilio stand-in that responds at once.
+//! Latency from a customer's POST to the SMS request, against a Twilio stub that responds immediately.
 
 use std::cell::RefCell;
 use std::collections::HashMap;

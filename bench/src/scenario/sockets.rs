@@ -20,7 +20,7 @@ use crate::window::Opening;
 const PATH: &str = "/";
 /// Long enough for either server to finish setting up its sockets.
 const SETTLE: Duration = Duration::from_secs(3);
-/// They take turns, because one client is limited to a burst of 100 frames.
+/// Clients run one after another, because each is limited to a burst of 100 frames.
 const SPEAKERS: usize = 500;
 const TEXTS: usize = 90;
 

@@ -9,7 +9,7 @@ use crate::stack::Stack;
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let site = bench.servers.site()?;
     stack.prepare_site(&site).await?;
-    // Warm-up: the first start creates the seed stack's tables and reads the program from disk.
+    // Warm-up: the first start creates the baseline's tables and loads the binary from disk.
     stack.chat(&site).start().await?.stop();
     let took = stack.chat(&site).time_start().await?;
     Ok(vec![(&figures::START, took.as_secs_f64() * 1000.0)])

@@ -1,4 +1,4 @@
-//! Memory per idle window, each on its own conversation, and how fast windows are accepted.
+//! Memory per idle widget, each in its own conversation, and the connection accept rate.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use crate::stack::Stack;
 
 /// Long enough for start-up work to finish.
 const SETTLE: Duration = Duration::from_secs(3);
-/// Long enough for every window to be pinged and every conversation to be polled more than once.
+/// Long enough to ping every widget and poll every conversation more than once.
 const HOLD: Duration = Duration::from_secs(40);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {

@@ -31,7 +31,7 @@ pub const ADMIN_PASSWORD: &str = "bench only, bench only";
 const LIMIT: &str = "1000000000";
 /// The connection limit; it also allows six times as many handshakes per minute.
 const WINDOWS: &str = "20000";
-/// The stand-in has no rate limit.
+/// The Twilio stub has no rate limit.
 const SEGMENTS_PER_SECOND: &str = "1000000";
 
 #[derive(Debug)]
@@ -69,7 +69,7 @@ impl Deskbell {
         launch
     }
 
-    /// All three in one process.
+    /// Runs all three services in one process.
     pub fn on_sqlite(&self, site: &Site, url: &str) -> Launch {
         let mut launch = self.launch(site, "deskbell", "ADMIN_API_BIND");
         let others = ["CHAT_API_BIND", "SMS_NOTIFIER_BIND"].map(|bind| (bind, free_address().to_string()));
@@ -161,7 +161,7 @@ pub(super) fn begun(answer: &[u8]) -> Result<Chat> {
 pub(super) fn opening(chat: &Chat) -> Opening {
     Opening::Deskbell {
         path: format!("/api/v1/conversations/{}/live", chat.id),
-        // The window already has the first message.
+        // The widget already has the first message.
         hello: format!(r#"{{"type":"hello","token":"{}","after_seq":1,"epoch":null}}"#, chat.token),
     }
 }

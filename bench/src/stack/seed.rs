@@ -1,4 +1,4 @@
-//! The stack that Deskbell is compared with: a Node.js server and notifier.
+//! The baseline for comparison: a Node.js server and notifier.
 
 use std::net::SocketAddr;
 use std::path::PathBuf;
@@ -14,7 +14,7 @@ use crate::servers::Site;
 use crate::tag;
 use crate::window::Opening;
 
-/// They write in turn. Every message is urgent, so that each raises an event.
+/// Messages are spread across this many visitors. All are urgent, so each raises an event.
 const VISITORS: u64 = 2_000;
 
 #[derive(Debug)]
@@ -34,7 +34,7 @@ impl SeedStack {
 
     pub(super) fn notifier(&self, site: &Site, twilio: SocketAddr) -> Launch {
         let mut launch = self.launch(site, "src/notifier.js", Ready::Writes("ready"));
-        // The ledger makes it record each SMS before its request, as a notifier must that never texts twice.
+        // `SMS_LEDGER` records each text before sending it, which any notifier must do to avoid duplicates.
         launch.command.env("TWILIO_BASE_URL", format!("http://{twilio}")).env("SMS_LEDGER", "1");
         launch
     }
@@ -75,7 +75,7 @@ pub(super) fn opening(chat: &Chat) -> Opening {
     Opening::SocketIo { auth: format!(r#"{{"role":"visitor","visitorId":"{}"}}"#, chat.id) }
 }
 
-/// Packet type 42 with acknowledgement id 0.
+/// Packet type 42 with acknowledgment ID 0.
 pub(super) fn said(chat: &Chat, number: u64, urgency: Urgency) -> String {
     format!(r#"420["chat:message",{}]"#, message(chat, number, urgency))
 }

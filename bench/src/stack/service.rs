@@ -16,7 +16,6 @@ pub struct Launch {
     pub command: Command,
     pub name: &'static str,
     pub address: SocketAddr,
-    /// The path of the liveness check.
     pub alive: &'static str,
     pub ready: Ready,
 }

@@ -13,7 +13,7 @@ use crate::SqliteFile;
 /// Brings the database at a path up to the current schema.
 pub type Migrate<'a> = dyn Fn(&Path) -> anyhow::Result<()> + 'a;
 
-/// Each statement, after the table that marks the first schema it works on. The later of STOP and START wins.
+/// Pairs of (table that must exist, statement). The later of STOP and START wins.
 const STEPS: [(&str, &str); 4] = [
     (
         "silenced",
@@ -32,7 +32,7 @@ const STEPS: [(&str, &str); 4] = [
            texts_fail = later.texts_fail, unreachable_told = later.unreachable_told \
          FROM replaced.recipients AS later WHERE later.phone = kept.phone AND later.opted_at > coalesce(kept.opted_at, 0)",
     ),
-    // A database can only have revoked tokens that its audit log mentions.
+    // Treat a token as revoked only if the replaced database's audit log mentions it.
     (
         "api_tokens",
         "DELETE FROM main.api_tokens WHERE 'token:' || lower(hex(id)) IN (SELECT replace(target, '-', '') FROM replaced.audit) \
@@ -42,7 +42,7 @@ const STEPS: [(&str, &str); 4] = [
 const IS_SAME_INSTALLATION: &str = "SELECT NOT EXISTS (SELECT 1 FROM main.users) OR EXISTS (SELECT 1 FROM main.users WHERE id IN (SELECT id FROM replaced.users))";
 
 impl SqliteFile {
-    /// An error says why some changes may be missing. Whatever could be read is still copied.
+    /// On error, some changes may be missing, but everything readable is still copied.
     pub(crate) fn carry_over(&self, replaced: &Self, migrate: &Migrate<'_>) -> anyhow::Result<()> {
         ensure!(replaced.exists(), "there was no database to replace");
         let available = tables(&mut replaced.connect("mode=ro")?)?;

@@ -1,8 +1,8 @@
-//! Moves the write-ahead log into the database, and notices when the database was swapped for an older copy.
+//! Checkpoints the WAL and detects when the database was swapped for an older copy.
 //!
-//! SQLite applies whatever `-wal` file it finds, which ruins a copy that was put beside the log of another state. So
-//! checkpoints are numbered, in the database's header (`user_version`) and afterwards in the lock file. Only a copy can
-//! have a lower number than the lock file; a crash leaves the same or a higher one.
+//! SQLite applies any `-wal` file it finds, which corrupts a copy placed next to a newer WAL. To detect this,
+//! each checkpoint writes a number to the database header (`user_version`), then to the lock file. Only a
+//! copy can have a lower number than the lock file; a crash leaves an equal or higher one.
 
 use std::fs::{self, File};
 use std::os::unix::fs::FileExt as _;
@@ -19,12 +19,13 @@ use crate::{Lock, SqliteFile};
 const USER_VERSION_OFFSET: u64 = 60;
 
 impl Lock {
-    /// Afterwards a plain copy of the file has all that was written before. Does nothing while a long read is under way.
+    /// After this, a plain copy of the file contains all earlier writes. Does nothing during a long read.
     pub fn checkpoint(&self) -> anyhow::Result<()> {
         let mut connection = self.database.connect("mode=rw")?;
         let number = self.database.last_checkpoint().saturating_add(1);
         connection.batch_execute(&format!("PRAGMA synchronous = FULL; PRAGMA user_version = {number}"))?;
-        // TRUNCATE syncs the file and empties the log, which still holds deleted rows. Writers wait while it waits for readers.
+        // TRUNCATE syncs the file and empties the WAL, which still holds deleted rows. It blocks writers
+        // while waiting for readers.
         connection.batch_execute("PRAGMA busy_timeout = 50")?;
         let (busy, _, _): (i32, i32, i32) =
             sql::<(Integer, Integer, Integer)>("PRAGMA wal_checkpoint(TRUNCATE)")
@@ -37,7 +38,7 @@ impl Lock {
 }
 
 impl SqliteFile {
-    /// Finishes a restore that was done by hand, or fails if the copy lies beside the old log.
+    /// Completes a manual restore, or fails if the old WAL is still next to the copy.
     pub(crate) fn notice_older_copy(&self) -> anyhow::Result<()> {
         let expected = self.last_checkpoint();
         if self.number_in_header().is_none_or(|number| number >= expected) {

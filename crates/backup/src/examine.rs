@@ -1,4 +1,4 @@
-//! What can be wrong with the files. SQLite's own errors do not say what to do.
+//! Integrity and permission checks, with more actionable errors than SQLite's.
 
 use std::fs::{self, OpenOptions};
 use std::io::ErrorKind;
@@ -14,9 +14,9 @@ use crate::SqliteFile;
 const RESTORE: &str = "stop Deskbell and run `deskbell restore FILE` with the latest backup";
 
 impl SqliteFile {
-    /// Fails if this process cannot use the file, and finishes a restore that was done by hand.
+    /// Fails if this process can't use the file. Also completes a manual restore.
     ///
-    /// Call it before this process opens the database: closing a file releases all the process's POSIX locks on it.
+    /// Call before opening the database: closing a file releases all of the process's POSIX locks on it.
     pub fn check_before_opening(&self) -> anyhow::Result<()> {
         if !self.exists() {
             return Ok(());
@@ -34,7 +34,7 @@ impl SqliteFile {
         self.notice_older_copy()
     }
 
-    /// Reads the whole database, and looks for files that only root can use.
+    /// Scans the whole database for corruption and checks for root-owned files.
     pub fn examine(&self) -> anyhow::Result<()> {
         if fs::metadata(self.folder())?.uid() != 0 {
             for suffix in ["", "-wal", "-shm", ".lock"] {
@@ -62,7 +62,7 @@ pub(crate) fn quick_check(database: &mut SqliteConnection) -> anyhow::Result<()>
     Ok(())
 }
 
-/// For an error of the database that is in use.
+/// Adds restore instructions to a corruption error from the live database.
 pub(crate) fn with_remedy(error: anyhow::Error) -> anyhow::Error {
     if format!("{error:#}").contains("malformed") {
         return anyhow::anyhow!("the SQLite file is corrupted; {RESTORE}");

@@ -1,6 +1,6 @@
-//! A backup's photos, PDFs and voice messages are in a folder beside it: `NAME.files`.
+//! A backup's attachments live in a sibling folder, `NAME.files`.
 //!
-//! Stored files never change, so they are hard links where that works: seven backups take the room of none.
+//! Attachments are immutable, so backups hard-link them where possible and use no extra space.
 
 use std::collections::HashSet;
 use std::fs::{self, DirBuilder, File};
@@ -21,10 +21,10 @@ use crate::SqliteFile;
 const WANTED: &str = "SELECT key, small_bytes FROM files \
     WHERE media_type IS NOT NULL AND (conversation_id IS NOT NULL OR keep_until IS NOT NULL)";
 
-/// In a folder while it is being filled.
+/// Marker file that exists while the folder is being filled.
 const INCOMPLETE: &str = "incomplete";
 
-/// Counts photos, PDFs and voice messages.
+/// Attachment counts, excluding thumbnails.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Gathered {
     pub found: usize,
@@ -32,17 +32,17 @@ pub struct Gathered {
 }
 
 impl SqliteFile {
-    /// Where the files of this backup are.
+    /// The folder holding this backup's attachments.
     pub fn files(&self) -> PathBuf {
         self.with_suffix(".files")
     }
 
-    /// Whether copying its files has failed, or was cut short.
+    /// Whether copying the attachments failed or was interrupted.
     pub fn lacks_files(&self) -> bool {
         self.files().join(INCOMPLETE).exists()
     }
 
-    /// The names of the files that this copy of a database knows.
+    /// The names of the files this database references.
     pub(crate) fn file_names(&self) -> anyhow::Result<HashSet<String>> {
         let mut database = self.connect("mode=rw")?;
         if !sql::<Bool>("SELECT EXISTS (SELECT 1 FROM sqlite_schema WHERE name = 'files')")
@@ -56,7 +56,7 @@ impl SqliteFile {
     }
 }
 
-/// Makes `to` hold these files and no others of ours. `made` is given all that is new there.
+/// Makes `names` the only attachments in `to`. Calls `on_created` for the folder and each new file.
 pub(crate) fn gather(
     names: &HashSet<String>,
     from: &[&Path],
@@ -87,12 +87,12 @@ pub(crate) fn gather(
     gather().with_context(|| format!("couldn't copy attachments to {}", to.display()))
 }
 
-/// False if no folder has it: it may have been deleted a moment ago.
+/// Returns false if no source folder has the file, which may have just been deleted.
 fn bring(name: &str, from: &[&Path], to: &Path, made: impl Fn(&File)) -> io::Result<bool> {
     let (mut sources, target) = (from.iter().map(|folder| folder.join(name)), to.join(name));
     if !sources.clone().any(|source| fs::hard_link(source, &target).is_ok()) {
         let Some(source) = sources.find(|source| source.exists()) else { return Ok(false) };
-        // Has one of our names, so that the next run removes it if this one is killed.
+        // Named like an attachment, so the next run cleans it up if this one is killed.
         let unfinished = to.join(Size::Full.name_of(FileId::from_uuid(Default::default())));
         fs::copy(source, &unfinished).inspect_err(|_| drop(fs::remove_file(&unfinished)))?;
         File::open(&unfinished)?.sync_all()?;
@@ -102,7 +102,7 @@ fn bring(name: &str, from: &[&Path], to: &Path, made: impl Fn(&File)) -> io::Res
     Ok(true)
 }
 
-/// Whatever else is in the folder is left alone.
+/// Lists attachment files, ignoring anything else in the folder.
 pub(crate) fn names_in(folder: &Path) -> HashSet<String> {
     let is_ours = |name: &String| {
         name.split_once('.')

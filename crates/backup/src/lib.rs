@@ -1,4 +1,4 @@
-//! The SQLite database as a file: its lock, checkpoints, backups and restores. Every function blocks.
+//! File-level SQLite operations: locking, checkpoints, backups, and restores. Every function blocks.
 
 mod carry_over;
 mod checkpoint;
@@ -25,10 +25,10 @@ use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 use url::Url;
 
-/// The place of a database, whether it exists or not.
+/// The path of a database, which may not exist yet.
 #[derive(Clone, Debug)]
 pub struct SqliteFile {
-    /// Absolute, and no link: SQLite keeps its log beside the real file.
+    /// Absolute, with symlinks resolved, because SQLite keeps its WAL next to the real file.
     path: PathBuf,
 }
 
@@ -42,7 +42,7 @@ impl SqliteFile {
         &self.path
     }
 
-    /// False for an empty file too. True if that cannot be told, so that opening it says why.
+    /// False for an empty file. True if the check itself fails, so that opening the file reports the error.
     pub fn exists(&self) -> bool {
         fs::metadata(&self.path)
             .map_or_else(|error| error.kind() != io::ErrorKind::NotFound, |file| file.len() > 0)
@@ -58,7 +58,6 @@ impl SqliteFile {
         path.into()
     }
 
-    /// The size of the write-ahead log.
     fn log_bytes(&self) -> u64 {
         fs::metadata(self.with_suffix("-wal")).map_or(0, |log| log.len())
     }
@@ -69,7 +68,7 @@ impl SqliteFile {
         Ok(format!("{url}?{options}"))
     }
 
-    /// Never creates the file. `options` are those of SQLite's URIs.
+    /// Never creates the file. `options` are SQLite URI parameters.
     fn connect(&self, options: &str) -> anyhow::Result<SqliteConnection> {
         let mut connection = SqliteConnection::establish(&self.uri(options)?)
             .with_context(|| format!("couldn't open {}", self.path.display()))?;
@@ -77,7 +76,7 @@ impl SqliteFile {
         Ok(connection)
     }
 
-    /// What root leaves beside the database must stay usable for the service's own user.
+    /// Keeps files created by root usable by the service user.
     fn give_to_owner(&self, file: &File) {
         if let Ok(folder) = fs::metadata(self.folder()) {
             let _only_root_may = fchown(file, Some(folder.uid()), Some(folder.gid()));

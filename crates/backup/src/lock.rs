@@ -1,4 +1,5 @@
-//! Keeps a second process off a database. The lock is on a file of its own, because SQLite locks the database itself.
+//! Prevents two processes from using one database. Uses a separate file, because SQLite locks the database
+//! itself.
 
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::path::PathBuf;
@@ -8,7 +9,7 @@ use anyhow::Context as _;
 
 use crate::{SqliteFile, create_private};
 
-/// Released however the process ends.
+/// Released when the process exits, even on a crash.
 #[derive(Debug)]
 pub struct Lock {
     pub(crate) database: SqliteFile,
@@ -20,7 +21,7 @@ pub struct Lock {
 pub struct InUse(PathBuf);
 
 impl SqliteFile {
-    /// Fails with [`InUse`] while Deskbell runs on it.
+    /// Fails with [`InUseError`] if Deskbell is running on this database.
     pub fn lock(&self) -> anyhow::Result<Lock> {
         let path = self.lock_path();
         let file = self.open_lock().with_context(|| {
@@ -38,7 +39,7 @@ impl SqliteFile {
             }
         }
         if !self.exists() {
-            // It holds the checkpoint's number of a database that is gone.
+            // Clear the checkpoint number left by a deleted database.
             file.set_len(0)?;
         }
         Ok(Lock { database: self.clone(), file })

@@ -1,4 +1,4 @@
-//! One backup for each day, named after it: `deskbell-2027-01-31.sqlite`. The folder is all the state there is.
+//! Daily backups, named by date (`deskbell-2027-01-31.sqlite`). The folder is the only state.
 
 use std::cmp::Reverse;
 use std::fs::{self, DirBuilder};
@@ -12,7 +12,7 @@ use jiff::{SignedDuration, ZonedDateTime};
 
 use crate::{Gathered, SqliteFile};
 
-/// A day's backup is due from this long after midnight.
+/// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
 const EARLIER: &str = "earlier";
 
@@ -20,7 +20,7 @@ const EARLIER: &str = "earlier";
 pub struct NightlyBackups {
     database: SqliteFile,
     folder: PathBuf,
-    /// How many are kept.
+    /// Number of backups to keep.
     days: usize,
 }
 
@@ -39,7 +39,7 @@ impl Backup {
 }
 
 impl NightlyBackups {
-    /// `None` if none are to be kept. The default folder is `backups`, beside the database.
+    /// `None` if `days` is 0. The folder defaults to `backups`, next to the database.
     pub fn of(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
         let folder =
             folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::at(folder).path);
@@ -54,7 +54,7 @@ impl NightlyBackups {
         self.list().into_iter().max_by_key(|backup| backup.made_at)
     }
 
-    /// Makes the day's backup unless it is there, and deletes old ones. Returns the new one's path, and its files.
+    /// Creates today's backup if it's missing and prunes old ones. Returns its path and attachment counts.
     pub fn make_if_due(
         &self,
         now: &ZonedDateTime,
@@ -72,7 +72,7 @@ impl NightlyBackups {
             .mode(0o700)
             .create(&self.folder)
             .with_context(|| format!("couldn't create {folder}"))?;
-        // Dates that a wrong clock has put into the future go first.
+        // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
         let bytes = fs::metadata(&self.database.path)?.len() + self.database.log_bytes();
         let disk = rustix::fs::statvfs(&self.folder)?;
@@ -83,7 +83,7 @@ impl NightlyBackups {
             "not enough disk space in {folder}; free space must be at least twice the database size"
         );
         let path = self.folder.join(self.name_for(today));
-        // On another disk, what the last backup has need not be copied again.
+        // On a different disk, link attachments from the previous backup instead of copying them again.
         let last = older.first().map(|last| SqliteFile::at(&last.path).files());
         let sources: Vec<&Path> = files.into_iter().chain(files.and(last.as_deref())).collect();
         let (_, gathered) = self
@@ -97,7 +97,7 @@ impl NightlyBackups {
         Ok(Some((path, gathered?)))
     }
 
-    /// Those of backups that were deleted, or never finished.
+    /// Removes the attachment folders of deleted or unfinished backups.
     fn remove_lone_files(&self) -> std::io::Result<()> {
         for entry in fs::read_dir(&self.folder)?.flatten() {
             let name = entry.file_name().into_string().unwrap_or_default();
@@ -109,13 +109,13 @@ impl NightlyBackups {
         Ok(())
     }
 
-    /// For a database that is new: takes the backups of the one before out of the rotation.
+    /// Moves a previous database's backups out of the rotation. Call when the database is new.
     pub fn keep_as_earlier(&self) -> anyhow::Result<()> {
         let earlier = self.folder.join(EARLIER);
         for backup in self.list() {
             fs::create_dir_all(&earlier)?;
             let name = backup.path.file_name().unwrap_or_default();
-            // One of the same day is older, so it is more likely the one that is missed.
+            // On a name conflict, keep the archived backup: it's older, so more likely to have the lost data.
             if !earlier.join(name).exists() {
                 let files = SqliteFile::at(&backup.path).files();
                 if files.exists() {
@@ -127,7 +127,7 @@ impl NightlyBackups {
         Ok(())
     }
 
-    /// The folder with an earlier database's backups, until somebody deletes it.
+    /// The folder holding a previous database's backups, if it exists.
     pub fn earlier(&self) -> Option<PathBuf> {
         Some(self.folder.join(EARLIER)).filter(|folder| folder.exists())
     }
@@ -154,7 +154,7 @@ impl NightlyBackups {
     }
 }
 
-/// How many of the older backups can stay beside a new one, if they must leave as much room free as they take.
+/// How many older backups fit alongside a new one while leaving as much space free as the backups use.
 fn fitting(older: &[u64], new: u64, free: u64) -> usize {
     let allowed = free.saturating_add(older.iter().sum()) / 2;
     let mut taken = new;

@@ -10,8 +10,8 @@ use crate::files::{Gathered, gather, names_in};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 
-/// A new epoch makes open windows forget messages that the backup lacks. Notices that were waiting may have been sent since.
-/// `deploy/postgres/restored.sql` does the same.
+/// A new epoch makes open widgets drop messages missing from the backup. Queued notices may have been sent
+/// since the backup. Mirrors `deploy/postgres/restored.sql`.
 const RESTORED: &str = "\
     UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16)))), version = version + 1 WHERE section = 'epoch'; \
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
@@ -26,7 +26,8 @@ pub struct Restored {
 }
 
 impl Lock {
-    /// Puts a backup in the database's place, and its files in the folder `files`. A bad backup changes nothing.
+    /// Replaces the database with a backup and restores attachments to `files`. An invalid backup changes
+    /// nothing.
     pub fn restore(
         &self,
         backup: &Path,
@@ -42,7 +43,7 @@ impl Lock {
             "{shown} isn't a backup. Use a file created by `deskbell backup`, and decompress it \
              first if needed"
         );
-        // An immutable file is read without writing beside it, but without its log too.
+        // `immutable` avoids creating files next to the backup, but also ignores its WAL.
         let mut source = backup.connect(if backup.log_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
         let snapshot = Snapshot::take(&mut source, database)
             .with_context(|| format!("couldn't restore {shown} (nothing was changed)"))?;
@@ -81,7 +82,8 @@ impl SqliteFile {
         Self { path: names.find(|name| !name.exists()).expect("the range is unbounded") }
     }
 
-    /// Renames it with its log, and returns whether it was there. It may be damaged, so it is not opened.
+    /// Renames the database and its WAL without opening them, as they may be corrupt. Returns whether it
+    /// existed.
     fn set_aside(&self, kept: &Self) -> anyhow::Result<bool> {
         let existed = self.exists();
         if existed {

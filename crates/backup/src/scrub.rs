@@ -23,7 +23,7 @@ impl Lock {
         }
         let mut connection = self.database.connect("mode=rw")?;
         let latest = sql::<BigInt>(LATEST_DELETION).get_result(&mut connection)?;
-        // It isn't retried until the next deletion or start: each attempt on a nearly full disk would fill it.
+        // Don't retry until the next deletion or restart: each attempt would fill a nearly full disk.
         if latest != handled
             && let Err(error) =
                 connection.batch_execute("PRAGMA synchronous = FULL; PRAGMA secure_delete = ON; VACUUM")

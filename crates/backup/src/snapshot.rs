@@ -1,4 +1,4 @@
-//! Copies a database as it is at one moment, while others go on writing.
+//! Point-in-time copies of a database that don't block writers.
 
 use std::fs::{self, File};
 use std::io::Read as _;
@@ -16,15 +16,16 @@ use crate::{SqliteFile, create_private};
 const UNFINISHED: &str = ".deskbell-unfinished";
 const SQLITE_MAGIC: &[u8; 16] = b"SQLite format 3\0";
 
-/// A checked and synced copy under a temporary name. It is deleted unless it is put in place.
+/// A verified, synced copy under a temporary name. Deleted on drop unless persisted.
 pub(crate) struct Snapshot {
     pub(crate) copy: SqliteFile,
     pub(crate) file: File,
 }
 
 impl SqliteFile {
-    /// Writes a backup, with the files from the first of these folders that has them. Returns its size, and what became of the
-    /// files: the chats are saved without them if need be. An older backup in that place is replaced once the new one is whole.
+    /// Writes a backup, taking each attachment from the first folder in `files` that has it. Returns its size
+    /// and the attachment result; chats are saved even if attachments fail. Replaces an existing backup
+    /// atomically.
     pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<Gathered>)> {
         let to = Self::at(to);
         let shown = to.path.display();
@@ -75,7 +76,7 @@ impl Snapshot {
         let path = snapshot.copy.path.to_str().context("choose a path that is valid UTF-8")?;
         sql_query("VACUUM INTO ?").bind::<Text, _>(path).execute(source)?;
         let mut copy = snapshot.copy.connect("mode=rw")?;
-        // Lower than the number of any checkpoint, so that it is known for a copy wherever it is put.
+        // Lower than any checkpoint number, so the file is always recognized as a copy.
         copy.batch_execute("PRAGMA user_version = 0")?;
         quick_check(&mut copy)?;
         Ok(snapshot)
@@ -95,7 +96,7 @@ fn remove_abandoned(folder: &Path) {
     let process_of = |name: &str| name.split_once(UNFINISHED)?.0.rsplit('.').next()?.parse::<u32>().ok();
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let Some(id) = entry.file_name().to_str().and_then(process_of) else { continue };
-        // In a container, the killed process had the same id.
+        // In a container, the killed process had the same PID as this one.
         if id == std::process::id() || !Path::new("/proc").join(id.to_string()).exists() {
             let _maybe_somebody_elses = fs::remove_file(entry.path());
         }

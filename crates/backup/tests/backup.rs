@@ -1,4 +1,4 @@
-//! What can go wrong with the files. The stories do the same with a large database that is being written to.
+//! File-level failure cases. The e2e tests repeat them on a large database under write load.
 
 use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
@@ -22,15 +22,16 @@ struct Site {
 }
 
 impl Site {
-    /// With the connection of a running Deskbell.
+    /// Also returns an open connection, like the one a running Deskbell holds.
     fn running() -> (Self, SqliteConnection) {
-        let folder = tempfile::Builder::new().prefix("a 100% #1 é?").tempdir().expect("a folder can be made");
+        let folder =
+            tempfile::Builder::new().prefix("a 100% #1 é?").tempdir().expect("temp dir should be created");
         let database = SqliteFile::at(&folder.path().join("deskbell.sqlite"));
         let mut connection = open(database.path());
         let schema = "PRAGMA journal_mode = WAL; CREATE TABLE settings (section, value, version); \
             CREATE TABLE deliveries (state, resend); CREATE TABLE notes (note); INSERT INTO notes VALUES ('early'); \
             INSERT INTO settings VALUES ('epoch', 'first', 1); INSERT INTO deliveries VALUES ('ready', NULL), ('sent', NULL)";
-        connection.batch_execute(schema).expect("the schema is right");
+        connection.batch_execute(schema).expect("schema should be valid");
         (Self { folder, database }, connection)
     }
 
@@ -41,28 +42,28 @@ impl Site {
     /// Leaves the files as `kill -9` does.
     fn kill(&self, connection: SqliteConnection) {
         let files = ["deskbell.sqlite", "deskbell.sqlite-wal"].map(|name| self.file(name));
-        let contents = files.each_ref().map(|file| fs::read(file).expect("it is there"));
+        let contents = files.each_ref().map(|file| fs::read(file).expect("file should exist"));
         drop(connection);
         for (file, content) in files.iter().zip(contents) {
-            fs::write(file, content).expect("it can be written");
+            fs::write(file, content).expect("file should be writable");
         }
     }
 }
 
 fn open(path: &Path) -> SqliteConnection {
-    SqliteConnection::establish(&path.to_string_lossy()).expect("it can be opened")
+    SqliteConnection::establish(&path.to_string_lossy()).expect("database should open")
 }
 
 fn ask(path: &Path, query: &str) -> String {
-    sql::<Text>(query).get_result(&mut open(path)).expect("it has the table")
+    sql::<Text>(query).get_result(&mut open(path)).expect("query should succeed")
 }
 
 fn write_late(connection: &mut SqliteConnection) {
-    connection.batch_execute("INSERT INTO notes VALUES ('late')").expect("it takes a note");
+    connection.batch_execute("INSERT INTO notes VALUES ('late')").expect("insert should succeed");
 }
 
 fn names_in(folder: &Path) -> Vec<String> {
-    let entries = fs::read_dir(folder).expect("it is a folder").flatten();
+    let entries = fs::read_dir(folder).expect("folder should be readable").flatten();
     let mut names: Vec<_> = entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
     names.sort();
     names
@@ -112,8 +113,8 @@ fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
     assert_eq!(ask(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"), "ready");
 
     lock.restore(&kept, None, NOW, &|_| Ok(())).unwrap();
-    assert_eq!(ask(restored, NOTES), "early,late", "with what was only in its log");
-    assert_eq!(ask(&kept, NOTES), "early,late", "a second restore keeps its own");
+    assert_eq!(ask(restored, NOTES), "early,late", "includes rows that were only in the WAL");
+    assert_eq!(ask(&kept, NOTES), "early,late", "a second restore doesn't overwrite the first archive");
     assert_ne!(ask(restored, EPOCH), epoch);
 }
 
@@ -150,7 +151,7 @@ fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_l
     lock.checkpoint().unwrap();
     write_late(&mut connection);
     site.kill(connection);
-    site.database.check_before_opening().expect("a crash is no restore");
+    site.database.check_before_opening().expect("a crash should not be mistaken for a restore");
 
     fs::copy(site.file("copy"), site.database.path()).unwrap();
     let error = site.database.check_before_opening().unwrap_err().to_string();
@@ -162,7 +163,7 @@ fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_l
     assert_eq!(ask(site.database.path(), NOTES), "early");
     assert_ne!(epoch, "first");
     site.database.check_before_opening().unwrap();
-    assert_eq!(ask(site.database.path(), EPOCH), epoch, "it is noticed once");
+    assert_eq!(ask(site.database.path(), EPOCH), epoch, "the restore is detected only once");
 }
 
 #[test]
@@ -172,7 +173,7 @@ fn each_night_has_one_backup_and_the_last_ones_are_kept() {
     let made_at = |time: &str| {
         nightly.make_if_due(&format!("{time}[America/New_York]").parse().unwrap(), None).unwrap()
     };
-    assert!(made_at("2099-01-01T12:00").is_some(), "by a clock that is wrong");
+    assert!(made_at("2099-01-01T12:00").is_some(), "the clock is set far ahead");
     assert!(made_at("2027-01-01T12:00").is_some());
     assert!(made_at("2027-01-02T02:59").is_none());
     for other in [
@@ -229,9 +230,9 @@ fn nightly_backups_share_their_files_and_forget_deleted_ones_in_time() {
     fs::remove_file(first.files().join(name)).unwrap();
     fs::write(first.files().join("incomplete"), "").unwrap();
     assert!(nightly.newest().unwrap().lacks_files());
-    assert_eq!((night(1).1.found, first.lacks_files()), (1, false), "what was cut short is made again");
+    assert_eq!((night(1).1.found, first.lacks_files()), (1, false), "an interrupted backup is redone");
     let kept = SqliteFile::at(&night(2).0).files().join(name);
-    assert_eq!(fs::metadata(&kept).unwrap().nlink(), 3, "one file under three names");
+    assert_eq!(fs::metadata(&kept).unwrap().nlink(), 3, "one file with three hard links");
 
     connection.batch_execute("DELETE FROM files").unwrap();
     fs::remove_file(files.join(name)).unwrap();

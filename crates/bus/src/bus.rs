@@ -62,7 +62,8 @@ impl Bus {
         })
     }
 
-    /// Broadcasts to every process, including this one. Never blocks; drops a hint that cannot be sent at once.
+    /// Broadcasts to every process, including this one. Never blocks; drops the hint if it can't be sent
+    /// immediately.
     pub fn send_hint(&self, hint: Hint) {
         if !hint.is_sendable() {
             hint::count_dropped();
@@ -74,7 +75,7 @@ impl Bus {
         }
     }
 
-    /// A receiver that lags has missed hints and must reload whatever it follows.
+    /// A lagging receiver has missed hints and must reload its state.
     pub fn hints(&self) -> broadcast::Receiver<Hint> {
         match self {
             Self::Memory(bus) => bus.hints(),

@@ -22,7 +22,7 @@ impl Hint {
         Self { topic: Self::RESYNC.to_owned(), body: Bytes::new() }
     }
 
-    /// Whether earlier hints may have been missed, so that receivers must reload what they follow.
+    /// Whether hints may have been missed, in which case receivers must reload their state.
     pub fn is_resync(&self) -> bool {
         self.topic == Self::RESYNC
     }

@@ -1,8 +1,9 @@
-//! The bus: events that must arrive, and hints that may get lost.
+//! Message bus for at-least-once events and best-effort hints.
 //!
-//! [`Bus`] is either RabbitMQ or, for a single process, an in-memory queue with the same semantics. An event counts
-//! as published only once the broker confirms it is in a durable queue, and is redelivered until a consumer settles
-//! it. Hints are broadcast best-effort; the database is the source of truth. Event bodies are opaque bytes here.
+//! [`Bus`] is either RabbitMQ or, for a single process, an in-memory queue with the same semantics. An event
+//! counts as published only once the broker confirms it is in a durable queue, and is redelivered until a
+//! consumer settles it. Hints are broadcast and may be lost; the database is the source of truth. Event
+//! bodies are opaque bytes here.
 
 mod backoff;
 mod bus;

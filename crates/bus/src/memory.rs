@@ -132,7 +132,6 @@ pub(crate) struct MemoryDelivery {
     bus: Arc<Inner>,
     queue: Arc<MemoryQueue>,
     held: Option<(Message, Slot)>,
-    /// Its prefetch slot.
     turn: Option<OwnedSemaphorePermit>,
 }
 

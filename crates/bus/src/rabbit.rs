@@ -32,7 +32,7 @@ pub(crate) use settle::RabbitDelivery;
 /// How many hints may wait for the connection before further ones are dropped.
 const OUTGOING_HINTS: usize = 256;
 
-/// A connection to RabbitMQ that restores itself.
+/// A RabbitMQ connection that reconnects automatically.
 #[derive(Debug, Clone)]
 pub struct RabbitBus(Arc<Shared>);
 

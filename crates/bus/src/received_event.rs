@@ -16,7 +16,7 @@ pub struct ReceivedEvent {
     pub event_name: String,
     /// Whether it may have been delivered before.
     pub redelivered: bool,
-    /// How often it has been delivered before, as far as the broker knows.
+    /// Number of previous deliveries, as counted by the broker.
     pub delivery_count: u32,
     /// Why it was dead-lettered: `rejected`, `delivery_limit`, `expired` or `maxlen`.
     pub death_reason: Option<String>,

@@ -19,14 +19,14 @@ pub struct BusSettings {
     pub publish_concurrency: u16,
     /// How long opening a session may take.
     pub connect_timeout: Duration,
-    /// The delay of the first retry; doubles with each further one.
+    /// Delay before the first retry; doubles on each attempt.
     pub retry_delay_min: Duration,
     pub retry_delay_max: Duration,
     /// How many hints a slow receiver may lag behind before it misses some.
     pub hint_capacity: usize,
-    /// Unsettled events that the in-process bus holds before it refuses publishes.
+    /// Maximum unsettled events before the in-process bus rejects publishes.
     pub memory_capacity: usize,
-    /// A certificate authority in PEM that is trusted for `amqps` in addition to those of the system.
+    /// A PEM CA certificate trusted for `amqps` in addition to the system roots.
     pub tls_ca_pem: Option<String>,
 }
 
@@ -71,7 +71,7 @@ impl BusSettings {
     }
 
     pub(crate) fn endpoint(&self) -> Result<Endpoint, BusSettingsError> {
-        // The URL holds a password, so no error repeats it.
+        // The URL contains a password, so errors never include it.
         let mut url = Url::parse(&self.url).map_err(|_| BusSettingsError::InvalidUrl)?;
         match url.scheme() {
             "memory" => Ok(Endpoint::Memory),

@@ -39,7 +39,7 @@ pub(crate) async fn checks(account: &TwilioAccount, notifier_url: Option<&Url>) 
     checks
 }
 
-/// A stand-in passes every other check.
+/// A simulator passes every other check, so warn about it here.
 fn stand_in(api: &Url) -> Option<Check> {
     let is_twilio = api.host_str().is_some_and(|host| host.ends_with(".twilio.com"));
     let check = Check::warning(

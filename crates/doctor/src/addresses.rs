@@ -34,8 +34,8 @@ pub(crate) fn check(public: &PublicSettings, warnings: &[SettingsWarning]) -> Ch
     Check::warning(ADDRESSES, found.join(", and ")).with_remedy(format!("Set {}.", settings.join(", and ")))
 }
 
-/// Asks each public address for something that only its service has. No answer is only a warning: some networks do not let
-/// a server reach itself from outside.
+/// Requests a service-specific path from each public URL. No response is only a warning, because some
+/// networks don't let a server reach its own public address.
 pub(crate) async fn tried(public: &PublicSettings) -> Vec<Check> {
     let (chat, panel, notifier) = tokio::join!(
         try_one("PUBLIC_CHAT_URL", Some(&public.chat_url), "widget.js", 200),

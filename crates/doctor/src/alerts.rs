@@ -6,7 +6,7 @@ use crate::{Check, Doctor};
 const ALERTS: &str = "Alerts in the app";
 
 impl Doctor {
-    /// Alerts that are off are no fault: texts come at once then.
+    /// Disabled push isn't a problem, because texts are then sent immediately.
     pub async fn alerts(&self, store: &Store) -> Check {
         if let Some(why) = self.alerts_off {
             return Check::ok(ALERTS, "push notifications are off, so texts are sent instead")

@@ -7,7 +7,7 @@ use deskbell_runtime::settings::BackupSettings;
 use crate::{Check, Status};
 
 const BACKUP: &str = "Backup";
-/// A day, and time for a second try.
+/// One day, plus time for a retry.
 const LATE_AFTER_HOURS: u64 = 26;
 
 pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Timestamp) -> Check {
@@ -28,7 +28,7 @@ pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Times
     earlier_backups(&nightly).filter(|_| check.status == Status::Ok).unwrap_or(check)
 }
 
-/// A database that begins anew may have been lost.
+/// Backups of a previous database suggest that it was lost.
 pub fn earlier_backups(nightly: &NightlyBackups) -> Option<Check> {
     let title = format!("found backups of a previous database in {}", nightly.earlier()?.display());
     Some(Check::warning(BACKUP, title).with_remedy(

@@ -11,7 +11,7 @@ const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a voice-capable number in yo
 const UNSEEN: &str = "Make sure each country you call is enabled under Voice > Geo permissions in the \
      Twilio Console; Deskbell can't check this. Trial accounts can only call verified numbers.";
 
-/// What Twilio says of the number that calls come from.
+/// The caller ID's status in the Twilio account.
 #[derive(Clone, Copy, Debug)]
 enum Number {
     Owned(Capabilities),
@@ -21,7 +21,7 @@ enum Number {
 }
 
 impl Doctor {
-    /// `None` if nobody is to be called, or if this process cannot know the account.
+    /// `None` if calls are off or this process has no Twilio credentials.
     pub async fn calls(&self, store: &Store) -> Option<Check> {
         store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
         match self.sms.as_ref().ok()? {

@@ -5,7 +5,7 @@ pub struct Check {
     /// Identifies the check in the API, so it must not change. Display [`Self::label`] instead.
     pub name: &'static str,
     pub status: Status,
-    /// What was found.
+    /// The finding.
     pub title: String,
     pub remedy: Option<String>,
 }
@@ -13,7 +13,7 @@ pub struct Check {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     Ok,
-    /// It works, but somebody should know.
+    /// Working, but needs attention.
     Warning,
     Failed,
 }

@@ -8,16 +8,16 @@ use deskbell_store::{Store, StoreResult};
 use crate::Check;
 
 const NAME: &str = "Connections";
-/// A failure that the next attempts mend is not worth a word.
+/// Shorter failures aren't reported, since retries may fix them.
 const FAILING_FOR: Duration = Duration::from_secs(3_600);
 const TOKEN_NOTICE: Duration = Duration::from_secs(14 * 86_400);
 const TROUBLES_MAX: usize = 5;
 
-/// The troubles with webhooks, transcripts and tokens, the worst first.
+/// Reports webhook, transcript, and API token issues, most severe first.
 pub async fn connections(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
     let transcripts = OutgoingFilter { hook: Some(None), ..OutgoingFilter::default() };
     let latest = store.outgoing(&transcripts, 1).await?.pop();
-    // An address that somebody has mistyped once is no trouble of the server.
+    // A one-off mistyped address isn't a server problem.
     let copies_to = store.after_chat().await?.0.copies_to;
     let unmailed = latest
         .filter(|mail| mail.next_at.is_some() || mail.address == copies_to)
@@ -37,7 +37,7 @@ pub async fn connections(store: &Store, now: Timestamp) -> StoreResult<Option<Ch
         .then(|| Check::warning(NAME, troubles.join("; ")).with_remedy(remedies.join(" "))))
 }
 
-/// What is wrong, and its remedy.
+/// A finding and its remedy.
 type Trouble<'a> = (String, &'a str);
 
 fn switched_off(hook: &Hook) -> Option<Trouble<'_>> {

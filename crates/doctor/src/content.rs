@@ -12,7 +12,7 @@ use deskbell_twilio::{ErrorClass, known};
 use crate::Check;
 use crate::customers::{self, CUSTOMERS};
 
-/// Websites that have not loaded the chat within this time are ignored.
+/// Websites that haven't loaded the widget within this time are ignored.
 const SEEN_LATELY: Duration = Duration::from_secs(7 * 24 * 60 * 60);
 const LATE_S: u64 = 5;
 
@@ -86,7 +86,8 @@ async fn time_zone(store: &Store) -> StoreResult<Option<Check>> {
     }))
 }
 
-/// Copied pages include the chat too, so a refused website fails the check only if it is probably the company's own.
+/// Scraped pages also embed the widget, so a blocked website fails the check only if it likely belongs to the
+/// business.
 async fn websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
     let listed = store.site().await?.site.allowed_origins;
     let mut seen = store.installations().await?;
@@ -146,7 +147,7 @@ pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     }
 }
 
-/// Why Twilio refused the latest text, if the account is at fault or nobody can be reached.
+/// Reports why Twilio rejected the latest text, if it's an account problem or no recipient is reachable.
 pub fn refusal(health: &NoticeHealth) -> Option<Check> {
     let error = known(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
     let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));

@@ -1,4 +1,4 @@
-//! Checks whether answers are forwarded to customers who have left the chat.
+//! Checks whether replies are forwarded to customers who have left the chat.
 
 use deskbell_domain::phone::Country;
 use deskbell_domain::reaching::{SenderKind, Texting};
@@ -7,7 +7,7 @@ use deskbell_store::{Store, StoreResult};
 use crate::Check;
 
 pub(crate) const CUSTOMERS: &str = "Customers who have left";
-/// Countries whose carriers take registered templates only.
+/// Countries whose carriers accept only registered templates.
 ///
 /// India: <https://developer.exotel.com/docs/sms-api/api-reference/send-sms>
 const TEMPLATES_ONLY: [&str; 1] = ["IN"];

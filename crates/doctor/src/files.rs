@@ -1,4 +1,4 @@
-//! The place for photos, PDFs and voice messages.
+//! Checks attachment storage.
 
 use std::io;
 use std::time::Duration;
@@ -37,7 +37,7 @@ impl Doctor {
         }
     }
 
-    /// Writes, reads and deletes a small file, and looks for the latest one that a chat has.
+    /// Writes, reads, and deletes a probe file, and verifies that the newest attachment exists.
     pub async fn files(&self, store: &Store) -> Check {
         let Some(place) = self.file_place.clone() else {
             if store.newest_file().await.is_ok_and(|newest| newest.is_some()) {
@@ -54,7 +54,7 @@ impl Doctor {
             Ok((used, newest)) => (self.room_for_files(used), newest),
             Err(error) => return Check::warning(FILES, format!("couldn't run this check ({error})")),
         };
-        // Made here, it might belong to root.
+        // Don't create the folder here: it might end up owned by root.
         if storage.folder().is_some_and(|folder| !folder.exists()) {
             if newest.is_some() {
                 return lost(&storage);
@@ -79,7 +79,7 @@ impl Doctor {
     }
 }
 
-/// It may just have been deleted.
+/// Rechecks the database, in case the attachment was just deleted.
 async fn is_lost(storage: &Storage, store: &Store, key: FileId) -> bool {
     let read = storage.read(&Size::Full.name_of(key), 0..1).await.map(drop);
     read.is_err_and(|error| error.kind() == io::ErrorKind::NotFound)

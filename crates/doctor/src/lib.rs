@@ -1,7 +1,7 @@
-//! Installation checks and their remedies, for `deskbell doctor` and the panel.
+//! Installation checks and their remedies, for `deskbell doctor` and the admin panel.
 //!
-//! The only write is a heartbeat, since only a write reveals a full disk. Titles and remedies are for people; code
-//! should use [`Check::status`].
+//! The only database write is a heartbeat, since only a write reveals a full disk. Titles and remedies are
+//! for display; code should use [`Check::status`].
 
 mod account;
 mod addresses;
@@ -78,7 +78,8 @@ impl Doctor {
         }
     }
 
-    /// For a separate service: only the notifier may know the provider's account, and a user is waiting.
+    /// For use inside one service, which may lack Twilio credentials. Shortens timeouts because a user is
+    /// waiting.
     #[must_use]
     pub fn of_one_service(mut self) -> Self {
         self.knows_account = !self.needs_broker;
@@ -160,7 +161,7 @@ impl Doctor {
         (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
     }
 
-    /// The age of the last nightly backup. `None` for PostgreSQL, whose backups Deskbell does not make.
+    /// Checks the age of the last nightly backup. `None` for PostgreSQL, which Deskbell doesn't back up.
     pub fn backup(&self, store: &Store, now: Timestamp) -> Option<Check> {
         Some(backups::check(&SqliteFile::at(store.file()?), &self.backup, now))
     }
@@ -179,7 +180,7 @@ impl Doctor {
         }
     }
 
-    /// Checks the public URLs, the proxies and misspelt variables.
+    /// Checks the public URLs, the proxies, and misspelled variables.
     pub fn settings(&self) -> Vec<Check> {
         let mut checks =
             vec![addresses::check(&self.public, &self.warnings), addresses::proxies(&self.warnings)];
@@ -187,7 +188,7 @@ impl Doctor {
         checks
     }
 
-    /// Requests the public addresses, and names those that do not lead to their service. Deskbell has to be running.
+    /// Reports public URLs that don't reach their service. Deskbell must be running.
     pub async fn try_addresses(&self) -> Vec<Check> {
         addresses::tried(&self.public).await
     }
@@ -268,12 +269,12 @@ pub fn no_database(error: impl std::fmt::Display) -> Check {
     )
 }
 
-/// For an error that says itself what to do.
+/// For errors whose message already includes the fix.
 pub fn unusable_database(error: impl std::fmt::Display) -> Check {
     Check::failed(DATABASE, error.to_string())
 }
 
-/// For a SQLite file that the next start makes or brings up to date.
+/// For a SQLite file that the next start will create or migrate.
 pub fn database_not_yet(title: impl Into<String>) -> Check {
     Check::warning(DATABASE, title).with_remedy("Start Deskbell, then run this command again.")
 }

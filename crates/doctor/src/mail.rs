@@ -67,7 +67,7 @@ pub(crate) async fn server(account: &Account) -> Check {
     Check::failed(SERVER, title).with_remedy(remedy)
 }
 
-/// Checks for failed or late mails; `None` if there is no mail server.
+/// Checks for failed or overdue emails; `None` if there is no email server.
 pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> StoreResult<Option<Check>> {
     if store.mail_audience().await?.is_none() {
         return Ok(None);
@@ -93,7 +93,7 @@ pub async fn mails(store: &Store, health: &NoticeHealth, now: Timestamp) -> Stor
     } else {
         return Ok(Some(Check::ok(MAILS, "no emails are delayed")));
     };
-    // Without texts, mail is the only way to alert anyone.
+    // Without texts, email is the only way to notify anyone.
     let check = if is_alert && health.is_dry_run {
         Check::failed(MAILS, title)
     } else {

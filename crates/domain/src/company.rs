@@ -1,4 +1,4 @@
-//! The company's hours, clock, money and website.
+//! Business hours, local time, prices, and widget settings.
 
 pub mod clock;
 pub mod money;

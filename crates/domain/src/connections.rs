@@ -1,4 +1,4 @@
-//! What leaves the house besides notices, and what other programs bring.
+//! Webhooks, transcripts, CSV export, and identity verification.
 
 pub mod csv;
 pub mod customer_token;
@@ -12,21 +12,21 @@ use crate::conversations::body::mailable;
 use crate::reaching::numbers::is_page;
 use crate::settings::InvalidSetting;
 
-/// What happens after a chat. All of it is off at first.
+/// Ratings and transcripts. Everything is off by default.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct AfterChat {
     pub ask_rating: bool,
-    /// Shown after any rating: Google forbids asking only those who were content.
+    /// Shown after any rating, because Google forbids asking only satisfied customers.
     pub review_url: Option<String>,
-    /// Whether customers can have their chat mailed to them.
+    /// Whether customers can request a transcript by email.
     pub customer_transcripts: bool,
-    /// Where every closed chat is mailed.
+    /// The email address that receives a transcript of every closed chat.
     pub copies_to: Option<String>,
 }
 
 impl AfterChat {
-    /// Takes addresses as people paste them.
+    /// Normalizes and validates the URL and email address.
     pub fn checked(self) -> Result<Self, InvalidSetting> {
         let given = |text: Option<String>| Some(text?.trim().to_owned()).filter(|text| !text.is_empty());
         let refuse = |field, expected: &str| InvalidSetting { field, expected: expected.to_owned() };

@@ -1,4 +1,4 @@
-//! A customer's conversation with the company: its states, and what the words in it mean.
+//! Conversation states, message content, and message classification.
 
 pub mod auto_answer;
 pub mod body;

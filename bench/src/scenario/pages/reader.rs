@@ -1,4 +1,4 @@
-//! Reads pages the way the chat window and the panel do.
+//! Reads pages the way the widget and the admin panel do.
 
 use std::time::{Duration, Instant};
 

@@ -19,8 +19,7 @@ pub(crate) struct RabbitConsumer {
     bus: Arc<Shared>,
     links: watch::Receiver<Option<Arc<OpenConnection>>>,
     queue: &'static str,
-    /// A task, so that it cannot be cancelled halfway: that would leave a consumer at the broker whose deliveries
-    /// nobody reads.
+    /// Runs as a task so it can't be canceled halfway, which would leave an orphaned consumer on the broker.
     subscribing: Option<JoinHandle<Option<Subscription>>>,
     subscription: Option<Subscription>,
 }

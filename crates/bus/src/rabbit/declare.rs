@@ -15,7 +15,7 @@ const ACCESS_REFUSED: u16 = 403;
 
 pub(super) async fn ensure_topology(connection: &Connection, role: Role) -> Result<()> {
     match declare_all(&connection.create_channel().await?).await {
-        // The refusal closed the channel, so verifying needs a new one.
+        // The access error closed the channel, so verifying needs a new one.
         Err(error) if is_access_refused(&error) => verify(&connection.create_channel().await?, role).await,
         result => result,
     }

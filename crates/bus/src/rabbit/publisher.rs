@@ -124,7 +124,7 @@ impl Publisher {
         Ok(channel)
     }
 
-    /// An idle channel. It is closed unless it is put back.
+    /// The channel is closed unless it's returned to the pool.
     fn take(&self) -> Option<Channel> {
         self.lock().pop()
     }

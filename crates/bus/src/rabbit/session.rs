@@ -183,7 +183,7 @@ impl Supervisor {
                 self.outlets.health.send_modify(|health| health.blocked = None);
             }
             Some(Event::Error(error)) if !link.is_usable() => return Some(error.to_string()),
-            // A channel error, such as a refused declaration; the channel's user receives it too.
+            // A channel error, such as a rejected declaration. The code using the channel also receives it.
             Some(_) => {}
             None => return Some("the connection was closed".to_owned()),
         }

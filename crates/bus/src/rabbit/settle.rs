@@ -41,7 +41,7 @@ impl RabbitDelivery {
 impl Drop for RabbitDelivery {
     fn drop(&mut self) {
         let Some(acker) = self.acker.take() else { return };
-        // Without a runtime the process is ending; the broker notices by itself.
+        // No runtime means the process is exiting; the broker requeues on disconnect.
         let Ok(runtime) = tokio::runtime::Handle::try_current() else { return };
         let (channel, delay) = (self.channel.clone(), self.retry_delay);
         runtime.spawn(async move {

@@ -21,7 +21,7 @@ pub const DELIVERY_LIMIT: u32 = 20;
 /// Effectively unlimited. Reading a dead letter requeues it, and by default newer brokers would drop it after
 /// twenty reads.
 const DEAD_DELIVERY_LIMIT: i64 = 1_000_000;
-/// Further events are refused and stay with their publishers.
+/// Further events are rejected and stay with their publishers.
 const MAX_EVENTS: i64 = 1_000_000;
 /// Further dead letters stay in the queue they came from.
 const MAX_DEAD_LETTERS: i64 = 100_000;

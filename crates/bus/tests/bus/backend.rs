@@ -1,4 +1,4 @@
-//! A bus of either kind for one test, and shared test steps.
+//! A per-test bus on either backend, and shared helpers.
 
 use std::time::Duration;
 
@@ -62,7 +62,7 @@ pub async fn next(consumer: &mut EventConsumer) -> ReceivedEvent {
     soon("a delivery", consumer.next()).await.expect("the bus is open")
 }
 
-/// The bodies of the next deliveries, each acknowledged.
+/// Receives and acknowledges `count` deliveries, and returns their bodies.
 pub async fn take(consumer: &mut EventConsumer, count: usize) -> Vec<Bytes> {
     let mut bodies = Vec::new();
     for _ in 0..count {

@@ -1,5 +1,5 @@
-//! Brokers that die, freeze, lose their data or are short of memory: nothing hangs, nothing confirmed is lost, and the
-//! session comes back.
+//! Broker crashes, freezes, data loss, and memory alarms. The bus must reconnect without hanging or losing
+//! confirmed events.
 
 use std::collections::HashSet;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ fn impatient(url: String) -> BusSettings {
 }
 
 async fn reconnected(bus: &Bus) {
-    wait_until("the session comes back", SOON, || async { bus.health().is_ready() }).await;
+    wait_until("the bus reconnects", SOON, || async { bus.health().is_ready() }).await;
 }
 
 async fn publishes_again(bus: &Bus) {
@@ -42,7 +42,7 @@ async fn a_kill_of_the_broker_under_load_loses_nothing_that_was_confirmed() {
 
     wait_until("events are confirmed", SOON, || async { load.is_flowing() }).await;
     server.kill9();
-    wait_until("the loss is noticed", SOON, || async { !bus.health().connected }).await;
+    wait_until("the disconnect is detected", SOON, || async { !bus.health().connected }).await;
     server.start_again().unwrap();
     reconnected(&bus).await;
     publishes_again(&bus).await;
@@ -85,7 +85,7 @@ async fn a_delivery_of_a_lost_session_cannot_be_acknowledged_and_comes_again() {
     let delivery = next(&mut consumer).await;
 
     server.kill9();
-    wait_until("the loss is noticed", SOON, || async { !bus.health().connected }).await;
+    wait_until("the disconnect is detected", SOON, || async { !bus.health().connected }).await;
     assert_eq!(delivery.ack().await, Err(SettleError));
     server.start_again().unwrap();
 
@@ -134,7 +134,7 @@ async fn a_broker_short_of_memory_is_reported_at_once() {
 async fn without_a_broker_the_bus_opens_and_says_why_it_is_not_ready() {
     let bus = Bus::open(&settings(format!("amqp://127.0.0.1:{}", free_port()))).unwrap();
     assert_eq!(bus.publish(&event("new_chat", "x")).await, Err(PublishError::NotConnected));
-    wait_until("the reason is known", SOON, || async { bus.health().last_error.is_some() }).await;
+    wait_until("an error is reported", SOON, || async { bus.health().last_error.is_some() }).await;
     assert!(!bus.health().is_ready());
     soon("the end", bus.close()).await;
 }
@@ -143,7 +143,7 @@ async fn without_a_broker_the_bus_opens_and_says_why_it_is_not_ready() {
 async fn a_wrong_password_is_a_reason() {
     let url = deskbell_testkit::shared::rabbit().url_for("guest", "wrong", "/");
     let bus = Bus::open(&settings(url)).unwrap();
-    wait_until("the reason is known", SOON, || async { bus.health().last_error.is_some() }).await;
+    wait_until("an error is reported", SOON, || async { bus.health().last_error.is_some() }).await;
     let reason = bus.health().last_error.unwrap();
     assert!(reason.contains("ACCESS") && !reason.contains("wrong"), "{reason}");
 }

@@ -1,4 +1,4 @@
-//! Behaviour that both buses must share.
+//! Behavior that both backends must share.
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -244,7 +244,7 @@ async fn many_publishers_at_once_lose_and_double_nothing(backend: Backend) {
     let mut consumer = backend.bus.events();
     let mut seen = HashSet::new();
     for body in take(&mut consumer, EVENTS as usize).await {
-        assert!(seen.insert(body), "no event comes twice");
+        assert!(seen.insert(body), "no event is duplicated");
     }
     for publisher in publishers {
         publisher.await.unwrap();

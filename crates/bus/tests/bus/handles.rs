@@ -21,9 +21,9 @@ async fn the_session_ends_with_the_last_handle() {
     let consumer = bus.events();
     drop(bus);
     drop(other);
-    assert_eq!(live_queues(&vhost).len(), 1, "the consumer still needs it");
+    assert_eq!(live_queues(&vhost).len(), 1, "the consumer keeps the session open");
     drop(consumer);
-    wait_until("the session is over", SOON, || async { live_queues(&vhost).is_empty() }).await;
+    wait_until("the session ends", SOON, || async { live_queues(&vhost).is_empty() }).await;
 }
 
 #[tokio::test]

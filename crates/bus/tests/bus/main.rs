@@ -1,4 +1,4 @@
-#![expect(clippy::unwrap_used, reason = "the contract's behaviours are tests, though clippy sees functions")]
+#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize the contract functions as tests")]
 
 mod backend;
 mod broken;

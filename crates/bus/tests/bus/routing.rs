@@ -50,7 +50,7 @@ async fn a_full_queue_refuses_events() {
     vhost.broker().put(&format!("/api/policies/{}/small", vhost.name()), &policy).unwrap();
     let bus = connect(&settings(vhost.url())).await;
 
-    // The broker's limit on a quorum queue is soft: it takes a few more before it notices.
+    // Quorum queue limits are soft: the broker accepts a few extra messages.
     let mut refused = None;
     for _ in 0..200 {
         refused = bus.publish(&event("new_chat", "x")).await.err();

@@ -19,7 +19,7 @@ async fn amqps_is_spoken_with_a_broker_whose_authority_is_trusted_and_with_no_ot
     next(&mut bus.events()).await.ack().await.unwrap();
 
     let distrustful = Bus::open(&settings(&url)).unwrap();
-    wait_until("the reason is known", SOON, || async { distrustful.health().last_error.is_some() }).await;
+    wait_until("an error is reported", SOON, || async { distrustful.health().last_error.is_some() }).await;
     let reason = distrustful.health().last_error.unwrap();
     assert!(reason.contains("certificate"), "{reason}");
 }

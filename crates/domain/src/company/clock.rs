@@ -1,4 +1,4 @@
-//! Days and times in the company's time zone.
+//! Dates and times in the business's time zone.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ const TWELVE_HOURS: &str = "AE AG AL AR AS AU BB BD BH BM BN BO BS BT CA CL CO C
 
 const DAY: Duration = Duration::from_secs(86_400);
 
-/// Midnight to midnight in the company's time zone.
+/// Midnight to midnight in the business's time zone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CompanyDay {
     /// The date, in days since 1970-01-01.
@@ -37,7 +37,7 @@ impl CompanyDay {
     }
 }
 
-/// Formats times in the company's time zone and its country's clock style.
+/// Formats times using the business's time zone and its country's 12- or 24-hour clock.
 #[derive(Clone, Debug)]
 pub struct CompanyClock {
     now: Timestamp,
@@ -54,8 +54,8 @@ impl CompanyClock {
         self.country
     }
 
-    /// The time, with the date unless it is today: "19 Dec, 21:40". If the company's zone is unknown, the time
-    /// is in UTC and labelled so.
+    /// Includes the date unless it's today: "19 Dec, 21:40". Falls back to UTC, with a label, if the time
+    /// zone is unknown.
     pub fn show(&self, at: Timestamp) -> String {
         let local = |at: Timestamp| {
             jiff::Timestamp::from_microsecond(at.as_micros())
@@ -70,23 +70,23 @@ impl CompanyClock {
         self.format(at, if self.now.since(at) < DAY { "" } else { self.date_format() })
     }
 
-    /// Formats a coming time: "Mon 08:00" up to a week ahead, and with its date beyond that.
+    /// Formats as "Mon 08:00" up to a week ahead, and with the date after that.
     pub fn until(&self, at: Timestamp) -> String {
         self.format(at, if at.since(self.now) <= DAY * 7 { "%a " } else { self.date_format() })
     }
 
-    /// `2026-12-22 14:01:00`, which spreadsheets of every country read as a time.
+    /// `2026-12-22 14:01:00`, which spreadsheets parse in every locale.
     pub fn for_tables(&self, at: Timestamp) -> String {
         let Ok(local) = jiff::Timestamp::from_microsecond(at.as_micros()) else { return at.to_string() };
         local.to_zoned_datetime(self.zone.clone()).strftime("%Y-%m-%d %H:%M:%S").to_string()
     }
 
-    /// Always with its date, in no language: "2026-12-22 14:01".
+    /// Language-neutral date and time: "2026-12-22 14:01".
     pub fn dated(&self, at: Timestamp) -> String {
         self.format(at, "%Y-%m-%d ")
     }
 
-    /// The instant of a time on the company's wall clock, such as `2026-12-27T03:00`.
+    /// Parses a local time such as `2026-12-27T03:00`.
     pub fn read(&self, local: &str) -> Option<Timestamp> {
         let local: jiff::civil::DateTime = local
             .parse()
@@ -135,7 +135,7 @@ mod tests {
         assert_eq!(day("1970-01-02T08:00:00Z", "America/Los_Angeles").0, 1);
         assert_eq!(day("1970-01-02T07:59:59Z", "UTC"), (1, "1970-01-03T00:00:00Z".to_owned()));
         let short = day("2026-03-29T12:00:00Z", "Europe/Berlin");
-        assert_eq!(short, (20_541, "2026-03-29T22:00:00Z".to_owned()), "the day on which summer time begins");
+        assert_eq!(short, (20_541, "2026-03-29T22:00:00Z".to_owned()), "first day of daylight saving time");
     }
 
     #[test]

@@ -1,11 +1,13 @@
-//! Opening hours and quiet hours: weekly slots of local time in an IANA time zone, overnight slots, holidays.
+//! Business hours and quiet hours: weekly local-time slots in an IANA time zone, with overnight slots and
+//! holidays.
 //!
-//! As JSON: `{"time_zone": "Europe/Berlin", "weekly": {"monday": [{"from": "08:00", "to": "12:30"}, {"from": "14:00",
-//! "to": "18:00"}], "friday": [{"from": "22:00", "to": "02:00"}]}, "holidays": ["2026-12-25"]}`. A day that is left
-//! out has no slots; `24:00` is the end of a day; a slot whose end is not after its start runs into the next day.
+//! As JSON: `{"time_zone": "Europe/Berlin", "weekly": {"monday": [{"from": "08:00", "to": "12:30"}, {"from":
+//! "14:00", "to": "18:00"}], "friday": [{"from": "22:00", "to": "02:00"}]}, "holidays": ["2026-12-25"]}`.
+//! Omitted days have no slots. `24:00` is the end of a day. A slot that ends before it starts runs into the
+//! next day.
 //!
-//! Daylight saving: a slot that begins in the skipped hour begins that much later (as in RFC 5545 §3.3.5). In the
-//! repeated hour a start uses the first occurrence and an end the second, so that no slot is interrupted.
+//! Daylight saving: a start in the skipped hour shifts forward by the gap (RFC 5545 §3.3.5). In the repeated
+//! hour, starts use the first occurrence and ends the second, so no slot is interrupted.
 
 mod schedule;
 mod wire;
@@ -19,14 +21,14 @@ use serde::{Deserialize, Serialize};
 use crate::time::Timestamp;
 use schedule::Schedule;
 
-/// When the business is open. A business without this setting is always open: [`is_open`].
+/// When the business is open. Without this setting it's always open; see [`is_open`].
 ///
-/// On a holiday no slot begins; one that began the evening before runs to its end.
+/// No slot starts on a holiday, but an overnight slot from the day before still applies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "wire::OpeningHoursJson", into = "wire::OpeningHoursJson")]
 pub struct OpeningHours(Schedule);
 
-/// Never covers the whole week, since held-back notices wait for the quiet hours to end.
+/// Never covers the whole week, since deferred notices wait for quiet hours to end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "wire::QuietHoursJson", into = "wire::QuietHoursJson")]
 pub struct QuietHours(Schedule);

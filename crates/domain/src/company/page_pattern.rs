@@ -1,4 +1,4 @@
-//! Pages of a website, as the owner names those on which the chat's button is not shown.
+//! Patterns for the pages where the widget's launcher is hidden.
 
 use std::str::FromStr;
 
@@ -8,8 +8,8 @@ use url::Url;
 
 const CHARS_MAX: usize = 200;
 
-/// A path, decoded and in lower case. It means that page and all below it, except that `/` is only the home
-/// page. `*` stands for anything. The widget does the matching.
+/// A decoded, lowercase path that matches a page and its subpages, except that `/` matches only the home
+/// page. `*` is a wildcard. The widget does the matching.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct PagePattern(String);
@@ -22,7 +22,7 @@ pub enum PagePatternError {
     OnlyQuery,
 }
 
-/// Takes what people type or paste: `/shop`, `shop`, `example.com/shop` or `https://example.com/Shop/?a=1`.
+/// Accepts `/shop`, `shop`, `example.com/shop`, or `https://example.com/Shop/?a=1`.
 impl FromStr for PagePattern {
     type Err = PagePatternError;
 
@@ -49,7 +49,7 @@ impl FromStr for PagePattern {
 }
 
 impl PagePattern {
-    /// Whether the page's path begins with this one, up to any `*`.
+    /// Compares only the part of this pattern before any `*`.
     pub fn begins(&self, page: &Self) -> bool {
         if self.0 == "/" {
             page == self
@@ -82,7 +82,11 @@ mod tests {
             ("/", "/"),
         ] {
             assert_eq!(typed.parse().map(|page: PagePattern| page.0), Ok(path.to_owned()), "{typed}");
-            assert_eq!(path.parse().map(|page: PagePattern| page.0), Ok(path.to_owned()), "saved again");
+            assert_eq!(
+                path.parse().map(|page: PagePattern| page.0),
+                Ok(path.to_owned()),
+                "parsing is idempotent"
+            );
         }
         for wrong in ["", " ", "https://", "ftp://example.com/a", "/a%00", &"a".repeat(200)] {
             assert_eq!(wrong.parse::<PagePattern>(), Err(PagePatternError::NoPage), "{wrong:?}");

@@ -14,12 +14,12 @@ pub const ORIGINS_MAX: usize = 50;
 pub const GREETING_MAX: usize = 200;
 const LABEL_CHARS_MAX: usize = 40;
 const HIDDEN_ON_MAX: usize = 50;
-/// Leaves room for a note beside the number, such as the hours when it is answered.
+/// Leaves room for a note after the number, such as staffed hours.
 const PHONE_CHARS_MAX: usize = 100;
 const ORIGIN_CHARS_MAX: usize = 255;
 const LOCALE_CHARS_MAX: usize = 35;
 
-/// An origin as browsers serialise it: scheme, host, and the port unless it is the default. In a list,
+/// An origin as browsers serialize it: scheme, host, and any non-default port. In an allowlist,
 /// `https://*.example.com` matches every subdomain of `example.com`, but not `example.com` itself.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(try_from = "String", into = "String")]
@@ -108,7 +108,7 @@ pub struct SiteSettings {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct WidgetLook {
-    /// The accent, as `#rrggbb`.
+    /// The accent color, as `#rrggbb`.
     pub colour: String,
     pub position: WidgetPosition,
     /// Shown before the customer has written; `None` uses the widget's default.
@@ -117,16 +117,16 @@ pub struct WidgetLook {
     /// `None` uses the page's language.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub locale: Option<String>,
-    /// Whether customers are asked for their name and number before they write, and not afterwards.
+    /// Whether to ask for the customer's name and number before their first message instead of after.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub contact_first: bool,
-    /// A few words beside the button.
+    /// Short text next to the launcher.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub label: Option<String>,
-    /// Pages without the button.
+    /// Pages where the launcher is hidden.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub hidden_on: Vec<PagePattern>,
-    /// Whether customers may send words only.
+    /// Whether customer attachments are disabled.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub refuses_files: bool,
 }
@@ -164,7 +164,7 @@ impl Default for WidgetLook {
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field}: {expected}")]
 pub struct SiteError {
-    /// The field's path, with `/`.
+    /// The field's slash-separated path.
     pub field: &'static str,
     pub expected: String,
 }
@@ -270,7 +270,11 @@ mod tests {
             "https://example.com"
         );
         assert_eq!(WebOrigin::of_page("about:blank"), Err(WebOriginError));
-        assert_eq!(WebOrigin::of_page("https://*.example.com"), Err(WebOriginError), "no page is there");
+        assert_eq!(
+            WebOrigin::of_page("https://*.example.com"),
+            Err(WebOriginError),
+            "a wildcard isn't a page URL"
+        );
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! CSV (RFC 4180) for spreadsheets, in which what people wrote stays text.
+//! CSV output (RFC 4180) with protection against formula injection.
 
 use serde_json::Value;
 
@@ -7,15 +7,15 @@ use crate::text::typed::is_invisible;
 
 /// Tells Excel that the file is UTF-8.
 const BYTE_ORDER_MARK: char = '\u{feff}';
-/// Only the last row has something in this column, so a file that broke off can be told.
+/// Set only in the last row, so truncated files can be detected.
 const LAST_COLUMN: &str = "end_of_file";
 
-/// Each piece leaves its row open for that last column.
+/// Each row is left unterminated so that [`Self::footer`] can fill the last column.
 #[derive(Clone, Copy, Debug)]
 pub struct Table {
     pub columns: &'static [&'static str],
     pub separator: char,
-    /// For the numbers in columns named `…phone`.
+    /// Used to parse numbers in columns whose name ends in `phone`.
     pub country: Country,
 }
 
@@ -49,7 +49,8 @@ impl Table {
         {
             return format!("\"{}\"", number.spaced());
         }
-        // A spreadsheet that expects another separator ignores our quotes, and starts a cell after each of these.
+        // A spreadsheet expecting a different separator ignores our quotes and starts a new cell after these
+        // characters.
         let pieces =
             text.split_inclusive(|c| c != self.separator && matches!(c, ',' | ';' | '\t' | '\r' | '\n'));
         let text: String =

@@ -1,4 +1,4 @@
-//! A website's word for who its customer is: a JWT (RFC 7519) signed with HS256.
+//! Verifies a customer's identity from a JWT (RFC 7519) that the website signs with HS256.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -18,14 +18,14 @@ const SKEW_S: f64 = 300.0;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct KnownCustomer {
-    /// The website's own id for them.
+    /// The customer's ID on the website.
     pub id: String,
     pub name: Option<String>,
     pub email: Option<String>,
     pub phone: Option<String>,
 }
 
-/// For whoever builds the website.
+/// Messages are written for the website's developer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum TokenProblem {
     #[error("create a secret first in Settings > Integrations > Identity verification")]

@@ -1,4 +1,4 @@
-//! Webhooks, by the Standard Webhooks specification.
+//! Webhooks, following the Standard Webhooks specification.
 
 use std::time::Duration;
 
@@ -16,9 +16,9 @@ use crate::time::Timestamp;
 
 pub const HOOKS_MAX: i64 = 10;
 pub const SECRET_PREFIX: &str = "whsec_";
-/// The event of "Send a test". It is tried once, and its failure counts for nothing.
+/// Test events aren't retried, and their failures don't count toward disabling the webhook.
 pub const TEST: &str = "test";
-/// The specification's pauses between attempts, in seconds.
+/// The specification's retry schedule.
 const PAUSES: [u64; 9] =
     [5, 300, 1_800, 2 * 3_600, 5 * 3_600, 10 * 3_600, 14 * 3_600, 20 * 3_600, 24 * 3_600];
 pub const PAUSE_MAX: Duration = Duration::from_secs(PAUSES[PAUSES.len() - 1]);
@@ -69,19 +69,19 @@ pub struct Hook {
     pub url: String,
     pub events: Vec<HookEvent>,
     pub secrets: Secrets,
-    /// The first of the failures since the last success.
+    /// The first failure since the last success.
     pub failing_since: Option<Timestamp>,
     pub off_reason: Option<OffReason>,
     pub created_at: Timestamp,
 }
 
 impl Hook {
-    /// The rest of an address can be a secret, as Slack's is.
+    /// Safe to display. The rest of the URL may be a secret, as with Slack.
     pub fn host(&self) -> String {
         url::Url::parse(&self.url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default()
     }
 
-    /// The header `webhook-signature`, for an attempt whose `webhook-timestamp` is `seconds`.
+    /// The `webhook-signature` header for an attempt whose `webhook-timestamp` is `seconds`.
     pub fn signature(&self, id: OutgoingId, seconds: u64, body: &str, now: Timestamp) -> String {
         let sign = |secret: &str| {
             let key = STANDARD.decode(secret.strip_prefix(SECRET_PREFIX)?).ok()?;
@@ -92,19 +92,19 @@ impl Hook {
         self.secrets.valid(now).filter_map(sign).collect::<Vec<_>>().join(" ")
     }
 
-    /// Notes a failed attempt. Returns why that switches it off, if it does.
+    /// Returns the reason if this failure disables the webhook.
     pub fn fail(&mut self, status: Option<u16>, attempts: i32, now: Timestamp) -> Option<OffReason> {
         let since = *self.failing_since.get_or_insert(now);
         let reason = match status {
             Some(410) => OffReason::Gone,
-            // After five quiet days, one hiccup proves nothing.
+            // Don't disable on a single failure after five idle days.
             _ if now.since(since) >= FAILING_MAX && attempts > 2 => OffReason::Failing,
             _ => return None,
         };
         self.off_reason.is_none().then(|| *self.off_reason.insert(reason))
     }
 
-    /// The one field that a chat service reads. It gets no more, so customers' details stay out of it.
+    /// The only JSON field sent to Slack, Google Chat, or Discord, which keeps customer details out of them.
     pub fn only_field(&self) -> Option<&'static str> {
         let host = self.host();
         let is_discord = ["discord.com", "discordapp.com"]
@@ -118,13 +118,13 @@ impl Hook {
     }
 }
 
-/// When to try again after so many attempts; `None` gives up.
+/// When to retry after `attempts` attempts; `None` to give up.
 pub fn retry_at(attempts: i32, now: Timestamp) -> Option<Timestamp> {
     let pause = PAUSES.get(usize::try_from(attempts).ok()?.checked_sub(1)?)?;
     Some(now.plus(Duration::from_secs(*pause)))
 }
 
-/// A stranger's words on one line, which make no link in a chat service and call nobody there.
+/// Reduces untrusted text to one line that can't create links or mentions.
 pub fn quoted(words: &str, chars_max: usize) -> String {
     let plain = unlink(&preview(words, chars_max));
     plain.replace('@', "@\u{200b}").replace('<', "‹").replace('>', "›").replace("](", "] (")

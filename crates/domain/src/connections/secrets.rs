@@ -1,4 +1,4 @@
-//! A secret that is shared with another program, and can be replaced without a gap.
+//! A shared secret that can be rotated without downtime.
 
 use std::fmt;
 use std::time::Duration;
@@ -16,12 +16,12 @@ const OLD_HOLDS: Duration = Duration::from_secs(24 * 3_600);
 #[serde(default)]
 pub struct Secrets {
     pub current: Option<String>,
-    /// The one before, and until when it holds.
+    /// The previous secret and its expiration time.
     old: Option<(String, Timestamp)>,
 }
 
 impl Secrets {
-    /// 32 random bytes in Base64, behind `prefix`.
+    /// The new secret is `prefix` followed by 32 random bytes in Base64.
     #[must_use]
     pub fn renewed(self, prefix: &str, rng: &mut impl CryptoRng, now: Timestamp) -> Self {
         let mut bytes = [0; 32];

@@ -1,4 +1,4 @@
-//! A chat as plain text, for a mail or a cell.
+//! Renders a chat as plain text, for an email or a CSV cell.
 
 use serde::Serialize;
 
@@ -8,10 +8,10 @@ use crate::notices::wording::customer::language;
 use crate::sms::unlink::unlink;
 use crate::time::Timestamp;
 
-/// A customer could otherwise mail their own words to strangers in the company's name.
-/// The second is for correcting a mistyped address.
+/// Limits customers' ability to email arbitrary text to strangers in the business's name. Allows one retry
+/// for a mistyped address.
 pub const OF_CHAT_AN_HOUR: usize = 2;
-/// Keeps one chat from using up [`ASKED_A_DAY`].
+/// Keeps one chat from using up [`MAX_REQUESTS_PER_DAY`].
 pub const OF_CHAT_A_DAY: usize = 4;
 pub const TO_ADDRESS_A_DAY: usize = 3;
 pub const ASKED_A_DAY: usize = 100;
@@ -46,12 +46,13 @@ pub struct Transcript<'a> {
 }
 
 impl Transcript<'_> {
-    /// One line for each message. Further lines of a message are indented, so that none passes for another's.
+    /// One line per message. Continuation lines are indented so they can't impersonate another sender.
     pub fn lines(&self, customer: &str, chars_max: usize) -> String {
         self.written(customer, &str::to_owned, chars_max)
     }
 
-    /// Subject and body. The address may be a stranger's, so nothing that the customer wrote can be clicked.
+    /// Returns the subject and body. The address is unverified, so links in the customer's messages are
+    /// disabled.
     pub fn for_customer(&self, business_name: &str, locale: &str, chars_max: usize) -> (String, String) {
         let [subject, you, why] = match &*language(locale) {
             "es" => [

@@ -1,4 +1,5 @@
-//! What a machine tells a waiting customer, and when. Each sentence is true when it is said, and none ends the wait.
+//! Decides which auto-replies a waiting customer gets, and when. Each must be accurate when sent, and none
+//! counts as a staff reply.
 
 mod language;
 mod safety;
@@ -18,15 +19,15 @@ use crate::phone::Country;
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
-/// From the customer's message to the first look. Also the pause between looks for an emergency's notice.
+/// Delay before the first check, and between checks for whether an urgent notice was sent.
 pub const PAUSE: Duration = Duration::from_secs(2);
-/// In one chat, not counting safety advice.
+/// Per chat, excluding safety advice.
 pub const A_DAY_MAX: u8 = 3;
 const DAY: Duration = Duration::from_secs(86_400);
 const CLOSED_GAP: Duration = Duration::from_secs(12 * 3_600);
 const ALERTED_WITHIN: Duration = Duration::from_secs(60);
 const URGENT_LATE_AFTER: Duration = Duration::from_secs(5 * 60);
-/// What is overdue by more, because no process ran or the clock leapt, is not said.
+/// Auto-replies overdue by more than this (after downtime or a clock jump) are skipped.
 const OVERDUE_MAX: Duration = Duration::from_secs(2 * 60);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,32 +40,32 @@ pub enum AutoKind {
 
 crate::stable_names!(AutoKind { Closed = "closed", Urgent = "urgent", Late = "late", Safety = "safety" });
 
-/// All that the company has set and that bears on automatic answers.
+/// All settings that affect auto-replies.
 #[derive(Clone, Debug)]
 pub struct AutoRules {
     pub answers: AutoAnswers,
     pub settings: NotificationSettings,
     pub site: SiteSettings,
-    /// Applies if the settings have none.
+    /// Used if the settings have no country.
     pub default_country: Country,
 }
 
-/// A wait in a chat that is not closed and that nobody has taken.
+/// The state of a waiting chat that is neither closed nor claimed.
 #[derive(Clone, Debug, Default)]
 pub struct AutoFacts {
     pub since: Timestamp,
     pub began_chat: bool,
-    /// When the chat last rang as urgent, maybe in an earlier wait.
+    /// When the chat was last flagged urgent, possibly during an earlier wait.
     pub urgent_since: Option<Timestamp>,
-    /// Whether a provider has taken a text, an alert or a call about the emergency.
+    /// Whether a provider accepted a text, push, or call about the urgent chat.
     pub is_alerted: bool,
     /// Whether the customer left a number or an email address.
     pub has_contact: bool,
-    /// When a person last answered.
+    /// When a teammate last replied.
     pub answered_at: Option<Timestamp>,
-    /// The latest automatic answers in this chat.
+    /// Recent auto-replies in this chat.
     pub said: Vec<(AutoKind, Timestamp)>,
-    /// The customer's, as a BCP 47 tag.
+    /// The customer's BCP 47 language tag.
     pub locale: Option<String>,
 }
 
@@ -81,18 +82,18 @@ pub struct AutoLook {
     pub again_at: Option<Timestamp>,
 }
 
-/// A made-up first message.
+/// A hypothetical first message, for previews.
 #[derive(Clone, Copy, Debug)]
 pub struct FirstMessage<'a> {
     pub at: Timestamp,
     pub is_urgent: bool,
-    /// Whether somebody is texted, alerted or called at once about the emergency.
+    /// Whether someone immediately gets a text, push, or call about the urgent chat.
     pub is_alerted: bool,
     pub locale: Option<&'a str>,
 }
 
 impl AutoRules {
-    /// What is said now, and when to look again.
+    /// Decides what to send now and when to check again.
     pub fn next(&self, facts: &AutoFacts, now: Timestamp) -> AutoLook {
         let is_in_conversation = facts.answered_at.is_some_and(|at| now.since(at) <= IN_CONVERSATION);
         let said_today = facts.said.iter().filter(|(_, at)| now.since(*at) < DAY).count();
@@ -117,7 +118,7 @@ impl AutoRules {
         }
     }
 
-    /// What a customer reads who is never answered.
+    /// The auto-replies a customer would get if no one ever replied.
     pub fn rehearse(&self, first: FirstMessage<'_>) -> Vec<AutoAnswer> {
         let mut facts = AutoFacts {
             since: first.at,
@@ -138,7 +139,7 @@ impl AutoRules {
         read
     }
 
-    /// `urgent` or `closed`, never both, with the time at which it is due.
+    /// The `urgent` or `closed` reply (never both) and its due time.
     fn first_word(&self, facts: &AutoFacts, now: Timestamp) -> Option<(AutoKind, Timestamp)> {
         if let Some(rang_at) = self.rang_at(facts).filter(|_| self.answers.urgent.on) {
             let after = if facts.is_alerted { PAUSE } else { ALERTED_WITHIN };
@@ -172,7 +173,7 @@ impl AutoRules {
         is_open(self.settings.opening_hours.as_ref(), at)
     }
 
-    /// While the company is open, the opening after the next closing.
+    /// The next opening time. If currently open, the one after the next closing.
     fn opens_at(&self, now: Timestamp) -> Option<Timestamp> {
         let hours = self.settings.opening_hours.as_ref()?;
         let closed_at = if hours.is_open(now) { hours.next_change(now)? } else { now };

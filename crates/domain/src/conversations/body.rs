@@ -1,7 +1,7 @@
 //! Message text and the contact details that customers enter.
 //!
 //! All of it is untrusted input. The types limit size and shape, and redact `Debug` to keep it out of logs.
-//! They do not sanitise markup: always render the values as plain text.
+//! They don't sanitize markup: always render the values as plain text.
 
 mod details;
 mod mail;
@@ -18,8 +18,8 @@ use super::files::Attachments;
 /// In Unicode scalar values, after trimming.
 pub const BODY_MAX_CHARS: usize = 4_000;
 
-/// The text of one message: up to 4,000 characters after trimming, without NUL, otherwise exactly as it was sent. It is empty
-/// only beside files.
+/// Message text: trimmed, up to 4,000 characters, no NUL, otherwise unchanged. May be empty only if the
+/// message has attachments.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct MessageBody(String);
@@ -69,7 +69,7 @@ impl fmt::Debug for MessageBody {
     }
 }
 
-/// Counts characters only when the byte length does not settle it.
+/// Counts characters only when the byte length is inconclusive.
 fn exceeds(text: &str, max: usize) -> bool {
     text.len() > max && (text.len() > max * 4 || text.chars().nth(max).is_some())
 }

@@ -1,4 +1,5 @@
-//! Photos, PDFs and voice messages. A message announces its files and is stored at once; their bytes follow.
+//! Attachments: photos, PDFs, and voice messages. A message declares its files and is stored immediately; the
+//! uploads follow.
 
 mod address;
 mod mark;
@@ -18,7 +19,7 @@ pub const FILES_PER_MESSAGE: usize = 10;
 pub const FILE_BYTES_MAX: usize = 25_000_000;
 pub const FILES_PER_CHAT: i64 = 200;
 pub const CHAT_BYTES_MAX: i64 = 100_000_000;
-/// A file that has not come by then "did not arrive". It is still taken.
+/// After this long, a pending upload is shown as missing, though it's still accepted.
 pub const AWAITED_FOR: Duration = Duration::from_secs(3_600);
 const NAME_CHARS_MAX: usize = 100;
 const DURATION_MAX_MS: u32 = 125_000;
@@ -39,7 +40,7 @@ pub enum FileKind {
 crate::stable_names!(FileKind { Photo = "photo", Document = "document", Voice = "voice" });
 
 impl FileKind {
-    /// What can be taken of an MMS. Phones record sound in formats that browsers do not play.
+    /// `None` for unsupported MMS media, including audio: browsers can't play the formats phones record.
     pub fn of_mms(media_type: &str) -> Option<Self> {
         match media_type.split(';').next()?.trim().strip_prefix("image/") {
             Some("jpeg" | "jpg" | "png" | "gif" | "heic" | "heif") => Some(Self::Photo),
@@ -77,7 +78,7 @@ impl Attachment {
 pub enum Content {
     #[default]
     Coming,
-    /// It can still come, if its sender tries again.
+    /// The sender can retry the upload.
     Refused,
     Here(StoredFile),
     Removed,
@@ -89,16 +90,16 @@ impl Content {
     }
 }
 
-/// Bytes in the file store.
+/// An uploaded file's storage metadata.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoredFile {
-    /// Names the bytes. It is the server's own, so that no client can choose another's.
+    /// The storage key. Server-generated, so a client can't target someone else's file.
     pub key: FileId,
-    /// Signs its addresses, which therefore end with it.
+    /// Signs the file's URLs, so they stop working when the file is deleted.
     pub secret: Vec<u8>,
     pub media_type: String,
     pub bytes: i64,
-    /// Of a photo's small copy; 0 for other files.
+    /// The thumbnail's size for photos; 0 for other files.
     pub small_bytes: i64,
     pub width: Option<i32>,
     pub height: Option<i32>,
@@ -114,7 +115,7 @@ pub enum Size {
 crate::stable_names!(Size { Full = "full", Small = "small" });
 
 impl Size {
-    /// In the folder or bucket.
+    /// The file's name in the folder or bucket.
     pub fn name_of(self, key: FileId) -> String {
         format!("{key}.{self}")
     }
@@ -124,12 +125,12 @@ impl Size {
 #[error("a message can't have more than 10 attachments")]
 pub struct TooManyFiles;
 
-/// The files of one message, in their order.
+/// A message's attachments, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attachments(Vec<Attachment>);
 
 impl Attachments {
-    /// Drops what is said twice, or does not belong to its kind of file.
+    /// Drops duplicate IDs and fields that don't apply to the file's kind.
     pub fn parse(announced: Vec<Attachment>) -> Result<Self, TooManyFiles> {
         if announced.len() > FILES_PER_MESSAGE {
             return Err(TooManyFiles);
@@ -146,10 +147,9 @@ impl Attachments {
         Ok(Self(files))
     }
 
-    /// As a message's row has them.
+    /// The JSON stored in the message's row.
     pub fn to_json(&self) -> Option<String> {
-        (!self.is_empty())
-            .then(|| serde_json::to_string(&self.0).expect("ids, names and numbers are plain JSON"))
+        (!self.is_empty()).then(|| serde_json::to_string(&self.0).expect("attachments always serialize"))
     }
 }
 
@@ -175,7 +175,8 @@ impl std::ops::DerefMut for Attachments {
     }
 }
 
-/// One line without folders, that ends in `.pdf` and cannot be made to look otherwise.
+/// Returns a single-line name ending in `.pdf`, without directories or bidi controls that could spoof the
+/// extension.
 fn file_name(typed: &str) -> Option<String> {
     let turns_text = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
     let name: String = single_line(typed.rsplit(['/', '\\']).next()?).filter(|c| !turns_text(c)).collect();

@@ -1,4 +1,4 @@
-//! Canned answers that the owner writes and users send with one tap.
+//! Canned replies that the owner writes and teammates send with one tap.
 
 use std::collections::HashSet;
 
@@ -20,7 +20,7 @@ pub struct QuickReply {
     pub body: String,
 }
 
-/// In the owner's order.
+/// In display order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct QuickReplies(Vec<QuickReply>);
@@ -80,11 +80,12 @@ impl QuickReplies {
     }
 }
 
-/// Words before a name that are no name themselves.
+/// Honorifics and other words that can precede a name.
 const TITLES: [&str; 14] =
     ["mr", "mrs", "ms", "miss", "dr", "prof", "herr", "frau", "sr", "sra", "m", "mme", "the", "family"];
 
-/// Fills `{name}` with the customer's first name, or leaves it out with its comma. The panel does the same in `name.ts`.
+/// Replaces `{name}` with the customer's first name, or removes it along with its comma. The admin panel has
+/// the same logic.
 pub fn with_name(text: &str, name: Option<&str>) -> String {
     match name.and_then(first_name) {
         Some(name) => text.replace("{name}", &capitalised(name)),
@@ -98,7 +99,8 @@ pub fn with_name(text: &str, name: Option<&str>) -> String {
     }
 }
 
-/// One plain word: answers are texted in the company's name, so a visitor must not get an address or a number into them.
+/// Accepts one plain word. Replies are texted in the business's name, so visitors must not be able to inject
+/// a URL or number.
 fn first_name(name: &str) -> Option<&str> {
     let word = name.split_whitespace().next()?;
     let is_plain = word.chars().all(|c| c.is_alphabetic() || "-'’".contains(c));
@@ -106,7 +108,7 @@ fn first_name(name: &str) -> Option<&str> {
     (is_plain && !is_title && word.chars().count() <= 30).then_some(word)
 }
 
-/// "ADA" and "mary-jane" as they are written; "McKay" stays.
+/// Title-cases "ADA" and "mary-jane", but leaves mixed case such as "McKay" alone.
 fn capitalised(name: &str) -> String {
     if name != name.to_lowercase() && name != name.to_uppercase() {
         return name.to_owned();

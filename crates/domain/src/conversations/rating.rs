@@ -1,9 +1,9 @@
-//! The question after a chat: "Did we help you?"
+//! Post-chat ratings.
 
 use serde::{Deserialize, Serialize};
 
 const WORDS_MAX: usize = 500;
-/// Enough for a thumb, a slip of it and some words. Each change is told to other programs.
+/// Enough for a rating, a correction, and a comment. Each change triggers webhooks.
 pub const CHANGES_MAX: i32 = 4;
 
 /// A thumbs-up or thumbs-down rating.
@@ -17,7 +17,6 @@ pub enum Rating {
 
 crate::stable_names!(Rating { Good = "good", Bad = "bad" });
 
-/// What is kept of the words beside a rating.
 pub fn words(typed: &str) -> Option<String> {
     let kept: String =
         typed.trim().chars().filter(|c| *c == '\n' || !c.is_control()).take(WORDS_MAX).collect();

@@ -7,7 +7,7 @@ use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 
 /// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
 const SPELT_IN_SEVERAL_WAYS: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
-/// Characters shown before and after a match; a row of the list shows about 40.
+/// Characters shown before and after a match. An inbox row fits about 40.
 const AROUND: (usize, usize) = (16, 80);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,7 +68,7 @@ impl Search {
     }
 }
 
-/// The normalised letters of a text, each with its byte offset.
+/// The text's normalized characters, each with its byte offset.
 fn letters(text: &str) -> impl Iterator<Item = (usize, char)> {
     let is_accent = |written: char| is_combining_mark(written) && written <= '\u{36f}';
     text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(place, written)| {

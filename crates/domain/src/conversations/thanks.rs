@@ -1,7 +1,7 @@
-//! Detects messages that need no answer, and so no notice: "Thank you!", "OK", a thumbs-up.
+//! Detects messages that need no reply, and so no notice: "Thank you!", "OK", a thumbs-up.
 //!
-//! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists are
-//! conservative: a missing phrase costs one extra text, but a question mistaken for a courtesy costs a customer.
+//! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists
+//! are conservative: a missing phrase only causes an extra text, but a missed question can lose a customer.
 
 use crate::text::simplify::simplify;
 
@@ -58,7 +58,7 @@ pub fn needs_no_answer(text: &str) -> bool {
     true
 }
 
-/// How people say that an emergency is over, simplified like [`PHRASES`].
+/// Phrases meaning an emergency is over, normalized like [`PHRASES`].
 #[rustfmt::skip]
 const OVER: &[&str] = &[
     "no need to come", "do not come", "don t come", "no longer needed", "not needed any more", "not needed anymore", "false alarm",
@@ -74,10 +74,10 @@ const THANKS: &[&str] = &["thank you", "thanks", "gracias", "merci", "danke", "o
 const YET: &[&str] =
     &["but", "still", "pero", "todavia", "mais", "encore", "aber", "noch", "mas", "ainda", "لكن"];
 
-/// A longer thank-you may contain an address or more news.
+/// A longer thank-you may contain an address or new information.
 const THANKS_WORDS_MAX: usize = 6;
 
-/// Whether a message says that an emergency is over, or only says thanks. Nobody is woken for it.
+/// Whether a message says the emergency is over, or only says thanks. Such messages don't wake anyone.
 pub fn is_over(text: &str) -> bool {
     let simplified = simplify(text);
     let says = |phrases: &[&str]| phrases.iter().any(|phrase| simplified.contains(&format!(" {phrase} ")));
@@ -90,7 +90,7 @@ fn is_mark(c: char) -> bool {
     unicode_normalization::char::is_combining_mark(c)
 }
 
-/// What follows the phrase, if the words begin with it.
+/// Strips a leading phrase that ends at a word boundary.
 fn after<'a>(phrase: &str, words: &'a str) -> Option<&'a str> {
     let rest = words.strip_prefix(phrase)?;
     (rest.is_empty() || rest.starts_with(' ')).then(|| rest.trim_start())

@@ -1,13 +1,13 @@
-//! Detects urgent messages by the owner's words and phrases, kept as one list per language.
+//! Detects urgent messages using the owner's keywords, kept as one list per language.
 //!
-//! In English, Spanish, French, German, Portuguese and Arabic a phrase matches in any inflection and with a few
-//! words between ("pipe burst" in "the pipe has burst"), but not when negated ("it is not an emergency"). Other
-//! languages match literally. Case and accents are ignored (`Überschwemmung`, `uberschwemmung`), and only whole
-//! words match (`gas leak`, not `Vegas leakage`). All lists are searched whatever the customer's locale, because
-//! people in a panic may write in another language.
+//! In English, Spanish, French, German, Portuguese, and Arabic, a phrase matches in any inflection and with a
+//! few words between ("pipe burst" in "the pipe has burst"), but not when negated ("it is not an emergency").
+//! Other languages match literally. Case and accents are ignored (`Überschwemmung`, `uberschwemmung`), and
+//! only whole words match (`gas leak`, not `Vegas leakage`). All lists are searched regardless of locale,
+//! because people in a panic may switch languages.
 //!
-//! Built-in phrases also match synonyms and typos, and do not match when the customer speaks of another
-//! time or only asks a question (`calm`). Neither applies to an owner's own phrases.
+//! Built-in phrases also match synonyms and typos, and are suppressed when the customer refers to another
+//! time or only asks a question (see `false_positives`). Neither applies to custom phrases.
 
 mod arabic;
 mod calm;
@@ -36,9 +36,9 @@ pub const LANGUAGES_MAX: usize = 32;
 pub const WORDS_MAX: usize = 1_000;
 pub const WORD_MAX_CHARS: usize = 60;
 
-/// The owner's urgent words and phrases, ready to search with.
+/// The owner's urgent keywords and their matcher.
 ///
-/// As JSON a map from language tag to list: `{"en": ["burst pipe", "flood"], "es": ["fuga de gas"]}`.
+/// Serialized as a map from language tag to list: `{"en": ["burst pipe", "flood"], "es": ["fuga de gas"]}`.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(try_from = "BTreeMap<String, Vec<String>>", into = "BTreeMap<String, Vec<String>>")]
 pub struct UrgentWords(Arc<Lists>);
@@ -50,7 +50,7 @@ struct Lists {
 }
 
 struct Matcher {
-    /// A prefilter that finds the signs of all rules in one pass.
+    /// A prefilter that finds every rule's required substrings in one pass.
     signs: AhoCorasick,
     rules: Vec<Candidate>,
 }
@@ -59,7 +59,7 @@ struct Candidate {
     /// As the owner wrote it.
     word: String,
     rule: Rule,
-    /// Pattern indexes of its signs: a matching text contains at least one from each row.
+    /// Prefilter pattern indexes. A matching text contains at least one from each row.
     signs: Vec<Vec<usize>>,
 }
 
@@ -71,7 +71,8 @@ pub enum UrgentWordsError {
     Language,
     #[error("urgent_words: can't have more than 1,000 keywords")]
     TooManyWords,
-    /// A word that is empty, without letters or digits, with control characters, or longer than [`WORD_MAX_CHARS`].
+    /// Empty, longer than [`KEYWORD_MAX_CHARS`], lacking letters and digits, or containing control
+    /// characters.
     #[error("urgent_words: {word:?} ({language}) must be a word or phrase of 1 to 60 characters")]
     Word { language: String, word: String },
 }
@@ -93,7 +94,7 @@ impl UrgentWords {
         Ok(Self(Arc::new(Lists { by_language, matcher: OnceLock::new() })))
     }
 
-    /// The first urgent word or phrase of the lists that is in the text, as the owner wrote it.
+    /// The first keyword that matches the text, as the owner wrote it.
     pub fn matches(&self, text: &str) -> Option<&str> {
         self.matcher().find(text, |_| true)
     }
@@ -111,12 +112,13 @@ impl UrgentWords {
     }
 }
 
-/// Whether the text reports gas, carbon monoxide or fire. Uses the built-in phrases, whatever the owner's are.
+/// Whether the text reports gas, carbon monoxide, or fire. Always uses the built-in phrases.
 pub fn is_hazard(text: &str) -> bool {
     DEFAULT.matcher().find(text, defaults::is_hazard).is_some()
 }
 
-/// The language in which the text reports a hazard: `usual` or English if either fits. An SMS has no locale.
+/// Detects the language of a hazard report, since an SMS has no locale. Tries `preferred` first, then
+/// English.
 pub fn hazard_language(text: &str, usual: &str) -> Option<&'static str> {
     let mut lists: Vec<_> = DEFAULT.by_language().iter().collect();
     lists.sort_by_key(|(language, _)| (!usual.starts_with(*language), *language != "en"));
@@ -153,7 +155,7 @@ impl Matcher {
         Self { signs, rules }
     }
 
-    /// The first matching phrase among those that `is_sought` accepts.
+    /// The first matching phrase for which `accepts` returns true.
     fn find(&self, text: &str, is_sought: impl Fn(&str) -> bool) -> Option<&str> {
         self.find_as_spelled(text, |candidate| is_sought(&candidate.word)).or_else(|| {
             self.find_as_spelled(&spelling::corrected(text)?, |candidate| {
@@ -190,7 +192,7 @@ static DEFAULT: LazyLock<UrgentWords> =
     LazyLock::new(|| UrgentWords::new(defaults::by_language()).expect("the built-in lists are well-formed"));
 
 impl Default for UrgentWords {
-    /// Words for emergencies in a household, in English, Spanish, French, German, Portuguese and Arabic.
+    /// Household emergency keywords in English, Spanish, French, German, Portuguese, and Arabic.
     fn default() -> Self {
         DEFAULT.clone()
     }

@@ -9,16 +9,16 @@ pub(super) const DAY_MIN: u16 = 24 * 60;
 /// How far ahead to search for the next change: past any run of holidays.
 const HORIZON_DAYS: usize = 731;
 
-/// A stretch of local time on one day of the week, in minutes since its midnight.
+/// A local time range on one weekday, in minutes since midnight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Slot {
-    /// Below [`DAY_MIN`].
+    /// Less than [`MINUTES_PER_DAY`].
     pub(super) from: u16,
-    /// After `from`, by at most a day; past [`DAY_MIN`] it is on the next day.
+    /// At most a day after `from`. Values over [`MINUTES_PER_DAY`] fall on the next day.
     pub(super) to: u16,
 }
 
-/// Weekly slots in a time zone, less those that would begin on a holiday.
+/// Weekly slots in a time zone, excluding those that start on a holiday.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Schedule {
     pub(super) zone: TimeZone,

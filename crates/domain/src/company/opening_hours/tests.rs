@@ -26,7 +26,7 @@ fn every_day(zone: &str, from: &str, to: &str) -> Value {
     })
 }
 
-/// Asserts that the schedule is open exactly from each first to each second instant, starting closed.
+/// Asserts that the schedule is closed at `from`, then open for exactly these `(opens, closes)` spans.
 fn assert_spans(hours: &OpeningHours, from: &str, spans: &[(&str, &str)]) {
     let mut now = at(from);
     assert!(!hours.is_open(now), "closed at {from}");
@@ -66,7 +66,7 @@ fn several_slots_a_day_and_free_days() {
 #[test]
 fn day_slots_keep_the_wall_clock_over_both_changes() {
     for (zone, nights) in [
-        // Spring 2026-03-08, autumn 2026-11-01.
+        // DST starts 2026-03-08 and ends 2026-11-01.
         (
             "America/New_York",
             [
@@ -74,7 +74,7 @@ fn day_slots_keep_the_wall_clock_over_both_changes() {
                 ("2026-10-31T00:00:00Z", [("10-31T12", "10-31T21"), ("11-01T13", "11-01T22")], "2026-"),
             ],
         ),
-        // Spring 2026-03-29, autumn 2026-10-25.
+        // DST starts 2026-03-29 and ends 2026-10-25.
         (
             "Europe/Berlin",
             [

@@ -192,7 +192,7 @@ fn dates(holidays: &[String]) -> Result<Vec<Date>, ScheduleError> {
     }
     let mut dates = Vec::with_capacity(holidays.len());
     for (index, text) in holidays.iter().enumerate() {
-        // Jiff reads instants and compact forms as dates, too; here a date is exactly `YYYY-MM-DD`.
+        // Jiff also parses timestamps and compact forms as dates; accept only `YYYY-MM-DD`.
         let date = text.parse::<Date>().ok().filter(|date| date.to_string() == *text);
         dates.push(date.ok_or(ScheduleError::Holiday { index })?);
     }

@@ -1,4 +1,4 @@
-//! The standard texts, and how each language names a day and a time.
+//! Default auto-reply templates and date formats for each language.
 
 use super::AutoKind;
 
@@ -9,19 +9,20 @@ pub(super) struct Language {
     late: &'static str,
     /// Follows `late` if the customer left no contact details.
     pub(super) ask_for_number: &'static str,
-    /// Ends each of the three.
+    /// Appended to `closed`, `urgent`, and `late`.
     call: &'static str,
     safety: &'static str,
-    /// Replaces the number in a country for which none is known.
+    /// Fallback wording for countries with no known emergency number.
     pub(super) emergency_number: &'static str,
     pub(super) today: &'static str,
     pub(super) tomorrow: &'static str,
-    /// From Monday.
+    /// Monday first.
     pub(super) weekdays: [&'static str; 7],
-    /// For `strftime`, as is `time`. `%B` is one of `months`: in digits, 6/1 would be June in the United States.
+    /// A `strftime` format, like `time`. `%B` comes from `months`, since numeric dates such as 6/1 are
+    /// ambiguous.
     pub(super) date: &'static str,
     pub(super) months: [&'static str; 12],
-    /// `None` follows the clock of the company's country.
+    /// `None` uses the time format of the business's country.
     pub(super) time: Option<&'static str>,
 }
 
@@ -30,7 +31,7 @@ pub fn language_tags() -> [&'static str; 6] {
 }
 
 impl Language {
-    /// The first of these BCP 47 tags that has texts, or else English.
+    /// The first supported language among these BCP 47 tags, or English.
     pub(super) fn of(locales: [Option<&str>; 2]) -> &'static Self {
         let known = |locale: &str| {
             let tag = locale.split(['-', '_']).next()?;

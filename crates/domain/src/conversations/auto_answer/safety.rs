@@ -9,7 +9,7 @@ use crate::time::Timestamp;
 
 const REPEATED_AFTER: Duration = Duration::from_secs(12 * 3_600);
 
-/// The number that reaches the fire department, and where.
+/// Fire emergency numbers and the countries that use them.
 const EMERGENCY_NUMBERS: [(&str, &str); 10] = [
     ("911", "US CA MX PR AR CR DO EC JO PA PH UY"),
     (
@@ -34,7 +34,7 @@ pub(super) fn emergency_number(country: Country) -> Option<&'static str> {
 }
 
 impl AutoRules {
-    /// The advice for a customer's recent `messages`, unless they got it at `advised_at` already.
+    /// Returns advice if `messages` mention a hazard, unless `advised_at` is within the cooldown.
     pub fn safety_advice(
         &self,
         messages: &[String],

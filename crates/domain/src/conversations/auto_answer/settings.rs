@@ -1,4 +1,4 @@
-//! The switches and the company's own texts, stored as one JSON document.
+//! Auto-reply toggles and custom templates, stored as one JSON document.
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
@@ -25,7 +25,7 @@ pub struct AutoAnswers {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoText {
     pub on: bool,
-    /// By language. One without a text has the standard one, which a new release may improve.
+    /// Custom templates by language. Other languages use the default, which may change between releases.
     #[serde(default)]
     pub texts: BTreeMap<String, String>,
 }
@@ -33,7 +33,7 @@ pub struct AutoText {
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{field} {expected}")]
 pub struct InvalidAutoAnswer {
-    /// The field's path, with `/`.
+    /// The field's slash-separated path.
     pub field: String,
     pub expected: String,
 }
@@ -45,7 +45,7 @@ impl Default for AutoAnswers {
 }
 
 impl AutoAnswers {
-    /// The standard texts, all switched on or all off.
+    /// Default templates, all enabled or all disabled.
     pub fn all(on: bool) -> Self {
         let standard = || AutoText { on, texts: BTreeMap::new() };
         Self {

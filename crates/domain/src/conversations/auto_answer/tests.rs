@@ -5,7 +5,7 @@ use super::*;
 
 const CALL: &str = "If it can't wait, call 020 7946 0000.";
 
-/// Open from 8 to 18, Monday to Friday, but not on Thursday the 5th.
+/// Open 8:00 to 18:00, Monday to Friday, except Thursday the 5th.
 fn rules() -> AutoRules {
     let day = json!([{ "from": "08:00", "to": "18:00" }]);
     let weekly = json!({ "monday": day, "tuesday": day, "wednesday": day, "thursday": day, "friday": day });
@@ -21,7 +21,7 @@ fn rules() -> AutoRules {
     }
 }
 
-/// On Tuesday, 3 February.
+/// On Tuesday, February 3.
 fn at(time: &str) -> Timestamp {
     format!("2026-02-03T{time}Z").parse().unwrap()
 }

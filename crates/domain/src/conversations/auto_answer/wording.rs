@@ -1,4 +1,4 @@
-//! Fills a text's blanks. A sentence with a blank that cannot be filled is left out.
+//! Renders auto-reply templates. Sentences with a placeholder that can't be filled are dropped.
 
 use super::language::Language;
 use super::safety::emergency_number;
@@ -10,14 +10,14 @@ pub(super) const EMERGENCY: &str = "{emergency}";
 pub(super) const PHONE: &str = "{phone}";
 
 impl AutoKind {
-    /// With its blanks.
+    /// Placeholders are left unfilled.
     pub fn standard_text(self, language: &str) -> String {
         Language::of([Some(language), None]).standard(self)
     }
 }
 
 impl AutoRules {
-    /// What a customer would read now, if all goes well. Empty if no sentence is left.
+    /// The text a customer would see now, assuming the team was notified. Empty if every sentence is dropped.
     pub fn preview(&self, kind: AutoKind, language: &str, now: Timestamp) -> String {
         let facts = AutoFacts {
             is_alerted: true,
@@ -28,17 +28,17 @@ impl AutoRules {
         self.text(kind, &facts, now).unwrap_or_default()
     }
 
-    /// The standard text stands in for an own one of which no sentence is left. `None` if none is left of that either.
+    /// Falls back to the default template if the custom one renders empty. `None` if both do.
     pub(super) fn text(&self, kind: AutoKind, facts: &AutoFacts, now: Timestamp) -> Option<String> {
         let language = Language::of([facts.locale.as_deref(), self.site.widget.locale.as_deref()]);
         let own = self.answers.of(kind).texts.get(language.tag);
         let opens = self.opens_at(now).and_then(|at| self.when(at, language, now));
-        // Among Arabic words, the groups of a number would otherwise stand in reverse order.
+        // Isolate the number, or its digit groups would be reversed in right-to-left text.
         let phone = self.site.emergency_phone.as_ref().map(|phone| {
             if language.tag == "ar" { format!("\u{2066}{phone}\u{2069}") } else { phone.clone() }
         });
 
-        // The first sentence of `urgent` says that somebody is being told.
+        // The first sentence of `urgent` claims that the team is being notified.
         let untrue = usize::from(kind == AutoKind::Urgent && !facts.is_alerted);
         let emergency = emergency_number(self.settings.country.unwrap_or(self.default_country));
         let filled = |text: &str| {
@@ -58,7 +58,7 @@ impl AutoRules {
         own.and_then(|text| filled(text)).or_else(|| filled(&standard))
     }
 
-    /// "tomorrow at 08:00", by the company's clock.
+    /// For example, "tomorrow at 08:00", in the business's time zone.
     fn when(&self, at: Timestamp, language: &Language, now: Timestamp) -> Option<String> {
         let instant = jiff::Timestamp::from_microsecond(at.as_micros()).ok()?;
         let local = instant.to_zoned_datetime(self.settings.local_time_zone());
@@ -86,7 +86,7 @@ fn fill(sentence: &str, blank: &str, value: Option<&str>) -> Option<String> {
     if sentence.contains(blank) { Some(sentence.replace(blank, value?)) } else { Some(sentence.to_owned()) }
 }
 
-/// Each with the white space behind it. A line's end ends a sentence too.
+/// Splits into sentences, keeping trailing whitespace. A newline also ends a sentence.
 fn sentences(text: &str) -> Vec<&str> {
     let mut sentences = Vec::new();
     let mut start = 0;

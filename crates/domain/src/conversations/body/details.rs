@@ -16,7 +16,7 @@ pub const PAGE_URL_MAX_BYTES: usize = 2_048;
 /// The length that RFC 5646 §4.4.1 asks implementations to allow for.
 pub const LOCALE_MAX_BYTES: usize = 35;
 
-/// Only values supplied by a program are rejected, never typed input: see [`CustomerName::new`].
+/// Only machine-supplied values are rejected, never typed input; see [`CustomerName::new`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DetailError {
     #[error("the page must be an HTTP or HTTPS URL of up to 2,048 characters")]
@@ -30,7 +30,7 @@ pub enum DetailError {
 #[serde(transparent)]
 pub struct CustomerName(String);
 
-/// Free text for people to read; not necessarily a valid mail address.
+/// Free text for display; not necessarily a valid email address.
 #[derive(Clone, PartialEq, Eq, Serialize)]
 #[serde(transparent)]
 pub struct ContactEmail(String);
@@ -54,8 +54,9 @@ pub struct PageUrl(String);
 pub struct Locale(String);
 
 impl CustomerName {
-    /// Cleans the input instead of rejecting it, so that a detail never holds up a customer in an emergency:
-    /// collapses white space and control characters, drops invisible marks, truncates. `None` if nothing is left.
+    /// Cleans the input instead of rejecting it, so validation never blocks a customer in an emergency.
+    /// Collapses whitespace and control characters, drops invisible marks, and truncates. `None` if nothing
+    /// is left.
     pub fn new(typed: &str) -> Option<Self> {
         line(typed, NAME_MAX_CHARS).map(Self)
     }
@@ -139,7 +140,7 @@ impl Locale {
         Ok(Self(canonical))
     }
 
-    /// The language alone, such as `pt` of `pt-BR`.
+    /// The primary subtag, such as `pt` in `pt-BR`.
     pub fn language(&self) -> &str {
         self.0.split('-').next().unwrap_or(&self.0)
     }

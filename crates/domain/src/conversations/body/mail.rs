@@ -4,7 +4,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 const ESCAPED: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'@').remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'+');
 
-/// The first mail address in a text such as `Ada <ada@example.com> (work)`.
+/// The first email address in text such as `Ada <ada@example.com> (work)`.
 pub fn mail_address(text: &str) -> Option<&str> {
     text.split(|c: char| c.is_whitespace() || "/,;:<>()[]\"".contains(c))
         .map(|word| word.trim_matches(['.', '\'']))
@@ -16,7 +16,7 @@ pub fn mailto_uri(text: &str) -> Option<String> {
     mail_address(text).map(|address| format!("mailto:{}", utf8_percent_encode(address, ESCAPED)))
 }
 
-/// The first address in the text, in a form every mail server accepts: lower-case ASCII, with a dotted domain.
+/// The first address in the text, in a form every email server accepts: lowercase ASCII with a dotted domain.
 pub fn mailable(text: &str) -> Option<String> {
     let text = text.replace(crate::text::typed::is_invisible, "");
     let (name, host) = mail_address(&text)?.split_once('@')?;
@@ -32,7 +32,7 @@ pub fn mailable(text: &str) -> Option<String> {
         .then(|| format!("{}@{host}", name.to_ascii_lowercase()))
 }
 
-/// Whether two [`mailable`] addresses reach the same mailbox. Plus-tags don't count, and neither do dots at Gmail.
+/// Whether two normalized addresses reach the same mailbox. Ignores plus tags, and dots at Gmail.
 pub fn is_same_mailbox(one: &str, other: &str) -> bool {
     fn folded(address: &str) -> Option<(String, &str)> {
         let (name, host) = address.split_once('@')?;

@@ -1,4 +1,5 @@
-//! A file's address is its key: `/files/KEY/SIZE-UNTIL-SIGNATURE`. It is made whenever a message is read, and is never stored.
+//! Signed file URLs: `/files/KEY/SIZE-UNTIL-SIGNATURE`. Generated whenever a message is read, and never
+//! stored.
 
 use std::sync::Arc;
 
@@ -71,7 +72,7 @@ pub enum FileState {
 
 #[derive(Clone)]
 pub struct FileAddresses {
-    /// The chat's public address, without a slash at its end.
+    /// The public URL of chat-api, without a trailing slash.
     pub chat_url: Arc<str>,
     pub clock: Arc<dyn Clock>,
 }
@@ -105,7 +106,7 @@ impl FileAddresses {
         }
     }
 
-    /// The same for a whole hour, so that browsers can keep the file.
+    /// Stable for an hour, so browsers can cache the file.
     fn of(&self, file: &StoredFile, size: Size) -> String {
         let until = (self.clock.now().as_unix_millis() / 1_000 / HOUR_S + 2) * HOUR_S;
         format!("{}/files/{}/{size}-{until}-{}", self.chat_url, file.key, signature(file, size, until))
@@ -118,12 +119,12 @@ pub enum GrantError {
     Expired,
 }
 
-/// The last part of an address.
+/// The last path segment of a signed URL.
 #[derive(Clone, Copy, Debug)]
 pub struct Grant<'a>(pub &'a str);
 
 impl Grant<'_> {
-    /// The size that it opens.
+    /// Returns the variant this grant allows access to.
     pub fn check(self, file: &StoredFile, now: Timestamp) -> Result<Size, GrantError> {
         let signed = || {
             let mut parts = self.0.splitn(3, '-');

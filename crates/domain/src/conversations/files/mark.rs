@@ -1,9 +1,10 @@
-//! How files are told of where only words fit: `(photo) Water under the sink`. The mark comes first, so that it is not cut off.
+//! Describes attachments in text-only channels: `(photo) Water under the sink`. The label comes first so it
+//! survives truncation.
 
 use super::{Attachment, Attachments, FileKind};
 
 impl Attachments {
-    /// For the company.
+    /// For staff, in English.
     pub fn marked(&self, words: &str) -> String {
         self.marked_in("en", words)
     }

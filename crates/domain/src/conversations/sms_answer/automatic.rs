@@ -10,7 +10,7 @@ use crate::notices::wording::as_sent;
 use crate::sms::LEFT_TO_RIGHT;
 use crate::text::simplify::simplify;
 
-/// Characters of the company's name that identify a quote of one of our texts.
+/// How many characters of the business name identify a quote of one of our texts.
 const TELLING_CHARS: usize = 12;
 /// iPhone auto-replies for Driving Focus and Do Not Disturb; no person writes these.
 const CERTAIN: [&str; 3] = [
@@ -18,7 +18,7 @@ const CERTAIN: [&str; 3] = [
     "with Do Not Disturb While Driving turned on",
     "I'm not receiving notifications. If this is urgent",
 ];
-/// Most words that a phone adds around the quote in a reaction.
+/// Maximum words a phone adds around the quote in a reaction.
 const REACTION_WORDS_MAX: usize = 5;
 
 /// Typical auto-replies. People may write these too, so the sender is asked.
@@ -48,8 +48,8 @@ const OF_STRANGERS: &[&str] = &[
 /// Auto-replies arrive within this time of our text.
 const AT_ONCE: Duration = Duration::from_secs(20);
 
-/// Whether a customer's phone generated this reply; `after` is the time since our text. False when in doubt: a
-/// needless notice costs less than a missed one. A negative reaction needs an answer, so it is false too.
+/// Whether a customer's phone generated this reply, `elapsed` after our text. False when in doubt, since an
+/// extra notice is better than a missed one. Also false for negative reactions, which need a reply.
 pub fn is_automatic(words: &str, settings: &NotificationSettings, after: Duration) -> bool {
     if let Some(reaction) = reactions::parse(words) {
         return reaction == Reaction::Neutral;
@@ -98,12 +98,12 @@ fn says(words: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| words.contains(&simplify(phrase)))
 }
 
-/// In every language, a reaction contains one of our texts in quotation marks. Our texts begin with the
-/// company's name and a colon; without a name they at least contain a link.
+/// In every language, a reaction quotes one of our texts. Those start with the business name and a colon or,
+/// without a name, at least contain a link.
 fn quotes_our_text(words: &str, company: &str) -> bool {
     let companies = as_sent(company).map(|name| name.chars().take(TELLING_CHARS).collect::<String>());
     let telling = if companies[0].is_empty() { "://" } else { ": " };
-    // Single-segment texts omit a company name that cannot be transliterated.
+    // Single-segment texts omit a business name that can't be transliterated.
     let has_link = |quoted: &str| quoted.contains("://") && quoted.contains("/r/");
     words.match_indices(QUOTES).any(|(at, mark)| {
         let quoted = words[at + mark.len()..].trim_start_matches([' ', LEFT_TO_RIGHT]);

@@ -1,9 +1,9 @@
-//! How people choose a customer: by a number, or with "yes" if there is only one.
+//! Parses the sender's choice of customer: a number, or "yes" if there is only one option.
 
 use crate::ids::ConversationId;
 use crate::text::simplify::simplify;
 
-/// Most customers numbered at a time: a larger number may be a price.
+/// The highest option number. Anything larger could be a price.
 const NUMBERS_MAX: usize = 9;
 /// Characters that may surround a number; the last two form a keycap emoji.
 const AROUND: [char; 9] = [' ', '.', ')', '(', '#', '!', '"', '\u{fe0f}', '\u{20e3}'];
@@ -23,7 +23,7 @@ pub(super) fn is_nobody(words: &str) -> bool {
     NOBODY.contains(&simplified.trim())
 }
 
-/// First words of a reply that points at a customer.
+/// Words that typically start a description of a customer.
 #[rustfmt::skip]
 const POINTING: &[&str] = &[
     "the", "both", "all", "first", "second", "last", "other", "el", "la", "los", "ambos", "le", "les", "celui", "celle", "der",
@@ -31,7 +31,7 @@ const POINTING: &[&str] = &[
 ];
 const POINTING_WORDS_MAX: usize = 5;
 
-/// Whether a text answers "to whom?" rather than a customer: "the tiles guy", "Ben I think".
+/// Whether the text answers "who's it for?" instead of replying to a customer: "the tile guy", "Ben I think".
 pub(super) fn points_at_somebody(words: &str, has_name: bool) -> bool {
     let simplified = simplify(words);
     let points =
@@ -41,7 +41,7 @@ pub(super) fn points_at_somebody(words: &str, has_name: bool) -> bool {
         && !simplified.contains(char::is_numeric)
 }
 
-/// A lone zero withdraws the held replies.
+/// A lone zero discards the held replies.
 pub(super) fn is_zero(words: &str) -> bool {
     simplify(words).trim() == NOBODY[0]
 }
@@ -80,7 +80,7 @@ fn digit(c: char) -> Option<usize> {
     Some(c as usize - zero as usize).filter(|number| *number > 0)
 }
 
-/// Numbers the customers in `to`. Existing numbers are kept; when they run out, one outside `to` is reused.
+/// Numbers `chats`, keeping existing numbers. When numbers run out, reuses one from a chat that isn't listed.
 pub(super) fn give(mut offered: Vec<ConversationId>, to: &[ConversationId]) -> Vec<ConversationId> {
     for id in to {
         if offered.contains(id) {

@@ -1,5 +1,5 @@
-//! The forwarding rule: a staff text goes to a customer without a question only if our last text to that person,
-//! and everything since on any channel, was about exactly that customer.
+//! The forwarding rule: a staff text is forwarded without confirmation only if our last text to the sender,
+//! and everything since on any channel, was about that one customer.
 
 use super::Choice;
 use crate::ids::ConversationId;
@@ -42,7 +42,7 @@ impl Context {
         let has_open_question = choice.is_some_and(|choice| {
             choice.chosen.is_none() && !choice.offered.is_empty() && Some(choice.at) >= notified_at
         });
-        // Our own "Was that for Ann?" must not make Ann the topic.
+        // Our own "Send to Ann?" must not make Ann the topic.
         let since =
             if has_open_question { notified_at } else { notified_at.max(latest(ActivityKind::Receipt)) };
         let topics =

@@ -1,16 +1,16 @@
-//! How customers are labelled in a question.
+//! Labels for customers in the "who's it for?" question.
 
 use crate::conversations::body::single_line;
 use crate::text::simplify::simplify;
 
 /// Short enough for six customers to fit into a text.
 const NAME_CHARS: usize = 14;
-/// Characters shown of quoted words, and of a name next to them.
+/// Maximum length of a message excerpt, and of a name shown with it.
 const BESIDE_CHARS: usize = 10;
-/// Characters shown of quoted words when only one customer is listed.
+/// Maximum excerpt length when only one customer is listed.
 const ALONE_CHARS: usize = 40;
 
-/// A customer's name, or their last words if they gave none; both if `needs_words` marks the name as ambiguous.
+/// The customer's name, or an excerpt of their last message if they have none. Both if `is_ambiguous`.
 pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) -> String {
     let first = |text, chars| single_line(text).take(chars).collect::<String>();
     let words = last_words.map(|words| format!("\"{}\"", first(words, BESIDE_CHARS).trim_end()));
@@ -21,13 +21,13 @@ pub fn label(name: Option<&str>, last_words: Option<&str>, needs_words: bool) ->
     }
 }
 
-/// Labels a single customer by their words.
+/// Labels a single customer with an excerpt of their message.
 pub fn quoted(words: &str) -> String {
     let words: String = single_line(words.trim_end_matches('.')).take(ALONE_CHARS).collect();
     format!("\"{}\"", words.trim_end())
 }
 
-/// Bytes of the common prefix, in whole words; 0 if the prefix is all of one of the texts.
+/// Byte length of the common whole-word prefix; 0 if it covers one of the texts entirely.
 pub fn same_beginning(all: &[&str]) -> usize {
     let Some((first, others)) = all.split_first() else { return 0 };
     let ends = first.match_indices(char::is_whitespace).map(|(at, space)| at + space.len());

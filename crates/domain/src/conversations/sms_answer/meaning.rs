@@ -1,4 +1,4 @@
-//! Works out which customer a reply can be meant for.
+//! Routes a staff SMS reply to a customer, or decides to ask the sender.
 
 mod number;
 
@@ -9,30 +9,31 @@ use super::{Choice, Context, KnownChat, Meaning, Question, Said, Thread, automat
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
-/// How long replies are held, numbers stay assigned, and an announced customer who waits remains a candidate.
+/// How long replies are held, option numbers stay assigned, and a waiting customer remains a candidate after
+/// a notice.
 const IN_MIND: Duration = Duration::from_secs(2 * 3_600);
-/// How long an announced or answered customer is a candidate even if not waiting, and a question stays fresh.
+/// How long any chat remains a candidate after a notice or reply, and how long a question counts as recent.
 const JUST_NOW: Duration = Duration::from_secs(15 * 60);
 /// A reply this soon after a question was written before the question was read, and is held with the rest.
 const UNREAD: Duration = Duration::from_secs(10);
 /// Without a more recent candidate, a conversation remains one for as long as its link is valid.
 const REMEMBERED: Duration = Duration::from_secs(48 * 3_600);
-/// Most conversations that a question lists; the latest come first.
+/// Maximum chats listed in a question, most recent first.
 const CHOICES_MAX: usize = 6;
 /// Human reading time for a text, and typing speed after that. A faster reply is assumed to be automatic.
 const READING: Duration = Duration::from_secs(4);
 const LETTERS_PER_SECOND: u64 = 5;
 
-/// A phone's notices and questions at the time it sends a reply.
+/// A staff phone's state at the moment its reply arrives.
 #[derive(Clone, Copy, Debug)]
 pub struct Phone<'a> {
-    /// The conversations that the links in its texts open.
+    /// The chats linked from texts sent to this phone.
     pub known: &'a [KnownChat],
-    /// Its conversations in any SMS thread, whether or not they can be answered from this one.
+    /// The sender's chats in every SMS thread, including those that can't be replied to from this one.
     pub others: &'a [KnownChat],
-    /// `None` for a text to a chat's own number.
+    /// `None` for a text to a per-chat number.
     pub context: Option<&'a Context>,
-    /// The latest question that it was asked.
+    /// The latest question sent to this phone.
     pub choice: Option<&'a Choice>,
     /// Earlier replies that are held until a customer is chosen.
     pub waiting: &'a [&'a str],
@@ -60,8 +61,8 @@ impl Phone<'_> {
         }
     }
 
-    /// Whether a held reply stays held or goes to the chosen customer. It is dropped if it predates that customer,
-    /// names another one, or may be automatic while a person's reply is held too.
+    /// Whether to keep (or forward) a held reply. It's discarded if it predates the chosen chat, names
+    /// another customer, or looks automatic while a human-written reply is also held.
     pub fn keeps(&self, written_at: Timestamp, words: &str, meaning: &Meaning<'_>) -> bool {
         let age = self.now.since(written_at);
         match meaning {
@@ -89,7 +90,7 @@ impl Phone<'_> {
         }
     }
 
-    /// Whether the words may be automatic, or are a question to a colleague.
+    /// Whether the text may be automatic, or a question for a teammate.
     fn is_doubtful(&self, words: &str) -> bool {
         automatic::is_likely(words) || self.colleagues.iter().any(|name| names::is_asked(words, name))
     }
@@ -148,14 +149,15 @@ impl Phone<'_> {
         })
     }
 
-    /// The customer chosen by a leading number, and the rest of the words.
+    /// The chat selected by a leading number, and the remaining text.
     fn chosen_first<'w>(&self, asked: &Choice, words: &'w str) -> Option<(ConversationId, &'w str)> {
         let (number, rest) = choices::first(words)?;
         let chosen = asked.offered.get(number - 1).filter(|id| self.chat(**id).is_some())?;
         Some((*chosen, rest))
     }
 
-    /// Whether the words name a customer other than `chosen`, or start with another's number: "2: yes".
+    /// Whether the text names a customer other than `chosen`, or starts with another option's number: "2:
+    /// yes".
     fn is_for_another(&self, words: &str, chosen: ConversationId) -> bool {
         // A single held reply follows the choice, unless it addresses someone else: "Anna, a tap is 80".
         let spoken_to =
@@ -166,12 +168,12 @@ impl Phone<'_> {
         (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
     }
 
-    /// Routes the words if there is exactly one candidate, and otherwise asks.
+    /// Forwards the text if there is exactly one candidate, and otherwise asks.
     fn of_words<'w>(&self, words: &'w str) -> Meaning<'w> {
         let meant = self.meant();
         let one = match meant[..] {
             [one] => Some(one),
-            // A "not reached" notice is not a reply from the customer, so it does not close a question.
+            // A "not delivered" notice isn't a customer reply, so it doesn't close the question.
             _ => self.in_conversation().filter(|chat| chat.waits || self.open_question(JUST_NOW).is_none()),
         };
         let is_automatic = self.is_doubtful(words)
@@ -264,7 +266,7 @@ impl Phone<'_> {
         Question { words, shown, offered, wants_number_alone: false }
     }
 
-    /// The candidates for a reply. A conversation that is over counts only if it is the latest.
+    /// An inactive chat is a candidate only if it's the most recent.
     fn meant(&self) -> Vec<&KnownChat> {
         let mut meant = self.meant_among(&[Thread::Shared, Thread::Own, Thread::Both]);
         for chat in self.meant_among(&[Thread::Shared]) {
@@ -275,7 +277,7 @@ impl Phone<'_> {
         meant
     }
 
-    /// The known chats in the [`Context`].
+    /// The sender's chats that appear in the reply context.
     fn topics(&self) -> impl Iterator<Item = ConversationId> {
         self.context
             .into_iter()
@@ -314,7 +316,8 @@ impl Phone<'_> {
         latest
     }
 
-    /// The conversation whose customer's reply to this phone's last answer is the latest text, if no other waits.
+    /// The chat in a back-and-forth: this phone replied to it last, its customer wrote back, and no one else
+    /// is waiting.
     fn in_conversation(&self) -> Option<&KnownChat> {
         let latest =
             self.here().max_by_key(|chat| chat.told_at).filter(|chat| chat.thread != Thread::Both)?;
@@ -324,7 +327,7 @@ impl Phone<'_> {
         (is_answer && had_last_words && !others().any(|chat| self.waits(chat))).then_some(latest)
     }
 
-    /// Customers whom the words address, or who are mentioned in them and were announced recently.
+    /// Chats whose customer the text addresses, or mentions after a recent notice.
     fn named_in(&self, words: &str) -> Vec<ConversationId> {
         let is_named = |chat: &&KnownChat| {
             let is_in_mind = self.now.since(chat.told_at) < IN_MIND;
@@ -335,7 +338,7 @@ impl Phone<'_> {
         self.known.iter().filter(is_named).map(|chat| chat.id).collect()
     }
 
-    /// Ignores a choice dated in the future by a wrong clock, which would stay valid for too long.
+    /// Ignores a future-dated choice (from a bad clock), which would stay valid too long.
     fn choice(&self) -> Option<&Choice> {
         self.choice.filter(|choice| !choice.at.is_ahead_of(self.now))
     }
@@ -358,7 +361,7 @@ impl Phone<'_> {
         self.choice().filter(is_open).filter(|choice| self.now.since(choice.at) < age_max)
     }
 
-    /// Whether "nobody to answer" was sent recently, with no notice since.
+    /// Whether "no recent chat" was sent recently, with no notice since.
     fn was_told_of_nobody(&self) -> bool {
         self.choice().is_some_and(|choice| {
             choice.offered.is_empty()
@@ -367,7 +370,7 @@ impl Phone<'_> {
         })
     }
 
-    /// Whether this phone has just chosen the conversation: a person is there, and may have been typing already.
+    /// A recent choice shows that a person is present and may already have been typing.
     fn has_just_chosen(&self, id: ConversationId) -> bool {
         self.choice().is_some_and(|choice| choice.chosen == Some(id) && self.now.since(choice.at) < JUST_NOW)
     }

@@ -45,7 +45,7 @@ pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
         && as_sent(name).iter().any(|name| simplify(name).split_whitespace().next() == first)
 }
 
-/// Whether words are a question to somebody of this name: "Leo, can you take this one?"
+/// Whether the text is a question addressed to `name`: "Leo, can you take this one?"
 pub(super) fn is_asked(words: &str, name: &str) -> bool {
     let (words_folded, name) = (simplify(words), simplify(name));
     let first = words_folded.split_whitespace().next().unwrap_or_default();
@@ -53,7 +53,7 @@ pub(super) fn is_asked(words: &str, name: &str) -> bool {
     is_called && !WORDS.contains(&first) && words.contains(['?', '؟'])
 }
 
-/// Whether a part of a name is among the words.
+/// Whether the text contains any part of `name`.
 pub(super) fn is_in(words: &str, name: &str) -> bool {
     let words = simplify(words);
     as_sent(name).iter().any(|name| {
@@ -63,7 +63,7 @@ pub(super) fn is_in(words: &str, name: &str) -> bool {
     })
 }
 
-/// Whether words begin with a first name and a colon, one typo allowed: "Ana: at ten" for Anna.
+/// Whether the text starts with the first name and a colon, allowing one typo: "Ana: at ten" for Anna.
 pub(super) fn may_be_addressed(words: &str, name: &str) -> bool {
     let (Some((typed, _)), Some(first)) = (words.split_once([':', '：']), name.split_whitespace().next())
     else {

@@ -13,7 +13,7 @@ const NOUNS: [&str; 8] = [
     "a question mark",
     "a sticker",
 ];
-/// These take the place of the quote in a reaction to an attachment.
+/// These replace the quote in a reaction to an attachment.
 const ATTACHMENTS: [&str; 8] = [
     "an image",
     "a photo",

@@ -6,7 +6,7 @@ use crate::time::{Clock as _, ManualClock};
 const MINUTE: Duration = Duration::from_secs(60);
 const COMPANY: &str = "Acme Plumbing";
 
-/// A recipient's phone: its notices, its questions and a clock.
+/// Simulates a staff phone's notices and questions on a manual clock.
 struct Road {
     clock: ManualClock,
     known: Vec<KnownChat>,
@@ -27,7 +27,7 @@ impl Road {
         }
     }
 
-    /// A customer writes, and a minute passes.
+    /// Notifies the phone of a new chat, then advances one minute.
     fn told_of(&mut self, name: &str) -> ConversationId {
         let (id, now) = (ConversationId::mint(&self.clock), self.clock.now());
         let name = (!name.is_empty()).then(|| name.to_owned());
@@ -58,7 +58,7 @@ impl Road {
         self.known.iter_mut().find(|chat| chat.id == id).unwrap()
     }
 
-    /// The phone's words reach a customer, and a minute passes.
+    /// Records a reply from the phone, then advances one minute.
     fn answered(&mut self, id: ConversationId) {
         let now = self.clock.now();
         let chat = self.chat(id);
@@ -66,7 +66,7 @@ impl Road {
         self.clock.advance(MINUTE);
     }
 
-    /// A customer writes again, and a minute passes.
+    /// Notifies the phone of a follow-up message, then advances one minute.
     fn told_again(&mut self, id: ConversationId) {
         let now = self.clock.now();
         let chat = self.chat(id);
@@ -132,7 +132,11 @@ fn what_phones_write_by_themselves_is_nothing() {
         assert_eq!(read(words, COMPANY), Said::Words(words));
         assert_eq!(read(words, ""), Said::Words(words));
     }
-    assert_eq!(read("„Zolw: New chat from Maria“ gefällt mir", "Żółw"), Said::Nothing, "as it was sent");
+    assert_eq!(
+        read("„Zolw: New chat from Maria“ gefällt mir", "Żółw"),
+        Said::Nothing,
+        "transliterated business name"
+    );
     assert_eq!(read("👍 to “\u{200e}שרברב\u{200e}: New chat from Ben…”", "שרברב"), Said::Nothing);
     let cheap = "👍 to “New chat in Hebrew https://chat.acme.example/r/AbC”";
     assert_eq!(read(cheap, "שרברב"), Said::Nothing);
@@ -140,7 +144,7 @@ fn what_phones_write_by_themselves_is_nothing() {
         assert_eq!(read(&format!("👍 to “{ours}…”"), "Сантехник Иван"), Said::Nothing, "{ours}");
     }
     assert_eq!(read("„New chat https://chat.acme.example/r/AbC“ gefällt mir", ""), Said::Nothing);
-    assert_eq!(read("Loved “On my way”", "Acme"), Said::Nothing, "their own words");
+    assert_eq!(read("Loved “On my way”", "Acme"), Said::Nothing, "reaction to the sender's own text");
 }
 
 #[test]
@@ -172,13 +176,13 @@ fn a_name_alone_chooses_and_reaches_no_customer() {
     ] {
         assert_eq!(road.writes(words), Meaning::Chosen(customer), "{words}");
     }
-    assert_eq!(road.offers("Hannah")[..2], [(1, lee), (2, hannah)], "both, before all others");
+    assert_eq!(road.offers("Hannah")[..2], [(1, lee), (2, hannah)], "both matches are listed first");
     for words in ["Jo", "to", "?", "Yes"] {
         assert!(matches!(road.writes(words), Meaning::Ask(Question { words: Some(_), .. })), "{words}");
     }
     road.asked(&[lee]);
     road.chose(lee);
-    assert_eq!(road.writes("José"), Meaning::Chosen(jose), "another one");
+    assert_eq!(road.writes("José"), Meaning::Chosen(jose), "a different chat can be selected");
 }
 
 #[test]
@@ -187,14 +191,16 @@ fn words_behind_a_name_and_a_colon_are_for_that_customer() {
     let confirmed = |words| Meaning::For { chat: ada, words, is_named: true, is_confirmed: true };
     assert_eq!(road.writes("Ada: text me the photo"), confirmed("text me the photo"));
     assert_eq!(road.writes("to ada：at 10:30"), confirmed("at 10:30"));
-    assert!(road.phone().keeps(road.clock.now(), "", &confirmed("at 10:30")), "others are still asked about");
-    assert_eq!(road.offers("Price: 80"), [(1, ben), (2, ada)], "not every colon ends a name");
+    assert!(road.phone().keeps(road.clock.now(), "", &confirmed("at 10:30")), "other replies stay held");
+    assert_eq!(road.offers("Price: 80"), [(1, ben), (2, ada)], "text before a colon isn't always a name");
     let namesake = road.told_of("Ada Jones");
-    let Meaning::Ask(question) = road.writes("Ada: yes, at noon") else { panic!("two have the name") };
-    assert_eq!(question.words, Some("yes, at noon"), "whoever is chosen does not read the name");
+    let Meaning::Ask(question) = road.writes("Ada: yes, at noon") else {
+        panic!("expected a question for an ambiguous name")
+    };
+    assert_eq!(question.words, Some("yes, at noon"), "the name prefix is stripped");
     assert_eq!(question.offered[..2], [namesake, ada]);
     road.waiting = vec!["On my way"];
-    assert_eq!(road.writes("Ben: on my way!"), Meaning::Chosen(ben), "once, and not twice");
+    assert_eq!(road.writes("Ben: on my way!"), Meaning::Chosen(ben), "held text isn't sent twice");
 }
 
 #[test]
@@ -202,13 +208,13 @@ fn words_are_for_the_one_customer_who_was_told_of() {
     let (road, [ada]) = Road::of(["Ada"]);
     assert_eq!(road.writes("On my way"), words_for(ada, "On my way"));
     assert_eq!(road.writes("1"), Meaning::Take(ada));
-    assert_eq!(road.writes("2"), words_for(ada, "2"), "an answer");
+    assert_eq!(road.writes("2"), words_for(ada, "2"), "treated as a reply");
     assert_eq!(road.phone().meaning(Said::Attachment), Meaning::Attachment);
     road.clock.advance(24 * 60 * MINUTE);
-    assert_eq!(road.writes("On my way"), words_for(ada, "On my way"), "there was no other");
+    assert_eq!(road.writes("On my way"), words_for(ada, "On my way"), "still the only chat");
     road.clock.advance(24 * 60 * MINUTE);
     assert_eq!(road.writes("On my way"), Meaning::NoChat);
-    assert_eq!(road.writes("Yes"), Meaning::Nothing, "texts may come again");
+    assert_eq!(road.writes("Yes"), Meaning::Nothing, "treated as an opt-in keyword");
 }
 
 #[test]
@@ -223,7 +229,11 @@ fn whoever_was_answered_is_meant_for_a_while_only() {
     );
     road.answered(ben);
     road.clock.advance(15 * MINUTE);
-    assert_eq!(road.offers("Bring the key"), [(1, ben), (2, ada)], "nobody waits, and both are remembered");
+    assert_eq!(
+        road.offers("Bring the key"),
+        [(1, ben), (2, ada)],
+        "with no one waiting, both chats are fallback candidates"
+    );
 }
 
 #[test]
@@ -233,9 +243,9 @@ fn a_conversation_goes_on_without_questions() {
     road.answered(ada);
     road.told_again(ada);
     assert_eq!(road.writes("The one of the cellar"), words_for(ada, "The one of the cellar"));
-    assert_eq!(road.writes("1"), words_for(ada, "1"), "she has asked something");
+    assert_eq!(road.writes("1"), words_for(ada, "1"), "treated as a reply to Ada");
     road.told_again(ben);
-    assert_eq!(road.offers("The one of the cellar"), [(1, ben), (2, ada)], "he waits, too");
+    assert_eq!(road.offers("The one of the cellar"), [(1, ben), (2, ada)], "Ben is also waiting");
 }
 
 #[test]
@@ -246,7 +256,7 @@ fn a_choice_is_for_the_words_that_wait_and_not_for_the_next() {
     assert_eq!(road.writes("2"), Meaning::Chosen(boris));
     road.answered(boris);
     road.chose(boris);
-    assert_eq!(road.offers("Yes, Saturday 8 to 12"), [(1, anna), (2, boris)], "with the same numbers");
+    assert_eq!(road.offers("Yes, Saturday 8 to 12"), [(1, anna), (2, boris)], "option numbers are stable");
 }
 
 #[test]
@@ -254,14 +264,14 @@ fn a_number_is_asked_for_again_once_the_phone_was_told_of_somebody_else() {
     let (mut road, [boris, anna]) = Road::of(["Boris", "Anna"]);
     road.asked(&[anna, boris]);
     road.told_again(anna);
-    assert_eq!(road.writes("2"), Meaning::Chosen(boris), "she has her number");
+    assert_eq!(road.writes("2"), Meaning::Chosen(boris), "Anna was already an option");
     let carl = road.told_of("Carl");
     assert_eq!(road.offers("2"), [(1, anna), (2, boris), (3, carl)]);
     road.asked(&[anna, boris, carl]);
     assert_eq!(road.writes("2"), Meaning::Chosen(boris));
-    assert_eq!(road.offers("4").len(), 3, "there is no such number");
+    assert_eq!(road.offers("4").len(), 3, "4 isn't an option");
     road.known.retain(|chat| chat.id != anna);
-    assert_eq!(road.offers("1"), [(2, boris), (3, carl)], "what was for her is for nobody else");
+    assert_eq!(road.offers("1"), [(2, boris), (3, carl)], "a reply for Anna isn't rerouted");
     road.known.clear();
     assert_eq!(road.writes("1"), Meaning::NoChat);
 }
@@ -283,12 +293,12 @@ fn a_number_with_words_behind_it_is_no_choice_unless_they_wait_already() {
     road.clock.advance(20 * MINUTE);
     assert!(
         road.phone().keeps(road.clock.now().minus(20 * MINUTE), "", &asked),
-        "all that waits goes together"
+        "held replies are kept together"
     );
     road.waiting.push("2 hours");
     road.asked(&[anna, boris]);
-    assert_eq!(road.writes("1 day, perhaps"), Meaning::Wait("1 day, perhaps"), "it was said once");
-    assert_eq!(road.writes("10:30"), Meaning::Wait("10:30"), "a time begins with no number");
+    assert_eq!(road.writes("1 day, perhaps"), Meaning::Wait("1 day, perhaps"), "the question isn't repeated");
+    assert_eq!(road.writes("10:30"), Meaning::Wait("10:30"), "a time isn't a choice");
 }
 
 #[test]
@@ -301,7 +311,7 @@ fn a_whole_name_is_that_name_and_no_longer_one() {
         assert!(is_meant, "{body}: {meaning:?}");
     }
     let (road, [_, _]) = Road::of(["Maria", "Maria Lopez"]);
-    assert_eq!(road.offers("Maria: at nine").len(), 2, "both are called so");
+    assert_eq!(road.offers("Maria: at nine").len(), 2, "both are named Maria");
 }
 
 #[test]
@@ -324,7 +334,7 @@ fn what_names_somebody_else_does_not_go_along() {
     }
     road.waiting = vec!["I'm driving right now"];
     let alone = road.phone().keeps(road.clock.now(), road.waiting[0], &Meaning::Chosen(boris));
-    assert!(alone, "somebody says so who knows");
+    assert!(alone, "the sender confirmed the only held reply");
 }
 
 #[test]
@@ -350,7 +360,7 @@ fn what_a_machine_may_have_written_is_asked_about_once() {
     road.clock.advance(60 * MINUTE);
     road.told_again(boris);
     assert_eq!(road.writes("I'm driving right now"), Meaning::Wait("I'm driving right now"));
-    assert_eq!(road.writes("On my way"), words_for(boris, "On my way"), "somebody is there");
+    assert_eq!(road.writes("On my way"), words_for(boris, "On my way"), "a human reply is forwarded");
 }
 
 #[test]
@@ -362,12 +372,12 @@ fn nobody_reads_and_types_in_no_time() {
     assert_eq!(road.writes("On my way, 20"), words_for(boris, "On my way, 20"));
     road.asked(&[boris]);
     road.waiting = vec!["I will call you back later"];
-    assert_eq!(road.writes("Later"), Meaning::Wait("Later"), "nor a question");
+    assert_eq!(road.writes("Later"), Meaning::Wait("Later"), "also applies right after a question");
     road.choice = None;
     road.chat(boris).answered_at = Some(road.known[0].known_since);
     assert!(
         matches!(road.writes("I will call you back later"), Meaning::For { .. }),
-        "begun before our text"
+        "typing may have started before the notice"
     );
 }
 
@@ -397,7 +407,7 @@ fn whether_words_were_for_the_only_customer_is_answered_by_yes_or_no() {
     }
     road.clock.advance(MINUTE);
     road.told_again(boris);
-    assert_eq!(road.writes("No"), words_for(boris, "No"), "he has asked something since");
+    assert_eq!(road.writes("No"), words_for(boris, "No"), "Boris wrote after the question");
 }
 
 #[test]
@@ -410,7 +420,7 @@ fn words_that_name_somebody_else_are_asked_about() {
     assert_eq!(
         road.offers("Wrong, that was for boris"),
         [(1, boris), (2, anna)],
-        "whoever is named comes first"
+        "the named customer is listed first"
     );
     road.chat(boris).name = Some("Will".to_owned());
     assert!(matches!(road.writes("I will come at noon"), Meaning::For { .. }));
@@ -425,7 +435,7 @@ fn that_nobody_is_there_to_answer_is_not_said_to_a_machine_again_and_again() {
     assert_eq!(road.writes(words), Meaning::Nothing);
     assert_eq!(road.writes("1"), Meaning::Nothing);
     let ada = road.told_of("Ada");
-    assert_eq!(road.writes(words), words_for(ada, words), "somebody has written");
+    assert_eq!(road.writes(words), words_for(ada, words), "a new chat arrived");
     road.known.clear();
     assert_eq!(road.writes(words), Meaning::NoChat);
 }
@@ -436,7 +446,10 @@ fn words_for_a_chat_that_is_over_reach_no_other_customer() {
     road.chat(ada).is_over = true;
     assert_eq!(road.offers("On my way"), [(1, ada), (2, ben)]);
     road.told_again(ben);
-    assert!(matches!(road.writes("On my way"), Meaning::For { chat, .. } if chat == ben), "told of since");
+    assert!(
+        matches!(road.writes("On my way"), Meaning::For { chat, .. } if chat == ben),
+        "Ben's notice is newer"
+    );
     road.known.retain(|chat| chat.id == ada);
     assert_eq!(road.offers("On my way"), [(1, ada)]);
     road.asked(&[ada]);
@@ -444,7 +457,7 @@ fn words_for_a_chat_that_is_over_reach_no_other_customer() {
     assert_eq!(road.writes("20 min"), Meaning::Wait("20 min"));
     road.told_again(ada);
     road.chat(ada).is_over = false;
-    assert_eq!(road.writes("On my way"), words_for(ada, "On my way"), "not unheard");
+    assert_eq!(road.writes("On my way"), words_for(ada, "On my way"), "the reopened chat receives the reply");
 }
 
 #[test]
@@ -460,13 +473,16 @@ fn whoever_has_not_chosen_is_asked_again_after_a_while() {
     road.clock.advance(MINUTE);
     let asked = road.writes("On my way");
     assert!(matches!(asked, Meaning::Ask(_)));
-    assert!(!road.phone().keeps(asked_at, "", &asked), "old words go with no new ones");
+    assert!(!road.phone().keeps(asked_at, "", &asked), "stale replies aren't combined with new ones");
     let chosen = road.writes("2");
     assert_eq!(chosen, Meaning::Chosen(ben));
     assert!(road.phone().keeps(asked_at, "", &chosen));
     road.clock.advance(105 * MINUTE);
-    assert!(!road.phone().keeps(asked_at, "", &chosen), "after two hours it would be news of yesterday");
-    assert!(matches!(road.writes("2"), Meaning::Ask(Question { words: None, .. })), "late, but no answer");
+    assert!(!road.phone().keeps(asked_at, "", &chosen), "held replies expire after two hours");
+    assert!(
+        matches!(road.writes("2"), Meaning::Ask(Question { words: None, .. })),
+        "a late choice isn't treated as a reply"
+    );
 }
 
 #[test]
@@ -503,7 +519,7 @@ fn a_choice_that_a_wrong_clock_has_dated_does_not_hold() {
     road.clock.advance(3 * 24 * 60 * MINUTE);
     road.asked(&[]);
     road.clock.set(road.choice.as_ref().unwrap().at.minus(3 * 24 * 60 * MINUTE));
-    assert_eq!(road.writes("On my way"), Meaning::NoChat, "it is said again");
+    assert_eq!(road.writes("On my way"), Meaning::NoChat, "the response is sent again");
 }
 
 #[test]
@@ -521,7 +537,7 @@ fn customers_are_told_apart_by_what_a_text_shows_of_them() {
 fn whoever_a_text_calls_the_same_is_a_namesake() {
     let (road, _) = Road::of(["María Fernández-Gómez"]);
     let is_called = |name| road.known[0].is_called(name);
-    assert!(is_called("maria fernandez-lopez"), "the rest is cut off");
+    assert!(is_called("maria fernandez-lopez"), "labels are truncated");
     assert!(!is_called("Maria"));
 }
 
@@ -549,11 +565,14 @@ fn what_waits_can_be_dropped() {
         assert_eq!(road.writes(words), Meaning::Refused, "{words}");
         assert!(!road.phone().keeps(road.clock.now(), "I come at five", &Meaning::Refused));
     }
-    assert!(matches!(road.writes("Yes"), Meaning::Ask(Question { words: None, .. })), "which of them?");
+    assert!(
+        matches!(road.writes("Yes"), Meaning::Ask(Question { words: None, .. })),
+        "yes is ambiguous with two options"
+    );
     road.clock.advance(MINUTE);
     road.told_again(ben);
     assert_eq!(road.writes("0"), Meaning::Refused);
-    assert_ne!(road.writes("No"), Meaning::Refused, "he has asked something since");
+    assert_ne!(road.writes("No"), Meaning::Refused, "Ben wrote after the question");
 }
 
 #[test]
@@ -642,7 +661,7 @@ fn an_open_question_outlasts_the_texts_that_come_after_it() {
     road.waiting.push("Is that ok");
     road.told_again(dan);
     road.chat(dan).waits = false;
-    assert_eq!(road.offers("and parking please"), [(1, anna), (2, dan)], "after \"not reached\"");
+    assert_eq!(road.offers("and parking please"), [(1, anna), (2, dan)], "after an undelivered notice");
 
     road.chat(anna).thread = Thread::Elsewhere;
     let carl = road.told_of("Carl");

@@ -9,8 +9,8 @@ pub(super) fn common_part(word: &str) -> Option<&'static str> {
     }
 }
 
-/// The three-letter root of a stem that follows one of the commonest patterns: "comes down", "coming down" and
-/// "came down" share one.
+/// The three-letter root of a stem that follows a common pattern, so "comes down", "coming down", and "came
+/// down" all match.
 pub(super) fn root(stem: String) -> String {
     let letters: Vec<char> = stem.chars().collect();
     match letters[..] {

@@ -1,7 +1,8 @@
-//! Ignores phrases about another time, or in a mere question: "the flood last year", "what does a flood cost?"
+//! Suppresses keyword matches about another time or in a general question: "the flood last year", "what does
+//! a flood cost?"
 //!
-//! In doubt a message is urgent: a false alarm is better than a missed emergency. So apart from [`can_wait`], only
-//! nearby words in the same clause cancel a match, and never if they refer to the present.
+//! When in doubt, a message is urgent: a false alarm is better than a missed emergency. So apart from
+//! [`can_wait`], only nearby words in the same clause cancel a match, and never if they refer to the present.
 
 use std::sync::LazyLock;
 
@@ -11,9 +12,9 @@ use super::language::without_digraphs;
 use super::situations::ROUTINE;
 use crate::text::simplify::simplify;
 
-/// Words before a phrase that are searched for another time: "last week I smelled gas".
+/// How many words before a phrase to search for time cues: "last week I smelled gas".
 const BEFORE_MAX: usize = 4;
-/// Words on either side that are searched for all other cues: "the flood in our cellar last year".
+/// How many words on either side to search for all other cues: "the flood in our basement last year".
 const AROUND_MAX: usize = 10;
 
 /// Words that start a new clause: cues do not carry across them.
@@ -22,7 +23,7 @@ const CONJUNCTIONS: &[&str] = &[
     "and", "but", "because", "y", "pero", "porque", "et", "mais", "car", "und", "aber", "weil", "e", "mas", "بس", "لكن",
 ];
 
-/// Cues for the past, the future, hypotheticals and minor faults.
+/// Cues for the past, the future, hypotheticals, and minor problems.
 #[rustfmt::skip]
 const OTHER_TIMES: &[&str] = &[
     "last year", "last month", "last week", "last winter", "last spring", "last summer", "last autumn", "last time",
@@ -171,7 +172,7 @@ fn signs(words: &[&str]) -> AhoCorasick {
         .expect("a few hundred short patterns are far below the automaton's limits")
 }
 
-/// Whether the phrase at `place` is not about something happening now. Only a one-word phrase can also be
+/// Whether the phrase at `index` isn't about something happening now. Only one-word phrases can also be
 /// dismissed as the topic of a question ("do you sell fire doors?").
 pub(super) fn is_calm(words: &[String], place: usize, is_one_word: bool) -> bool {
     let is_apart = |word: &String| CONJUNCTIONS.contains(&word.as_str());

@@ -1,4 +1,4 @@
-//! The default urgent phrases: what a household-services business would want to be woken for.
+//! Default urgent keywords: home-service emergencies worth waking someone for.
 //!
 //! Tested against the sample messages in `tests/sentences.tsv`.
 
@@ -208,7 +208,7 @@ pub(super) fn by_language() -> BTreeMap<String, Vec<String>> {
     ["ar", "de", "en", "es", "fr", "pt"].map(|language| (language.to_owned(), phrases(language))).into()
 }
 
-/// Parts of the phrases about gas, carbon monoxide and fire, simplified.
+/// Normalized substrings that identify the gas, carbon monoxide, and fire phrases.
 const HAZARDS: &str = "gas gaz propane sulfur monox alarm detect melder egg huevo oeuf eier ovo fire flame smok burn incendi fuego humo quema \
     feu fum brule crame rauch qualm brenn brand fogo arder queima غاز الكربون حريق دخان نار شياط محروق بيض";
 

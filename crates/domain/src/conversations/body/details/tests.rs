@@ -11,7 +11,7 @@ fn names_are_one_line() {
     let said = |name: &str| Some(name.to_owned());
     assert_eq!(name(" Maria\r\n\tGarcía "), said("Maria García"));
     assert_eq!(name("Bob\u{202e}evil\u{2069}"), said("Bobevil"));
-    assert_eq!(name("علی\u{200c}رضا"), said("علی\u{200c}رضا"), "what joins and parts letters stays");
+    assert_eq!(name("علی\u{200c}رضا"), said("علی\u{200c}رضا"), "zero-width joiners and non-joiners are kept");
     assert_eq!(name(" \u{0}\u{200f}\n"), None);
     assert_eq!(name(&"é".repeat(1_000_000)), Some("é".repeat(100)));
 }

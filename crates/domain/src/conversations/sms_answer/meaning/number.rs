@@ -4,7 +4,7 @@ use super::{Choice, IN_MIND, KnownChat, Meaning, Phone, Thread};
 use crate::ids::ConversationId;
 
 impl Phone<'_> {
-    /// `None` if the number cannot be a choice and so is an answer.
+    /// `None` if the digit can't be a choice and should be treated as a reply.
     pub(super) fn chosen_by<'w>(&self, number: usize, words: &'w str) -> Option<Meaning<'w>> {
         let asked = self.choice().filter(|choice| !choice.offered.is_empty());
         let is_open = asked.is_some_and(|asked| asked.chosen.is_none());
@@ -58,7 +58,7 @@ impl Phone<'_> {
         latest.told_at > asked.at && !is_choosing && !may_claim
     }
 
-    /// With no text held, nothing can be misrouted. Only a newer emergency could be meant instead.
+    /// With no text held, nothing can be misrouted. Only a newer urgent chat makes the choice ambiguous.
     fn claims_emergency(&self, chosen: ConversationId, asked: &Choice) -> bool {
         let is_rival =
             |chat: &KnownChat| chat.id != chosen && chat.is_new_emergency && chat.told_at > asked.at;
