@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Builds the services as they are released and measures them, on a PostgreSQL and a RabbitMQ of their own.
-# SEED_STACK=folder measures that stack in turn with them; the folder is copied and left as it is. Arguments go to
-# the program that measures (--help lists them).
+# Benchmarks release builds of the services against dedicated PostgreSQL and RabbitMQ servers.
+# SEED_STACK=folder also benchmarks a copy of that stack, in alternating runs. Arguments are passed to the benchmark
+# runner (see --help).
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# What is worth knowing after every change, without servers or a browser.
+# Fast checks to run after every change. Needs no servers or browser.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/parts.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Deskbell with a stand-in for Twilio and a company that has had a busy day: its chats, its people, its texts.
+# Runs Deskbell with the Twilio simulator and a day of sample chats, users, and texts.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -27,11 +27,11 @@ export DATABASE_URL="${DEMO_DATABASE_URL:-sqlite://$data/deskbell.sqlite}"
 export AMQP_URL=memory:
 export ADMIN_EMAIL=owner@brighthomes.example
 export ADMIN_PASSWORD=demo-password
-# The stand-in is no phone network: a day's texts need not take a day.
+# The simulator has no carrier rate limit, so send the sample texts quickly.
 export DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND=50
 
 programs=$PWD/target/debug
-# Away from the settings of this folder.
+# Avoid loading the repository's config files.
 cd "$data"
 TWILIO_SIM_BIND=127.0.0.1:8090 TWILIO_SIM_AUTH_TOKEN=$TWILIO_AUTH_TOKEN \
   TWILIO_SIM_INBOUND_URL=$PUBLIC_NOTIFIER_URL/twilio/inbound "$programs/twilio-sim" &

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Sends chat-api and admin-api what their OpenAPI documents allow and what they do not (Schemathesis): whatever comes,
-# there is no 5xx, and every answer is as the document says. FUZZ_SEED repeats a run, FUZZ_EXAMPLES makes it longer;
-# arguments go to Schemathesis.
+# Fuzzes chat-api and admin-api with valid and invalid requests using Schemathesis. Fails on any 5xx or any response
+# that doesn't match the OpenAPI document. FUZZ_SEED reproduces a run, and FUZZ_EXAMPLES sets its length. Arguments are
+# passed to Schemathesis.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -37,7 +37,7 @@ def is_free(port):
     with socket.socket() as probe:
         return probe.connect_ex(("127.0.0.1", port)) != 0
 
-# Below the range from which outgoing connections get theirs: the server's own to the database would take one now and then.
+# Stay below the ephemeral port range, or the server's database connections could take one of these ports.
 print(*[port for port in random.sample(range(10000, 32000), 50) if is_free(port)][:3])
 PYTHON
 }
@@ -45,14 +45,14 @@ read -r chat_port admin_port notifier_port < <(free_ports)
 chat=http://127.0.0.1:$chat_port
 admin=http://127.0.0.1:$admin_port
 
-# PostgreSQL refuses more than SQLite does, so it is taken where `with-servers` has started one.
+# PostgreSQL is stricter than SQLite, so use it if `with-servers` started one.
 database=sqlite://$data/deskbell.sqlite
 if [ -n "${DESKBELL_TEST_POSTGRES_URL:-}" ]; then
   database=$DESKBELL_TEST_POSTGRES_URL
   env -C "$data" -i PATH="$PATH" DATABASE_URL="$database" "$(realpath "$target/debug/deskbell")" migrate
 fi
 
-# A folder of its own, so that no settings file is read; limits on frequency are lifted, other tests hold them.
+# Run in a separate directory so no config file is loaded. Rate limits are lifted because other tests cover them.
 env -C "$data" -i PATH="$PATH" \
   DATABASE_URL="$database" AMQP_URL=memory: \
   CHAT_API_BIND="127.0.0.1:$chat_port" ADMIN_API_BIND="127.0.0.1:$admin_port" SMS_NOTIFIER_BIND="127.0.0.1:$notifier_port" \
@@ -79,7 +79,7 @@ until curl --silent --fail --output /dev/null "$chat/readyz" && curl --silent --
   sleep 0.2
 done
 
-# The tool keeps its notes in the folder it is started in.
+# Schemathesis writes its state to the working directory.
 fuzz() {
   env -C "$data" HYPOTHESIS_STORAGE_DIRECTORY="$data/hypothesis" "$(realpath "$tool")" run \
     --seed "$seed" --max-examples "$examples" --phases examples,coverage,fuzzing --no-color --warnings off \
@@ -87,13 +87,13 @@ fuzz() {
     "$@"
 }
 
-# Log-in as a browser does it, from the panel's own page.
+# Log in the same way the admin panel does.
 cookie=$(curl --silent --show-error --fail --output /dev/null --cookie-jar - "$admin/api/v1/session" \
   --header 'Content-Type: application/json' \
   --data '{"email":"fuzz@example.com","password":"correct-horse-battery"}' | awk '$6 == "deskbell" { print $6 "=" $7 }')
 [ -n "$cookie" ] || { echo "Login didn't return a session cookie." >&2; exit 1; }
 
-# Left out: what ends the session that the run needs, what opens a socket, and what would call made-up addresses.
+# Exclude operations that end the session, open a WebSocket, or send requests to generated URLs.
 fuzz "$chat/openapi.json" --exclude-path-regex '/live$' "$@"
 fuzz "$admin/openapi.json" --header "Cookie: $cookie" --exclude-path-regex '/live$' \
   --exclude-operation-id log_out --exclude-operation-id log_out_everywhere --exclude-operation-id change_password \

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Installs the package of `make package` into a minimal Debian, chats with it, installs it again and purges it. Needs root.
-# That Debian is this machine's release from this machine's mirror, unless SUITE and MIRROR name others.
+# Installs the `make package` output in a minimal Debian system, sends a chat, then reinstalls and purges it. Needs
+# root.
+# Uses the host's Debian release and mirror unless SUITE and MIRROR are set.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -24,10 +25,10 @@ if [ "${1:-}" != isolated ]; then
       "$suite" "$base.new" "$mirror" >"$base.log" || fail "debootstrap failed: see $base.log"
     mv "$base.new" "$base"
   fi
-  # In namespaces of its own every port is free, and mounts and processes end with the script, however it ends.
+  # Separate namespaces avoid port conflicts and clean up mounts and processes on any exit.
   exec unshare --mount --net --pid --fork --kill-child scripts/package-test.sh isolated
 fi
-# The first process of a namespace gets only the signals that it handles.
+# PID 1 in a namespace only receives signals it has handlers for.
 trap 'exit 1' INT TERM
 
 inside() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot $root "$@"; }

@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Makes a Debian package, a tarball and their checksums in target/package. PROGRAMS=folder takes deskbell and twilio-sim from
-# there instead of building them.
+# Builds a Debian package, a tarball, and their checksums in target/package. Set PROGRAMS=folder to use prebuilt
+# deskbell and twilio-sim binaries.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 command -v dpkg-shlibdeps >/dev/null || { echo "dpkg-shlibdeps is required. Run: apt-get install dpkg-dev" >&2; exit 1; }
 if [ -z "${PROGRAMS:-}" ]; then
-  # Web files that an earlier commit has left must not get in.
+  # Avoid packaging stale web assets from an earlier commit.
   scripts/web.sh
   cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
 fi
@@ -32,7 +32,7 @@ install -D -m 644 -t "$deb/usr/share/deskbell" deploy/debian/deskbell.env
 install -D -m 644 .env.example "$deb/usr/share/doc/deskbell/env.example"
 install -m 644 -t "$deb/usr/share/doc/deskbell" docs/*.md
 install -D -m 644 LICENSE "$deb/usr/share/doc/deskbell/copyright"
-# dpkg-shlibdeps insists on a debian/control, be it empty.
+# dpkg-shlibdeps requires debian/control, even if it's empty.
 install -D /dev/null "$work/debian/control"
 libraries=$(env -C "$work" dpkg-shlibdeps -O deb/usr/lib/deskbell/{deskbell,twilio-sim})
 sed -e "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" \
@@ -44,7 +44,7 @@ install -D -t "$work/$name" "$program" "$programs/twilio-sim"
 install -m 644 -t "$work/$name" LICENSE deploy/debian/deskbell.env
 install -m 644 .env.example "$work/$name/env.example"
 sed -i 's|/usr/share/doc/deskbell/||' "$work/$name/deskbell.env"
-# The tarball has no wrapper that names the settings.
+# The tarball has no wrapper script to set the config path.
 sed 's|^ExecStart=.*|Environment=DESKBELL_CONFIG=/etc/deskbell/deskbell.env\nExecStart=/usr/local/bin/deskbell|' \
   deploy/debian/deskbell.service >"$work/$name/deskbell.service"
 tar --create --gzip --owner=0 --group=0 --file "$out/$name.tar.gz" --directory "$work" "$name"

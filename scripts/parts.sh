@@ -1,5 +1,5 @@
-# Sourced by scripts that check many things: runs them as parts, each timed. A part that fails does not keep the others from
-# being tried; the end tells where the time went, what passed only when it was tried again, and what failed.
+# Helpers for scripts that run several checks as timed parts. A failure doesn't stop the remaining parts. The final
+# summary lists timings, flaky tests, and failures.
 
 logs=${CARGO_TARGET_DIR:-target}/logs
 rm -rf "$logs"
@@ -20,8 +20,8 @@ part() { # part NAME COMMAND…
   [ $result = passed ]
 }
 
-# A part that reads nothing but web/: passed over while that, node and the browser are as they were when it passed without a
-# flaky test. ALL=1 runs it all the same.
+# Runs a part that depends only on web/. Skipped if web/, Node, and the browser are unchanged since it last passed with
+# no flaky tests. ALL=1 forces a run.
 web_part() { # web_part NAME COMMAND…
   local name=$1 stamp=$logs/../passed/$1 state
   state=$(scripts/state-of-web.sh; node --version; "${CHROMIUM:-chromium}" --version 2>/dev/null || true)
@@ -34,7 +34,7 @@ web_part() { # web_part NAME COMMAND…
   fi
 }
 
-# The lines with which cargo-nextest and Playwright name what failed or was flaky.
+# Extracts failed and flaky tests from cargo-nextest and Playwright output.
 named() {
   awk '
     /^ *(TRY 2 )?(FAIL|TMT|FLAKY|TIMEOUT|ABORT|SIG[A-Z]+)( [0-9]+\/[0-9]+)? +\[/ { sub(/ \([ 0-9]+\/[0-9]+\)/, ""); if (!seen[$0]++) print }
@@ -49,7 +49,7 @@ finish() {
   printf '%s\n' "${times[@]}"
   for log in "$logs"/*; do named "$log"; done
   for name in "${failed[@]}"; do
-    # A compiler or linter ends with what is wrong.
+    # Compilers and linters print their errors last.
     if [ -z "$(named "$logs/$name")" ]; then tail -n 20 "$logs/$name"; fi
   done
   if [ ${#failed[@]} -gt 0 ]; then

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Keeps what this release stores and offers in tests/releases/VERSION, for later releases to be tested against.
+# Snapshots this release's data and APIs in tests/releases/VERSION for compatibility tests.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 [ $# -eq 1 ] || { echo "Usage: scripts/record-release.sh VERSION (for example, 0.2.0)" >&2; exit 2; }
@@ -30,7 +30,7 @@ mkdir -p "$release"
 live_a_day "sqlite://$work/deskbell.sqlite"
 (cd "$work" && DATABASE_URL=sqlite://deskbell.sqlite deskbell backup "$release/deskbell.sqlite")
 live_a_day "$DESKBELL_TEST_POSTGRES_URL"
-# Older versions of psql and PostgreSQL know neither of these lines.
+# Older versions of psql and PostgreSQL reject these lines.
 pg_dump --no-owner --no-privileges "$DESKBELL_TEST_POSTGRES_URL" |
   grep --invert-match --extended-regexp '^(\\(un)?restrict |SET transaction_timeout)' >"$release/postgres.sql"
 cp web/api-client/openapi/*.json "$release"

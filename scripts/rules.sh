@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The house rules that clippy cannot check. Prints each line that breaks one.
+# Checks project conventions that Clippy can't, and prints each violation.
 set -uo pipefail
 cd "$(dirname "$0")/.."
 status=0
@@ -12,7 +12,7 @@ report() { # report ADVICE FINDINGS
 forbid() { # forbid ADVICE PATTERN PATHSPEC…
   report "$1" "$(git grep --untracked -nIP -e "$2" -- "${@:3}" ':!scripts/rules.sh' ':!Cargo.lock' ':!*.svg')"
 }
-# Runs an awk program on the sources; `in_tests` is true from a Rust file's own tests on.
+# Runs an awk program on the sources. `in_tests` is true once a Rust file's test module starts.
 sources() {
   git grep --untracked -lz '' -- "${code[@]}" ':(glob,exclude)**/tests/**' ':!*/tests.rs' ':!*.test.*' |
     xargs -0 awk 'FNR == 1 { in_tests = 0 } /^#\[cfg\(test\)\]/ { in_tests = 1 } '"$1"

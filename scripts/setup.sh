@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
-# Installs what the tests need and is missing: with apt as root, otherwise it says what to install.
-# The tests start their own servers on free ports; the packages' services are not started.
+# Installs missing test dependencies with apt, or lists them if not run as root.
+# System services aren't started, because tests start their own servers on free ports.
 #
-# With micromamba, the servers are those of docker-compose.yml, from conda-forge. Without it, or with OLD_SERVERS=1, they are Debian's.
+# With micromamba, the server versions in docker-compose.yml are installed from conda-forge. Without it, or with
+# OLD_SERVERS=1, Debian's versions are used.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -11,7 +12,7 @@ version_of() { grep --only-matching --max-count=1 --perl-regexp ":-$1:\K[\d.]+" 
 rm -f target/servers
 if [ -z "${OLD_SERVERS:-}" ] && command -v micromamba >/dev/null; then
   postgres=$(version_of postgres) rabbitmq=$(version_of rabbitmq) caddy=$(version_of caddy)
-  # Root's home is closed to the user that PostgreSQL runs as.
+  # The PostgreSQL user can't read root's home directory.
   if [ "$(id -u)" -eq 0 ]; then cache=/var/cache; else cache=${XDG_CACHE_HOME:-$HOME/.cache}; fi
   servers=$cache/deskbell-servers/$postgres-$rabbitmq-$caddy
   if [ ! -e "$servers/complete" ]; then
@@ -23,7 +24,7 @@ if [ -z "${OLD_SERVERS:-}" ] && command -v micromamba >/dev/null; then
   fi
   mkdir -p target
   ln -s "$servers" target/servers
-  # For the tests of files in a bucket.
+  # Used by the S3 storage tests.
   seaweedfs=$cache/deskbell-servers/seaweedfs
   [ -x "$seaweedfs/bin/weed" ] || micromamba create --yes --quiet --prefix "$seaweedfs" --override-channels --channel conda-forge seaweedfs
   ln -sfn "$seaweedfs" target/seaweedfs
@@ -58,7 +59,7 @@ if [ "$(id -u)" -ne 0 ] || ! command -v apt-get >/dev/null; then
   exit 1
 fi
 
-# Debian asks this script whether a freshly installed service may start; 101 says no.
+# Exit code 101 tells Debian not to start newly installed services.
 policy=/usr/sbin/policy-rc.d
 if [ ! -e "$policy" ]; then
   trap 'rm -f "$policy"' EXIT

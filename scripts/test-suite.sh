@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Runs a test suite on servers of its own: `quick` (make test) or `all` (make test-all).
-# The quick suite is the profile of that name in .config/nextest.toml, plus the browser tests tagged @quick.
+# Runs a test suite against dedicated servers: `quick` (make test) or `all` (make test-all).
+# The quick suite is the `quick` profile in .config/nextest.toml, plus the browser tests tagged @quick.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Tests widget and panel in Chromium, on fake servers and on the real ones, whose programs `make test` has built. Arguments go
-# to Playwright.
+# Tests the widget and admin panel in Chromium, against both mock servers and the binaries built by `make test`.
+# Arguments are passed to Playwright.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

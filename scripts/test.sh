@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs chosen tests with a PostgreSQL and a RabbitMQ of their own. Arguments go to the test runner.
+# Runs selected tests against dedicated PostgreSQL and RabbitMQ servers. Arguments are passed to the test runner.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 . scripts/test-build.sh

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds web/ when its sources changed since the last build. Without node, Deskbell runs with a page that says so.
+# Builds web/ if its sources have changed. Without Node, Deskbell serves a placeholder page.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 

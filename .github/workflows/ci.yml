@@ -28,7 +28,7 @@ jobs:
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-nextest
-      # With it, scripts/setup.sh gets PostgreSQL and RabbitMQ without being root.
+      # Lets scripts/setup.sh install PostgreSQL and RabbitMQ without root.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
@@ -47,14 +47,14 @@ jobs:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: check
     runs-on: ubuntu-24.04
-    # Debian 12: the program runs on no older glibc than the one it was built with.
+    # Build on Debian 12, because the build host's glibc sets the minimum supported version.
     container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
           persist-credentials: false
-      # The clone is not the container's user's, and the build asks git whether this is a release.
+      # The container user doesn't own the clone, and the build runs git to detect a release.
       - run: git config --global --add safe.directory "$PWD"
       - name: The tag is the version
         run: |

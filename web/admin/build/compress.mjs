@@ -1,4 +1,4 @@
-// Lays a .gz and a .br beside each file that gets smaller by it.
+// Writes .gz and .br versions of each compressible file.
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";

@@ -1,5 +1,5 @@
-// Renders the icons that have to be PNG from their drawings, with the Chromium of CHROMIUM or /usr/bin/chromium. The
-// results are committed, so that the build needs no browser: run it after a drawing has changed.
+// Renders the PNG icons from their SVG sources, using $CHROMIUM or /usr/bin/chromium. The output is committed so the
+// build doesn't need a browser. Run this after changing an SVG.
 import { readFile, writeFile } from "node:fs/promises";
 import { chromium } from "playwright-core";
 

@@ -1,4 +1,4 @@
-// Builds the service worker last, since it names every file of the panel.
+// Builds the service worker last, because it embeds the list of all other assets.
 import { createHash } from "node:crypto";
 import { readdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
@@ -8,7 +8,7 @@ import type { Plugin } from "vite";
 const SOURCE = fileURLToPath(new URL("../src/worker/sw.ts", import.meta.url));
 const PUBLIC = fileURLToPath(new URL("../public/", import.meta.url));
 const PAGE = "index.html";
-/** What the panel can do without while there is no network, and what only the build reads. */
+/** Files that aren't needed offline or are only used by the build. */
 const NOT_KEPT = /^assets\/manifest\.json$|^icon-.*\.png$/;
 
 export function serviceWorker(): Plugin {

@@ -1,4 +1,4 @@
-// What the first page a logged-in person sees weighs on the wire: everything that Live Chat loads before it shows.
+// Measures the gzipped size of everything Live Chat, the first page after login, loads before it renders.
 import { readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 

@@ -48,7 +48,7 @@ const ANSWER_WITHIN_MS = 60_000;
 const URL_NAMESPACE = Buffer.from("6ba7b8119dad11d180b400c04fd430c8", "hex");
 /** @type {Record<string, string>} */
 const MARKS = { image: "photo", audio: "voice" };
-/** Signs the notes of bots, rules and deleted users. */
+/** The author of notes from bots, automation rules, and deleted users. */
 const NOBODY = { id: 0, name: "Chatwoot" };
 
 const [address = "", account = ""] = process.argv.slice(2);
@@ -59,9 +59,9 @@ const token = process.env.CHATWOOT_TOKEN?.trim() ?? "";
 async function get(path) {
   for (let waits = 0; waits <= WAITS_MAX; waits++) {
     const answer = await fetch(`${base}/api/v1/${path}`, {
-      // Chatwoot reads it with hyphens too, and nginx drops a name with underscores.
+      // nginx drops header names with underscores, and Chatwoot also accepts hyphens.
       headers: { "api-access-token": token },
-      // The token would go along to the other address.
+      // Following a redirect would leak the token.
       redirect: "manual",
       signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
     }).catch(() => fail(`Couldn't connect to ${base}. Check the URL and its certificate.`));
@@ -77,7 +77,7 @@ async function get(path) {
   return fail("Chatwoot keeps returning 429. Try again later or raise its rate limit.");
 }
 
-/** @param {Response} answer */
+/** @param {Response} response */
 function advice({ status, headers }) {
   if (status < 400) return `Use the URL it redirects to: ${headers.get("location")}`;
   if (status === 401 || status === 403) return TOKEN_ADVICE;
@@ -91,7 +91,7 @@ function fail(why) {
   throw new Error(why);
 }
 
-/** The oldest first, so that pages stay as they are while people write. */
+/** Yields oldest first, so new activity doesn't shift the pages. */
 async function* conversations() {
   const seen = new Set();
   let counted = 0;
@@ -109,7 +109,7 @@ async function* conversations() {
     fail(`Received only ${seen.size} of ${counted} conversations. Don't delete any during the export.`);
 }
 
-/** With both bounds, a page has 1,000 and not 20, and begins at `after` itself. @param {number} id */
+/** Passing both bounds raises the page size from 20 to 1,000 and makes `after` inclusive. @param {number} id */
 async function messagesOf(id) {
   /** @type {Message[]} */
   const all = [];
@@ -126,7 +126,7 @@ async function messagesOf(id) {
   }
 }
 
-/** Version 5. @param {string} name */
+/** @param {string} name */
 function uuid(name) {
   const bytes = createHash("sha1").update(URL_NAMESPACE).update(name).digest();
   bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x50, 6);
@@ -137,10 +137,10 @@ function uuid(name) {
 /** @param {number} seconds */
 const time = (seconds) => new Date(seconds * 1_000).toISOString();
 
-/** Under another address the id differs, and the import knows them by their mail. @param {Person} person */
+/** The ID depends on the base URL. If that changes, the import matches by email. @param {Person} person */
 const userId = ({ id }) => uuid(`${base}/users/${id}`);
 
-/** Of those who have left, Chatwoot tells only the name. @param {Person} person */
+/** Chatwoot returns only the name of former users. @param {Person} person */
 const user = (person) => ({
   type: "user",
   id: userId(person),
@@ -173,15 +173,15 @@ function isKept(message) {
 function author(message) {
   if (message.message_type === INCOMING) return { author: "visitor" };
   const [person, about] = [writer(message), message.content_attributes];
-  // An echo was typed in another app, such as WhatsApp's, so it has no sender.
+  // An echo was sent from another app, such as WhatsApp, so it has no sender.
   if (message.message_type === OUTGOING && !about?.automation_rule_id && (person || about?.external_echo)) {
     return { author: "agent", user_id: person && userId(person) };
   }
-  // Deskbell has no kind for bots. Any kind keeps it from counting as a person's answer.
+  // Deskbell has no auto-reply kind for bots. Any kind keeps this from counting as a human reply.
   return { author: "agent", automatic: "late" };
 }
 
-/** Of five faces, the middle one is no thumb. @param {Message[]} messages */
+/** Maps the five-point scale to good or bad, dropping neutral ratings. @param {Message[]} messages */
 function rating(messages) {
   const surveys = messages.map((one) => one.content_attributes?.submitted_values?.csat_survey_response);
   const last = surveys.findLast((survey) => survey?.rating);
@@ -189,7 +189,7 @@ function rating(messages) {
   return { rating: thumb, rating_words: last?.feedback_message };
 }
 
-/** Its line and the people in it; nothing without a message. @param {Conversation} conversation */
+/** Returns the chat record and its users, or undefined if it's empty. @param {Conversation} conversation */
 async function chat(conversation) {
   const { meta, additional_attributes: about, waiting_since } = conversation;
   const all = await messagesOf(conversation.id);
@@ -200,13 +200,13 @@ async function chat(conversation) {
   const isClosed = conversation.status === "resolved";
   const line = {
     type: "chat",
-    // Without the address, since one Chatwoot can have several.
+    // Omit the base URL, because one Chatwoot instance can have several.
     id: uuid(`chatwoot:${account}/${conversation.id}/${conversation.uuid}`),
     status: isClosed ? "closed" : waiting_since && !assignee ? "waiting" : "open",
     customer_name: meta.sender?.name,
     customer_email: meta.sender?.email,
     customer_phone: meta.sender?.phone_number,
-    // Deskbell shows a customer with an id as logged in.
+    // Deskbell treats any customer with an ID as verified.
     customer_id: meta.hmac_verified ? meta.sender?.identifier : undefined,
     page_url: about?.referer,
     language: about?.browser_language,

@@ -1,4 +1,4 @@
-// Keeps the phones up to date, sends answers and picks up calls. What somebody is typing is never touched.
+// Refreshes the simulated phones, sends replies, and answers calls. Refreshing preserves typed input.
 "use strict";
 
 const POLL_MS = 1000;
@@ -78,7 +78,7 @@ document.addEventListener("click", ({ target }) => {
 });
 
 async function poll() {
-  // A stand-in that is being restarted is asked again.
+  // Keep polling while the simulator restarts.
   if (!document.hidden) await refresh().catch(() => {});
   setTimeout(poll, POLL_MS);
 }

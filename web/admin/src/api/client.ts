@@ -1,4 +1,4 @@
-/** admin-api as a typed client. Every answer that is not a success is thrown as a `Problem`. */
+/** Typed admin-api client. Error responses are thrown as a `Problem`. */
 import type { paths } from "@deskbell/api-client/admin";
 import createClient, { type Middleware } from "openapi-fetch";
 import { askWhoIsThere } from "./presence.ts";
@@ -14,7 +14,7 @@ const problems: Middleware = {
   },
 };
 
-/** Changes as they were sent; a request can be read only once. */
+/** Copies of write requests for retrying, because a request body can be read only once. */
 const sent = new WeakMap<Request, Request>();
 
 const presence: Middleware = {
@@ -36,10 +36,10 @@ export const api = createClient<paths>({
   baseUrl: location.origin,
   credentials: "same-origin",
 });
-// Answers pass them from the last to the first.
+// Response middleware runs in reverse order.
 api.use(problems, presence);
 
-/** What a request brought; a `Problem` is thrown if it failed. */
+/** Returns the response data, or throws a `Problem` if the request failed. */
 export async function the<T>(answer: Promise<{ data?: T }>): Promise<T> {
   const { data } = await answer;
   return data as T;

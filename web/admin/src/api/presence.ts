@@ -1,6 +1,6 @@
 /**
- * Whatever gives or takes an account is refused when the log-in is some minutes ago. The request waits here until the person has
- * shown who they are, and is sent again then.
+ * Changes to account access require a recent login. A rejected request waits here until the user confirms their
+ * identity, and is then retried.
  */
 import { useState, useSyncExternalStore } from "react";
 
@@ -8,7 +8,7 @@ export interface Question {
   answer: (shown: boolean) => void;
 }
 
-/** Who can show the question; the latest is on top of the others. */
+/** A mounted component that can show the prompt. The most recent host is the topmost. */
 interface Host {
   look: () => void;
 }
@@ -17,7 +17,7 @@ let question: Question | null = null;
 let asking: Promise<boolean> | null = null;
 const hosts: Host[] = [];
 
-/** Whether the person has shown who they are; nobody has where nothing asks them. */
+/** Resolves to whether the user confirmed their identity, or false if no host is mounted. */
 export function askWhoIsThere(): Promise<boolean> {
   if (hosts.length === 0) return Promise.resolve(false);
   asking ??= new Promise((resolve) => {
@@ -31,14 +31,14 @@ export function askWhoIsThere(): Promise<boolean> {
   return asking;
 }
 
-/** The question, for whoever is to show it. */
+/** Registers a host, and returns the pending request if that host is the topmost. */
 export function useQuestion(): Question | null {
   const [host] = useState<Host>(() => ({ look: () => {} }));
   const [subscribe] = useState(() => (look: () => void) => {
     host.look = look;
     hosts.push(host);
     return () => {
-      // What was asked here has been closed without an answer.
+      // Unmounting the active host cancels the request.
       if (hosts.at(-1) === host) question?.answer(false);
       hosts.splice(hosts.indexOf(host), 1);
     };

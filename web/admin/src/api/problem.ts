@@ -1,20 +1,20 @@
-/** Why a request did not work, in a form that pages can show and branch on. */
+/** API errors that pages can display and branch on. */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 type Body = Schemas["Problem"];
 
-/** The code of a request that got no answer. */
+/** The request got no response. */
 export const UNREACHABLE = "unreachable";
 
-/** The code of a request that was not made, since the installed app knows that it would get none. */
+/** The request was skipped because the installed app is offline. */
 export const NO_NETWORK = "no_network";
 
 export class Problem extends Error {
   readonly status: number;
-  /** Stable; what the code branches on. */
+  /** Stable, machine-readable error code. */
   readonly code: string;
   readonly detail: string | null;
-  /** What is wrong with which field, by its name. */
+  /** Validation errors by field name. */
   readonly fields: Readonly<Record<string, string>>;
   readonly retryAfterS: number | null;
 
@@ -39,13 +39,13 @@ export class Problem extends Error {
     return error instanceof Problem && (codes.length === 0 || codes.includes(error.code));
   }
 
-  /** Whether the same request may well work later. */
+  /** Whether a retry might succeed. */
   get isPassing(): boolean {
     return this.status === 0 || this.status === 408 || this.status === 429 || this.status >= 500;
   }
 }
 
-/** What went wrong in one sentence for people. */
+/** Builds the user-facing message. */
 function sentence(status: number, body: Partial<Body>, retryAfterS: number | null): string {
   if (status === 0) return "Couldn't reach the server. Check your connection and try again.";
   if (status === 429) return `Too many attempts. Try again in ${wait(retryAfterS ?? 60)}.`;

@@ -1,8 +1,8 @@
-/** The words of admin-api that the panel speaks. */
+/** Aliases for the admin-api schema types. */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Person = Schemas["Person"];
-/** The person in front of the screen, with how they log in. */
+/** The current user, including their login methods. */
 export type Me = Schemas["Me"];
 export type Conversation = Schemas["Conversation"];
 export type ConversationStatus = Schemas["ConversationStatus"];
@@ -20,12 +20,12 @@ export type Delivery = Schemas["Delivery"];
 export type TimelineEntry = Schemas["TimelineEntry"];
 export type QuickReplies = Schemas["QuickReplies"];
 export type QuickReply = Schemas["QuickReply"];
-/** Somebody of the team; how they log in is told to administrators only. */
+/** A teammate. Login methods are visible only to administrators. */
 export type Member = Schemas["User"];
 export type Invitation = Schemas["Invitation"];
-/** What a personal link is for. */
+/** Describes an invitation or password reset link. */
 export type Invited = Schemas["InvitationShown"];
-/** A link for somebody; the server shows it once. */
+/** A link for one user. The server returns it only once. */
 export type PersonalLink = Schemas["ResetLink"];
 export type Passkey = Schemas["Passkey"];
 export type TotpSecret = Schemas["TotpSecret"];

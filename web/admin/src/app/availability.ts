@@ -1,4 +1,4 @@
-/** Whether the person is there to answer, and the ways to change that. */
+/** The current user's availability, and actions to change it. */
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, the } from "../api/client.ts";
 import type { Me } from "../api/types.ts";
@@ -10,7 +10,7 @@ import { toastError } from "../ui/toast.tsx";
 import { queries } from "./queries.ts";
 import { meQuery, useMe } from "./session.ts";
 
-/** No frame tells that an absence begins. */
+/** Polling is needed because no live event fires when time off starts. */
 const LOOK_AGAIN_MS = 300_000;
 
 export function useAvailability() {
@@ -40,7 +40,7 @@ export function useAvailability() {
       run: () => mutate(tomorrowMorning()),
     },
   ];
-  // "Away for…" is an absence too, so only one that lasts longer was entered as such.
+  // "Away for…" is also reported as time off, so only a later end time indicates scheduled time off.
   const absence = awayUntil(people?.find(({ user_id }) => user_id === id)?.away_until, now, away);
   const state = absence ?? (away ? `Back ${coming(away, now)}` : "Available");
   return { away: absence ?? away, state, choices, change };

@@ -1,9 +1,9 @@
-/** While Japanese, Chinese or Korean is written, Enter chooses a word and Escape drops it: the page hears of neither. */
+/** Hides key events from the page during IME composition, where Enter accepts a word and Escape discards it. */
 export function leaveKeysToInputMethods(): void {
   addEventListener(
     "keydown",
     (event) => {
-      // Safari ends the composing before that Enter, and gives the key the code 229.
+      // Safari ends composition before the final Enter, but reports keyCode 229.
       if (event.isComposing || event.keyCode === 229) event.stopPropagation();
     },
     true,

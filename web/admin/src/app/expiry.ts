@@ -1,9 +1,9 @@
-/** What happens when the session has ended while somebody works: the login page, and back afterwards. */
+/** Redirects to the login page when the session expires, and returns after login. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import { Problem } from "../api/problem.ts";
 
-/** Leads to the login page. Should the session be alive after all, that page leads back. */
+/** If the session turns out to be valid, the login page redirects back. */
 export async function leave(router: AnyRouter, queries: QueryClient): Promise<void> {
   const { href, pathname } = router.state.location;
   if (pathname === "/login") return;
@@ -11,7 +11,7 @@ export async function leave(router: AnyRouter, queries: QueryClient): Promise<vo
   queries.removeQueries({ queryKey: ["me"] });
 }
 
-/** Any answer may be the one that says so. */
+/** Checks every failed query and mutation for an expired session. */
 export function watchExpiry(router: AnyRouter, queries: QueryClient): void {
   const see = (error: unknown, key?: unknown) => {
     if (Problem.is(error, "unauthorized") && key !== "me") void leave(router, queries);

@@ -1,4 +1,4 @@
-/** What is shown instead of a page: while it loads, when it is not there, when it cannot be shown. */
+/** Loading, not-found, and error states for routes. */
 import { type ErrorComponentProps, Link, useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useState } from "react";
 import { api } from "../api/client.ts";
@@ -8,7 +8,7 @@ import { Empty } from "../ui/empty.tsx";
 import { MissingPart } from "../ui/part.tsx";
 import { Spinner } from "../ui/spinner.tsx";
 
-/** For a page that shows others within itself: there is one `main` on the screen. */
+/** Set by pages with nested routes, so that only one `main` element is rendered. */
 export const InsideMain = createContext(false);
 
 function Instead({ children }: { children: ReactNode }) {
@@ -49,7 +49,7 @@ export function Failure({ error, reset }: ErrorComponentProps) {
   );
 }
 
-/** A page that could not be read is tried again by itself when the server was out of reach. */
+/** Shows a failed request, and retries automatically if the error is transient. */
 function Unread({ problem, reset }: { problem: Problem; reset: () => void }) {
   const router = useRouter();
   const { isPassing } = problem;
@@ -69,7 +69,7 @@ function Unread({ problem, reset }: { problem: Problem; reset: () => void }) {
   );
 }
 
-/** The page's program is missing: the server was out of reach, or has a newer release. */
+/** The page's chunk failed to load because the server is unreachable or has been upgraded. */
 function Missing() {
   const [away, setAway] = useState<Problem | null>(null);
   useEffect(() => {
@@ -91,7 +91,7 @@ function Missing() {
   );
 }
 
-/** Where the page's program is missing for good, loading the page anew does not help. */
+/** Throttling prevents a reload loop if the chunk is permanently missing. */
 function reloadNowAndThen(): void {
   if (Date.now() - Number(sessionStorage.getItem(RELOADED_AT)) < RELOAD_EVERY_MS) return;
   sessionStorage.setItem(RELOADED_AT, String(Date.now()));

@@ -1,4 +1,4 @@
-/** Asks whoever sits here to show who they are, over the dialog whose request waits for it. */
+/** Asks the user to confirm their identity, on top of the dialog that made the request. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** The browser's offer to install the panel. It is made once, before the page that uses it is loaded. */
+/** Saves the browser's install prompt event, which fires once, before the page that needs it has loaded. */
 
 export interface Offer extends Event {
   prompt(): Promise<{ outcome: "accepted" | "dismissed" }>;

@@ -1,7 +1,9 @@
-/** What the browser keeps until the server has it. Every entry has a key of its own, so that tabs never write over each
- * other's. A full or forbidden storage changes nothing else. */
+/**
+ * Holds unsent data in localStorage. Each entry has its own key, so tabs don't overwrite each other. Errors from full
+ * or blocked storage are ignored.
+ */
 export class Kept<T> {
-  /** `read` makes an entry of what was stored, or says that it is none. */
+  /** `decode` converts a stored value to an entry, or returns `null` if it's invalid. */
   constructor(
     readonly prefix: string,
     readonly read: (value: unknown) => T | null,
@@ -30,7 +32,7 @@ export class Kept<T> {
     } catch {}
   }
 
-  /** Tells what other tabs keep and drop, until it is stopped by what it returns. */
+  /** Reports changes made by other tabs. Returns an unsubscribe function. */
   follow(heard: (name: string, entry: T | null) => void): () => void {
     const listener = ({ key, newValue }: StorageEvent) => {
       if (key?.startsWith(this.prefix)) heard(this.#nameOf(key), this.#parse(newValue));

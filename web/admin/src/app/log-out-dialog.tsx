@@ -1,4 +1,4 @@
-/** Asks before logging out takes away what has not been sent. */
+/** Warns that logging out discards unsent work. */
 import { Confirm } from "../ui/confirm.tsx";
 
 export default function LogOutDialog(props: { run: () => Promise<unknown>; onClose: () => void }) {

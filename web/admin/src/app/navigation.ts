@@ -1,14 +1,14 @@
-/** What the navigation offers, in its order. */
+/** Navigation items, in display order. */
 import type { LinkProps } from "@tanstack/react-router";
 import type { IconName } from "../ui/icon.tsx";
 
 export interface Place {
   to: NonNullable<LinkProps["to"]>;
   label: string;
-  /** Its name among the tabs at the bottom of a phone. Places without one are behind "More". */
+  /** The label in the mobile tab bar. Items without one go under "More". */
   tab?: string;
   icon: IconName;
-  /** Leads there after `g`. */
+  /** The shortcut key, pressed after `g`. */
   key?: string;
   adminOnly?: boolean;
 }
@@ -40,7 +40,6 @@ const GROUPS: readonly Group[] = [
   },
 ];
 
-/** The pages in the user menu. */
 export const PERSONAL: readonly Place[] = [
   { to: "/profile", label: "Profile", icon: "person" },
   { to: "/phone", label: "My notifications", icon: "bell" },

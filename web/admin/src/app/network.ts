@@ -1,4 +1,6 @@
-/** Whether the server is out of reach for certain. A socket that fails proves nothing: requests may still get through. */
+/**
+ * Tracks whether the server is definitely unreachable. WebSocket failures don't count, because HTTP may still work.
+ */
 import { useSyncExternalStore } from "react";
 
 const listeners = new Set<() => void>();
@@ -13,7 +15,7 @@ export function watchNetwork(): void {
   addEventListener("offline", tell);
 }
 
-/** The installed app also knows of a network that is there and carries nothing. */
+/** Lets the installed app report an outage while the browser still claims to be online. */
 export function setLineCut(isCut: boolean): void {
   isLineCut = isCut;
   tell();
@@ -26,5 +28,5 @@ function follow(listener: () => void): () => void {
 
 export const useIsOffline = () => useSyncExternalStore(follow, () => isLineCut || !navigator.onLine);
 
-/** To be spread into a menu's entry that needs the server. */
+/** Props to spread into a menu item that needs the server. */
 export const useOnlineEntry = () => useIsOffline() && { disabled: true, hint: "Offline" };

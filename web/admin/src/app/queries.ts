@@ -1,4 +1,4 @@
-/** What was read from the server, kept and read again as it grows old. */
+/** The shared cache of server data. */
 import { QueryClient } from "@tanstack/react-query";
 import { NO_NETWORK, Problem } from "../api/problem.ts";
 

@@ -1,4 +1,4 @@
-/** Every page of the panel by its address; each is loaded when it is first needed. */
+/** Admin panel routes. Pages are lazy-loaded. */
 import {
   createRootRoute,
   createRoute,
@@ -25,7 +25,9 @@ import { queries } from "./queries.ts";
 import { movedTo } from "./redirects.ts";
 import { needAdmin, needSession, refuseSession } from "./session.ts";
 
-/** Gives links their type. A check that stood here would be in the first load, with all the words that it needs. */
+/**
+ * Only provides types for links. Pages do the validation, which keeps it and its strings out of the initial bundle.
+ */
 function checkedByPage<Search>(search: Record<string, unknown>): Search {
   return search as Search;
 }
@@ -74,12 +76,12 @@ const setup = createRoute({
   ),
 });
 
-/** Everything in here needs a session. */
+/** Parent of all routes that require a session. */
 const shell = createRoute({
   getParentRoute: () => root,
   id: "shell",
   beforeLoad: needSession,
-  // They say how dates are written. The panel opens without them, too.
+  // Settings determine date formats, but the app still opens if they fail to load.
   loader: () => queries.prefetchQuery({ ...settingsQuery, retry: false }),
   component: lazyRouteComponent(
     part(() => import("./shell.tsx")),

@@ -1,4 +1,4 @@
-/** How much room there is. The widths are those of the style sheets. */
+/** Viewport size hooks. The breakpoints match the stylesheets. */
 import { useSyncExternalStore } from "react";
 
 const PHONE = matchMedia("(width < 45em)");
@@ -7,7 +7,7 @@ const WIDE = matchMedia("(width > 73.75em)");
 /** One column, with tabs at the bottom. */
 export const useIsPhone = () => useMatch(PHONE);
 
-/** The customer has a column beside the chat. */
+/** Wide enough to show customer details next to the chat. */
 export const useIsWide = () => useMatch(WIDE);
 
 function useMatch(query: MediaQueryList): boolean {

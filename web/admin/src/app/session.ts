@@ -1,4 +1,4 @@
-/** Who is logged in, and what happens when nobody is. */
+/** The current user and route guards. */
 import { queryOptions, useSuspenseQuery } from "@tanstack/react-query";
 import { redirect } from "@tanstack/react-router";
 import { api, the } from "../api/client.ts";
@@ -13,16 +13,16 @@ export const meQuery = queryOptions({
   staleTime: 60_000,
 });
 
-/** The person in front of the screen; only for pages inside the shell. */
+/** Returns the current user. Only for pages inside the shell. */
 export function useMe(): Me {
   return useSuspenseQuery(meQuery).data;
 }
 
-/** Leads to the login page when there is no session, and back afterwards. */
+/** Redirects to the login page if there's no session, and returns after login. */
 export async function needSession({ location }: { location: { href: string } }): Promise<void> {
   if (isInstalled() && !queries.getQueryData(meQuery.queryKey)) await (await offline()).openApp();
   try {
-    // Without a network, that is said at once.
+    // Fail fast when offline.
     await queries.ensureQueryData(navigator.onLine ? meQuery : { ...meQuery, retry: false });
   } catch (error) {
     if (!(error instanceof Problem) || error.status !== 401) throw error;
@@ -31,16 +31,15 @@ export async function needSession({ location }: { location: { href: string } }):
   }
 }
 
-/** For a page inside the shell that is not for agents, though the server would let them read some of it. */
+/** Guards admin-only pages inside the shell, even if the API lets agents read some of their data. */
 export function needAdmin(): void {
   if (queries.getQueryData(meQuery.queryKey)?.role === "admin") return;
   throw new Problem(403, { code: "forbidden", detail: "ask an administrator to do this for you" });
 }
 
-/** Whoever is logged in has no business on the login page. */
 export async function refuseSession(): Promise<void> {
   const me = await queries.fetchQuery({ ...meQuery, retry: false, staleTime: 0 }).catch((error) => {
-    // Every end of a session leads here.
+    // Every logout and session expiry ends up here, so clear the offline cache.
     if (Problem.is(error, "unauthorized"))
       void offline().then(({ forgetCopy }) => forgetCopy(), console.info);
   });

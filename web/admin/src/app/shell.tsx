@@ -1,4 +1,4 @@
-/** What stands around every page: the navigation, at the side or on a phone at the bottom. */
+/** The layout around every page, with a sidebar on desktop and a tab bar on phones. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, Outlet } from "@tanstack/react-router";
 import { lazy } from "react";
@@ -48,7 +48,7 @@ export function Shell() {
   );
 }
 
-/** Chats arrive all the same, so that nobody would notice. */
+/** Warns when notifications are off or failing. That's easy to miss, because chats still arrive. */
 function NobodyIsTold() {
   const { data: settings } = useQuery(settingsQuery);
   const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_EVERY_MS });

@@ -1,44 +1,47 @@
 /**
- * Keys that are pressed outside of text fields. In an open chat they are the beginning of an answer. They are commands only
- * after Escape, j or k, until the next click, and never within a word.
+ * Handles keys pressed outside text fields. In an open chat, they start a reply. They act as shortcuts only after
+ * Escape, j, or k, until the next click, and never in the middle of a word.
  */
 import { useEffect, useRef } from "react";
 import { singleKeys } from "./single-keys.ts";
 
 type Keys = Readonly<Record<string, () => void>>;
 
-/** How long after `g` the letter of a place may come. */
+/** How long to wait for the second key after `g`. */
 const GO_MS = 1_500;
-/** Letters that follow each other sooner are a word. */
+/** Keys pressed within this interval count as typing a word. */
 const WORD_MS = 350;
-/** These only move the cursor, so they need not wait to see whether a word begins. */
+/** These keys only move focus, so they run without waiting to rule out typing. */
 const AT_ONCE = "jkrn/?";
 const MOVES = "jk";
 
 const commands = new Set<{ current: Keys }>();
 const places = new Set<{ current: Keys }>();
-/** `writing`: letters have just gone into the answer. `unchosen`: the chat has opened by itself, and takes no keys until a click or Escape. */
+/**
+ * `writing`: keys were just sent to the reply field. `unchosen`: the chat opened automatically and ignores keys until a
+ * click or Escape.
+ */
 let mode: "ready" | "writing" | "commanding" | "unchosen" = "ready";
 let last = { key: "", at: Number.NEGATIVE_INFINITY, isInWord: false };
 let waiting: { key: string; timer: ReturnType<typeof setTimeout> } | null = null;
 let answer: { chat: string; add: (text: string) => void } | null = null;
-/** What is typed while the chat is still being read. */
+/** Text typed while the chat is loading. */
 let early = { chat: "", text: "" };
 
-/** Letters are written small, and work with Caps Lock too. */
+/** Bind letters in lowercase. They also work with Caps Lock on. */
 export const useShortcuts = (keys: Keys): void => useKeys(commands, keys);
 
-/** `g` and then a letter lead to a place. */
+/** Registers shortcuts that are pressed after `g`. */
 export const useGoKeys = (keys: Keys): void => useKeys(places, keys);
 
-/** The next chat opens by itself. What is typed now may still be meant for the customer before. */
+/** Call when the next chat opens automatically, because keystrokes may still be meant for the previous customer. */
 export function holdTyping(): void {
   mode = "unchosen";
 }
 
 export const isTypingHeld = () => mode === "unchosen";
 
-/** Where letters go that are no commands. `add` puts them into the field, and the cursor too. */
+/** Registers the field that receives non-shortcut keys. `add` inserts the text and focuses the field. */
 export function useAnswerField(chat: string, add: (text: string) => void): void {
   const current = useRef(add);
   current.current = add;
@@ -46,7 +49,7 @@ export function useAnswerField(chat: string, add: (text: string) => void): void 
     answer = { chat, add: (text) => current.current(text) };
     const typed = early.chat === chat ? early.text : "";
     early = { chat: "", text: "" };
-    // On a touch screen the keyboard would cover what the customer wrote.
+    // Don't autofocus on touch screens, where the keyboard would cover the messages.
     if (
       typed ||
       ((mode === "ready" || mode === "writing") && HAS_KEYBOARD.matches && !isBusy(document.activeElement))
@@ -84,7 +87,7 @@ function write(text: string): boolean {
   return true;
 }
 
-/** Tells whether the key was used. */
+/** Returns whether the key was handled. */
 function take({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
   if (isTypingHeld() && openChat()) return false;
   const key = typed.toLowerCase();
@@ -97,7 +100,7 @@ function take({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
     stopWaiting();
     return write(first + typed);
   }
-  // A space presses the button that has the focus.
+  // Space activates the focused button.
   const isOnButton = target instanceof Element && target.closest("button, summary");
   if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) return false;
   if ((mode !== "commanding" || !singleKeys()) && write(typed)) return true;
@@ -110,7 +113,7 @@ function take({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
   if (MOVES.includes(key)) mode = "commanding";
   const run = () => {
     waiting = null;
-    // Looked up anew: the chat may have changed.
+    // Look up the command again, because the chat may have changed.
     (go ?? find(commands, key))?.();
   };
   if (go || AT_ONCE.includes(key)) run();
@@ -123,7 +126,7 @@ function stopWaiting(): void {
   waiting = null;
 }
 
-/** Whether a key belongs to what has the focus. */
+/** Whether the focused element handles its own keyboard input. */
 function isBusy(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   return (
@@ -135,7 +138,7 @@ const isPlain = (event: KeyboardEvent) =>
   !(event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented);
 const openMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=menu][aria-expanded=true]");
 
-// In a menu, letters would choose an entry, and a space would run it.
+// Redirect typing from an open menu, where letters would select an item and Space would activate it.
 addEventListener(
   "keydown",
   (event) => {
@@ -155,7 +158,7 @@ addEventListener("keydown", (event) => {
     stopWaiting();
     last = { ...last, at: Number.NEGATIVE_INFINITY };
     if (event.target instanceof Element && event.target.closest("dialog, [role=menu], [role=dialog]")) return;
-    // Its program may still be on the way.
+    // Close the menu here, because its chunk may still be loading.
     const menu = openMenu();
     if (menu) return menu.click();
     const wasHeld = isTypingHeld();

@@ -1,4 +1,4 @@
-/** The navigation: at the side, with signs alone where room is short, and on a phone as tabs at the bottom. */
+/** The main navigation: a sidebar that collapses to icons on narrow screens and becomes a tab bar on phones. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate } from "@tanstack/react-router";
 import { settingsQuery } from "../features/notifications/data.ts";

@@ -1,4 +1,4 @@
-/** Whether single letters are shortcuts in this browser. Speech input and shaky hands press them unasked. */
+/** Per-browser setting for single-key shortcuts, which speech input or hand tremors can trigger by accident. */
 const KEY = "deskbell:single-keys";
 
 export function singleKeys(): boolean {

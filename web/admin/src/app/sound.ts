@@ -1,4 +1,4 @@
-/** Whether the open panel makes a sound when a chat needs an answer. */
+/** Per-browser setting for playing a sound when a chat needs a reply. */
 const SOUND = "deskbell:sound";
 
 export function hasSound(): boolean {

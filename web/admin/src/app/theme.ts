@@ -1,4 +1,4 @@
-/** Light or dark: as the device has it, unless the person has chosen. */
+/** Light or dark theme. Follows the system unless the user overrides it. */
 export const THEMES = ["auto", "light", "dark"] as const;
 export type Theme = (typeof THEMES)[number];
 
@@ -15,7 +15,7 @@ export function chooseTheme(chosen: Theme): void {
   applyTheme();
 }
 
-/** Before anything is drawn, and whenever another tab chooses. */
+/** Runs before the first render and whenever another tab changes the theme. */
 export function applyTheme(): void {
   const chosen = theme();
   if (chosen === "auto") delete document.documentElement.dataset.theme;

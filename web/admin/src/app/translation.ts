@@ -1,6 +1,7 @@
 /**
- * A browser that translates the page puts `<font>` in place of text nodes. React goes on with the nodes that it made: it
- * fails to remove them, or changes them unseen. So they are put back when React touches them, and are translated anew.
+ * Browser translation replaces text nodes with `<font>` elements. React still holds the detached nodes, so removals
+ * throw and updates are lost. This restores the originals when React touches them, and the browser translates them
+ * again.
  */
 
 const isFont = (node: Node | null): node is Element => node?.nodeName === "FONT";
@@ -13,7 +14,7 @@ export function surviveTranslation(): void {
     for (const { target, addedNodes, removedNodes, previousSibling, nextSibling } of changes) {
       for (const text of removedNodes) {
         if (!(text instanceof Text)) continue;
-        // Neighbours may become one.
+        // Adjacent text nodes may be merged.
         const font = [...addedNodes, previousSibling, nextSibling, ...target.childNodes].find(isFont);
         if (!font) continue;
         fonts.set(text, font);
@@ -36,9 +37,9 @@ export function surviveTranslation(): void {
   const nodeValue = Object.getOwnPropertyDescriptor(Node.prototype, "nodeValue");
   Node.prototype.removeChild = function <Child extends Node>(this: Node, child: Child) {
     putBack(child);
-    // Where the translator has left no trace of it, or has moved an element, the page still goes on.
+    // Don't throw if the translator dropped or moved the node.
     if (child.parentNode) removeChild.call(child.parentNode, child);
-    // It is gone for good, and belongs to no `<font>` beside it.
+    // This is a real removal, so don't associate the node with a neighboring `<font>`.
     note(observer.takeRecords().filter(({ removedNodes }) => removedNodes[0] !== child));
     return child;
   };

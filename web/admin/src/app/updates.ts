@@ -1,5 +1,7 @@
-/** Keeps the panel's files in the browser, and says when there is a new release. It is taken when the person says so:
- * somebody may be writing. */
+/**
+ * Registers the service worker and announces new releases. Updates wait for confirmation, because the user may be
+ * typing.
+ */
 import { toast } from "../ui/toast.tsx";
 
 const LOOK_EVERY_MS = 30 * 60_000;
@@ -51,7 +53,7 @@ interface ScriptUrls {
   };
 }
 
-/** The page's policy takes no plain text as a script's address; this is the one address there is. */
+/** The CSP requires Trusted Types for script URLs. This policy allows only the service worker. */
 function scriptUrl(): unknown {
   const { trustedTypes } = globalThis as { trustedTypes?: ScriptUrls };
   const policy = trustedTypes?.createPolicy("deskbell", {

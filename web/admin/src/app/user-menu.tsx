@@ -1,4 +1,4 @@
-/** Who is logged in, and whether they are there to answer. On a phone it also leads to the pages without a tab. */
+/** Shows the current user and their availability. On phones, it also lists the pages that have no tab. */
 import { useNavigate } from "@tanstack/react-router";
 import { lazy, useState } from "react";
 import { offline } from "../offline/part.ts";
@@ -29,7 +29,7 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
     await (await offline()).logOut("/api/v1/session");
     await navigate({ to: "/login" });
   };
-  // Without a network it is refused, so there is nothing to ask.
+  // Logging out fails offline, so skip the confirmation.
   const askOrLogOut = async () => ((await offline()).hasUnsent() && navigator.onLine ? ask(true) : logOut());
   return (
     <>

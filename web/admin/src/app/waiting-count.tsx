@@ -1,4 +1,4 @@
-/** How many chats need an answer: beside "Live Chat", in the browser's tab, and on the icon of the installed app. */
+/** Shows the number of chats that need a reply in the sidebar, the tab title, and the app badge. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { countsQuery } from "../conversations/queries.ts";

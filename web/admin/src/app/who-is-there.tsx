@@ -1,4 +1,4 @@
-/** Where whoever sits here may be asked to show who they are. The dialog is loaded once somebody is. */
+/** Lazy-loads and shows the reauthentication dialog when a request needs it. */
 import { lazy } from "react";
 import { useQuestion } from "../api/presence.ts";
 import { Late, part } from "../ui/part.tsx";

@@ -1,20 +1,20 @@
-/** The lists of the inbox: which conversations stand in them, and in which order. Pure. */
+/** Pure functions for filtering and ordering the inbox lists. */
 import type { InfiniteData } from "@tanstack/react-query";
 import type { Conversation, ConversationPage, ConversationStatus } from "../api/types.ts";
 
 export interface Filter {
   status?: ConversationStatus;
-  /** `true`: whose customer waits for an answer, whoever has the chat. `false`: the others that are not closed. */
+  /** `true`: chats that need a reply, regardless of assignee. `false`: all other chats that aren't closed. */
   needs_answer?: boolean;
   /** `me`, `none` or a user's id. */
   assignee?: string;
   urgent?: true;
   q?: string;
-  /** `waiting`: the one that waits longest first; otherwise the latest message first. */
+  /** `waiting` sorts by longest wait. The default is most recent message first. */
   order?: "waiting";
 }
 
-/** `all`, `mine`, `nobodys`, `closed`, `urgent`, or the id of the colleague whose chats are shown. */
+/** `all`, `mine`, `nobodys` (unassigned), `closed`, `urgent`, or a teammate's ID. */
 export type View = string;
 
 const VIEWS = new Map<View, Filter>([
@@ -31,14 +31,14 @@ export const isView = (text: string) =>
 export interface Section {
   title: string;
   filter: Filter;
-  /** Urgent chats stand in the section before it. */
+  /** Excludes urgent chats, which the previous section lists. */
   withoutUrgent?: true;
 }
 
 export const NEED_ANSWER = "Needs reply";
 export const ANSWERED = "Replied";
 
-/** What a view shows, part by part: whoever has an emergency comes first, then whoever waits. */
+/** Returns a view's sections, with urgent chats first, then waiting chats. */
 export function sectionsOf(view: View, q: string): readonly Section[] {
   const base = VIEWS.get(view) ?? { assignee: view };
   if (q) return [{ title: "Results", filter: { ...base, q } }];
@@ -52,12 +52,12 @@ export function sectionsOf(view: View, q: string): readonly Section[] {
   ];
 }
 
-/** Whether the customer waits for an answer, whoever has the chat. */
+/** Whether the customer is waiting for a reply, regardless of assignee. */
 export function waits({ status, waiting_since }: Conversation): boolean {
   return status !== "closed" && waiting_since !== null;
 }
 
-/** Whether a customer begins to need somebody; not when they write on and nobody has looked since `before`. */
+/** Whether the chat newly needs attention. More messages in a chat that was already unread don't count. */
 export function needsLook(now: Conversation, before: Conversation | undefined): boolean {
   if (now.reach.state === "not_reached" && before?.reach.state !== "not_reached") return waits(now);
   const { last_seq, seen_by_agent = 0 } = now;
@@ -79,12 +79,12 @@ export function matches(filter: Filter, conversation: Conversation, userId: stri
 
 export type Pages = InfiniteData<ConversationPage>;
 
-/** The pages with a conversation as it is now: in its place, or gone from them. */
+/** Inserts, moves, or removes a conversation to reflect its current state. */
 export function placed(pages: Pages, filter: Filter, conversation: Conversation, userId: string): Pages {
   const { id } = conversation;
   const held = pages.pages.some((page) => page.conversations.some((one) => one.id === id));
   const fits = matches(filter, conversation, userId);
-  // Only the server knows what a text is found in: what it found stays where it stands.
+  // Only the server can evaluate a text search, so update search results in place.
   if (filter.q !== undefined || (!held && !fits)) return held ? replaced(pages, conversation) : pages;
   const without = pages.pages.map((page) => ({
     ...page,
@@ -99,7 +99,7 @@ function insert(pages: ConversationPage[], filter: Filter, conversation: Convers
     const place = page.conversations.findIndex((other) => precedes(filter, conversation, other));
     const isLast = index === pages.length - 1;
     if (place < 0 && !isLast) continue;
-    // Past the end of what has been read it would stand in the wrong place: it comes with the next page.
+    // The conversation sorts after the loaded pages, so a later page will include it.
     if (place < 0 && page.next_cursor) return;
     const conversations = [...page.conversations];
     conversations.splice(place < 0 ? conversations.length : place, 0, conversation);
@@ -127,10 +127,10 @@ function placeInQueue({ waiting_since, last_message_at }: Conversation): number 
   return Date.parse(waiting_since ?? last_message_at);
 }
 
-/** How much of a list is read again: every page is a request. */
+/** Caps refetching, because each page costs a request. */
 const REREAD_PAGES = 2;
 
-/** What was read further down stands in the last of the pages that are read again. */
+/** Merges the trailing pages so that at most `REFETCH_PAGES` remain. */
 export function folded(list: Pages): Pages {
   const rest = list.pages.slice(REREAD_PAGES - 1);
   const end = rest.at(-1);
@@ -142,7 +142,7 @@ export function folded(list: Pages): Pages {
   };
 }
 
-/** A list that was read again from its beginning; what stands past that is taken over from how it was `before`. */
+/** Appends the conversations from `before` that sort after the end of a refetched list. */
 export function continued(list: Pages, before: Pages, filter: Filter): Pages {
   const end = list.pages.at(-1);
   const last = end?.conversations.at(-1);
@@ -155,7 +155,7 @@ export function continued(list: Pages, before: Pages, filter: Filter): Pages {
   return { ...list, pages: [...list.pages.slice(0, -1), whole] };
 }
 
-/** Whoever is to be answered next, as far as the lists that were read know: emergencies first, then the longest wait. */
+/** Picks the next chat to reply to from the loaded lists: urgent first, then longest wait. */
 export function nextToAnswer(
   lists: readonly (Pages | undefined)[],
   exceptId: string,
@@ -165,7 +165,7 @@ export function nextToAnswer(
   return waiting.sort((a, b) => rank(a) - rank(b) || placeInQueue(a) - placeInQueue(b))[0];
 }
 
-/** The conversations of a list, each once even while pages shift; none that was `seen` in a list before it. */
+/** Skips duplicates caused by shifting pages, and conversations already `seen` in an earlier list. */
 export function flat(pages: Pages | undefined, seen = new Set<string>()): readonly Conversation[] {
   const all = pages?.pages.flatMap((page) => page.conversations) ?? [];
   return all.filter(({ id }) => !seen.has(id) && seen.add(id));

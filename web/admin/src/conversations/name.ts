@@ -1,14 +1,16 @@
-/** What a conversation is called wherever it is shown. */
+/** The display name for a conversation. */
 import type { Conversation } from "../api/types.ts";
 
 export function nameOf({ name, email, phone }: Conversation): string {
   return name?.trim() || email?.trim() || phone?.trim() || "Customer";
 }
 
-/** Words before a name that are no name themselves. */
+/** Prefixes that aren't first names. */
 const TITLES = /^(mr|mrs|ms|miss|dr|prof|herr|frau|sr|sra|m|mme|the|family)$/i;
 
-/** One plain word: answers are texted in the company's name, so a visitor must not get an address or a number into them. */
+/**
+ * Accepts only an alphabetic word, so a visitor can't inject a URL or phone number into texts sent by the business.
+ */
 export function firstName(name: string | null | undefined): string | null {
   const [word = ""] = name?.trim().split(/\s+/) ?? [];
   if (!/^[\p{Alphabetic}'’-]{1,30}$/u.test(word) || TITLES.test(word)) return null;
@@ -16,7 +18,7 @@ export function firstName(name: string | null | undefined): string | null {
   return isAsWritten ? word : word.toLowerCase().replace(/(^|-)./gu, (first) => first.toUpperCase());
 }
 
-/** Fills in `{name}`, or leaves it out with its comma, as `quick_reply.rs` does for the pages behind links. */
+/** Fills in `{name}`, or removes it along with its comma. Mirrors `quick_reply.rs`, which the link pages use. */
 export function withName(text: string, name: string | null | undefined): string {
   const first = firstName(name);
   if (first) return text.replaceAll("{name}", first);

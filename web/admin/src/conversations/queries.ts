@@ -1,4 +1,4 @@
-/** What the inbox reads from the server. */
+/** Inbox queries. */
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../api/client.ts";
 import type { Conversation, ConversationPage, Counts, FollowUp, QuickReplies } from "../api/types.ts";
@@ -39,7 +39,7 @@ export const conversationQuery = (id: string) =>
       the<Conversation>(api.GET("/api/v1/conversations/{id}", { params: { path: { id } }, signal })),
   });
 
-/** The other chats of a chat's customer. */
+/** Other chats with the same customer. */
 export const sameCustomerQuery = ({ id, phone, email }: Conversation) =>
   queryOptions({
     queryKey: ["same-customer", id, phone, email],

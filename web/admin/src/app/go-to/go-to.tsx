@@ -1,6 +1,6 @@
 /**
- * Ctrl+K: one field for chats, people and settings. It is part of the first page and opens at once: letters that came
- * before it would go into the answer to a customer.
+ * The Ctrl+K search for chats, people, and settings. It's in the initial bundle because keys typed while it loaded
+ * would end up in a reply to a customer.
  */
 import { useNavigate } from "@tanstack/react-router";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
@@ -143,11 +143,11 @@ function Hits({ hits, place, typed, onGo }: HitsProps) {
 function useCtrlK(): void {
   useEffect(() => {
     const open = (event: globalThis.KeyboardEvent) => {
-      // On a Russian or Greek keyboard that key has another letter.
+      // Use the physical key on non-Latin layouts, such as Russian or Greek.
       const isK = /^[a-z]$/i.test(event.key) ? event.key.toLowerCase() === "k" : event.code === "KeyK";
       if (!isK || !(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey) return;
       event.preventDefault();
-      // A question that is open is answered first.
+      // Don't open on top of another dialog.
       if (!document.activeElement?.closest("[role=dialog]")) openGoTo();
     };
     addEventListener("keydown", open);

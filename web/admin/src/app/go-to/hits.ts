@@ -1,4 +1,4 @@
-/** What "Go to" offers for what was typed. What is known stands there at once; the server adds older chats. */
+/** Command palette results. Cached data appears immediately, and a server search adds older chats. */
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import type { NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
@@ -116,7 +116,7 @@ function ofChat(chat: Conversation, group: string): Hit {
   };
 }
 
-/** Narrows the list, and leaves open the chat beside it. */
+/** Links to the filtered inbox, keeping the current chat open. */
 function inList(search: InboxSearch): NavigateOptions {
   const id = /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
   return id ? { to: "/inbox/$id", params: { id }, search } : { to: "/inbox", search };
@@ -126,7 +126,7 @@ function person(key: string, label: string, hint: string, link: NavigateOptions)
   return { key, group: "People", icon: "person", label, hint, link };
 }
 
-/** Pages, and once something is typed the settings on them. Label matches come first: pages, then settings from A to Z. */
+/** Lists pages, plus their settings if there's a query. Label matches come first: pages, then settings from A to Z. */
 function settings(typed: string, isAdmin: boolean): readonly Hit[] {
   const pages = [...groupsFor(isAdmin).flatMap((group) => group.places), ...PERSONAL];
   const searched = typed ? SETTINGS.filter(({ adminOnly }) => isAdmin || !adminOnly) : [];

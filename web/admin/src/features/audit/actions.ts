@@ -1,4 +1,4 @@
-/** What each action of the server is in words. They go on after the person's name. */
+/** Formats each audit action as a phrase that follows the actor's name. */
 import { fileIn } from "../inbox/words.ts";
 import { autoAnswers } from "./auto-answers.ts";
 import { CONNECTIONS } from "./connections.ts";
@@ -13,10 +13,10 @@ import { type Fields, itemsOf, plain, quoted } from "./values.ts";
 export interface Facts {
   line: Line;
   detail: Fields;
-  /** The detail of the last time that this was done to the same thing, if that was read. */
+  /** The detail of the previous entry with the same action and target, if it's loaded. */
   earlier: Fields | undefined;
   names: Names;
-  /** The name of whoever did it. */
+  /** The actor's display name. */
   who: string;
 }
 

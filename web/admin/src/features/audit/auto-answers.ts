@@ -1,4 +1,4 @@
-/** The server writes down the automatic answers as they are; what changed follows from the line before. */
+/** The server logs a snapshot of the auto-replies, so changes are derived from the previous entry. */
 import { TITLES } from "../business/auto-answers/kinds.ts";
 import { counted } from "../notifications/words.ts";
 import type { Action } from "./actions.ts";
@@ -7,7 +7,7 @@ import { say } from "./sentence.ts";
 import { fieldsOf, language, quoted } from "./values.ts";
 
 const STANDARD = { on: true, texts: {} };
-/** Stands in for the line before where none was read. */
+/** The baseline when no previous entry is loaded. */
 const AT_FIRST = { closed: STANDARD, urgent: STANDARD, late: STANDARD, safety: STANDARD, late_after_min: 10 };
 
 const texts =

@@ -1,4 +1,4 @@
-/** What is done on the page Connections. */
+/** Audit log formatters for the Integrations page. */
 import type { Action } from "./actions.ts";
 import { changeIn, onOff, parts, value } from "./differences.ts";
 import { say } from "./sentence.ts";
@@ -40,7 +40,7 @@ export const CONNECTIONS: Readonly<Record<string, Action>> = {
     say`imported a file with ${chats === 1 ? "1 new chat" : `${plain(chats)} new chats`}`,
   ],
   "hook.add": ({ detail }) => [say`added ${hook(detail)} for ${events(detail)}`],
-  // The server writes down how it is afterwards, not what changed.
+  // The server logs the new state, not a diff.
   "hook.update": ({ detail }) => [
     say`updated ${hook(detail)} (status: ${plain(detail.on)}; events: ${events(detail)})`,
   ],

@@ -1,4 +1,4 @@
-/** Ways of telling how a value changed: a sentence for each part that did, going on after the person's name. */
+/** Formatters that describe each changed field as a phrase that follows the actor's name. */
 import { type Sentence, say } from "./sentence.ts";
 import {
   type Fields,
@@ -15,7 +15,7 @@ import {
 export interface Change {
   from: unknown;
   to: unknown;
-  /** The person whose setting it is. */
+  /** The name of the person the setting belongs to. */
   of?: string | undefined;
 }
 
@@ -25,7 +25,7 @@ export type Tellers = Readonly<Record<string, Teller>>;
 export const called = (label: string, of: string | undefined): Sentence =>
   of === undefined ? say`“${label}”` : say`“${label}” for ${of}`;
 
-/** `absent` is what it means that there is no value. */
+/** `emptyLabel` is shown in place of a missing value. */
 export const value =
   (label: string, read: Reader = plain, absent?: string): Teller =>
   ({ from, to, of }) => {
@@ -55,7 +55,7 @@ export const list =
     ];
   };
 
-/** For the setting of a newer server. */
+/** Fallback for settings added by a newer server. */
 function unknown(name: string): Teller {
   return (change) => {
     const like = change.to ?? change.from;
@@ -68,12 +68,12 @@ export function namesIn(...all: readonly Fields[]): readonly string[] {
   return [...new Set(all.flatMap(Object.keys))];
 }
 
-/** A setting that is made of several. */
+/** Describes an object field by field. */
 export const parts =
   (tellers: Tellers): Teller =>
   ({ from, to, of }) => {
     const [was, is] = [fieldsOf(from), fieldsOf(to)];
-    // What is off or empty is not always written down.
+    // The server may omit false and empty values.
     const stored = (one: unknown) => JSON.stringify(one === false ? null : (one ?? null));
     return namesIn(was, is)
       .filter((name) => stored(was[name]) !== stored(is[name]))

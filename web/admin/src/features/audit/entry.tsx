@@ -1,4 +1,4 @@
-/** One change in one sentence. It leads to the chat or the page that it was made in. */
+/** An audit log row, linked to the affected chat or page. */
 import { Link } from "@tanstack/react-router";
 import { Icon } from "../../ui/icon.tsx";
 import { locale } from "../../ui/locale.ts";

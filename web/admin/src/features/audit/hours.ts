@@ -1,4 +1,4 @@
-/** How opening hours and quiet hours changed: only the days that did, and like ones together. */
+/** Describes changes to business hours and quiet hours, grouping days that changed the same way. */
 import { DAYS, type Day } from "../business/hours.ts";
 import { zoneName } from "../business/time-zones.ts";
 import { called, list, parts, type Teller, value } from "./differences.ts";
@@ -7,9 +7,9 @@ import { capital, clock, date, fieldsOf, isNothing, itemsOf, listed } from "./va
 
 interface Words {
   label: string;
-  /** A day without times. */
+  /** Shown for a day with no time slots. */
   empty: string;
-  /** No hours at all. */
+  /** Shown when there's no schedule. */
   absent: string;
 }
 
@@ -40,7 +40,7 @@ function week(weekly: unknown): string {
     .join(", ");
 }
 
-/** The days of which the same is to be said, and what that is. */
+/** Groups days with the same description into `[days, description]` pairs. */
 function alike(about: (day: Day) => string): readonly (readonly [string, string])[] {
   const all = [...new Set(DAYS.map(about))].filter((words) => words !== "");
   return all.map((words) => [daysNamed(DAYS.filter((day) => about(day) === words)), words]);

@@ -1,10 +1,10 @@
-/** Who and what stands behind the ids and mail addresses in the lines. */
+/** Resolves the IDs and email addresses in audit entries to names. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { fieldsOf, lookUp } from "./values.ts";
 
 export type Line = Schemas["AuditLine"];
 
-/** By a line's target, such as `user:…`, and by mail address. */
+/** Keyed by target, such as `user:…`, and by email address. */
 export type Names = ReadonlyMap<string, string>;
 
 interface Named {
@@ -12,7 +12,7 @@ interface Named {
   name: string;
 }
 
-/** Whoever is gone has the last name that the lines, newest first, give them. */
+/** Deleted targets keep their most recently logged name. `entries` must be newest first. */
 export function namesOf(
   lines: readonly Line[],
   users: readonly (Named & { email: string })[],

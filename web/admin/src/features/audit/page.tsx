@@ -1,4 +1,4 @@
-/** Who changed what, newest first. A filter looks through what was read; further pages are read on demand. */
+/** The audit log, newest first. Filters apply only to loaded entries, and older pages load on demand. */
 import { useQuery, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** Who changed what, newest first, page by page. */
+/** The paginated audit log, newest first. */
 import { infiniteQueryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 

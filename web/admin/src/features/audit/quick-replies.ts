@@ -1,4 +1,4 @@
-/** The server writes down only the titles that there are; what came or went follows from the line before. */
+/** The server logs only the current titles, so additions and removals are derived from the previous entry. */
 import type { Action } from "./actions.ts";
 import { comeAndGone } from "./differences.ts";
 import { say } from "./sentence.ts";

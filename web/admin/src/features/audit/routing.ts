@@ -1,4 +1,4 @@
-/** Changes under "Who is told", and absences. */
+/** Audit log formatters for routing and time off. */
 import { locale } from "../../ui/locale.ts";
 import { counted } from "../notifications/words.ts";
 import type { Action } from "./actions.ts";
@@ -7,7 +7,7 @@ import type { Names } from "./names.ts";
 import { say } from "./sentence.ts";
 import { clock, type Fields, fieldsOf, itemsOf, listed, plain, quoted, type Reader } from "./values.ts";
 
-/** The server does not write down a routing that is as at first. */
+/** The server omits routing that matches the defaults. */
 const AT_FIRST = {
   groups: [],
   urgent: { owner_after_min: 3, everybody_after_min: 10 },

@@ -1,4 +1,4 @@
-/** The server's lines as the page shows them: a row for each thing that changed. */
+/** Converts audit entries to display rows, one per change. */
 import type { LinkProps } from "@tanstack/react-router";
 import { ACTIONS, type Facts } from "./actions.ts";
 import { changeIn, parts } from "./differences.ts";
@@ -7,7 +7,7 @@ import { type Sentence, say, textOf } from "./sentence.ts";
 import { OF_HOURS, OF_WINDOW, ofTexts } from "./settings.ts";
 import { type Fields, fieldsOf, lookUp, plain, spaced } from "./values.ts";
 
-/** The pages on which things are changed. */
+/** Category labels by page path. */
 export const PLACES = {
   "/inbox": "Live Chat",
   "/notifications": "Mobile Notifications",
@@ -29,13 +29,13 @@ export interface Row {
   did: Sentence;
   place: Place | undefined;
   path: Path | undefined;
-  /** The conversation that it leads to. */
+  /** The ID of the conversation to link to. */
   chat: string | undefined;
-  /** By what way, or from where. */
+  /** The channel or IP address the action came from. */
   how: string | undefined;
 }
 
-/** By the first word of the action, or else of its target. */
+/** Keyed by the action's prefix, falling back to the target's prefix. */
 const PATH_OF: Readonly<Record<string, Path>> = {
   user: "/team",
   invitation: "/team",
@@ -76,7 +76,7 @@ const PATH_OF_SETTING: Readonly<Record<string, Path>> = {
   acknowledge_texts: "/replies/offline",
 };
 
-/** Newest first, as the lines are. */
+/** Both entries and rows are newest first. */
 export function rowsOf(lines: readonly Line[], names: Names, usualWords?: unknown): readonly Row[] {
   const latest = new Map<string, Fields>();
   const rows = lines.toReversed().map((line) => {
@@ -94,7 +94,7 @@ function rowsOfLine(line: Line, earlier: Fields | undefined, names: Names, usual
   const [about, id] = line.target.split(":");
   const defaultPath = lookUp(PATH_OF, line.action.split(".")[0]) ?? lookUp(PATH_OF, about);
   const chat = about === "conversation" && typeof line.customer === "string" ? id : undefined;
-  // One change can stand in several settings, as the time zone does.
+  // Deduplicate changes that affect several settings, such as the time zone.
   const once = new Map(
     told({ line, detail, earlier, names, who }, usualWords).map((one) => [textOf(one.did), one]),
   );
@@ -124,7 +124,7 @@ function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; path
   return all.length > 0 ? all : [{ did: say`saved settings with no changes` }];
 }
 
-/** For the action of a newer server. */
+/** Fallback for actions added by a newer server. */
 function unknown({ line: { action }, detail }: Facts): readonly Sentence[] {
   const did = say`performed “${spaced(action)}”`;
   return [Object.keys(detail).length > 0 ? say`${did}: ${plain(detail)}` : did];
@@ -132,7 +132,7 @@ function unknown({ line: { action }, detail }: Facts): readonly Sentence[] {
 
 export interface Filter {
   place: Place | null;
-  /** Any part of what the row says, in any case. */
+  /** Case-insensitive search terms. */
   text: string;
 }
 

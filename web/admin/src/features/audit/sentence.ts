@@ -1,4 +1,4 @@
-/** Sentences in which what people wrote stays apart, so that its direction of writing does not turn the rest. */
+/** Keeps interpolated user text in separate segments, so right-to-left text can't reorder the sentence. */
 
 export type Sentence = readonly { words: string; isFilledIn: boolean }[];
 

@@ -1,4 +1,4 @@
-/** Each setting under the label that it has on its page. */
+/** Audit log formatters for settings, using the same labels as the settings pages. */
 import { KINDS } from "../notifications/kinds.ts";
 import { ROLES } from "../team/words.ts";
 import { PRESETS } from "../website/colours.ts";
@@ -38,7 +38,7 @@ const businessName: Teller = ({ from, to }) => [
   say`renamed the business from ${quoted(from)} to ${quoted(to)}`,
 ];
 
-/** Deskbell's own words are not written down: `usual` stands in for them. */
+/** The built-in keywords aren't logged, so `defaults` supplies them. */
 const urgentWords =
   (usual: unknown): Teller =>
   ({ from, to }) => {

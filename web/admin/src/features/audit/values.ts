@@ -1,4 +1,4 @@
-/** Stored values as people read them. Old lines outlive releases, so no shape is relied on. */
+/** Formats logged values for display. Entries may come from older releases, so no shape is assumed. */
 import { locale } from "../../ui/locale.ts";
 
 export type Reader = (value: unknown) => string;
@@ -11,7 +11,7 @@ export const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(va
 
 export const isNothing = (value: unknown) => value === null || value === undefined || value === "";
 
-/** What a table has under a name from the server. */
+/** Looks up a server-provided key, ignoring inherited properties. */
 export function lookUp<Value>(table: Readonly<Record<string, Value>>, name: unknown): Value | undefined {
   return Object.hasOwn(table, String(name)) ? table[String(name)] : undefined;
 }
@@ -60,10 +60,10 @@ const named =
 export const country = named("region");
 export const language = named("language");
 
-/** A day of the calendar, such as "2026-12-25". */
+/** Formats a calendar date, such as "2026-12-25". */
 export const date: Reader = (value) =>
   new Date(`${value}T00:00:00Z`).toLocaleDateString(locale(), { dateStyle: "long", timeZone: "UTC" });
 
-/** A time on the company's own clock, such as "08:00". */
+/** Formats a time in the business's time zone, such as "08:00". */
 export const clock: Reader = (value) =>
   new Date(`2000-01-01T${value}:00Z`).toLocaleTimeString(locale(), { timeStyle: "short", timeZone: "UTC" });

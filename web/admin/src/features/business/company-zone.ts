@@ -1,4 +1,4 @@
-/** Times that the server writes, in texts and on the owner's pages, are those of the company. */
+/** The business's time zone, which the server uses in texts and on link pages. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useMe } from "../../app/session.ts";
@@ -8,12 +8,12 @@ import { useSave } from "../notifications/settings/save.ts";
 import type { Settings } from "../notifications/types.ts";
 import { ownTimeZone, zoneLabel } from "./time-zones.ts";
 
-/** `null` while the server has no way to know, and writes UTC. */
+/** Returns `null` if the zone is unknown, in which case the server uses UTC. */
 export function zoneOf({ opening_hours, time_zone, local_time_zone }: Settings): string | null {
   return opening_hours?.time_zone ?? time_zone ?? local_time_zone ?? null;
 }
 
-/** A server that was set up by its environment alone learns the time zone from the first administrator who comes by. */
+/** If the server was configured only by environment variables, adopts the first administrator's browser time zone. */
 export default function CompanyZone(): null {
   const isAdmin = useMe().role === "admin";
   const { data: settings } = useQuery(settingsQuery);
@@ -21,7 +21,7 @@ export default function CompanyZone(): null {
   useEffect(() => {
     if (!isAdmin || !settings || !isIdle || zoneOf(settings) !== null) return;
     const time_zone = ownTimeZone();
-    // What the server does by itself.
+    // UTC is already the server's default.
     if (time_zone === "UTC") return;
     const told = () =>
       toast({

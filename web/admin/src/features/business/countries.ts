@@ -1,11 +1,11 @@
-/** Countries as a browser names them, and which one it is probably in. */
+/** Country names and detection, using the browser's Intl data. */
 export interface Country {
-  /** Two letters, as in ISO 3166. */
+  /** ISO 3166 two-letter code. */
   id: string;
   name: string;
 }
 
-/** Regions with a name that no telephone number belongs to. */
+/** Named regions that have no phone numbers. */
 const NO_COUNTRIES = new Set(["EU", "EZ", "UN", "QO", "XA", "XB", "ZZ"]);
 const LETTERS = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
 
@@ -18,19 +18,19 @@ export function countries(): readonly Country[] {
     .sort((one, next) => one.name.localeCompare(next.name));
 }
 
-/** `UK` and `DD` are names of earlier days for `GB` and `DE`. */
+/** Filters out aliases, such as `UK` for `GB` and `DD` for `DE`. */
 function isCurrent(id: string): boolean {
   return new Intl.Locale(`und-${id}`).region === id;
 }
 
-/** The country of a time zone; of several the one whose language is spoken. `null` where browsers do not know. */
+/** Finds the country for a time zone, using `languages` to break ties. Returns `null` if unknown. */
 export function countryOf(timeZone: string, languages: readonly string[]): string | null {
   const there = countries().filter(({ id }) => zonesOf(id).includes(timeZone));
   const spoken = languages.map((language) => new Intl.Locale(language).region);
   return (there.find(({ id }) => spoken.includes(id)) ?? there[0])?.id ?? null;
 }
 
-/** Newer browsers have it as a method. */
+/** Newer browsers expose a method instead of a property. */
 interface WithTimeZones {
   getTimeZones?: () => readonly string[] | undefined;
   timeZones?: readonly string[];

@@ -1,10 +1,10 @@
-/** In which country telephone numbers are meant. */
+/** Selects the default country for phone numbers. */
 import { useMemo } from "react";
 import { SelectField } from "../../ui/field.tsx";
 import { countries } from "./countries.ts";
 
 interface Props {
-  /** `null`: as the server was set up. */
+  /** `null` uses the server default. */
   country: string | null;
   error?: string | undefined;
   onChange: (country: string | null) => void;

@@ -1,4 +1,4 @@
-/** A day: whether somebody is there, and when. */
+/** Edits the business hours for one day. */
 import { useState } from "react";
 import { buttonClass } from "../../ui/button.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -22,7 +22,7 @@ import styles from "./week.module.css";
 interface Props {
   day: Day;
   slots: readonly Slot[];
-  /** What it begins with when it is switched on for the first time. */
+  /** The slots to use when the day is first turned on. */
   usual: readonly Slot[];
   wrong: ReadonlyMap<string, string>;
   locked: boolean;

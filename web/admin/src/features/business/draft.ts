@@ -1,4 +1,4 @@
-/** Name and hours while they are edited. */
+/** Unsaved edits to the business details and hours. */
 import { useState } from "react";
 import { type Change, differences, type Field, same } from "../notifications/settings/merge.ts";
 import { useSave } from "../notifications/settings/save.ts";
@@ -12,24 +12,24 @@ const TIME_ZONE = "Time zone";
 
 export interface Draft {
   name: string;
-  /** `null`: as the server was set up. */
+  /** `null` uses the server default. */
   country: string | null;
   always: boolean;
-  /** Kept while "always open" is chosen, so that trying it loses nothing. */
+  /** Preserved while "Always open" is on, so toggling it doesn't lose the hours. */
   hours: Hours;
 }
 
 interface Edited {
   draft: Draft;
   set: (draft: Draft) => void;
-  /** What differs from what is stored, by its labels on the page. */
+  /** Labels of the fields with unsaved changes. */
   changed: readonly string[];
   discard: () => void;
   save: () => void;
   saving: Saving;
 }
 
-/** Newer settings are taken over while nothing is edited, and not before. */
+/** The draft picks up newer settings only when it has no unsaved changes. */
 export function useDraft(settings: Settings, onSaved: (undo: () => Promise<unknown>) => void): Edited {
   const [base, setBase] = useState(settings);
   const [draft, set] = useState(() => draftOf(settings));
@@ -37,7 +37,7 @@ export function useDraft(settings: Settings, onSaved: (undo: () => Promise<unkno
   const undoing = useSave();
   const saving = useSaving((settled, now) => {
     setBase(now);
-    // What was edited while it was being saved stays.
+    // Keep edits made while the save was in flight.
     set((latest) => (latest === draft ? draftOf(now) : latest));
     const change = Object.fromEntries(
       Object.keys(settled).map((field) => [field, base[field as Field] ?? null]),
@@ -76,7 +76,7 @@ function draftOf(settings: Settings): Draft {
   return { name, country, always: !opening_hours, hours };
 }
 
-/** Whether the zone on the page holds without being saved. The server takes it from the hours, else from the country. */
+/** Whether the displayed zone applies without being saved. The server infers it from the hours, then the country. */
 function isZoneKept(base: Settings, { always, country, hours }: Draft): boolean {
   if (!always) return zoneOf(base) !== null;
   const staysOfCountry = !base.opening_hours && country === (base.country ?? null);

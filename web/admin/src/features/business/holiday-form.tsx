@@ -1,4 +1,4 @@
-/** One more holiday, of a day or of several. */
+/** Adds a holiday of one or more days. */
 import { type FormEvent, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
@@ -23,7 +23,7 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
   };
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    // For React a dialog lies within the page's form, which would save.
+    // React events bubble through portals, so this would also submit the page's form.
     event.stopPropagation();
     const added = withStretch(dates, { first, last: last || first }, today);
     if ("wrong" in added) {

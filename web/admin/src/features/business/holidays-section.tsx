@@ -1,4 +1,4 @@
-/** Days on which nobody is there although it is a weekday like any other. */
+/** Lists the dates when the business is closed despite its weekly hours. */
 import { useState } from "react";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";

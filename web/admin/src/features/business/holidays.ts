@@ -1,4 +1,4 @@
-/** Holidays are single dates for the server; people think of them from a first day to a last. */
+/** Converts between the individual dates the API stores and the date ranges the UI shows. */
 import { locale } from "../../ui/locale.ts";
 import { DAYS, type Day, dayName } from "./hours.ts";
 
@@ -22,7 +22,7 @@ export function weekdayOf(date: string): number {
   return (noon(date).getUTCDay() + 6) % 7;
 }
 
-/** Days that follow each other, of dates in their order. */
+/** Groups sorted dates into consecutive ranges. */
 export function stretches(dates: readonly string[]): Stretch[] {
   const found: Stretch[] = [];
   for (const date of dates) {
@@ -35,7 +35,7 @@ export function stretches(dates: readonly string[]): Stretch[] {
 
 export type Added = { dates: string[] } | { wrong: Partial<Stretch> };
 
-/** The dates with those of the stretch, or what is wrong with which of its ends. */
+/** Returns the dates with the range added, or validation errors by field. */
 export function withStretch(dates: readonly string[], stretch: Stretch, today: string): Added {
   const { first, last } = stretch;
   if (Number.isNaN(noon(first).getTime())) return { wrong: { first: "Choose a date." } };
@@ -52,7 +52,7 @@ export function withStretch(dates: readonly string[], stretch: Stretch, today: s
   return all.length > HOLIDAYS_MAX ? tooMany : { dates: all };
 }
 
-/** "25 – 28 December 2026". */
+/** "December 25 – 28, 2026". */
 export function datesInWords({ first, last }: Stretch): string {
   const format = new Intl.DateTimeFormat(locale(), { dateStyle: "long", timeZone: "UTC" });
   return format.formatRange(noon(first), noon(last));

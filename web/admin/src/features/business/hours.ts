@@ -1,5 +1,7 @@
-/** Opening hours while they are edited, and what is wrong with them. Times are "HH:MM" as `<input type="time">` has
- * them, so the end of a day is "00:00" here and "24:00" for the server. */
+/**
+ * The editing model and validation for business hours. Times are "HH:MM", as in `<input type="time">`, so the end of
+ * the day is "00:00" here and "24:00" in the API.
+ */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export const DAYS = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"] as const;
@@ -18,7 +20,7 @@ export type Week = Record<Day, readonly Slot[]>;
 export interface Hours {
   timeZone: string;
   week: Week;
-  /** "2026-12-25", in their order. */
+  /** Sorted dates, such as "2026-12-25". */
   holidays: readonly string[];
 }
 
@@ -29,7 +31,6 @@ const DAY_MIN = 24 * 60;
 const NIGHT_MAX_MIN = 18 * 60;
 const ALL_DAY: Slot = { from: "00:00", to: "00:00" };
 
-/** What a shop that opens for the first time probably means. */
 export function usualHours(timeZone: string): Hours {
   const week = everyDay((day) => (WORKDAYS.includes(day) ? [{ from: "09:00", to: "17:00" }] : []));
   return { timeZone, week, holidays: [] };
@@ -63,7 +64,7 @@ function inOrder(slots: readonly Slot[]): readonly Slot[] {
   return [...slots].sort((a, b) => a.from.localeCompare(b.from));
 }
 
-/** Whether it runs into the next day. Ending at midnight does not count. */
+/** Whether the slot runs into the next day. Ending at midnight doesn't count. */
 export function isOvernight({ from, to }: Slot): boolean {
   return to !== "00:00" && to < from;
 }
@@ -72,7 +73,7 @@ export function isAllDay({ from, to }: Slot): boolean {
   return from === "00:00" && to === "00:00";
 }
 
-/** A further slot for a day: after the last one, or the whole day if there is no room. */
+/** Suggests a new slot after the day's last one, ending by midnight. */
 export function nextSlot(slots: readonly Slot[]): Slot {
   const last = inOrder(slots).at(-1);
   if (!last) return { from: "09:00", to: "17:00" };
@@ -82,7 +83,7 @@ export function nextSlot(slots: readonly Slot[]): Slot {
 
 export const allDay = (): readonly Slot[] => [{ ...ALL_DAY }];
 
-/** What is wrong, by "monday.0" for a slot and by "week" for all of them. What is `saved` is not doubted. */
+/** Returns errors keyed by slot ("monday.0") or "week". Slots in `saved` skip the AM/PM plausibility check. */
 export function mistakes({ week }: Hours, saved?: Week): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const day of DAYS) {
@@ -101,7 +102,7 @@ export function mistakes({ week }: Hours, saved?: Week): ReadonlyMap<string, str
   return found;
 }
 
-/** How long it is, if it runs so far into the next day that it rather ends before it begins: "6 PM to 5 PM". */
+/** Returns the duration in hours if an overnight slot is so long that it's probably a typo, such as "6 PM to 5 PM". */
 export function unlikelyHours(slot: Slot): number | null {
   const { begin, end } = span(slot);
   return isOvernight(slot) && end - begin > NIGHT_MAX_MIN ? Math.round((end - begin) / 60) : null;
@@ -124,14 +125,14 @@ function clash(slots: readonly Slot[], index: number): string | null {
   return isClashing ? "These hours overlap a time range above. Adjust one of them." : null;
 }
 
-/** In minutes since the day began; what runs into the next day ends after 1,440. */
+/** In minutes since midnight. Overnight slots end after 1,440. */
 export function span(slot: Slot): { begin: number; end: number } {
   const begin = minutes(slot.from);
   const end = minutes(slot.to) || DAY_MIN;
   return { begin, end: end > begin ? end : end + DAY_MIN };
 }
 
-/** As a field for times shows it: those follow the browser, whatever the company's country is. */
+/** Formats a time to match time inputs, which use the browser's locale instead of the business's. */
 export function fieldClock(time: string): string {
   const at = new Date(`2000-01-01T${time}:00Z`);
   return time && at.toLocaleTimeString(undefined, { timeStyle: "short", timeZone: "UTC" });

@@ -1,9 +1,9 @@
-/** Whether visitors are told now that somebody is there. */
+/** Shows whether customers currently see the business as open. */
 import { useNow } from "../../ui/time.tsx";
 import type { Hours } from "./hours.ts";
 import { inWords, openNow } from "./open-now.ts";
 
-/** Without hours it is always open. */
+/** `null` hours mean always open. */
 export function OpenNowLine({ hours }: { hours: Hours | null }) {
   const now = useNow();
   const found = hours ? openNow(hours, new Date(now)) : { open: true, next: null };

@@ -1,11 +1,11 @@
-/** Whether the company is open at an instant, and when that changes: the answer to "did I set this right?". */
+/** Computes whether the business is open and when that next changes, so users can check their hours. */
 import { locale } from "../../ui/locale.ts";
 import { dateAfter, weekdayOf } from "./holidays.ts";
 import { DAYS, type Day, dayName, fieldClock, type Hours, span } from "./hours.ts";
 
 export interface OpenNow {
   open: boolean;
-  /** When it changes, as local time: `{ day: "monday", date: "2026-11-23", time: "08:00", inDays: 1 }`. */
+  /** The next change, in local time: `{ day: "monday", date: "2026-11-23", time: "08:00", inDays: 1 }`. */
   next: { day: Day; date: string; time: string; inDays: number } | null;
 }
 
@@ -25,7 +25,7 @@ export function openNow(hours: Hours, at: Date): OpenNow {
   return { open: true, next: placeOf(end, date) };
 }
 
-/** Every slot from yesterday on, in minutes since today began, in their order. */
+/** Returns the sorted slots from yesterday onward, in minutes since the start of today. */
 function spansAround(hours: Hours, today: string, weekday: number): { begin: number; end: number }[] {
   const spans: { begin: number; end: number }[] = [];
   for (let offset = -1; offset <= LOOK_AHEAD_DAYS; offset += 1) {
@@ -51,7 +51,7 @@ function dayAt(index: number): Day {
   return DAYS[((index % 7) + 7) % 7] as Day;
 }
 
-/** What calendar and clock show there. Monday is 0. */
+/** Returns the date and time in `timeZone`. Monday is weekday 0. */
 export function local(at: Date, timeZone: string): { date: string; weekday: number; minute: number } {
   const parts = new Intl.DateTimeFormat("en-GB", {
     timeZone,
@@ -67,7 +67,7 @@ export function local(at: Date, timeZone: string): { date: string; weekday: numb
   return { date, weekday: weekdayOf(date), minute: Number(part("hour")) * 60 + Number(part("minute")) };
 }
 
-/** "Open until 18:00", "Closed now. Opens tomorrow at 08:00". */
+/** "Open until 6:00 PM", "Closed now. Opens tomorrow at 8:00 AM". */
 export function inWords({ open, next }: OpenNow, clock: (time: string) => string = fieldClock): string {
   if (!next) return open ? "Open 24/7" : "Closed for the next two weeks";
   const time = clock(next.time);

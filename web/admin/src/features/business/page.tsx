@@ -1,4 +1,4 @@
-/** When the company is open, what it is called, and where it is. */
+/** The Business page: name, country, time zone, and hours. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { useMe } from "../../app/session.ts";
@@ -38,7 +38,7 @@ export function BusinessPage() {
   const trouble = troubleOf(saving);
 
   return (
-    // An agent has no field here, and keys scroll only what can take the focus.
+    // Agents have no focusable fields here, so make the page focusable for keyboard scrolling.
     <main className="page" tabIndex={canWrite ? undefined : 0}>
       <PageHeader
         title="Business"
@@ -123,7 +123,7 @@ function Business({ draft, phone, errors, onChange }: BusinessProps) {
   );
 }
 
-/** The first mistake, with its day. */
+/** Returns the first validation error, prefixed with its day. */
 function firstOf(wrong: ReadonlyMap<string, string>): string | undefined {
   const [first] = wrong;
   if (!first) return undefined;
@@ -131,7 +131,7 @@ function firstOf(wrong: ReadonlyMap<string, string>): string | undefined {
   return where === "week" ? words : `${dayName(where.split(".")[0] as Day)}: ${words}`;
 }
 
-/** The bar says what the server has refused, too: its field may be out of sight. */
+/** Repeats server errors in the save bar, because the field may be scrolled out of view. */
 function troubleOf({ trouble, problems }: Saving): string | undefined {
   const [field, words] = Object.entries(problems)[0] ?? [];
   const label = field && { business_name: "Business name", country: "Country" }[field];

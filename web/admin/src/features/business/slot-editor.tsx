@@ -1,4 +1,4 @@
-/** From when to when. */
+/** Edits one time range. */
 import { useId } from "react";
 import { IconButton } from "../../ui/button.tsx";
 import fieldStyles from "../../ui/field.module.css";
@@ -10,7 +10,7 @@ interface Props {
   slot: Slot;
   error: string | undefined;
   onChange: (slot: Slot) => void;
-  /** Where it is not the day's only one. */
+  /** Undefined if the slot can't be removed. */
   onRemove: (() => void) | undefined;
 }
 

@@ -1,10 +1,10 @@
-/** The time zones a browser knows, in groups that a select can show. */
+/** The browser's time zones, grouped for a select. */
 export interface ZoneGroup {
   region: string;
   zones: readonly { id: string; label: string }[];
 }
 
-/** Browsers keep the names that time zones began with; their cities have others today. */
+/** Browsers report legacy zone IDs for these renamed cities. */
 const RENAMED: Readonly<Record<string, string>> = {
   Asmera: "Asmara",
   Calcutta: "Kolkata",
@@ -32,12 +32,12 @@ function placeName(place: string): string {
   return RENAMED[place] ?? place.replaceAll("_", " ");
 }
 
-/** The city that a time zone is called after. */
+/** The city a time zone is named after. */
 export function zoneName(id: string): string {
   return placeName(id.split("/").at(-1) ?? id);
 }
 
-/** Labels begin with the city, so that typing it finds it. A zone that is set and unknown here stays choosable. */
+/** Labels start with the city for type-ahead. The selected zone is included even if the browser doesn't list it. */
 export function zoneGroups(zones: readonly string[], set: string): readonly ZoneGroup[] {
   const all = zones.includes(set) ? zones : [set, ...zones];
   const groups = new Map<string, { id: string; label: string }[]>();

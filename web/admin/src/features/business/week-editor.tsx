@@ -1,4 +1,4 @@
-/** The week: for each day the times when somebody is there. */
+/** Edits the weekly business hours. */
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";

@@ -1,4 +1,3 @@
-/** In which time zone hours are meant. */
 import { SelectField } from "../../ui/field.tsx";
 import { timeZones, zoneGroups } from "./time-zones.ts";
 

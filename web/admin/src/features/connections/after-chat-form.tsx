@@ -28,7 +28,7 @@ type Changes = Partial<Pick<AfterChat, Name>>;
 
 const NAMES = Object.keys(LABELS) as readonly Name[];
 
-/** Changes what is stored now, so that a colleague's other changes stay. */
+/** Applies changes to the latest stored settings, preserving teammates' other edits. */
 async function store(changes: Changes): Promise<{ after: AfterChat; undo: Changes }> {
   const before = await the<AfterChat>(api.GET("/api/v1/after-chat"));
   const after = await the<AfterChat>(api.PUT("/api/v1/after-chat", { body: { ...before, ...changes } }));
@@ -45,7 +45,7 @@ export function RatingsTab() {
     save.mutate(sent, {
       onSuccess: ({ after, undo }) => {
         queries.setQueryData(afterChatQuery.queryKey, after);
-        // What was typed meanwhile stays.
+        // Keep edits made while the save was in flight.
         setChanges((now) => (now === sent ? {} : now));
         toastSaved(() => send(undo));
       },

@@ -1,4 +1,4 @@
-/** What happens after a chat. Agents read it too: it says what a chat's menu offers. */
+/** Rating and transcript settings. Agents load them too, because they affect the chat menu. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";

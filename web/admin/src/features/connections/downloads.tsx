@@ -1,4 +1,4 @@
-/** The company's chats as files. Plain links, so that the browser shows how far a download is. */
+/** Data exports. These are plain links, so the browser shows download progress. */
 import { buttonClass } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { exportUrl } from "./export-url.ts";

@@ -1,10 +1,10 @@
-/** Where a download is. A plain link leads there, so that the browser writes it to the disk as it comes. */
+/** Builds export URLs for plain links, which let the browser stream the file to disk. */
 
 interface Options {
-  /** With `to`: only the chats that Numbers counts for these days. */
+  /** With `to`, limits the export to the chats that Reports counts for these dates. */
   from?: string;
   to?: string;
-  /** Only chats come as JSON, too. */
+  /** JSON is available only for chats. */
   format?: "csv" | "json";
 }
 
@@ -18,7 +18,7 @@ export function exportUrl(what: "chats" | "messages" | "everything", options: Op
   return String(query) ? `${path}?${query}` : path;
 }
 
-/** Not by `ui/locale.ts`: a spreadsheet follows this computer, whatever the company's country is. */
+/** Bypasses `ui/locale.ts`, because spreadsheets use the computer's locale, not the business's. */
 function writesDecimalComma(): boolean {
   return (1.5).toLocaleString(navigator.language).includes(",");
 }

@@ -1,4 +1,4 @@
-/** The latest chats that could not be mailed. */
+/** Lists recent transcript emails that failed to send. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useNow } from "../../ui/time.tsx";

@@ -1,4 +1,4 @@
-/** Adds a webhook, or changes its address and what it is told. */
+/** Adds a webhook, or edits its URL and events. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -14,7 +14,7 @@ import { type Hook, type HookEvent, readHooksAgain } from "./queries.ts";
 import { EVENT_NAMES, EVENTS } from "./words.ts";
 
 interface Props {
-  /** Absent for a new one. */
+  /** Omit to add a webhook. */
   hook?: Hook;
   onSaved?: (hook: Hook) => void;
   onClose: () => void;

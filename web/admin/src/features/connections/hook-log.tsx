@@ -1,4 +1,4 @@
-/** The calls of a webhook, and what became of each. */
+/** A webhook's delivery log. */
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -21,7 +21,7 @@ export function HookLog({ hook }: { hook: string }) {
   const [onlyFailed, setOnlyFailed] = useState(false);
   const { log, calls } = useLog(hook, onlyFailed, true);
   const now = useNow();
-  // An attempt that ends may mend the webhook, or switch it off.
+  // A finished attempt can mark the webhook healthy or disable it.
   const ended = calls?.map(({ last_at }) => last_at ?? "").join("");
   useEffect(() => {
     if (ended) void readHooksAgain();
@@ -68,7 +68,7 @@ function Call({ call, now }: { call: Outgoing; now: number }) {
   );
 }
 
-/** It is there before the test, so that a screen reader says what comes into it. */
+/** The live region is always mounted, so screen readers announce the result. */
 export function TestResult({ hook, test }: { hook: string; test: string | undefined }) {
   const call = useLog(hook, false).calls?.find(({ id }) => id === test);
   const now = useNow();

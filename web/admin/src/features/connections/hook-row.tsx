@@ -1,4 +1,4 @@
-/** One webhook: whether it works, and what can be done with it. */
+/** A webhook's status and actions. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -22,12 +22,12 @@ import { eventName, hostOf, WHY_OFF } from "./words.ts";
 
 interface Props {
   hook: Hook;
-  /** Whether its whole address and its secret are. */
+  /** Whether the full URL and secret are visible. */
   isShown: boolean;
   onShow: (show: boolean) => void;
 }
 
-/** One that a colleague has removed just leaves the list. */
+/** If a teammate already removed the webhook, it just disappears from the list. */
 function unlessGone(error: unknown): void {
   if (!Problem.is(error, "hook_not_found")) throw error;
 }

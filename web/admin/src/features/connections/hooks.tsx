@@ -1,4 +1,3 @@
-/** The programs that are told of chats. */
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -8,7 +7,7 @@ import type { Hook } from "./queries.ts";
 
 export function Hooks({ hooks }: { hooks: readonly Hook[] }) {
   const [isAdding, setAdding] = useState(false);
-  /** The one whose address and secret are shown. */
+  /** The webhook whose URL and secret are visible. */
   const [shown, setShown] = useState<string | null>(null);
   return (
     <Section

@@ -1,4 +1,4 @@
-/** The secret with which the company's website vouches for customers who are logged in there. */
+/** Manages the secret the business's website uses to sign tokens for logged-in customers. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";

@@ -1,16 +1,16 @@
-/** A call of a webhook or a mailed chat, and when it is worth reading again. Pure. */
+/** Status and polling helpers for webhook deliveries and transcript emails. */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Outgoing = Schemas["Outgoing"];
 
 const LOOK_AGAIN_MS = 1_500;
-/** While an attempt runs, `next_at` is half a minute ahead. */
+/** Covers in-flight attempts, whose `next_at` is 30 seconds ahead. */
 const SOON_MS = 45_000;
 
-/** It waits, and not because an attempt has failed. */
+/** Whether the job is pending with no failed attempt. */
 export const isOnItsWay = ({ state, last_error }: Outgoing) => state === "waiting" && !last_error;
 
-/** As `refetchInterval`: often while something is due soon, else not before it is. */
+/** For `refetchInterval`. Polls frequently if a job is due soon, and otherwise waits until one is. */
 export function nextLook(all: readonly Outgoing[], now: number): number | false {
   const dueIn = all
     .filter(({ state }) => state === "waiting")

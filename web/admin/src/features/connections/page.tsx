@@ -60,7 +60,7 @@ function Sections() {
   );
 }
 
-/** The router looks for what is behind `#` before the sections are there. */
+/** The router tries to scroll to the hash before the sections have rendered. */
 function useAnchor(isDrawn: boolean): void {
   const { hash } = useLocation();
   useEffect(() => {

@@ -1,4 +1,4 @@
-/** What only administrators read of the connections. */
+/** Admin-only queries for integrations. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
@@ -29,7 +29,7 @@ export const identityQuery = queryOptions({
   queryFn: ({ signal }) => the<Identity>(api.GET("/api/v1/identity", { signal })),
 });
 
-/** No socket tells of new calls, so a log that is open looks for them. */
+/** Polls while the log is open, because deliveries have no live events. */
 export const logQuery = (hook: string, failed: boolean, isOpen: boolean) =>
   infiniteQueryOptions({
     queryKey: ["outgoing", hook, failed],

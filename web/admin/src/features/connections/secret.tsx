@@ -1,4 +1,4 @@
-/** A secret that another program shares, to be copied or replaced. */
+/** Displays a shared secret with copy and rotate buttons. */
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Confirm } from "../../ui/confirm.tsx";
@@ -8,7 +8,7 @@ import styles from "./page.module.css";
 
 interface Props {
   secret: string;
-  /** Until when the one before holds too. */
+  /** When the previous secret expires. */
   oldUntil: string | null | undefined;
   purpose: string;
   renew: () => Promise<unknown>;

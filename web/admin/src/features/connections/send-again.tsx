@@ -1,4 +1,4 @@
-/** Sends a call of a webhook or a mailed chat once more. */
+/** Resends a webhook event or transcript email. */
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
@@ -7,7 +7,7 @@ import { readLogsAgain } from "./queries.ts";
 
 export function SendAgain({ id, what }: { id: string; what: string }) {
   const again = useMutation({
-    // The answer has no body.
+    // The response has no body.
     mutationFn: () => api.POST("/api/v1/outgoing/{id}/again", { params: { path: { id } }, parseAs: "text" }),
     onSuccess: () => toast({ title: "Resending…" }),
     onError: (error) => toastError("Couldn't resend", error),

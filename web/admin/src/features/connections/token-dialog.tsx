@@ -1,4 +1,4 @@
-/** Makes a token, and shows it the only time that it can be read. */
+/** Creates an API token and displays it once. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";

@@ -1,4 +1,4 @@
-/** The tokens with which the company's own programs call the API. */
+/** Lists, creates, and revokes API tokens. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";

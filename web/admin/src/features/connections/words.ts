@@ -1,4 +1,4 @@
-/** What the page calls things. */
+/** Strings for the Integrations page. */
 import { locale } from "../../ui/locale.ts";
 import { coming } from "../inbox/time.ts";
 import { isOnItsWay, type Outgoing } from "./outgoing.ts";
@@ -20,16 +20,16 @@ export const WHY_OFF: Readonly<Record<NonNullable<Hook["off_reason"]>, string>> 
     "Turned off after five days of failures. Fix the error shown in the log and turn the webhook back on, or remove it.",
 };
 
-/** The rest of an address can be a secret, as Slack's is. */
+/** Only the host is shown, because the path can be a secret, as in Slack URLs. */
 export const hostOf = ({ url }: Hook) => new URL(url).host;
 
-/** A newer server may know more events. */
+/** Falls back to the raw name for events added by a newer server. */
 export function eventName(event: string): string {
   if (event === "test") return "Test";
   return EVENT_NAMES.includes(event as HookEvent) ? EVENTS[event as HookEvent].name : event;
 }
 
-/** "200 in 0.3 s", "500, retrying at 14:10". */
+/** "200 in 0.3 sec", "500, retrying at 2:10 PM". */
 export function fateOf(call: Outgoing, now: number): string {
   if (isOnItsWay(call)) return "sending";
   const { state, last_status, last_ms, next_at } = call;

@@ -1,4 +1,4 @@
-/** "I am away…": a holiday, an illness or a swap, and then what follows from it. */
+/** Adds time off, then shows how it affects the schedule. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { Dialog } from "../../ui/dialog.tsx";

@@ -1,4 +1,4 @@
-/** Who is away on which days, and who stands in. */
+/** Collects the teammate, dates, and substitute for time off. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -26,7 +26,7 @@ export function AwayForm({ known, onAdded, onClose }: Props) {
   const [last, instead] = [draft.last || first, draft.instead === who ? "" : draft.instead];
   const edges = (day: string) => edgesOf(day, who, groups, clock);
   const [{ from }, { until }] = [edges(first), edges(last)];
-  // For whoever falls ill in the night, which belongs to yesterday.
+  // Allow yesterday while its overnight shift is still running, in case someone gets sick at night.
   const earliest = now < edges(today).from ? dateAfter(today, -1) : today;
   const add = useAddAbsence();
   const faults = {

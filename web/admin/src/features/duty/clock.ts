@@ -1,4 +1,4 @@
-/** The company's wall clock, by which turns change wherever the browser is. */
+/** Dates and times in the business's time zone, which shifts follow regardless of the browser's zone. */
 import { locale } from "../../ui/locale.ts";
 import { local } from "../business/open-now.ts";
 import { ownTimeZone, zoneLabel } from "../business/time-zones.ts";
@@ -16,13 +16,13 @@ export class CompanyClock {
     this.zone = zone ?? "UTC";
   }
 
-  /** "2026-12-28T08:00", as a field for date and time has it. */
+  /** "2026-12-28T08:00", the `datetime-local` input format. */
   wall(at: Instant): string {
     const { date, minute } = local(new Date(at), this.zone);
     return `${date}T${twoDigits(Math.floor(minute / 60))}:${twoDigits(minute % 60)}`;
   }
 
-  /** When the wall shows this; `NaN` if it is no date. A time that is skipped or comes twice is read as the server reads it. */
+  /** Returns `NaN` for an invalid date. Times skipped or repeated by DST resolve the same way as on the server. */
   instant(wall: string): number {
     const shown = Date.parse(`${wall}Z`);
     if (!/^2\d{3}-/.test(wall) || Number.isNaN(shown)) return Number.NaN;
@@ -31,7 +31,7 @@ export class CompanyClock {
     return this.wall(before) !== wall && this.wall(after) === wall ? after : before;
   }
 
-  /** "28 Dec". */
+  /** "Dec 28". */
   day(at: Instant): string {
     return this.#words(at, { day: "numeric", month: "short" });
   }
@@ -40,12 +40,12 @@ export class CompanyClock {
     return this.#words(at, { timeStyle: "short" });
   }
 
-  /** In the panel's language, like "tomorrow". */
+  /** Always in English, to match words like "tomorrow". */
   weekday(at: Instant, length: "long" | "short" = "long"): string {
     return new Date(at).toLocaleDateString("en", { weekday: length, timeZone: this.zone });
   }
 
-  /** "Mon 28 Dec, 08:00". */
+  /** "Mon Dec 28, 8:00 AM". */
   exactly(at: Instant): string {
     return `${this.weekday(at, "short")} ${this.day(at)}, ${this.time(at)}`;
   }
@@ -58,7 +58,7 @@ export class CompanyClock {
     return `${days === 1 ? "tomorrow" : days < 7 ? this.weekday(at) : this.day(at)} at ${this.time(at)}`;
   }
 
-  /** " (New York time)" for whoever's own clock shows another time. */
+  /** Returns a suffix like " (New York time)" if the browser's local time differs. */
   where(now: number): string {
     const isOwn = new CompanyClock(ownTimeZone()).wall(now) === this.wall(now);
     return isOwn ? "" : ` (${zoneLabel(this.zone)})`;

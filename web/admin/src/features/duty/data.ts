@@ -1,4 +1,4 @@
-/** Who is told of a chat, and who is on duty. */
+/** Queries for routing and the on-call schedule. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";

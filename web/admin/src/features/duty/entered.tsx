@@ -1,4 +1,4 @@
-/** What an absence has changed, and the offer to make a swap of it. */
+/** Shows the shifts affected by new time off and offers a swap. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useEffect, useRef } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -18,7 +18,7 @@ export function Entered({ known, added, onClose }: { known: Known; added: Added;
   const swap = useAddAbsence();
   const offered = swap.data ? undefined : inReturn(added, known, now);
   const changed = [...added.shifts, ...(swap.data?.shifts ?? [])];
-  // The button that was pressed is gone, and what has happened is read out.
+  // The clicked button has unmounted, so focus the summary for screen readers.
   const said = useRef<HTMLDivElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: again after the swap
   useEffect(() => said.current?.focus(), [swap.data]);

@@ -1,4 +1,4 @@
-/** Whom a chat is offered to; for oneself, with the time that is left. */
+/** Shows who a chat is offered to, with a countdown if it's the current user. */
 import type { Conversation } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { Badge } from "../../ui/badge.tsx";
@@ -11,7 +11,7 @@ export function Offered({ offer: { to, until } }: { offer: NonNullable<Conversat
   return (
     <Badge tone="accent">
       For you
-      {/* A screen reader would say the focused row again every second. */}
+      {/* Hidden so screen readers don't repeat the focused row every second. */}
       {left > 0 && (
         <span aria-hidden="true">{` · ${Math.floor(left / 60)}:${String(left % 60).padStart(2, "0")}`}</span>
       )}

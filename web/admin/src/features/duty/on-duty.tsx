@@ -1,4 +1,4 @@
-/** Who is on duty now, a line for each group that takes turns; one's own groups first. */
+/** Shows who's on call for each group with a rotation, starting with the user's groups. */
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
@@ -12,7 +12,7 @@ import { gapIn } from "./words.ts";
 
 export default function OnDutyLines() {
   const { known, error } = useDuty();
-  // What is taken over stays as it was asked for, also if the turn changes meanwhile.
+  // Holds a snapshot of the shift to cover, in case shifts change while the dialog is open.
   const [asked, ask] = useState<"weeks" | "away" | OnDuty | null>(null);
   if (!known) return error && <small className={styles.now}>Couldn't load the on-call schedule.</small>;
   const { groups, shifts, own, now } = known;

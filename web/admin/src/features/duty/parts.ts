@@ -1,3 +1,3 @@
-/** An import carries the names of all the files that it needs. Here they are not part of the first load. */
+/** Each dynamic import embeds its dependency list. This indirection keeps those lists out of the initial bundle. */
 export const onDutyLines = () => import("./on-duty.tsx");
 export const awayDialog = () => import("./away-dialog.tsx");

@@ -1,4 +1,4 @@
-/** Among those whom a chat can be given to: the other groups. */
+/** Lists the groups a chat can be transferred to, in the assign dialog. */
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import type { Conversation } from "../../api/types.ts";

@@ -1,4 +1,4 @@
-/** Above the chats, where people take turns: room for who is on duty, so that the list stays put when that is read. */
+/** Reserves space above the inbox for the on-call list, to prevent layout shift when it loads. */
 import { useQuery } from "@tanstack/react-query";
 import { lazy } from "react";
 import { Late, part } from "../../ui/part.tsx";

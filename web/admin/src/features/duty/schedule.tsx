@@ -1,4 +1,4 @@
-/** Whose turn it is in the next six weeks, and who is away. */
+/** The next six weeks of shifts, and scheduled time off. */
 import { useRef, useState } from "react";
 import { queries } from "../../app/queries.ts";
 import { Button } from "../../ui/button.tsx";

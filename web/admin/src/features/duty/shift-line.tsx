@@ -1,4 +1,4 @@
-/** A shift in a list: "28 Dec – 4 Jan, Ben (covering for Ana)". */
+/** A shift in a list: "Dec 28 – Jan 4, Ben (covering for Ana)". */
 import styles from "./duty.module.css";
 import type { Shift } from "./shifts.ts";
 import type { Known } from "./use-duty.ts";
@@ -7,7 +7,6 @@ import { gapIn, spanOf } from "./words.ts";
 interface Props {
   shift: Shift;
   known: Known;
-  /** With the name of its group. */
   named?: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What follows from the shifts and absences that the server gives. Pure. */
+/** Pure helpers for shifts and time off. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { dateAfter } from "../business/holidays.ts";
 import { type CompanyClock, DAY_MS } from "./clock.ts";
@@ -10,12 +10,12 @@ export type Named = Schemas["NamedRecipient"];
 
 type Span = Pick<Shift, "from" | "until">;
 
-/** Summer time takes one from a turn. */
+/** Daylight saving time can shorten a shift by an hour. */
 const HOUR_MS = 3_600_000;
 
 export interface OnDuty {
   shift: Shift;
-  /** When somebody else follows; `undefined` if that is not in sight. */
+  /** When someone else takes over, or `undefined` if that's beyond the loaded schedule. */
   until: string | undefined;
 }
 
@@ -23,7 +23,7 @@ export function shiftsOf(shifts: readonly Shift[], group: Group, now: number): S
   return shifts.filter(({ group_id, until }) => group_id === group.id && Date.parse(until) > now);
 }
 
-/** Who stands in for a colleague and then has their own turn is on duty through both. */
+/** Back-to-back shifts for the same person, such as a covered shift and their own, count as one. */
 export function onDuty(shifts: readonly Shift[], group: Group, now: number): OnDuty | undefined {
   const [shift, ...later] = shiftsOf(shifts, group, now);
   return shift && { shift, until: later.find((next) => next.recipient?.id !== shift.recipient?.id)?.from };
@@ -37,7 +37,7 @@ export function isAway(id: string, span: Span, absences: readonly Absence[]): bo
   return absences.some((away) => away.recipient.id === id && overlap(span, away));
 }
 
-/** A day has its night: it begins and ends when the person's turns change, if they do so in the morning. */
+/** A day off runs from one morning handoff to the next, or midnight to midnight if there's no morning handoff. */
 export function edgesOf(
   day: string,
   whose: string,
@@ -53,7 +53,7 @@ export function edgesOf(
   return { from: begins(day), until: begins(dateAfter(day, 1)) };
 }
 
-/** The second half of a swap, for a whole turn only: the stand-in's next own turn that the other is there for. */
+/** Finds the substitute's next shift that the absent person can cover in return. Only full shifts are swapped. */
 export function inReturn(
   { absence, shifts: changed }: Schemas["AbsenceAdded"],
   { shifts, absences, groups }: Schemas["Duty"] & { groups: readonly Group[] },
@@ -65,7 +65,7 @@ export function inReturn(
     return Date.parse(until) - Date.parse(from) >= days * DAY_MS - HOUR_MS;
   };
   const given = changed.find((shift) => instead && shift.recipient?.id === instead.id && isWhole(shift));
-  // The first has begun, and the last is cut off.
+  // The first shift has already started, and the last is truncated.
   return shifts
     .filter(({ group_id, until }) => group_id === given?.group_id && Date.parse(until) > now)
     .slice(1, -1)
@@ -73,7 +73,7 @@ export function inReturn(
     .find((shift) => !isAway(recipient.id, shift, absences));
 }
 
-/** The shifts of which somebody else had a part before. */
+/** Returns the shifts that were fully or partly assigned to someone else in `before`. */
 export function changedShifts(before: readonly Shift[], after: readonly Shift[]): Shift[] {
   return after.filter((shift) =>
     before.some(
@@ -83,7 +83,7 @@ export function changedShifts(before: readonly Shift[], after: readonly Shift[])
   );
 }
 
-/** The first shift begins at the server's now, which may be ahead of the browser's. */
+/** The first shift starts at the server's current time, which may be ahead of the browser's. */
 export function hasBegun(
   { from }: Shift | Absence,
   known: { shifts: readonly Shift[]; now: number },

@@ -1,4 +1,4 @@
-/** "Cover shift": whoever is on duty is away from now on, and oneself stands in. */
+/** Covers a shift by adding time off for the on-call person, with the current user as substitute. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -35,11 +35,11 @@ export function TakeOver(props: Props) {
 
 function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: Named }) {
   const { clock, now } = known;
-  // With all away, a stand-in counts for one person's turn only.
+  // If everyone is away, a substitute covers only one person's shift.
   const end = duty.shift.recipient ? duty.until : duty.shift.until;
   const [wall, setWall] = useState(clock.wall(end ?? now + DAY_MS));
   const add = useAddAbsence();
-  // A field has no seconds, and what is left of them would be a turn of its own.
+  // The input drops seconds, so use the exact end time to avoid leaving a tiny shift.
   const until = end && wall === clock.wall(end) ? Date.parse(end) : clock.instant(wall);
   const fault = () => {
     if (!(until > now)) return "Choose a time in the future.";
@@ -82,7 +82,7 @@ function Until({ duty, known, onClose, own, from }: Props & { own: Named; from: 
   );
 }
 
-/** To take one's own turn back, nobody else has to be away. */
+/** Users reclaim their own shift by ending their time off, without marking anyone else away. */
 function ComeBack({ known, onClose }: Props) {
   const { absences, own } = known;
   const remove = useRemoveAbsences(known);

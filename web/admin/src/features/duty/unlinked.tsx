@@ -1,4 +1,4 @@
-/** For a user who is linked to no recipient, and so can have no turn and no absence. */
+/** Shown to users with no linked recipient, who can't have shifts or time off. */
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../app/session.ts";
 import { Notice } from "../../ui/notice.tsx";

@@ -1,4 +1,4 @@
-/** What stands in place of the turns until they are read. */
+/** Loading and error states for the schedule. */
 import { Notice } from "../../ui/notice.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
 

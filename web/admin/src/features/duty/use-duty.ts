@@ -1,4 +1,4 @@
-/** Turns and absences as they are now, and the ways to change them. */
+/** Hooks for reading the on-call schedule and editing time off. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
@@ -13,14 +13,14 @@ import type { Absence } from "./shifts.ts";
 
 const MINUTE_MS = 60_000;
 
-/** `known` is there once everything is read. The shifts to come are among it, so a turn changes without a request. */
+/** The schedule is undefined until all queries load. It includes future shifts, so handoffs need no refetch. */
 export function useDuty() {
   const me = useMe();
   const routing = useQuery(routingQuery);
-  // For when no frame tells what colleagues enter.
+  // Poll for teammates' changes in case live events don't arrive.
   const duty = useQuery({ ...dutyQuery, refetchInterval: MINUTE_MS });
   const people = useQuery(recipientsQuery);
-  // Only to be drawn anew: what it gives is old when a phone has slept.
+  // Only triggers rerenders. Its value is stale after a phone wakes from sleep.
   useNow();
   const known = routing.data &&
     duty.data &&
@@ -54,7 +54,7 @@ export function useRemoveAbsences({ own }: Known) {
   const { away_until } = useMe();
   const remove = async ({ id, recipient, until }: Absence) => {
     await api.DELETE("/api/v1/absences/{id}", { params: { path: { id } } });
-    // It came from "Away for…", which would go on in the menu and at the desks.
+    // If the time off came from "Away for…", clear that status too, or the user would still appear away.
     if (recipient.id !== own?.id || Date.parse(until) !== Date.parse(away_until ?? "")) return;
     const me = await the<Me>(api.PUT("/api/v1/me/availability", { body: { away_until: null } }));
     queries.setQueryData(meQuery.queryKey, me);

@@ -1,13 +1,12 @@
-/** What is said of shifts. Pure. */
+/** Formats shifts for display. */
 import { DAY_MS } from "./clock.ts";
 import { type Absence, changedShifts, hasBegun, type Shift } from "./shifts.ts";
 import type { Known } from "./use-duty.ts";
 
-/** How long a toast stays that tells of turns. */
 export const READ_MS = 20_000;
 const NAMED_MAX = 3;
 
-/** The time of day stands where it is not that at which turns change, and in what is shorter than a day. */
+/** Includes the time only if it differs from the usual handoff time or the shift is shorter than a day. */
 export function spanOf(shift: Shift, known: Known): string {
   const { clock, shifts, groups, now } = known;
   const { from, until, group_id } = shift;
@@ -22,13 +21,13 @@ export function spanOf(shift: Shift, known: Known): string {
   const edge = (at: string) =>
     `${isDaily ? `${clock.weekday(at, "short")} ` : ""}${clock.day(at)}${isUsual(at) && !isShort ? "" : `, ${clock.time(at)}`}`;
   const begins = isNow ? "Now" : edge(from);
-  // The server looks no further.
+  // The loaded schedule ends here, so the real end is unknown.
   if (until === shifts.at(-1)?.until) return isNow ? "From now on" : `From ${begins}`;
   if (isDaily && isOneDay) return begins;
   return `${begins} – ${isShort && clock.day(start) === clock.day(until) ? clock.time(until) : edge(until)}`;
 }
 
-/** Why a shift reaches nobody, and who is told then. */
+/** Explains why no one can be reached during a shift, and who's notified instead. */
 export function gapIn({ recipient, from }: Shift, { people, absences, now }: Known): string | undefined {
   const reached = people.filter((one) => one.verified && !one.disabled_reason && !one.texts_fail);
   if (reached.some(({ id }) => id === recipient?.id)) return undefined;
@@ -41,7 +40,7 @@ export function gapIn({ recipient, from }: Shift, { people, absences, now }: Kno
   return `${recipient ? "can't receive texts" : "all members are away"}, so ${hasOwner ? "the owner" : "everyone"} is notified`;
 }
 
-/** `shifts` are those that it has changed in the group. One's own absence may cut it short. */
+/** `shifts` are the group's changed shifts. The user's own time off may cut the coverage short. */
 export function takenOver(
   shifts: readonly Shift[],
   { own, clock, now }: Known,
@@ -62,7 +61,7 @@ export function takenOver(
   };
 }
 
-/** What follows from removing an absence. `known` is from before, `shifts` from after. */
+/** `schedule` is the state before the removal, and `shifts` the state after. */
 export function afterRemoval({ recipient, instead }: Absence, known: Known, shifts: Shift[]): string {
   const { absences, groups, clock, now } = known;
   const changed = changedShifts(known.shifts, shifts);

@@ -1,4 +1,4 @@
-/** Messages that could not be handled. They wait here until somebody sends them through again. */
+/** Lists events that failed processing, so an administrator can retry or dismiss them. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useMutation, useQuery } from "@tanstack/react-query";
@@ -22,7 +22,7 @@ type Letter = Schemas["DeadLetter"];
 
 const titleOf = (name: string) => kindNamed(name as NoticeKind)?.title ?? "Event";
 
-/** `expected` is how many the health page counts; when that changes, the list is read again. */
+/** `expected` is the count from the health check. The list refetches when it changes. */
 export function DeadLetters({ expected }: { expected: number }) {
   const { data, error } = useQuery(deadLettersQuery);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new count is the reason to read

@@ -1,4 +1,4 @@
-/** The checks of `deskbell doctor`: settings, addresses, the texting account. They ask other systems, so only on demand. */
+/** Runs the `deskbell doctor` checks. They call external services, so they only run on demand. */
 import { useMutation } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";

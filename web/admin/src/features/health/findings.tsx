@@ -1,4 +1,4 @@
-/** What was looked at: how it is, in words, and what to do where something is wrong. */
+/** Lists check results with suggested fixes. */
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../app/session.ts";
 import { Badge } from "../../ui/badge.tsx";

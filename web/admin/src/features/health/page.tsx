@@ -1,4 +1,4 @@
-/** Whether chats and texts get through, in plain words, with what to do if not. */
+/** The Health page: shows whether chats and texts are being delivered, and how to fix problems. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -20,7 +20,7 @@ export function HealthPage() {
   const troubles = troublesIn(findings);
   const good = findings.filter((finding) => finding.standing === "good");
   return (
-    // An agent has no button here, and keys scroll only what can take the focus.
+    // Agents have no buttons here, so make the page focusable for keyboard scrolling.
     <main className="page" tabIndex={isAdmin ? undefined : 0}>
       <PageHeader
         title="Health"

@@ -1,4 +1,3 @@
-/** Whether everything works. */
 import { queryOptions, useQuery } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 
@@ -10,7 +9,7 @@ export const healthQuery = queryOptions({
   refetchInterval: LOOK_AGAIN_MS,
 });
 
-/** Null where the installation has no place for files, undefined until that is known. The shell keeps it fresh. */
+/** Returns null if file storage isn't configured, or undefined while loading. The shell keeps this query fresh. */
 export function useFileStorage() {
   const { data } = useQuery({ ...healthQuery, refetchInterval: false, staleTime: Number.POSITIVE_INFINITY });
   return data && (data.files ?? null);

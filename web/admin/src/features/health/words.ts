@@ -1,4 +1,4 @@
-/** How good things are, what the parts are called, and which words are for whoever runs the server. */
+/** Formats health checks for display, separating out the details meant for server administrators. */
 import type { HealthItem } from "../../api/types.ts";
 import { locale } from "../../ui/locale.ts";
 
@@ -11,7 +11,7 @@ const STANDINGS: Readonly<Record<string, Standing>> = {
   failed: "bad",
 };
 
-/** Whatever is not known to be good is looked at. */
+/** Unknown statuses count as warnings. */
 export function standingOf(status: string): Standing {
   return STANDINGS[status] ?? "warning";
 }
@@ -42,7 +42,7 @@ const PARTS: Readonly<Record<string, string>> = {
   customers_who_have_left: "Offline replies",
 };
 
-/** For a part of Health, and for a check of the doctor. */
+/** The display name of a health component or doctor check. */
 export function partName(part: string): string {
   const name = PARTS[part.toLowerCase().replaceAll(" ", "_")] ?? part.replaceAll("_", " ");
   return name.charAt(0).toUpperCase() + name.slice(1);
@@ -54,7 +54,7 @@ const SUMMARIES: Readonly<Record<Standing, string>> = {
   bad: "Something isn't working.",
 };
 
-/** All of it in one sentence: as good as the worst part. */
+/** Summarizes overall health using the worst status. */
 export function summaryOf(words: readonly HealthItem[]): { standing: Standing; text: string } {
   const standings = words.map(({ status }) => standingOf(status));
   const worst = standings.includes("bad") ? "bad" : standings.includes("warning") ? "warning" : "good";
@@ -66,17 +66,17 @@ export interface Finding {
   standing: Standing;
   title: string;
   remedy: string;
-  /** For whoever runs the server. */
+  /** Details for the server administrator. */
   technical: string;
-  /** Where an administrator mends it. */
+  /** The page where an administrator can fix the issue. */
   page?: "/integrations";
 }
 
-/** The name of a setting, a command, a file of the documentation, or a program on the server. */
+/** Matches setting names, commands, documentation files, and server software. */
 const TECHNICAL =
   /[A-Z]+_+[A-Z]|`|\.md\b|\b(sms-notifier|chat-api|admin-api|RabbitMQ|broker|PostgreSQL|SQLite|NTP|CDN|POST)\b/;
 
-/** Once a text turns technical, the sentences after that belong to it. */
+/** Splits at the first technical sentence. */
 function parted(text: string): readonly [plain: string, technical: string] {
   const sentences = text.split(/(?<=\.) /);
   const first = sentences.findIndex((sentence) => TECHNICAL.test(sentence));
@@ -108,7 +108,7 @@ export function findingOf(part: string, said: Said): Finding {
   };
 }
 
-/** What is not good, the worst first. */
+/** Returns errors, then warnings. */
 export function troublesIn(findings: readonly Finding[]): readonly Finding[] {
   return ["bad", "warning"].flatMap((how) => findings.filter(({ standing }) => standing === how));
 }

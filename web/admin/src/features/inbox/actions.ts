@@ -1,4 +1,4 @@
-/** What can be done with a conversation. Each shows at once what the server made of it. */
+/** Conversation actions. Each updates the cache with the server's response. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { api, the } from "../../api/client.ts";
@@ -17,26 +17,26 @@ const UNDO_MS = 10_000;
 export interface Actions {
   claim: (conversation: Conversation) => void;
   assign: (conversation: Conversation, to: Assign) => void;
-  /** What the customer wrote last needs no answer. */
+  /** Marks the chat as not needing a reply. */
   endWait: (conversation: Conversation) => void;
-  /** The text to the customer does not wait for the morning. */
+  /** Sends a text to the customer now instead of in the morning. */
   sendNow: (conversation: Conversation) => void;
   editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
-  /** `ask: false` spares the customer "Did we help you?" */
+  /** `ask: false` skips the rating prompt. */
   close: (conversation: Conversation, options?: { ask: boolean }) => void;
   reopen: (conversation: Conversation) => void;
-  /** Closed until somebody of the company opens it again, whatever the customer writes. */
+  /** Closes the chat until a teammate reopens it, even if the customer writes again. */
   block: (conversation: Conversation) => Promise<void>;
-  /** With all that belongs to it, for good; with the customer's other chats if there are any in the list. */
+  /** Permanently deletes the chat and its data. If `others` isn't empty, also deletes the customer's other chats. */
   remove: (conversation: Conversation, others: readonly Conversation[]) => Promise<void>;
-  /** For a phone that was lost: links that were texted open this chat no more. */
+  /** Invalidates texted links to this chat, for example after a phone is lost. */
   revokeLinks: (conversation: Conversation) => void;
   busy: boolean;
 }
 
 type Verb =
   | { do: "claim" | "reopen" | "sendNow" }
-  /** `seen`: the last message that is on the screen. */
+  /** `seen` is the sequence number of the last message displayed. */
   | { do: "endWait" | "close"; seen: number; ask?: boolean }
   | { do: "assign"; to: Assign };
 
@@ -87,7 +87,7 @@ export function useActions(): Actions {
   };
   const { mutate, isPending } = useMutation({
     mutationFn: ({ id, verb }: { id: string; verb: Verb }) => perform(id, verb),
-    // Here, not where it is called: whoever closes a chat may be in the next one before the answer comes.
+    // Handled here because the caller may unmount before the response arrives.
     onSuccess: (conversation, { verb }) => {
       show(conversation);
       const keeper = conversation.assignee?.id === me.id ? null : keeperOf(conversation);

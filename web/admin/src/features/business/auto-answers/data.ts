@@ -1,4 +1,4 @@
-/** The automatic answers, and changing them. */
+/** Fetches and updates auto-replies. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions, useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";
@@ -18,7 +18,7 @@ const read = () => the(api.GET("/api/v1/auto-answers")) as Promise<AutoAnswers>;
 
 export const autoAnswersQuery = queryOptions({ queryKey: ["auto-answers"], queryFn: read, staleTime: 0 });
 
-/** Makes one change to what is stored now, so that a colleague's other changes stay. */
+/** Applies a change to the latest stored value, preserving teammates' other edits. */
 export function useChange() {
   const queries = useQueryClient();
   return useMutation({

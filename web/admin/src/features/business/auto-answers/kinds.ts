@@ -1,4 +1,3 @@
-/** The kinds of auto-reply. */
 export type Kind = "closed" | "urgent" | "late" | "safety";
 
 export const TITLES: Readonly<Record<Kind, string>> = {

@@ -1,10 +1,10 @@
-/** Says what customers do not read while there is no number for emergencies. */
+/** Warns that some sentences are skipped until an emergency phone number is set. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Notice } from "../../../ui/notice.tsx";
 import { siteQuery } from "../../website/queries.ts";
 
-/** `inNewTab`: so that what is being typed stays. */
+/** Set `inNewTab` to preserve unsaved input. */
 export function NoPhone({ inNewTab = false }: { inNewTab?: boolean }) {
   const { data: site } = useQuery({ ...siteQuery, staleTime: 0, refetchOnWindowFocus: true });
   if (!site || site.emergency_phone) return null;

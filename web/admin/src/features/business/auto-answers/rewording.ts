@@ -1,10 +1,10 @@
-/** Two people reword one answer at once: only the same language is asked about. */
+/** Merges concurrent edits to an auto-reply. Only edits to the same language conflict. */
 import { type AutoAnswers, LANGUAGES } from "./data.ts";
 import type { Kind } from "./kinds.ts";
 
 type Answer = AutoAnswers[Kind];
 
-/** By language. */
+/** Keyed by language tag. */
 export type Texts = Readonly<Record<string, string>>;
 
 export class Reworded extends Error {
@@ -18,7 +18,7 @@ export class Reworded extends Error {
 
 export const textsOf = ({ standard, texts }: Answer): Texts => ({ ...standard, ...texts });
 
-/** The own texts to store: those that are stored, with the languages that were changed since `began`. */
+/** Returns the custom texts to save: the stored ones, plus the languages edited since `base`. */
 export function reworded(stored: Answer, began: Texts, typed: Texts): Texts {
   const { standard = {} } = stored;
   const theirs = textsOf(stored);

@@ -1,4 +1,4 @@
-/** What a machine tells customers who wait. Each change is saved at once. */
+/** Auto-reply settings. Changes are saved immediately. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -21,7 +21,7 @@ interface Props {
 
 export function AutoAnswersSection({ settings, canWrite }: Props) {
   const { data: answers, error, refetch } = useQuery(autoAnswersQuery);
-  // The texts name the next opening.
+  // Refetch when settings change, because the previews include the next opening time.
   useEffect(() => {
     if (settings.version > 0) void refetch({ cancelRefetch: false });
   }, [settings.version, refetch]);

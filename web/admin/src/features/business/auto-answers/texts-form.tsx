@@ -1,4 +1,4 @@
-/** One automatic answer's text in each language, while it is written. */
+/** Edits an auto-reply's text in each language. */
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -29,14 +29,14 @@ interface Props {
 export function TextsForm({ kind, answers, onClose }: Props) {
   const [began] = useState(answers);
   const [typed, setTyped] = useState(textsOf(began[kind]));
-  // What a colleague saved meanwhile. Once it was shown, saving replaces it.
+  // A teammate's conflicting edits. Once they've been shown, saving overwrites them.
   const [theirs, setTheirs] = useState<Texts>({});
   const [minutes, setMinutes] = useState(String(answers.late_after_min));
   const change = useChange();
 
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    // React hands it on to the page's form, although the dialog is drawn elsewhere.
+    // React events bubble through portals, so this would also submit the page's form.
     event.stopPropagation();
     const form = event.currentTarget;
     const isMoved = minutes !== String(began.late_after_min);

@@ -1,4 +1,4 @@
-/** The lines that few chats have: the customer's rating, and where the chat was mailed. */
+/** Timeline entries for ratings and emailed transcripts, which few chats have. */
 import type { Conversation } from "../../../api/types.ts";
 import { firstName } from "../../../conversations/name.ts";
 import { isOnItsWay, type Outgoing } from "../../connections/outgoing.ts";

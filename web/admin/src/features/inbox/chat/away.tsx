@@ -1,4 +1,4 @@
-/** Says when an answer does not simply reach the customer, and offers to send it by hand. */
+/** Warns when a reply may not reach the customer, and offers ways to contact them directly. */
 import type { Conversation } from "../../../api/types.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { nextWay, notReached } from "../words.ts";
@@ -6,7 +6,7 @@ import styles from "./composer.module.css";
 
 interface Props {
   conversation: Conversation;
-  /** What was written so far. */
+  /** The draft reply. */
   text: string;
 }
 

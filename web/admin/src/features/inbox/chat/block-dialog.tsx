@@ -1,4 +1,4 @@
-/** Asks before a chat is blocked. */
+/** Confirms blocking a chat. */
 import type { Conversation } from "../../../api/types.ts";
 import { nameOf } from "../../../conversations/name.ts";
 import { Confirm } from "../../../ui/confirm.tsx";

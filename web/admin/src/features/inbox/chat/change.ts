@@ -1,4 +1,4 @@
-/** Who did what: "Luis Ortega took the chat". */
+/** Describes a timeline event, such as "Luis Ortega claimed the chat". */
 import { fileIn } from "../words.ts";
 
 export function changeOf(

@@ -1,4 +1,4 @@
-/** One chat: who it is, what was said, the answer, and on a wide screen the customer. */
+/** The chat view: header, messages, composer, and customer details on wide screens. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, useEffect, useEffectEvent, useState } from "react";
@@ -48,7 +48,7 @@ export function ChatPage() {
   );
 }
 
-/** What is typed before the chat is there becomes its draft. */
+/** Text typed while the chat loads goes into its draft. */
 function Loading({ id }: { id: string }) {
   const { draft, write } = useDraft(id, useKind(id)[0]);
   useAnswerField(id, (typed) => typed && write(draft.text + typed));
@@ -118,7 +118,7 @@ function Chat({ conversation }: { conversation: Conversation }) {
   );
 }
 
-/** "Answer" in an alert leads here with `#answer`. */
+/** The reply action in a push notification links here with `#answer`. */
 function useAnswerButton(id: string, write: () => void): void {
   const isPressed = useLocation({
     select: ({ pathname, hash }) => hash === "answer" && pathname.endsWith(id),
@@ -130,7 +130,7 @@ function useAnswerButton(id: string, write: () => void): void {
   }, [isPressed]);
 }
 
-/** The chat on the screen is followed, and colleagues see that somebody looks at it. */
+/** Subscribes to the open chat and shows teammates that the user is viewing it. */
 function useFollowing(conversation: Conversation): void {
   const engine = useEngine();
   const { id } = conversation;
@@ -149,7 +149,7 @@ function useFollowing(conversation: Conversation): void {
   }, [engine, id]);
 }
 
-/** Whoever looks at a chat that was handed to them has taken it, and needs no text about it. */
+/** Claims an assigned chat when the assignee views it, so they aren't texted about it. */
 function useTakingUp(conversation: Conversation, actions: Actions): void {
   const handOver = handedTo(useMe().id, conversation)?.id;
   const thread = useLive((state) => state.threads[conversation.id]);

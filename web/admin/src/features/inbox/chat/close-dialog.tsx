@@ -1,4 +1,4 @@
-/** Asks before a chat is closed whose customer waits. */
+/** Confirms closing a chat that still needs a reply. */
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { nameOf } from "../../../conversations/name.ts";

@@ -1,4 +1,4 @@
-/** Where an answer or an internal note is written. What was begun is kept until it is sent. */
+/** The input for replies and internal notes. Drafts are saved until they're sent. */
 
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type KeyboardEvent, lazy, useRef, useState } from "react";
@@ -72,7 +72,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
     box.current?.focus();
     if (!canSend || (text.trim() === "" && !hasFiles)) return;
     if (!isReply) {
-      // One Enter more would send them to the customer.
+      // Set attachments aside so an extra Enter doesn't send them to the customer.
       chosen.setAside();
       return note.save(draft);
     }
@@ -91,7 +91,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
     if (replies.takesKey(event)) return event.preventDefault();
     if (event.key === "Escape") box.current?.blur();
     if (event.key !== "Enter") return;
-    // Where one writes on the screen, Enter begins a line.
+    // On touch keyboards, Enter inserts a newline.
     if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) return;
     event.preventDefault();
     send();
@@ -181,7 +181,7 @@ function invitation(conversation: Conversation, isHeld: boolean): string {
   return ["Reply", name && `to ${name}`, way && `by ${CHANNEL_NAMES[way]}`].filter(Boolean).join(" ");
 }
 
-/** Takes a chat that is offered to oneself, once for each offer. */
+/** Claims a chat offered to the current user, once per offer. */
 function useAcceptOffer(conversation: Conversation): () => void {
   const { offer } = conversation;
   const me = useMe();
@@ -194,7 +194,7 @@ function useAcceptOffer(conversation: Conversation): () => void {
   };
 }
 
-/** Notes are saved at once; one that was not saved stays where it was written. What is written next is for the customer. */
+/** Saves a note immediately and switches back to reply mode. The draft is kept if saving fails. */
 function useNote(conversationId: string, onKind: Props["onKind"]) {
   const queries = useQueryClient();
   const { done } = useDraft(conversationId, "note");
@@ -212,7 +212,7 @@ function useNote(conversationId: string, onKind: Props["onKind"]) {
     },
     onError: (error) => {
       toastError("Couldn't save the note. Your draft is still here.", error);
-      // Not in the middle of an answer.
+      // Don't switch back if the user has started a reply.
       if (answer === answerBefore.current) onKind("note");
     },
   });

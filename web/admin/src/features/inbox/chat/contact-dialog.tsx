@@ -1,4 +1,4 @@
-/** Adds or corrects the customer's name, number and mail address. */
+/** Edits the customer's name, phone number, and email address. */
 
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, useState } from "react";
@@ -18,14 +18,14 @@ interface Props {
 }
 
 export function ContactDialog({ conversation, actions, onClose }: Props) {
-  // Only what was typed here is written: the customer may be filling in the rest just now.
+  // Send only the edited fields, because the customer may be updating the others.
   const [change, setChange] = useState<EditContact>({});
   const { mutate, error, isPending } = useMutation({
     mutationFn: () => actions.editContact(conversation, change),
     onSuccess: onClose,
   });
   const send = () => (Object.keys(change).length === 0 ? onClose() : mutate());
-  // Each may be empty, and only the server knows what a number is.
+  // All fields are optional, and the server validates phone numbers.
   const { form, errorOf, trouble } = useForm(
     { name: undefined, phone: undefined, email: undefined },
     error,

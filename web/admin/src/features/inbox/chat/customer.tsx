@@ -1,4 +1,4 @@
-/** Beside the chat: how the customer is reached, where they wrote from, their earlier chats, and who looks after them. */
+/** The customer's contact details, source page, other chats, and assignee. */
 
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -66,7 +66,7 @@ export function Customer(chat: ChatProps) {
   );
 }
 
-/** While the customer is not reached, `why` tells of the last answer and not of the number. */
+/** In the `not_reached` state, `why` describes the last reply, not the number. */
 function phoneHint({ reach }: Conversation): string | null | undefined {
   if (reach.state === "not_reached") return null;
   if (reach.next) return reach.next.by === "text" ? "Replies are texted to this number" : reach.next.why;
@@ -102,7 +102,7 @@ function Fact({ icon, href, text, hint }: FactProps) {
   );
 }
 
-/** Anybody can type the number of somebody else: a chat under another name says so. */
+/** Flags chats under a different name, because anyone can enter someone else's number. */
 function EarlierChats({ conversation }: { conversation: Conversation }) {
   const me = useMe();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
@@ -150,7 +150,7 @@ function Keeper({ conversation, actions, ask }: ChatProps) {
   const take = () => {
     actions.claim(conversation);
     ask(null);
-    // Whoever has taken the chat writes next; with the button the focus would be lost.
+    // The button is about to unmount, and the user will likely reply next.
     document.getElementById("composer")?.focus();
   };
   return (

@@ -1,4 +1,4 @@
-/** Asks before a chat is deleted, or a customer with all their chats, as they may wish. */
+/** Confirms deleting a chat, or all of a customer's chats at their request. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
@@ -12,9 +12,9 @@ import { useNow } from "../clock.ts";
 import { whenGone } from "../files/words.ts";
 import { when } from "../time.ts";
 
-/** Most other chats that are named. */
+/** The maximum number of other chats to list by name. */
 const NAMED = 8;
-/** As many as the server lists; there may be more. */
+/** The server returns at most this many chats, so there may be more. */
 const LISTED = 200;
 
 interface Props {
@@ -28,7 +28,7 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
   const storage = useFileStorage();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [withOthers, setWithOthers] = useState(false);
-  // Anybody can type the number of somebody else: those who may be no such customer are named first.
+  // Anyone can enter someone else's number, so list possible mismatches first.
   const isDoubtful = (other: Conversation) =>
     other.status === "waiting" || nameOf(other) !== nameOf(conversation);
   const named = [...others.filter(isDoubtful), ...others.filter((other) => !isDoubtful(other))]

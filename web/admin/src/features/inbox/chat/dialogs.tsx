@@ -1,4 +1,4 @@
-/** Whatever opens over a chat. It is loaded when the first of them is wanted. */
+/** All chat dialogs, lazy-loaded together on first use. */
 import type { Conversation } from "../../../api/types.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import type { Actions } from "../actions.ts";
@@ -21,7 +21,7 @@ const DIALOGS = {
 
 export type Question = keyof typeof DIALOGS | "customer";
 
-/** What the parts of a chat share. */
+/** Props shared by the chat's components. */
 export interface ChatProps {
   conversation: Conversation;
   actions: Actions;

@@ -1,4 +1,4 @@
-/** One thing in the stream of a chat. Whatever people wrote is text. */
+/** Renders one item in a chat's timeline. User content is always rendered as text. */
 import { useQuery } from "@tanstack/react-query";
 import { lazy, memo } from "react";
 import type { Conversation, Message, Note } from "../../../api/types.ts";
@@ -23,7 +23,7 @@ const Afterwards = lazy(part(() => import("./afterwards.tsx")));
 
 interface Props {
   item: Item | undefined;
-  /** The same person writes on in the next one, which has the time for both. */
+  /** The next message has the same author and shows the timestamp for both. */
   isFollowed: boolean;
   conversation: Conversation;
   thread: Thread;
@@ -87,9 +87,9 @@ function Bubble({ message, isFollowed, conversation, thread }: BubbleProps) {
       ? "You"
       : (agent?.name ?? (by_link ? `${by_link} (by text)` : "By text"))
     : nameOf(conversation);
-  // Nothing looks sent that has not arrived.
+  // Don't show a delivery status until all files have uploaded.
   const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
-  // A new answer is here before the conversation is, which still tells of the one before it.
+  // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
   const progress = conversation.last_seq >= seq ? progressOf(conversation) : "Sent";
   return (
     <div className={`${styles.message} ${ours ? styles.ours : ""}`}>

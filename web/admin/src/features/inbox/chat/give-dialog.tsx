@@ -1,4 +1,4 @@
-/** Who else could have the chat, and whether they are there. */
+/** Lists possible assignees and their availability. */
 import { useQuery } from "@tanstack/react-query";
 import type { Assign, Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";

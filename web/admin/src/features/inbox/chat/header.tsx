@@ -1,4 +1,4 @@
-/** Who the chat is with, where they are, and what can be done with it. */
+/** The customer's name, presence, and chat actions. */
 
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
@@ -29,7 +29,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const isPhone = useIsPhone();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    // Whoever has just opened the chat stands on its place in the page.
+    // Opening a chat focuses its container, so move focus to the heading.
     if (document.activeElement?.contains(heading.current) && !isFocusLost()) heading.current?.focus();
   }, []);
   const name = <bdi>{nameOf(conversation)}</bdi>;
@@ -86,9 +86,9 @@ function Back() {
   );
 }
 
-/** What matters most comes first, since a phone cuts off the rest. */
+/** Ordered by importance, because phones truncate the line. */
 function State({ conversation }: { conversation: Conversation }) {
-  // Where the customer was when the network went says nothing any more.
+  // Cached presence is stale while offline.
   const isCopy = useLive(({ asOf }) => asOf !== null);
   const now = useNow();
   const me = useMe();
@@ -118,7 +118,7 @@ function State({ conversation }: { conversation: Conversation }) {
   );
 }
 
-/** Whoever has left reads an answer later, if at all. */
+/** Shows whether the customer is still around to see a reply. */
 function whereabouts(chat: Conversation, now: number): string {
   if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
   if (chat.visitor_online) return "On the website";

@@ -1,4 +1,4 @@
-/** What is still to be done, as the last thing in the chat: an answer that did not get through or waits, and a reminder. */
+/** Banners at the end of a chat for undelivered replies, scheduled texts, and reminders. */
 
 import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
@@ -59,7 +59,7 @@ export function HeldUp({ conversation }: { conversation: Conversation }) {
   );
 }
 
-/** Of a chat that was not open, the socket tells only how the last message begins. */
+/** For chats that weren't open, the WebSocket only provides a preview of the last message. */
 function LastWords({ conversation: { id, last_seq, preview } }: { conversation: Conversation }) {
   const isMissing = useLive(
     ({ asOf, threads }) => asOf !== null && (threads[id]?.messages.at(-1)?.seq ?? 0) < last_seq,

@@ -1,4 +1,4 @@
-/** Whom the company's website has vouched for. Name and id are the website's, whatever the customer typed. */
+/** Shows the name and ID verified by the business's website, regardless of what the customer typed. */
 import type { Conversation } from "../../../api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import styles from "./customer.module.css";

@@ -1,4 +1,4 @@
-/** A person's words, with what can be tapped in them. */
+/** Renders user text with clickable links. */
 import { memo } from "react";
 import { piecesOf } from "./links.ts";
 

@@ -1,4 +1,4 @@
-/** What can be tapped in a message: web and mail addresses, phone numbers, and streets with a house number. Pure. */
+/** Detects URLs, email addresses, phone numbers, and street addresses in messages. */
 import { webAddress } from "../words.ts";
 
 export interface Piece {
@@ -20,7 +20,7 @@ const STREET = new RegExp(
   ].join("|"),
   "u",
 );
-/** A town and a postcode after the street, as in ", Bristol BS1 4DJ" or ", 10115 Berlin". */
+/** A city and postal code after the street, as in ", Bristol BS1 4DJ" or ", 10115 Berlin". */
 const TOWN = new RegExp(
   String.raw`(?:, (?:\d{4,5} )?(?!I\b)${NAME})?(?:,? [A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b)?`,
   "u",
@@ -39,14 +39,14 @@ const FINDERS: readonly (readonly [pattern: string, href: (text: string) => stri
   [NUMBER.source, dialled],
 ];
 
-/** Shorter rows of digits are prices, hours and order numbers. */
+/** Rejects short digit sequences, which are usually prices, times, or order numbers. */
 function dialled(text: string): string | null {
   const number = text.replace(/^(\+\d+) ?\(0\)/, "$1").replace(/[^+\d]/g, "");
   const isRange = /^[1-9]\d* ?- ?\d+$/.test(text);
   return /^(\+\d{7,15}|\d{9,15})$/.test(number) && !DATE.test(text) && !isRange ? `tel:${number}` : null;
 }
 
-/** Each finder looks only at what those before it have left. */
+/** Each matcher sees only the text that earlier matchers didn't link. */
 export function piecesOf(text: string): readonly Piece[] {
   let pieces: Piece[] = [{ text }];
   for (const [pattern, hrefOf] of FINDERS)

@@ -1,4 +1,4 @@
-/** Mails the messages of a chat to one address. */
+/** Emails a chat transcript to one address. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../../api/client.ts";
@@ -24,7 +24,7 @@ export function MailDialog({ conversation: { id, email }, onClose }: Props) {
       api.POST("/api/v1/conversations/{id}/transcript", {
         params: { path: { id } },
         body: { address },
-        // The answer has no body.
+        // The response has no body.
         parseAs: "text",
       }),
     onSuccess: (_, address) => {

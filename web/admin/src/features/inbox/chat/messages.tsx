@@ -1,4 +1,4 @@
-/** The stream of a chat. Only what is on the screen is drawn; new messages are told once to a screen reader. */
+/** A chat's virtualized message list. New messages are announced once to screen readers. */
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
@@ -19,7 +19,7 @@ import { useEndKept } from "./use-end-kept.ts";
 
 const NOTHING_YET: Timeline = { entries: [], transcripts: [] };
 const NEAR_END_PX = 90;
-/** Style sheets have no say in how a script scrolls. */
+/** CSS motion preferences don't apply to scripted scrolling. */
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 const OLDER_FROM_LINE = 6;
 
@@ -67,7 +67,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
     scrollEndThreshold: NEAR_END_PX,
     overscan: 8,
     paddingStart: hasOlder && isCut ? 40 : 12,
-    // There it is said that somebody writes.
+    // Leaves room for the typing indicator.
     paddingEnd: 12,
   });
   useEndKept(scroller, { lines: items.length, nearPx: NEAR_END_PX, toEnd: () => virtual.scrollToEnd() });
@@ -85,7 +85,7 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
 
   return (
     <div className={styles.stage}>
-      {/* The log itself is silent: drawing older messages while scrolling is no news. */}
+      {/* `aria-live` is off so rows rendered during scrolling aren't announced. */}
       <div
         ref={scroller}
         className={styles.scroller}
@@ -155,7 +155,7 @@ function estimate(item: Item | undefined): number {
   }
 }
 
-/** What is at the end of the screen has been seen, while somebody looks. Whoever comes back has looked, wherever it stands. */
+/** Marks messages as seen while the user is viewing the end of the chat, or on return at any scroll position. */
 function useSeen(id: string, upTo: number, atEnd: boolean): void {
   const engine = useEngine();
   const link = useLive((state) => state.link);
@@ -170,7 +170,7 @@ function useSeen(id: string, upTo: number, atEnd: boolean): void {
   }, [engine, id, upTo, atEnd, link]);
 }
 
-/** Whoever sends an answer wants to see it. */
+/** Scrolls to the user's reply after they send it. */
 function useOwnAnswers(last: string | undefined, show: () => void): void {
   const known = useRef(last);
   useEffect(() => {
@@ -179,7 +179,7 @@ function useOwnAnswers(last: string | undefined, show: () => void): void {
   });
 }
 
-/** Says each message of the visitor once, when it arrives. */
+/** Announces each new customer message once. */
 function Announcer({ messages, name }: { messages: readonly Message[]; name: string }) {
   const last = messages.at(-1);
   const told = useRef(last?.seq ?? 0);
