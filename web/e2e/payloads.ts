@@ -1,4 +1,4 @@
-/** What strangers write when they mean harm: all of it has to arrive as the text it is. */
+/** Malicious inputs that must render as plain text. */
 export const PAYLOADS = [
   "<script>window.hit=1</script>",
   "<img src=x onerror=window.hit=1>",

@@ -1,4 +1,7 @@
-/** Projects `widget` and `panel` need the build only; the stories are told on real servers, in one process and as three services. */
+/**
+ * The `widget` and `panel` projects only need the build. The full-stack tests run against real servers, both as one
+ * process and as three services.
+ */
 import { defineConfig, devices } from "@playwright/test";
 import { DEFAULT_BROWSER } from "./browser.ts";
 import { isQuickSuite } from "./suite.ts";
@@ -13,11 +16,11 @@ export default defineConfig({
   fullyParallel: true,
   workers: 3,
   forbidOnly: true,
-  // A browser may crash. What passes only the second time is named as flaky: a defect to mend.
+  // Retry in case the browser crashes. Tests that only pass on retry are reported as flaky and should be fixed.
   retries: 1,
   reporter: "list",
   timeout: 180_000,
-  // As long as a page takes to load on a machine that does other things, too.
+  // Long enough for a page to load on a busy machine.
   expect: { timeout: 30_000 },
   use: {
     ...devices["Desktop Chrome"],
@@ -26,7 +29,7 @@ export default defineConfig({
   },
   projects: [
     { name: "widget", testDir: "tests" },
-    // Without what the panel keeps for times without a network: it would be fetched anew for each test.
+    // Block the service worker, which would refill its offline cache for every test.
     { name: "panel", testDir: "panel", use: { serviceWorkers: "block" } },
     { name: "embedded", testDir: "stories", fullyParallel: false, metadata: { mode: "embedded" } },
     {

@@ -1,11 +1,11 @@
-/** Web Push without a push service: a stand-in for subscribing, and the panel's real worker driven by hand. */
+/** Web Push without a push service: stubs subscriptions and drives the real service worker directly. */
 
 import { createECDH, randomBytes } from "node:crypto";
 import type { BrowserContext, Page, Worker } from "@playwright/test";
 import { NOTIFICATION_LOCK } from "../admin/src/worker/notification-lock.ts";
 
 export interface StandIn {
-  /** Each new subscription is at this address with `/1`, `/2`… behind it. */
+  /** Base URL. Each new subscription appends `/1`, `/2`, and so on. */
   endpoint: string;
   keys: { p256dh: string; auth: string };
 }
@@ -15,7 +15,7 @@ export function newStandIn(endpoint = "https://fcm.googleapis.com/fcm/send/test"
   return { endpoint, keys: { p256dh, auth: randomBytes(16).toString("base64url") } };
 }
 
-/** Allows notifications, and stands in for `pushManager`, which headless Chromium refuses. It outlives a reload. */
+/** Grants notification permission and stubs `pushManager`, which fails in headless Chromium. Survives reloads. */
 export async function standInForPush(context: BrowserContext, standIn = newStandIn()): Promise<void> {
   await context.grantPermissions(["notifications"]);
   await context.addInitScript(({ endpoint, keys }) => {
@@ -49,11 +49,11 @@ export async function standInForPush(context: BrowserContext, standIn = newStand
   }, standIn);
 }
 
-/** As when the push service ends it. */
+/** Simulates the push service ending the subscription. */
 export const loseSubscription = (page: Page) =>
   page.evaluate(() => localStorage.removeItem("stand-in:subscription"));
 
-/** Hands the worker a push, already decrypted. `page` is any page of the panel. */
+/** Delivers a decrypted push to the service worker. `page` can be any admin panel page. */
 export async function deliverPush(page: Page, data: string): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
   const { origin } = new URL(page.url());
@@ -69,7 +69,7 @@ export async function deliverPush(page: Page, data: string): Promise<void> {
   await devtools.detach();
 }
 
-/** What the worker has in its scope, as far as it is used here. */
+/** The subset of the service worker's global scope used here. */
 interface Scope extends EventTarget {
   registration: ServiceWorkerRegistration;
   NotificationEvent: new (type: string, init: object) => Event;
@@ -96,7 +96,7 @@ export function shownAlerts(page: Page) {
   }, NOTIFICATION_LOCK);
 }
 
-/** Taps the alert with this tag, or its button `take` or `answer`, and waits until the worker is done. */
+/** Taps the notification with this tag, or its `take` or `answer` action, and waits for the worker to finish. */
 export async function tapAlert(page: Page, tag: string, action = ""): Promise<void> {
   await (await workerOf(page)).evaluate(
     async ({ tag, action }) => {
@@ -104,7 +104,7 @@ export async function tapAlert(page: Page, tag: string, action = ""): Promise<vo
       const [notification] = await scope.registration.getNotifications({ tag });
       let done: unknown;
       const event = new scope.NotificationEvent("notificationclick", { notification, action });
-      // Only the browser's own events may be waited for.
+      // The real `waitUntil` only works on trusted events.
       scope.dispatchEvent(Object.assign(event, { waitUntil: (work: unknown) => (done = work) }));
       await done;
     },

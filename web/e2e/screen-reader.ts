@@ -1,7 +1,7 @@
-/** What a screen reader says by itself: the text that is added to a live region while somebody listens (WAI-ARIA 1.2). */
+/** Simulates screen reader announcements: text added to a live region (WAI-ARIA 1.2). */
 import type { Page } from "@playwright/test";
 
-/** Listens from the next page on, also within shadow roots; the function returned tells what was said since it was last asked. */
+/** Records announcements in shadow roots, starting with the next page load. The returned function drains them. */
 export async function listenTo(page: Page): Promise<() => Promise<string[]>> {
   await page.addInitScript(() => {
     const said: string[] = [];

@@ -1,11 +1,11 @@
-/** Numbers, and the chats behind them. */
+/** The Reports page and its drill-down chat lists. */
 import { ago, type Desk, type Kept } from "../fake/admin/desk.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { chatOf, expect, test } from "./fixtures.ts";
 
 const DAY_MIN = 24 * 60;
 
-/** Six chats of the same minute, ten days ago, and one that does not count. */
+/** Seeds six chats started at the same time ten days ago, plus a blocked chat that reports exclude. */
 function fill(desk: Desk): void {
   const created_at = ago(10 * DAY_MIN);
   const chat = (name: string, waitedMin: number | null, more: Partial<Kept> = {}) => {
@@ -24,7 +24,7 @@ function fill(desk: Desk): void {
   Object.assign(officeOf(desk).settings, { price_per_segment: "0.05", currency: "USD" });
 }
 
-test("every number opens the chats that it counts, and the way back keeps the period", {
+test("each metric links to its chats, and going back keeps the date range", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   fill(desk);
@@ -72,11 +72,7 @@ test("every number opens the chats that it counts, and the way back keeps the pe
   expect(Math.round(askedMs / 60_000 / DAY_MIN)).toBe(90);
 });
 
-test("on a phone, the arrow of a chat leads back to the chats of its number", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("mobile back button returns from a chat to the drill-down list", async ({ page, server, desk }) => {
   fill(desk);
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.url}/reports`);
@@ -86,7 +82,7 @@ test("on a phone, the arrow of a chat leads back to the chats of its number", as
   await expect(page.getByRole("heading", { name: "Chats with no reply" })).toBeVisible();
 });
 
-test("an agent sees counts where chats are few, is told when there are none or no network, and downloads nothing", async ({
+test("agent sees the empty, offline, and low-data states, and can't export", async ({
   page,
   context,
   server,
@@ -109,14 +105,10 @@ test("an agent sees counts where chats are few, is told when there are none or n
   await expect(main.getByRole("link", { name: "Export" })).toHaveCount(0);
 });
 
-test.describe("where 1,5 is one and a half", () => {
+test.describe("locale with a decimal comma", () => {
   test.use({ locale: "de-DE" });
 
-  test("the download has the period's chats, with semicolons between the cells", async ({
-    page,
-    server,
-    desk,
-  }) => {
+  test("export link uses the date range and a semicolon separator", async ({ page, server, desk }) => {
     fill(desk);
     await page.goto(`${server.url}/reports`);
     await expect(page.getByRole("link", { name: "Export" })).toHaveAttribute(

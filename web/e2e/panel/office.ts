@@ -1,4 +1,4 @@
-/** What several tests of the pages around the chats do. */
+/** Helpers shared by the settings page tests. */
 import type { Locator, Page } from "@playwright/test";
 import { COLOR_RULES } from "../accessible.ts";
 import { isQuickSuite } from "../suite.ts";
@@ -9,8 +9,8 @@ export async function expectUnharmed(page: Page): Promise<void> {
 }
 
 /**
- * What the button "Copy" within copies; the context needs the clipboard's permissions. The page says "Copied" for a
- * moment only, so its clock stands still until that was seen.
+ * Clicks "Copy" in the container and returns the clipboard text. Requires clipboard permissions. Pauses the clock
+ * because "Copied" only appears briefly.
  */
 export async function copiedFrom(within: Locator): Promise<string> {
   const { clock } = within.page();
@@ -35,11 +35,11 @@ export async function expectAccessibleEverywhere(page: Page): Promise<void> {
   for (const [colorScheme, viewport] of isQuickSuite ? SCREENS.slice(-1) : SCREENS) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.setViewportSize(viewport);
-    // At its end the bar that saves covers nothing.
+    // Scroll to the bottom so the save bar doesn't cover anything.
     await page.locator("#content").evaluateAll((panes) => {
       for (const pane of panes) pane.scrollTop = pane.scrollHeight;
     });
-    // After the light screens, only the colors are new.
+    // Dark mode only changes colors, so skip the rules already checked in light mode.
     await expectAccessible(page, colorScheme === "dark" && !isQuickSuite ? COLOR_RULES : undefined);
     const overhang = await page.locator("main").evaluate((main) => {
       const panes: Element[] = [main];

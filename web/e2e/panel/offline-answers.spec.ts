@@ -1,4 +1,4 @@
-/** Answers that are written without a network. */
+/** Replies written while the admin panel is offline. */
 import { answer, choose, chosen, filesIn, PDF } from "./files.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 import {
@@ -16,7 +16,7 @@ import {
 const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
 const ASKED = "Sam already replied: We come at 3.";
 
-test("in flight mode they wait and can be taken back; then they go in order and once, and take the chat", {
+test("offline replies queue, can be canceled, then send once in order and claim the chat", {
   tag: "@quick",
 }, async ({ page, server, desk, context }) => {
   const { id } = desk.begins("Ada", "Hello?");
@@ -36,7 +36,7 @@ test("in flight mode they wait and can be taken back; then they go in order and 
   expect(desk.find(id).assignee?.id).toBe(desk.me.id);
 });
 
-test("what the customer wrote meanwhile is not buried, and a changed answer keeps its place", async ({
+test("new customer message holds queued replies, and editing keeps their order", async ({
   page,
   server,
   desk,
@@ -54,7 +54,7 @@ test("what the customer wrote meanwhile is not buried, and a changed answer keep
   await expect.poll(() => said(desk, id)).toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
 });
 
-test("they outlive the app, and those of the release before go unasked", async ({
+test("queued replies survive closing the app, and legacy entries send without a prompt", async ({
   page,
   server,
   desk,
@@ -77,11 +77,7 @@ test("they outlive the app, and those of the release before go unasked", async (
   await expect.poll(() => said(desk, bob)).toEqual(["Hi", "We come at 3.", "old"]);
 });
 
-test("a connection that is cut between request and answer makes one message, and no question", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("lost response causes no duplicate message or conflict prompt", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");
   await openChat(page, server, id);
   server.die();
@@ -102,20 +98,20 @@ test("a connection that is cut between request and answer makes one message, and
   expect(said(desk, id)).toEqual(["Hello?", "one", "We come at 3."]);
 });
 
-test("two tabs with the same unsent answer make one message", async ({ page, server, desk, context }) => {
+test("reply queued in two tabs is sent once", async ({ page, server, desk, context }) => {
   const { id } = desk.begins("Ada", "Hello?");
   const other = await context.newPage();
   for (const tab of [other, page]) await openChat(tab, server, id);
   server.die();
   await write(page, "one");
-  // Sooner than that tab tries it itself.
+  // Must appear before the other tab makes its own attempt.
   await expect(other.getByText("Waiting for connection")).toBeVisible({ timeout: 9_000 });
   await Promise.all([page, other].map((tab) => networkIsBack(tab, server)));
   for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
   expect(said(desk, id)).toEqual(["Hello?", "one"]);
 });
 
-test("when Sam was faster that chat waits for one choice, over a reload too, and others go on", async ({
+test("teammate's reply holds only that chat's queue until reviewed, even after a reload", async ({
   page,
   server,
   desk,
@@ -148,7 +144,7 @@ test("when Sam was faster that chat waits for one choice, over a reload too, and
   await expect.poll(() => said(desk, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
 });
 
-test("Change it brings words and files back beside the draft; Delete it leaves nothing", async ({
+test("Edit reply restores text and files to the draft, and Discard reply deletes them", async ({
   page,
   server,
   desk,
@@ -181,7 +177,7 @@ for (const [actor, words] of [
   ["luis@harbor.example", "Luis Ortega closed this chat in the meantime."],
   ["system", "This chat was closed in the meantime."],
 ] as const)
-  test(`it asks: ${words}`, async ({ page, server, desk }) => {
+  test(`prompts before sending: ${words}`, async ({ page, server, desk }) => {
     const { id } = desk.begins("Ada", "Hello?");
     await openChat(page, server, id);
     await choose(page, PDF);
@@ -197,7 +193,7 @@ for (const [actor, words] of [
     await expect.poll(() => filesIn(desk, id)).toEqual(["document here"]);
   });
 
-test("without a network, logging out is refused unasked; the login page tells of an answer that waits", async ({
+test("logout is blocked offline, and the login page mentions the unsent reply", async ({
   page,
   server,
   desk,
@@ -219,7 +215,7 @@ test("without a network, logging out is refused unasked; the login page tells of
   await expect(page.getByText("This device has an unsent reply.")).toBeVisible();
 });
 
-test("an answer into a chat that was closed already goes unasked", async ({ page, server, desk }) => {
+test("reply to an already closed chat sends without a prompt", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");
   desk.change(id, { status: "closed" });
   await openChat(page, server, id);
@@ -229,7 +225,7 @@ test("an answer into a chat that was closed already goes unasked", async ({ page
   await expect.poll(() => said(desk, id)).toEqual(["Hello?", "One more thing"]);
 });
 
-test("one that is refused says so, and the next ones go out", async ({ page, server, desk }) => {
+test("rejected reply shows an error and doesn't block later replies", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");
   await openChat(page, server, id);
   server.die();

@@ -1,4 +1,4 @@
-/** The chats that the installed app keeps, and when it lets go of them. */
+/** How the installed app caches chats for offline use, and when it purges them. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import type { FakeAdmin } from "../fake/admin/server.ts";
@@ -22,7 +22,7 @@ test.use({ serviceWorkers: "allow" });
 
 const banner = (page: Page) => page.getByText(/^You're offline\. Last updated at \d+:\d\d/);
 
-/** Opens the list, and waits until the chat with these last words is kept. */
+/** Opens the inbox and waits until the chat ending in `lastMessage` is cached. */
 async function keep(page: Page, server: FakeAdmin, words: string): Promise<void> {
   await install(page.context());
   await page.goto(`${server.url}/inbox`);
@@ -30,7 +30,7 @@ async function keep(page: Page, server: FakeAdmin, words: string): Promise<void>
   await expect.poll(() => storage(page)).toContain(`"body":"${words}","created_at"`);
 }
 
-test("in a cellar the last chats are there, with their time, and can be answered", async ({
+test("cached chats show their last update time and accept replies offline", async ({
   page,
   server,
   desk,
@@ -63,7 +63,7 @@ test("in a cellar the last chats are there, with their time, and can be answered
   await expect(banner(page)).toBeHidden();
 });
 
-test("what came just before the network went is there, also of chats that were not open", async ({
+test("messages received just before going offline are cached, even for unopened chats", async ({
   page,
   server,
   desk,
@@ -91,7 +91,7 @@ test("what came just before the network went is there, also of chats that were n
   }
 });
 
-test("what only the server can do is dimmed until the network is back", async ({ page, server, desk }) => {
+test("server-only actions are disabled while offline", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");
   await keep(page, server, "Hello?");
   server.die();
@@ -108,7 +108,7 @@ test("what only the server can do is dimmed until the network is back", async ({
   for (const one of buttons) await expect(one).toBeEnabled();
 });
 
-test("on a network that hangs they are there too, and are not seen before the server has been heard", async ({
+test("stalled network shows cached chats without marking them seen until the server responds", async ({
   page,
   server,
   desk,
@@ -119,7 +119,7 @@ test("on a network that hangs they are there too, and are not seen before the se
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByRole("log")).toContainText("Hello?");
   await expect(banner(page)).toBeVisible();
-  // The socket works, and its frames keep their order.
+  // Frames are ordered, so a `seen` frame would have arrived before `typing`.
   await expect(async () => {
     await answer(page).pressSequentially("a");
     expect(desk.live.received.map(({ type }) => type)).toContain("typing");
@@ -130,11 +130,7 @@ test("on a network that hangs they are there too, and are not seen before the se
   await expect.poll(() => desk.find(id).seen_by_agent).toBe(1);
 });
 
-test("an open app that loses its network shows them too, and checks what is answered there", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("open app falls back to the cache and checks replies for conflicts", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Hello?");
   await keep(page, server, "Hello?");
   server.die();
@@ -145,7 +141,7 @@ test("an open app that loses its network shows them too, and checks what is answ
   await expect(page.getByText("Luis Ortega already replied: We come at 3.")).toBeVisible();
 });
 
-test("a photo that is not there says so, and comes with the network", async ({ page, server, desk }) => {
+test("uncached photo shows a placeholder and loads on reconnect", async ({ page, server, desk }) => {
   const sink = await photo(page);
   const { id } = desk.begins("Ada", "Hello?");
   await keep(page, server, "Hello?");
@@ -162,11 +158,7 @@ test("a photo that is not there says so, and comes with the network", async ({ p
   await expect(page.getByRole("img", { name: "Your photo" })).toBeVisible();
 });
 
-test("the 50 latest that are not closed are kept, and only news is read again", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("caches the 50 latest open chats and refetches only changed ones", async ({ page, server, desk }) => {
   const ids = Array.from(
     { length: 52 },
     (_, age) => desk.begins(`Name ${age}.`, `Words ${age}`, { minutesAgo: age }).id,
@@ -179,7 +171,7 @@ test("the 50 latest that are not closed are kept, and only news is read again", 
   expect(server.requests.filter((request) => request.includes("/messages"))).toHaveLength(51);
 });
 
-test("an ordinary tab keeps no chat", async ({ page, server, desk }) => {
+test("regular browser tab doesn't cache chats", async ({ page, server, desk }) => {
   await openChat(page, server, desk.begins("Ada", "Hello?").id);
   await write(page, "Yes");
   await expect(page.getByRole("log")).toContainText("Sent");
@@ -205,7 +197,7 @@ const ENDS: Record<string, (page: Page, server: FakeAdmin, id: string) => Promis
   },
   "when another user is logged in": async (page, { desk }) => {
     desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
-    // The new user's own copy would have the chat again.
+    // Otherwise the chat would be cached again for the new user.
     await page.context().route("**/api/v1/conversations?*", (route) => route.abort());
     await page.reload();
   },
@@ -218,14 +210,14 @@ const ENDS: Record<string, (page: Page, server: FakeAdmin, id: string) => Promis
 };
 
 for (const [when, end] of Object.entries(ENDS))
-  test(`it is wiped ${when}`, async ({ page, server, desk }) => {
+  test(`cache is purged ${when}`, async ({ page, server, desk }) => {
     const { id } = desk.begins("Ada", "Hello?");
     await keep(page, server, "Hello?");
     await end(page, server, id);
     await expect.poll(() => storage(page)).not.toMatch(/Ada|Hello/);
   });
 
-test("logging out asks about what is unsent, needs a network, and leaves nothing", async ({
+test("logout warns about unsent replies, requires a network, and clears storage", async ({
   page,
   server,
   desk,
@@ -252,11 +244,7 @@ test("logging out asks about what is unsent, needs a network, and leaves nothing
   expect(said(desk, id)).toEqual(["Hello?"]);
 });
 
-test("without a network and with nothing unsent, logging out does not pretend", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("offline logout shows an error when no replies are queued", async ({ page, server, desk }) => {
   desk.begins("Ada", "Hello?");
   await keep(page, server, "Hello?");
   server.die();

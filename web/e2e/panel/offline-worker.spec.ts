@@ -1,4 +1,4 @@
-/** The worker sends what waits while the app is closed. */
+/** The service worker sends queued replies while the app is closed. */
 
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
@@ -10,12 +10,12 @@ import { openChat, said, storage, untilWorkerRuns, writeEarlier } from "./offlin
 
 test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", permissions: ["notifications"] });
 
-/** Leaves two answers to Ada behind, and closes the app. `sync` is the browser saying that there is a network. */
+/** Queues two replies to Ada and closes the app. `sync` simulates the browser's background sync event. */
 async function leaveAnswers(page: Page, server: FakeAdmin) {
   const { id } = server.desk.begins("Ada", "Hello?");
   await page.addInitScript(() => {
     const { prototype } = (window as unknown as { SyncManager: { prototype: object } }).SyncManager;
-    // The test says when.
+    // Stub registration so the test controls when sync fires.
     Object.assign(prototype, { register: async (tag: string) => sessionStorage.setItem("sync", tag) });
   });
   await openChat(page, server, id);
@@ -57,7 +57,7 @@ async function leaveAnswers(page: Page, server: FakeAdmin) {
   };
 }
 
-test("the customer has the answers, in order, and once when the app is opened again", async ({
+test("queued replies send in order and aren't duplicated when the app reopens", async ({
   page,
   server,
   desk,
@@ -70,7 +70,7 @@ test("the customer has the answers, in order, and once when the app is opened ag
   expect(said(desk, id)).toEqual(["Hello?", "one", "two"]);
 });
 
-test("an alert says that Sam was faster, and nothing is sent", async ({ page, server, desk }) => {
+test("teammate's earlier reply blocks sending and shows a notification", async ({ page, server, desk }) => {
   const { id, sync, alerts } = await leaveAnswers(page, server);
   desk.recipientSays(id, "We come at 3.", "Sam");
   await sync();
@@ -82,14 +82,14 @@ test("an alert says that Sam was faster, and nothing is sent", async ({ page, se
   expect(said(desk, id)).toEqual(["Hello?", "We come at 3."]);
 });
 
-test("an alert asks to log in", async ({ page, server, desk }) => {
+test("expired session shows a login notification", async ({ page, server, desk }) => {
   const { id, sync, alerts } = await leaveAnswers(page, server);
   desk.loggedIn = false;
   await sync();
   await expect.poll(alerts).toEqual([["Log in to send your reply to Ada.", `/inbox/${id}`]]);
 });
 
-test("nothing goes under another user's login", async ({ page, server, desk }) => {
+test("replies aren't sent under another user's session", async ({ page, server, desk }) => {
   const { id, sync, alerts, worker } = await leaveAnswers(page, server);
   desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
   await sync();
@@ -99,11 +99,11 @@ test("nothing goes under another user's login", async ({ page, server, desk }) =
   expect(await alerts()).toEqual([]);
 });
 
-test("while a page has the lock, the worker waits for the next time", async ({ page, server, desk }) => {
+test("worker waits for the next sync while a page holds the send lock", async ({ page, server, desk }) => {
   const { id, sync, worker } = await leaveAnswers(page, server);
   await worker.evaluate(() => {
     const request = navigator.locks.request.bind(navigator.locks) as (...all: unknown[]) => Promise<void>;
-    // Held until the worker's own try has ended.
+    // Hold the lock until the worker's attempt ends.
     void request(
       "deskbell:send",
       { mode: "shared" },

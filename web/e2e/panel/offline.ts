@@ -1,4 +1,4 @@
-/** The ways in and out of a cellar. */
+/** Helpers for testing offline behavior. */
 import type { BrowserContext, Page } from "@playwright/test";
 import { SEND_LOCK } from "../../admin/src/live/state.ts";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -19,7 +19,7 @@ export async function write(page: Page, ...texts: string[]): Promise<void> {
   }
 }
 
-/** As if it was two minutes ago. */
+/** Sends replies with the clock set back two minutes. */
 export async function writeEarlier(page: Page, ...texts: string[]): Promise<void> {
   for (const text of texts) {
     await page.clock.setSystemTime(Date.now() - 120_000);
@@ -30,7 +30,7 @@ export async function writeEarlier(page: Page, ...texts: string[]): Promise<void
   await page.evaluate((lock) => navigator.locks.request(lock, () => undefined), SEND_LOCK);
 }
 
-/** Opens a chat, and waits for all that a page without a worker needs when the network is gone. */
+/** Opens a chat and waits until the page can work offline without a service worker. */
 export async function openChat(page: Page, server: FakeAdmin, id: string): Promise<void> {
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByRole("log")).toBeVisible();
@@ -44,7 +44,7 @@ export async function networkIsBack(page: Page, server: FakeAdmin): Promise<void
   await page.evaluate(() => dispatchEvent(new Event("online")));
 }
 
-/** Chromium cannot be told to be an installed app. */
+/** Stubs `matchMedia` because Chromium can't emulate an installed app. */
 export function install(context: BrowserContext): Promise<unknown> {
   return context.addInitScript(() => {
     const real = matchMedia;
@@ -57,7 +57,7 @@ export const untilWorkerRuns = (page: Page) =>
     .poll(() => page.evaluate(async () => (await navigator.serviceWorker.ready).active?.state))
     .toBe("activated");
 
-/** All that is in the browser's storages and databases, as one text. */
+/** Serializes localStorage, sessionStorage, and IndexedDB into one string. */
 export function storage(page: Page): Promise<string> {
   return page.evaluate(async () => {
     const result = <T>(request: IDBRequest<T>) =>
@@ -78,7 +78,7 @@ export async function logOut(page: Page): Promise<void> {
   await page.getByRole("menuitem", { name: "Log out" }).click();
 }
 
-/** They are loaded after the page. Without a worker, they stay missing if the network goes before. */
+/** Toasts load lazily. Without a service worker, they never appear if the network drops first. */
 export async function toastsLoaded(page: Page): Promise<void> {
   const request = await page.waitForRequest(/toast-list-.*\.js$/);
   await expect.poll(() => page.evaluate((url) => import(url).then(() => true), request.url())).toBe(true);

@@ -3,7 +3,7 @@ import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectUnharmed } from "./office.ts";
 
-test("the log tells who changed what, from what to what, page by page", { tag: "@quick" }, async ({
+test("audit log shows the actor and changed values, with filters and pagination", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -38,7 +38,7 @@ test("the log tells who changed what, from what to what, page by page", { tag: "
   await expect(page.locator("main time")).toHaveCount(132);
 });
 
-test("health says in plain words what is wrong and what mends it, and heals by itself", {
+test("health page shows problems with their fixes and refreshes automatically", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   await page.clock.install();
@@ -70,7 +70,7 @@ test("health says in plain words what is wrong and what mends it, and heals by i
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-test("a message that was set aside is sent again", async ({ page, server, desk }) => {
+test("failed event can be retried", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   office.setAside("urgent_chat", "it names a conversation that is not there");
   office.setAside("new_chat", PAYLOADS[1]);

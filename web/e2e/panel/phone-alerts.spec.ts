@@ -1,4 +1,4 @@
-/** Switching alerts on, the test alarm, and how a device stays one of the server's. */
+/** Enabling push notifications, sending a test, and keeping the device registered. */
 
 import { randomUUID } from "node:crypto";
 import { devices, type Page } from "@playwright/test";
@@ -17,14 +17,18 @@ test.beforeEach(async ({ context, desk }) => {
 
 const comeBack = (page: Page) => page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
 
-/** Comes back, and waits until the comparison that this begins has ended. */
+/** Returns to the app and waits for the resulting subscription sync to finish. */
 async function compared(page: Page): Promise<void> {
   await expect(button(page, "Turn on")).toBeVisible();
   await comeBack(page);
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
 }
 
-test("texts wait only once the test alarm was heard", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("texts are delayed only after the user confirms hearing the test push", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   await switchOn(page, server);
   await button(page, "Test this phone in 5 seconds").click();
   await expect(page.getByText("Lock your phone now")).toBeVisible();
@@ -47,7 +51,7 @@ test("texts wait only once the test alarm was heard", { tag: "@quick" }, async (
   await expectAccessible(page);
 });
 
-test("a test alarm that does not arrive says what to do", async ({ page, server }) => {
+test("undelivered test push shows next steps", async ({ page, server }) => {
   await page.clock.install();
   await switchOn(page, server);
   await button(page, "Test this phone in 5 seconds").click();
@@ -57,7 +61,7 @@ test("a test alarm that does not arrive says what to do", async ({ page, server 
   await expect(button(page, "Test again")).toBeVisible();
 });
 
-test("a lost subscription, another key and a new login are mended unasked", async ({
+test("re-registers automatically after a lost subscription, key change, or new login", async ({
   page,
   server,
   desk,
@@ -78,7 +82,7 @@ test("a lost subscription, another key and a new login are mended unasked", asyn
   await expect.poll(handedIn).toBe("1,2,3,3");
 });
 
-test("a device that was removed, here or elsewhere, does not come back", async ({ page, server, desk }) => {
+test("device removed locally or remotely isn't re-registered", async ({ page, server, desk }) => {
   const alerts = alertsOf(desk);
   await switchOn(page, server);
   await button(page, "Remove Android phone").click();
@@ -94,7 +98,7 @@ test("a device that was removed, here or elsewhere, does not come back", async (
   expect(alerts.devices).toEqual([]);
 });
 
-test("somebody else who logs in here gets no alerts unasked", async ({ page, server, desk }) => {
+test("another user on the same device isn't subscribed automatically", async ({ page, server, desk }) => {
   await switchOn(page, server);
   alertsOf(desk).devices = [];
   for (const session of officeOf(desk).sessions) session.id = randomUUID();
@@ -105,7 +109,7 @@ test("somebody else who logs in here gets no alerts unasked", async ({ page, ser
   await expect(button(page, "Turn off")).toHaveCount(0);
 });
 
-test("a phone that blocks alerts is no device any more, and is told where to allow them", async ({
+test("denied permission unregisters the device and shows how to allow notifications", async ({
   page,
   server,
   desk,
@@ -117,7 +121,7 @@ test("a phone that blocks alerts is no device any more, and is told where to all
   await expect.poll(() => alertsOf(desk).devices).toEqual([]);
 });
 
-test("with texts off, nothing is promised before alerts are set up", async ({ page, server, desk }) => {
+test("setup promises no notifications while they're off for the business", async ({ page, server, desk }) => {
   officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
   await page.goto(`${server.url}/phone`);
   await expect(page.getByText("Texts and push notifications are off for your business")).toBeVisible();
@@ -126,7 +130,11 @@ test("with texts off, nothing is promised before alerts are set up", async ({ pa
   );
 });
 
-test("nothing is said to ring while texts and alerts are switched off", async ({ page, server, desk }) => {
+test("registered devices show as inactive while notifications are off for the business", async ({
+  page,
+  server,
+  desk,
+}) => {
   await switchOn(page, server);
   await expect(page.getByText("Push notifications go to all of these devices.")).toBeVisible();
   officeOf(desk).settings = { ...officeOf(desk).settings, enabled: false };
@@ -141,7 +149,7 @@ for (const [name, userAgent] of [
 ] as const)
   test.describe(() => {
     test.use({ userAgent, isMobile: name === "phone", hasTouch: name === "phone" });
-    test(`the list says when the push service refuses this ${name}`, async ({ page, server, desk }) => {
+    test(`inbox warns when the push service rejects this ${name}`, async ({ page, server, desk }) => {
       await switchOn(page, server);
       for (const device of alertsOf(desk).devices) device.failing_since = new Date().toISOString();
       await page.goto(`${server.url}/inbox`);

@@ -1,4 +1,4 @@
-/** "My notifications" and the card that leads there, on each kind of device. */
+/** The "My notifications" page and the install card that links to it, on each device type. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { alertsOf } from "../fake/admin/alerts.ts";
@@ -16,7 +16,10 @@ for (const [name, device, words] of [
 ] as const)
   test.describe(() => {
     test.use(device);
-    test(`in ${name} the card says the way once, the page always`, async ({ page, server }) => {
+    test(`${name}: install instructions stay on the page after the card is dismissed`, async ({
+      page,
+      server,
+    }) => {
       await page.goto(server.url);
       await expect(card(page)).toContainText(words);
       await expectAccessible(page);
@@ -32,7 +35,10 @@ for (const [name, device, words] of [
 test.describe("on Android", () => {
   test.use(ANDROID);
 
-  test("Install has the browser ask; after a No the card is gone for a month", async ({ page, server }) => {
+  test("Install opens the browser prompt, and declining hides the card for a month", async ({
+    page,
+    server,
+  }) => {
     await page.clock.install();
     await page.goto(server.url);
     await page.evaluate(() => {
@@ -46,7 +52,7 @@ test.describe("on Android", () => {
     await expect(card(page)).toBeVisible();
   });
 
-  test("in the app the card leads to the alerts", async ({ page, context, server }) => {
+  test("card links to notification setup in the installed app", async ({ page, context, server }) => {
     await asInstalled(context);
     await page.goto(server.url);
     await card(page).getByRole("link", { name: "Set up notifications" }).click();
@@ -56,7 +62,7 @@ test.describe("on Android", () => {
   });
 });
 
-test("what keeps it from ringing is said, and an administrator links their own number", async ({
+test("page explains what blocks notifications, and an admin can link their own number", async ({
   page,
   server,
   desk,
@@ -74,7 +80,7 @@ test("what keeps it from ringing is said, and an administrator links their own n
   ).toBeVisible();
 });
 
-test("without a network the page says so, and goes on by itself", async ({ page, server }) => {
+test("page shows a network error and recovers automatically", async ({ page, server }) => {
   await page.route("**/me/alerts", (route) => route.abort());
   await page.goto(`${server.url}/phone`);
   await expect(page.getByRole("alert")).toContainText("Couldn't reach the server");
@@ -82,7 +88,7 @@ test("without a network the page says so, and goes on by itself", async ({ page,
   await expect(page.getByRole("list", { name: "Setup steps" })).toBeVisible();
 });
 
-test("the shortcut asks before one is away; own quiet hours and the contact are saved", async ({
+test("away shortcut asks for confirmation, and quiet hours and the contact card can be saved", async ({
   page,
   server,
   desk,
@@ -107,11 +113,7 @@ test("the shortcut asks before one is away; own quiet hours and the contact are 
   await expect(page.getByText("Unsaved changes")).toHaveCount(0);
 });
 
-test("the log and the chat show the alert above the text that it made needless", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("log and chat show the push above the text it suppressed", async ({ page, server, desk }) => {
   const dana = linkNumber(desk);
   const { id } = desk.begins("Ada", "My sink leaks");
   const event = { event_id: crypto.randomUUID(), customer: "Ada" };

@@ -1,4 +1,4 @@
-/** Phones of all kinds, and the pushes that the server would send them. */
+/** Mobile device profiles and push payloads for tests. */
 import { randomUUID } from "node:crypto";
 import type { BrowserContext, Page } from "@playwright/test";
 import { alertsOf } from "../fake/admin/alerts.ts";

@@ -4,7 +4,11 @@ import { PAYLOADS } from "../payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { copiedFrom, expectUnharmed } from "./office.ts";
 
-test("the name is changed, and everything shows it", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("name change shows up in the user menu and can be undone", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
   await page.getByRole("menuitem", { name: "Profile" }).click();
@@ -25,7 +29,7 @@ test("the name is changed, and everything shows it", { tag: "@quick" }, async ({
   expect(desk.me.name).toBe("Dana Whitfield");
 });
 
-test("colours follow the device until somebody chooses, and the choice stays", async ({ page, server }) => {
+test("theme follows the device until the user picks one, which persists", async ({ page, server }) => {
   await page.emulateMedia({ colorScheme: "light" });
   await page.goto(`${server.url}/profile`);
   const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
@@ -40,7 +44,7 @@ test("colours follow the device until somebody chooses, and the choice stays", a
   await expect.poll(background).toBe(light);
 });
 
-test("a new password needs the old one and a new login", async ({ page, server, desk }) => {
+test("password change requires the current password and a new login", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/profile`);
   await page.getByLabel("Your name").fill("Not meant to be saved");
   await page.getByRole("button", { name: "Change password" }).click();
@@ -57,7 +61,7 @@ test("a new password needs the old one and a new login", async ({ page, server, 
   expect(desk.me.name).toBe("Dana Whitfield");
 });
 
-test("one browser is logged out alone", async ({ page, server, desk }) => {
+test("single session can be logged out", async ({ page, server, desk }) => {
   const { sessions } = officeOf(desk);
   await page.goto(`${server.url}/profile`);
   const lines = page.getByRole("region", { name: "Active sessions" }).getByRole("listitem");
@@ -70,7 +74,7 @@ test("one browser is logged out alone", async ({ page, server, desk }) => {
   await expect(lines.filter({ hasText: "This browser" })).toHaveCount(1);
 });
 
-test("codes at log in: scanned or typed, proven, with recovery codes shown once", async ({
+test("two-factor setup verifies a code and shows recovery codes once", async ({
   page,
   server,
   desk,
@@ -96,7 +100,7 @@ test("codes at log in: scanned or typed, proven, with recovery codes shown once"
   await page.keyboard.press("Escape");
   await expect(dialog).toBeVisible();
   await page.emulateMedia({ media: "print" });
-  // On paper the dialog itself is gone; what it is about stays.
+  // Printing hides the dialog frame but keeps its content.
   await expect(page.getByText("Deskbell recovery codes for dana@harbor.example")).toBeVisible();
   await page.emulateMedia({ media: "screen" });
   await dialog.getByRole("button", { name: "I've saved my codes" }).click();
@@ -113,7 +117,7 @@ test("codes at log in: scanned or typed, proven, with recovery codes shown once"
   expect(desk.me.totp).toBe(false);
 });
 
-/** A device that can do passkeys; its owner says yes to everything. */
+/** Adds a passkey authenticator that approves every request. */
 async function withAuthenticator(page: Page): Promise<void> {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("WebAuthn.enable");
@@ -140,10 +144,10 @@ for (const [how, prepare] of [
     },
   ],
 ] as const)
-  test(`a passkey is added, lets its owner in, and is removed, ${how}`, async ({ page, server, desk }) => {
+  test(`passkey can be added, used to log in, and removed ${how}`, async ({ page, server, desk }) => {
     await page.addInitScript(prepare);
     await withAuthenticator(page);
-    // Passkeys belong to a name, so an address of numbers will not do.
+    // Passkeys require a hostname, not an IP address.
     const url = server.url.replace("127.0.0.1", "localhost");
     await page.goto(`${url}/profile`);
     await page.getByRole("button", { name: "Add a passkey" }).click();
@@ -172,7 +176,7 @@ for (const [how, prepare] of [
     expect(officeOf(desk).passkeys).toEqual([]);
   });
 
-test("a device that already has a passkey, or whose owner says no, adds none", async ({
+test("no passkey is added if the user declines or the device already has one", async ({
   page,
   server,
   desk,

@@ -1,4 +1,4 @@
-/** Alerts in the real service worker: what a push shows, and where a tap leads. */
+/** Push notifications in the real service worker: content and tap handling. */
 
 import type { Page } from "@playwright/test";
 import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
@@ -20,7 +20,7 @@ async function ring(page: Page, server: FakeAdmin, chat: string): Promise<void> 
   await expect.poll(() => bodies(page)).toEqual(["My sink leaks"]);
 }
 
-/** The worker loads a page anew that does not answer within half a second, as on a machine that does other things. */
+/** The worker reloads a page that doesn't respond within 500 ms, which can happen on a busy machine. */
 async function bePatient(page: Page): Promise<void> {
   await (await workerOf(page)).evaluate(() => {
     const real = setTimeout;
@@ -29,7 +29,7 @@ async function bePatient(page: Page): Promise<void> {
   });
 }
 
-test("every push shows something, the next about a chat replaces it, and the server hears of it", {
+test("each push is shown, replaces the chat's previous notification, and is acknowledged", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My sink leaks");
@@ -78,7 +78,7 @@ test("a push is shown even if a page never releases the notification lock", asyn
   await expect.poll(() => alertsOf(desk).shown).toHaveLength(1);
 });
 
-test("a tap opens that chat in the open panel, Answer with the field ready; a draft stays", async ({
+test("tap opens the chat without a reload, Reply focuses the field, and drafts survive", async ({
   page,
   server,
   desk,
@@ -104,7 +104,7 @@ test("a tap opens that chat in the open panel, Answer with the field ready; a dr
   ).toHaveLength(1);
 });
 
-test("logged out, a tap leads to the login and then to that chat", async ({ page, server, desk }) => {
+test("tap while logged out opens the chat after login", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My sink leaks");
   desk.loggedIn = false;
   await page.goto(`${server.url}/login`);
@@ -119,11 +119,7 @@ test("logged out, a tap leads to the login and then to that chat", async ({ page
   await expect(chatOf(page).locator("h1")).toHaveText("Ada");
 });
 
-test("Take says who has the chat, and without a network offers to try again", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("Claim reports the assignee and offers a retry when offline", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My sink leaks");
   await page.goto(`${server.url}/team`);
   await ring(page, server, id);
@@ -143,7 +139,7 @@ test("Take says who has the chat, and without a network offers to try again", as
   await expect(page).toHaveURL(/\/team$/);
 });
 
-test("the open panel shows its alert through the worker, and the push takes its place", async ({
+test("open admin panel notifies through the worker, and the push replaces that notification", async ({
   page,
   server,
   desk,
@@ -156,7 +152,7 @@ test("the open panel shows its alert through the worker, and the push takes its 
   await ring(page, server, id);
 });
 
-test("looking is said again though the chat was seen: on opening, a tap, a return and a new socket", async ({
+test("seen frame is resent on open, tap, return to the tab, and reconnect", async ({
   page,
   server,
   desk,
@@ -179,7 +175,7 @@ test("looking is said again though the chat was seen: on opening, a tap, a retur
   await isSaid();
 });
 
-test("a subscription that the browser changes is handed in, but only for a device that is still wanted", async ({
+test("changed subscription is uploaded only if the device is still registered", async ({
   page,
   server,
   desk,

@@ -1,7 +1,7 @@
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("are added, edited, put into order, removed and brought back", { tag: "@quick" }, async ({
+test("quick replies can be added, edited, reordered, removed, and restored", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -42,7 +42,7 @@ test("are added, edited, put into order, removed and brought back", { tag: "@qui
   await expect.poll(() => titles()[0]).toBe("Closed today");
 });
 
-test("the customer's name is put in where the cursor is", async ({ page, server, desk }) => {
+test("name placeholder is inserted at the cursor", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Edit On my way" }).click();
   const text = page.getByRole("dialog").getByLabel("Message");
@@ -54,14 +54,14 @@ test("the customer's name is put in where the cursor is", async ({ page, server,
   await expect.poll(() => desk.quickReplies.replies[0]?.body).toBe("Hello {name}, we are coming!");
 });
 
-test("none: the page teaches what they are for", async ({ page, server, desk }) => {
+test("empty state appears when there are no quick replies", async ({ page, server, desk }) => {
   desk.quickReplies.replies = [];
   await page.goto(`${server.url}/replies`);
   await expect(page.getByRole("heading", { name: "No quick replies" })).toBeVisible();
   await expectAccessibleEverywhere(page);
 });
 
-test("on a phone, a new one comes into view", async ({ page, server }) => {
+test("new quick reply scrolls into view on mobile", async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 480 });
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Add quick reply" }).click();

@@ -1,4 +1,4 @@
-/** An answer follows a customer who has left: how far it has come, and what to do when it does not get there. */
+/** Replies to customers who have left the website: delivery status and failure handling. */
 
 import { ago, type Desk, type Kept } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
@@ -13,7 +13,7 @@ const NO_TEXTS: Kept["reach"] = {
   why: "(415) 555-0101 gets no texts.",
 };
 
-/** Boris has written and left, and was answered. */
+/** Seeds a chat in which Boris wrote, left, and then got a reply. */
 function answered(desk: Desk, change: Partial<Kept> = {}): string {
   const { id } = desk.begins("Boris", "The tap drips", {
     minutesAgo: 9,
@@ -25,7 +25,7 @@ function answered(desk: Desk, change: Partial<Kept> = {}): string {
   return id;
 }
 
-test("the text is followed under the answer until the customer has seen it", { tag: "@quick" }, async ({
+test("text status appears under the reply until the customer sees it", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -43,7 +43,7 @@ test("the text is followed under the answer until the customer has seen it", { t
     ["delivered", /Delivered by text 2:02/],
   ] as const) {
     desk.textMoves(id, { can_text: true, state, at: "2026-05-28T14:02:00Z" });
-    // Sooner than everything is read anew anyway.
+    // Time out before the periodic refetch could mask a missed update.
     await expect(log).toContainText(words, { timeout: 10_000 });
   }
   desk.visitorSees(id);
@@ -53,7 +53,7 @@ test("the text is followed under the answer until the customer has seen it", { t
   await expect(log).toContainText(/Four is fine.* · by text/);
 });
 
-test("a text that waits for the morning is sent now", async ({ page, server, desk }) => {
+test("text scheduled for the morning can be sent now", async ({ page, server, desk }) => {
   const id = answered(desk, { reach: { can_text: true, state: "night", at: "2026-05-29T08:00:00Z" } });
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(chatOf(page)).toContainText("It's nighttime for this customer. We'll send the text at 8:00");
@@ -62,7 +62,7 @@ test("a text that waits for the morning is sent now", async ({ page, server, des
   await expect(chatOf(page)).toContainText("sent the scheduled text early");
 });
 
-test("a customer who was not reached is to be called, until that is done", async ({ page, server, desk }) => {
+test("undelivered reply prompts a call until marked done", async ({ page, server, desk }) => {
   const id = answered(desk, { reach: NO_TEXTS, waiting_since: ago(4) });
   await page.goto(`${server.url}/inbox/${id}`);
   const alert = chatOf(page).getByRole("alert");
@@ -84,7 +84,7 @@ test("a customer who was not reached is to be called, until that is done", async
   await expect(chatOf(page)).toContainText("has left the website. (415) 555-0101 gets no texts.");
 });
 
-test("a customer who is back has their words in the list, and is not called unreached", async ({
+test("returning customer isn't flagged as undelivered, and their message shows in the list", async ({
   page,
   server,
   desk,
@@ -103,7 +103,7 @@ test("a customer who is back has their words in the list, and is not called unre
 });
 
 for (const width of [360, 1440])
-  test(`details are corrected at ${width} px, and the rest stays`, async ({ page, server, desk }) => {
+  test(`editing customer details at ${width} px keeps untouched fields`, async ({ page, server, desk }) => {
     const id = answered(desk, { name: null });
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`${server.url}/inbox/${id}`);
@@ -124,7 +124,7 @@ for (const width of [360, 1440])
     expect(desk.find(id)).toMatchObject({ name: "Boris B.", email: null });
   });
 
-test("a text to a customer is never taken for an alert to a colleague", async ({ page, server, desk }) => {
+test("texts to customers are kept distinct from team notifications", async ({ page, server, desk }) => {
   const id = answered(desk);
   const notices = noticesOf(desk);
   const recipient = { id: null, name: "Boris", role: "customer", phone: "+14155550101" } as const;
@@ -158,7 +158,7 @@ test("a text to a customer is never taken for an alert to a colleague", async ({
   await expect(page.getByRole("button", { name: "Mark as resolved" })).toBeHidden();
 });
 
-test("a number typed in a message is saved with one click", async ({ page, server, desk }) => {
+test("number typed in a message is saved with one click", async ({ page, server, desk }) => {
   const { id } = desk.begins("Boris", "Order 123456789 leaks, call me on 415 555 2699");
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByRole("button", { name: "Save 415 555 2699 as their number" }).click();
@@ -166,11 +166,7 @@ test("a number typed in a message is saved with one click", async ({ page, serve
   await expect(page.getByRole("button", { name: /as their number/ })).toBeHidden();
 });
 
-test("the composer warns of a reply that would be shortened or undeliverable", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("composer warns when a reply would be truncated or undeliverable", async ({ page, server, desk }) => {
   const next = { by: "text", text_only: false, max_chars: 400 } as const;
   const id = answered(desk, { reach: { can_text: true, next } });
   await page.goto(`${server.url}/inbox/${id}`);

@@ -1,11 +1,11 @@
-/** Who is texted: added, corrected, put into order, removed. */
+/** Adding, editing, reordering, and removing notification recipients. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("nobody is texted yet: the page says what to do, and a number is looked at while it is typed", {
+test("empty state prompts for a number, which is validated while typing", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
@@ -50,7 +50,7 @@ test("nobody is texted yet: the page says what to do, and a number is looked at 
   await expect(page.getByText("1 person is texted when a customer starts a chat")).toBeVisible();
 });
 
-test("a number that somebody has already is refused at its field", async ({ page, server, desk }) => {
+test("duplicate number shows a field error", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "Add a phone number" }).click();
@@ -63,7 +63,7 @@ test("a number that somebody has already is refused at its field", async ({ page
   expect(noticesOf(desk).recipients).toHaveLength(3);
 });
 
-test("who is switched off says why, and is switched on again; who is not confirmed is confirmed", async ({
+test("opted-out recipient can be opted in, and unconfirmed recipient can be confirmed", async ({
   page,
   server,
   desk,
@@ -81,7 +81,7 @@ test("who is switched off says why, and is switched on again; who is not confirm
   await expect(page.getByText("2 people are texted")).toBeVisible();
 });
 
-test("whose texts do not arrive is told apart, and the log says why", async ({ page, server, desk }) => {
+test("recipient with failing texts is flagged and links to the log", async ({ page, server, desk }) => {
   const { luis } = noticesOf(desk).fill();
   luis.texts_fail = true;
   officeOf(desk).settings.country = "US";
@@ -97,7 +97,7 @@ test("whose texts do not arrive is told apart, and the log says why", async ({ p
   await expect(page.getByLabel("Sent to")).toHaveValue(luis.id);
 });
 
-test("a link leads to the limits, and nothing else scrolls", async ({ page, server, desk }) => {
+test("limits link scrolls to the limits without scrolling the document", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications/usage?text#limits`);
   await expect(page.getByLabel("Team texts per day")).toBeInViewport();
@@ -106,7 +106,7 @@ test("a link leads to the limits, and nothing else scrolls", async ({ page, serv
   );
 });
 
-test("somebody has quiet hours of their own", async ({ page, server, desk }) => {
+test("recipient can have custom quiet hours", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
@@ -136,7 +136,7 @@ test("somebody has quiet hours of their own", async ({ page, server, desk }) => 
   await expect(row).not.toContainText("Quiet hours:");
 });
 
-test("recipients are put into order by keys, by menu and by hand", async ({ page, server, desk }) => {
+test("recipients can be reordered by keyboard, menu, and drag", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
@@ -166,7 +166,7 @@ test("recipients are put into order by keys, by menu and by hand", async ({ page
   await expect.poll(order).toEqual(["Dana", "Luis", "Workshop"]);
 });
 
-test("an order that is not stored goes back", async ({ page, server, desk }) => {
+test("order reverts when saving fails", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Texts are working")).toBeVisible();
@@ -177,7 +177,7 @@ test("an order that is not stored goes back", async ({ page, server, desk }) => 
   await expect(names).toHaveText(["Dana Whitfield", "Luis Ortega", "Workshop phone"]);
 });
 
-test("somebody is removed only after a question", async ({ page, server, desk }) => {
+test("removing a recipient requires confirmation", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   const remove = async () => {
@@ -195,7 +195,7 @@ test("somebody is removed only after a question", async ({ page, server, desk })
   expect(noticesOf(desk).recipients.map(({ name }) => name)).toEqual(["Dana Whitfield", "Workshop phone"]);
 });
 
-test("name, number and consent are all that is needed, and a colleague's number becomes theirs", async ({
+test("form needs only name, number, and consent, and links a matching teammate", async ({
   page,
   server,
   desk,
@@ -214,7 +214,7 @@ test("name, number and consent are all that is needed, and a colleague's number 
   expect(noticesOf(desk).recipients).toMatchObject([{ user_id: desk.colleague.id, verified: false }]);
 });
 
-test("on a phone, whoever is added comes into view", async ({ page, server, desk }) => {
+test("new recipient scrolls into view on mobile", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Owner", "+14155550100", { role: "owner" });
   for (let index = 1; index < 9; index += 1) notices.recipient(`Van ${index}`, `+1415555010${index}`);

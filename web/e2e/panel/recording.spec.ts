@@ -1,4 +1,4 @@
-/** Voice messages, spoken into Chromium's fake microphone. */
+/** Voice messages, recorded with Chromium's fake microphone. */
 
 import type { Page } from "@playwright/test";
 import { FULL_BROWSER } from "../browser.ts";
@@ -12,7 +12,7 @@ async function speak(page: Page): Promise<void> {
   await expect(page.getByRole("timer")).toHaveText(/0:0[1-9] of 2:00/);
 }
 
-test("a recording is cancelled, deleted, or heard and sent", async ({ page, server, desk }) => {
+test("recording can be canceled, deleted, or played and sent", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await speak(page);
@@ -33,7 +33,7 @@ test("a recording is cancelled, deleted, or heard and sent", async ({ page, serv
   expect(desk.messagesOf(id)[1]?.files?.[0]?.duration_ms).toBeGreaterThan(499);
 });
 
-test("a recording that ends by itself is kept in its own chat, and says so", async ({
+test("automatically stopped recording stays in its chat with an explanation", async ({
   page,
   server,
   desk,
@@ -57,7 +57,7 @@ test("a recording that ends by itself is kept in its own chat, and says so", asy
   await expect(chosen(page)).toHaveCount(2);
 });
 
-test("a microphone that is denied leads back to the field", async ({ page, server, desk }) => {
+test("denied microphone access returns focus to the reply field", async ({ page, server, desk }) => {
   await page.addInitScript(() => {
     navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException("", "NotAllowedError"));
   });

@@ -1,4 +1,4 @@
-/** A believable company: what the tests and the pictures show. */
+/** Realistic sample data for tests and screenshots. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 

@@ -1,4 +1,4 @@
-/** The first run, from the address in the log to Live Chat. */
+/** First-run setup, from the link in the server log to Live Chat. */
 import type { Page } from "@playwright/test";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
@@ -18,7 +18,11 @@ async function fillAccount(page: Page, password = "four words in a row"): Promis
 
 test.use({ timezoneId: "America/Denver" });
 
-test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("setup completes the account, phone, test, and website steps", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   test.slow();
   nobodyYet(desk, CODE);
   officeOf(desk).chatUrl = "http://localhost:8080";
@@ -74,11 +78,7 @@ test("an account, a phone, a test and the website", { tag: "@quick" }, async ({ 
   await expect(page).toHaveURL(/\/inbox$/);
 });
 
-test("whoever comes without an account to a new server is led to the first run", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("server with no accounts redirects to setup", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(server.url);
   await expect(page).toHaveURL(`${server.url}/setup`);
@@ -94,7 +94,7 @@ test("whoever comes without an account to a new server is led to the first run",
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
-test("a code that has gone stale can be replaced where it is refused", async ({ page, server, desk }) => {
+test("stale setup code can be corrected in the form", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(`${server.url}/setup#stale`);
   await fillAccount(page);
@@ -105,7 +105,7 @@ test("a code that has gone stale can be replaced where it is refused", async ({ 
   await expect(page.getByLabel("Your mobile number")).toBeFocused();
 });
 
-test("the address in the log can be opened where the page stands already", async ({ page, server, desk }) => {
+test("setup link works when the setup page is already open", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(server.url);
   await expect(page.getByLabel("Setup code")).toBeVisible();
@@ -116,7 +116,7 @@ test("the address in the log can be opened where the page stands already", async
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
-test("goes on where it was left, and steps can be left for later", async ({ page, server, desk }) => {
+test("setup resumes where it left off, and steps can be skipped", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   await page.goto(`${server.url}/setup`);
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
@@ -141,7 +141,7 @@ test("goes on where it was left, and steps can be left for later", async ({ page
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
 });
 
-test("is over once there is an account", async ({ page, server, desk }) => {
+test("setup redirects logged-out users and agents once an account exists", async ({ page, server, desk }) => {
   desk.loggedIn = false;
   await page.goto(`${server.url}/setup#${CODE}`);
   await expect(page).toHaveURL(/\/login\?next=%2Fsetup/);
@@ -151,7 +151,7 @@ test("is over once there is an account", async ({ page, server, desk }) => {
   await expect(page).toHaveURL(/\/inbox$/);
 });
 
-test("somebody else was faster", async ({ page, server, desk }) => {
+test("setup links to login if someone else finished it first", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
   await fillAccount(page);
@@ -161,7 +161,7 @@ test("somebody else was faster", async ({ page, server, desk }) => {
   await expect(page.getByRole("link", { name: "Go to the login page" })).toBeVisible();
 });
 
-test("works with a keyboard alone", async ({ page, server, desk }) => {
+test("setup works with only a keyboard", async ({ page, server, desk }) => {
   nobodyYet(desk, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
   await page.getByLabel("Business name").focus();

@@ -1,11 +1,11 @@
-/** Quick replies in the answer. */
+/** Inserting quick replies in the composer. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 
-test("/ finds a quick reply with the customer's name; one Enter takes it, the second sends", async ({
+test("slash search fills in the customer's name, Enter inserts, and a second Enter sends", async ({
   page,
   server,
   desk,
@@ -33,11 +33,7 @@ test("/ finds a quick reply with the customer's name; one Enter takes it, the se
   await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("Sorry Ada, we are on our way.");
 });
 
-test("a search in vain is not sent, unless Escape says that it is the answer", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("unmatched search isn't sent until Escape turns it into a reply", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "Where are your prices?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(answer(page)).toBeFocused();
@@ -48,7 +44,7 @@ test("a search in vain is not sent, unless Escape says that it is the answer", a
   await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("/prices on our website");
 });
 
-test("the button adds one to what is written, and leads administrators to the list", async ({
+test("button appends a quick reply to the draft and links admins to the editor", async ({
   page,
   server,
   desk,

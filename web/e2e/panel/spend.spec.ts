@@ -1,12 +1,8 @@
-/** What texts have cost: today against the limit, this month, and day by day. */
+/** Text usage and cost: today against the limit, this month, and per day. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("what was sent on each day is drawn, told where it is pointed at, and listed", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("daily usage appears as a chart with hover details and as a list", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.fill();
   notices.spentByDay = [...Array(28).fill(0), 7, 1];

@@ -2,7 +2,7 @@ import { officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 import { copiedFrom, expectAccessibleEverywhere } from "./office.ts";
 
-test("a colleague is invited with a link that is shown once", { tag: "@quick" }, async ({
+test("inviting a teammate shows the link once", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -30,7 +30,7 @@ test("a colleague is invited with a link that is shown once", { tag: "@quick" },
   await expect(dialog.getByText(link)).toBeVisible();
   expect(await copiedFrom(dialog)).toBe(link);
 
-  // Neither a click beside it nor Escape loses the link.
+  // Clicking outside or pressing Escape must not dismiss the link.
   await page.mouse.click(5, 5);
   await page.keyboard.press("Escape");
   await expect(dialog).toBeVisible();
@@ -42,7 +42,7 @@ test("a colleague is invited with a link that is shown once", { tag: "@quick" },
   await expect(row).toBeHidden();
 });
 
-test("whoever finds the panel open invites nobody", async ({ page, server, desk }) => {
+test("inviting from an unattended session requires the password", async ({ page, server, desk }) => {
   desk.present = false;
   await page.goto(`${server.url}/team`);
   const invite = async () => {

@@ -1,4 +1,4 @@
-/** Who was texted about a chat. */
+/** Notification deliveries in the chat timeline. */
 import { randomUUID } from "node:crypto";
 import { ago } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
@@ -7,7 +7,7 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 
 test.use(PHONE);
 
-test("an emergency that has rung again and again opens on the customer's words", async ({
+test("urgent chat with many notifications opens with the customer's message in view", async ({
   page,
   server,
   desk,

@@ -1,4 +1,4 @@
-/** Live Chat under a thumb. */
+/** Live Chat on a touch screen. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
 import { fill } from "./scene.ts";
@@ -7,7 +7,7 @@ const TARGET_PX = 44;
 
 test.use({ viewport: { width: 360, height: 740 }, hasTouch: true });
 
-/** Everything to tap on the screen that is too small; links within a text are as high as the text. */
+/** Lists undersized tap targets. Inline links are exempt because they're only as tall as their text. */
 async function smallTargets(page: Page): Promise<string[]> {
   const seen = await page.evaluate(() =>
     [...document.querySelectorAll("button, a[href], [role=button], [role=menuitem]")]
@@ -25,7 +25,7 @@ async function smallTargets(page: Page): Promise<string[]> {
     .map(({ name, width, height }) => `${name}: ${width}×${height}`);
 }
 
-test("the list says when it stands still", async ({ page, server, desk, context }) => {
+test("inbox shows when it's reconnecting", async ({ page, server, desk, context }) => {
   fill(desk);
   await page.goto(`${server.url}/inbox`);
   await expect(page.getByText("Maria Keller")).toBeVisible();
@@ -40,7 +40,7 @@ test("the list says when it stands still", async ({ page, server, desk, context 
   await expect(notice).toBeHidden();
 });
 
-test("the focus goes to the chat that opens, and back to its row", async ({ page, server, desk }) => {
+test("focus moves to the opened chat and back to its row", async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(`${server.url}/inbox`);
   const row = page.getByRole("link", { name: "Jonas" });
@@ -50,7 +50,7 @@ test("the focus goes to the chat that opens, and back to its row", async ({ page
   await expect(row).toBeFocused();
 });
 
-test("a chat opens at its end, also when its notices are read after the messages", async ({
+test("chat opens at the bottom even if the timeline loads after the messages", async ({
   page,
   server,
   desk,
@@ -67,7 +67,7 @@ test("a chat opens at its end, also when its notices are read after the messages
   await expect(page.getByRole("button", { name: "Latest" })).toBeHidden();
 });
 
-test("whatever can be tapped has room for a thumb", async ({ page, server, desk }) => {
+test("tap targets meet the minimum size", async ({ page, server, desk }) => {
   const { maria, tom } = fill(desk);
   await page.goto(`${server.url}/inbox`);
   await expect(page.getByText("Maria Keller")).toBeVisible();
@@ -90,7 +90,7 @@ test("whatever can be tapped has room for a thumb", async ({ page, server, desk 
   expect(await smallTargets(page)).toEqual([]);
 });
 
-test("however much is written, the button that sends it stays in its box", async ({ page, server, desk }) => {
+test("send button stays in bounds with a very long draft", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const [kind, field, button] of [
@@ -112,11 +112,7 @@ test("however much is written, the button that sends it stays in its box", async
   }
 });
 
-test("above the keyboard the last two messages can be read, whatever else is to be said", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("last two messages stay visible above the keyboard despite banners", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   desk.change(tom, { visitor_left_at: new Date().toISOString() });
   desk.followUps.set(tom, new Date().toISOString());

@@ -1,4 +1,4 @@
-/** Whatever is typed in Live Chat is an answer, unless commands were asked for. */
+/** Typing in Live Chat goes to the reply field unless the user activates shortcuts. */
 
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -14,7 +14,7 @@ const row = (page: Page, name: string) =>
 const standing = (desk: Desk) =>
   [...desk.conversations.values()].map(({ status, assignee }) => [status, assignee?.name]);
 
-test("after a click one writes: on a row, on the messages, and before the chat has come", async ({
+test("typing reaches the reply field after clicking a row or the log, even while loading", async ({
   page,
   server,
   desk,
@@ -44,7 +44,7 @@ test("after a click one writes: on a row, on the messages, and before the chat h
   expect(standing(desk)).toEqual(before);
 });
 
-test("after Escape a single letter is a command, and a word is still an answer", async ({
+test("after Escape, a single letter is a shortcut but a word is still a reply", async ({
   page,
   server,
   desk,
@@ -69,7 +69,7 @@ test("after Escape a single letter is a command, and a word is still an answer",
   await expect.poll(() => desk.find(jonas).status).toBe("closed");
 });
 
-test("the chat that opens by itself after closing takes no typing until it is chosen", async ({
+test("chat that opens after closing another ignores typing until selected", async ({
   page,
   server,
   desk,
@@ -88,7 +88,7 @@ test("the chat that opens by itself after closing takes no typing until it is ch
   await expect.poll(() => desk.messagesOf(maria).slice(1)).toMatchObject([{ body: "We come" }]);
 });
 
-test("typing while a menu is open chooses nothing from it", async ({ page, server, desk }) => {
+test("typing with a menu open doesn't select an item", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const words of ["no problem at all", "Luis will come", " at five"]) {
@@ -103,7 +103,7 @@ test("typing while a menu is open chooses nothing from it", async ({ page, serve
   expect(desk.find(maria)).toMatchObject({ status: "waiting", assignee: null });
 });
 
-test("a note that was begun goes on as a note, and what is typed into a chat that never came is kept", async ({
+test("note draft stays a note, and text typed into an unloaded chat is kept", async ({
   page,
   server,
   desk,
@@ -123,7 +123,7 @@ test("a note that was begun goes on as a note, and what is typed into a chat tha
   await expect(row(page, "Tom Baker")).toContainText("Draft");
 });
 
-test("a chat whose customer waits is closed only after a question", async ({ page, server, desk }) => {
+test("closing a chat with a waiting customer requires confirmation", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(answer(page)).toBeFocused();
@@ -141,7 +141,7 @@ test("a chat whose customer waits is closed only after a question", async ({ pag
   await expect.poll(() => desk.find(maria).status).toBe("closed");
 });
 
-test("what is written after a note goes to the customer", async ({ page, server, desk }) => {
+test("composer switches back to replies after a note is saved", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await noteButton(page).click();
@@ -157,7 +157,7 @@ test("what is written after a note goes to the customer", async ({ page, server,
   await expect(page.getByRole("log")).toContainText(/internal note.*Third time this year/);
 });
 
-test("keys that belong to a Japanese word do nothing else", async ({ page, server, desk }) => {
+test("Enter and Escape are ignored during IME composition", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const field of [answer(page), page.getByRole("combobox", { name: "Go to" })]) {
@@ -171,11 +171,7 @@ test("keys that belong to a Japanese word do nothing else", async ({ page, serve
   expect(desk.messagesOf(maria)).toHaveLength(1);
 });
 
-test("a panel that the browser has translated goes on, and shows what changes", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("admin panel keeps updating after browser translation", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const header = chatOf(page).locator("header");

@@ -3,7 +3,7 @@ import { installation, officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 import { copiedFrom } from "./office.ts";
 
-test("whoever pastes the snippet sees it work without reloading", async ({ page, server, desk, context }) => {
+test("installation is detected without a reload", async ({ page, server, desk, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.clock.install();
   const office = officeOf(desk);
@@ -31,7 +31,7 @@ test("whoever pastes the snippet sees it work without reloading", async ({ page,
   await expect(page.getByText("Live on harbor.example. Is copycat.example yours?")).toBeVisible();
 });
 
-test("each kind of website has its steps, and the line stays the same", async ({ page, server, desk }) => {
+test("each platform has its own steps and the same snippet", async ({ page, server, desk }) => {
   const line = `<script src="${officeOf(desk).chatUrl}/widget.js" async></script>`;
   await page.goto(`${server.url}/widget`);
   for (const [name, place] of [
@@ -56,7 +56,7 @@ test("each kind of website has its steps, and the line stays the same", async ({
   await expect(page.getByText('["opened", "started", "answered"]')).toBeVisible();
 });
 
-test("words beside the button are shown, kept short, saved and undone", async ({ page, server, desk }) => {
+test("button label is previewed, length-checked, saved, and undone", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Button label");
@@ -78,7 +78,7 @@ test("words beside the button are shown, kept short, saved and undone", async ({
   expect(office.site).toMatchObject({ version: 5, widget: { label: null } });
 });
 
-test("pages without the chat are written in any way; a bad one is refused at its field", async ({
+test("hidden pages are normalized, and an invalid one shows a field error", async ({
   page,
   server,
   desk,
@@ -100,14 +100,14 @@ test("pages without the chat are written in any way; a bad one is refused at its
   expect(officeOf(desk).site.widget.hidden_on).toEqual(["/checkout", "/über uns"]);
 });
 
-test("there is room for fifty pages", async ({ page, server, desk }) => {
+test("hidden pages are limited to 50", async ({ page, server, desk }) => {
   officeOf(desk).site.widget.hidden_on = Array.from({ length: 50 }, (_, index) => `/${index}`);
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("You've reached the limit of 50 pages.")).toBeVisible();
   await expect(page.getByRole("button", { name: "Add page" })).toBeDisabled();
 });
 
-test("a website that was forgotten is allowed by one click, whatever is being edited", async ({
+test("detected website is allowed with one click, independent of unsaved edits", async ({
   page,
   server,
   desk,
@@ -134,7 +134,7 @@ test("a website that was forgotten is allowed by one click, whatever is being ed
   expect(office.site.allowed_origins).toContain("https://shop.harbor.example");
 });
 
-test("what customers will read is never cut off where it is pasted", async ({ page, server, desk }) => {
+test("pasted emergency phone text isn't truncated", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/business`);
   const phone = "(415) 555-2671, day and night, ask for Dana";
   await page.getByLabel("Emergency phone number").focus();
@@ -143,7 +143,11 @@ test("what customers will read is never cut off where it is pasted", async ({ pa
   await expect.poll(() => officeOf(desk).site.emergency_phone).toBe(phone);
 });
 
-test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("appearance changes are previewed immediately and saved", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   await page.goto(`${server.url}/widget`);
   const preview = page.getByTestId("preview");
   await page.getByRole("radio", { name: "Berry" }).check({ force: true });
@@ -151,7 +155,7 @@ test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, 
   const send = preview.getByText("Send");
   await expect(send).toHaveCSS("background-color", "rgb(163, 40, 95)");
   await expect(send).toHaveCSS("color", "rgb(255, 255, 255)");
-  // A light colour gets dark text.
+  // Light colors get dark text.
   await page.getByLabel("Hex code", { exact: true }).fill("#fd0");
   await expect(send).toHaveCSS("color", "rgb(0, 0, 0)");
   await page.getByRole("radio", { name: "Left" }).check({ force: true });
@@ -166,7 +170,7 @@ test("the look is changed and shown at once", { tag: "@quick" }, async ({ page, 
   });
 });
 
-test("a colour that is none is not saved", async ({ page, server, desk }) => {
+test("invalid color isn't saved", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/widget`);
   const code = page.getByLabel("Hex code", { exact: true });
   await code.fill("red");
@@ -176,7 +180,7 @@ test("a colour that is none is not saved", async ({ page, server, desk }) => {
   expect(officeOf(desk).site.version).toBe(3);
 });
 
-test("websites are added as people write them, and removed", async ({ page, server, desk }) => {
+test("allowed websites are normalized when added and can be removed", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Add a website");
   await field.fill("javascript:alert(1)");
@@ -207,7 +211,7 @@ test("websites are added as people write them, and removed", async ({ page, serv
   ]);
 });
 
-test("when two save, the second chooses", async ({ page, server, desk }) => {
+test("save conflict lets the user choose a version", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   const colleague = () => {
     office.site = {
@@ -231,7 +235,7 @@ test("when two save, the second chooses", async ({ page, server, desk }) => {
   await expect.poll(() => office.site.widget.colour).toBe("#5b3fa8");
 });
 
-test("the owner chooses that name and number are asked for first", async ({ page, server, desk }) => {
+test("owner can ask for name and number first", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/widget`);
   const first = page.getByRole("switch", { name: "Ask for name and number first" });
   await expect(first).not.toBeChecked();
@@ -240,11 +244,7 @@ test("the owner chooses that name and number are asked for first", async ({ page
   await expect.poll(() => officeOf(desk).site.widget.contact_first).toBe(true);
 });
 
-test("the chat's own page comes as a link, as HTML and as a QR code to keep", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat page is offered as a link, HTML, and downloadable QR code", async ({ page, server, desk }) => {
   const url = `${officeOf(desk).chatUrl}/chat`;
   await page.goto(`${server.url}/widget`);
   const part = page.getByRole("region", { name: "Chat link and QR code" });
@@ -257,7 +257,7 @@ test("the chat's own page comes as a link, as HTML and as a QR code to keep", as
   expect(await file.failure()).toBeNull();
 });
 
-test("a number that customers can text has a QR code of its own", async ({ page, server, desk }) => {
+test("business texting number has its own QR code", async ({ page, server, desk }) => {
   noticesOf(desk).companyNumber = "+14155550100";
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Text us: +1 415 555 0100")).toBeVisible();

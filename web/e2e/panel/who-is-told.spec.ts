@@ -1,4 +1,4 @@
-/** The tab "Routing", and calls wherever deliveries are shown. */
+/** The Routing tab, and how calls appear alongside other deliveries. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -19,7 +19,7 @@ function team(desk: Desk) {
   };
 }
 
-test("turns, calls and groups are rehearsed before they are saved", { tag: "@quick" }, async ({
+test("rotations, calls, and groups are previewed before saving", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -72,11 +72,7 @@ test("turns, calls and groups are rehearsed before they are saved", { tag: "@qui
   });
 });
 
-test("a colleague's change is kept, and asked about only if it is of the same thing", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("teammate's change is merged, with a prompt only on conflict", async ({ page, server, desk }) => {
   team(desk);
   const stored = routingOf(desk);
   const colleague = (change: Partial<typeof stored.routing>) => {
@@ -110,7 +106,11 @@ test("a colleague's change is kept, and asked about only if it is of the same th
   expect((await saved).status()).toBe(200);
 });
 
-test("turns need a time, and the list of people tells of them", async ({ page, server, desk }) => {
+test("rotation requires a shift time and is mentioned on the Recipients tab", async ({
+  page,
+  server,
+  desk,
+}) => {
   team(desk);
   await page.goto(`${server.url}${PATH}`);
   await press(page, "Set up rotation");
@@ -135,7 +135,7 @@ test("turns need a time, and the list of people tells of them", async ({ page, s
   );
 });
 
-test("what the server lacks is said", async ({ page, server, desk }) => {
+test("missing calling setup and time zone show warnings", async ({ page, server, desk }) => {
   team(desk);
   Object.assign(routingOf(desk), { can_call: false, time_zone: null });
   await page.goto(`${server.url}${PATH}`);
@@ -147,7 +147,7 @@ test("what the server lacks is said", async ({ page, server, desk }) => {
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
 });
 
-test("a call is tried out, saved as a contact, and never counted as a text", async ({
+test("calls can be tested, saved as a contact, and aren't counted as texts", async ({
   page,
   server,
   desk,

@@ -1,4 +1,4 @@
-/** Numbers are read as they were meant, whichever sign parts their thousands. */
+/** Integer fields accept any thousands separator. */
 import { officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 
@@ -9,7 +9,7 @@ const TYPED = [
   ["Usage", "Customer texts per day", "2.500"],
 ] as const;
 
-test("thousands are typed key by key, stay as typed, and are saved", async ({ page, server, desk }) => {
+test("thousands separators stay as typed and are parsed on save", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/notifications`);
   for (const [tab, label, typed] of TYPED) {
     await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: tab }).click();
@@ -36,11 +36,7 @@ test("thousands are typed key by key, stay as typed, and are saved", async ({ pa
   });
 });
 
-test("parts are refused under the field, and Discard brings the number back", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("fractions show a field error, and Discard restores the value", async ({ page, server, desk }) => {
   const { version } = officeOf(desk).settings;
   await page.goto(`${server.url}/notifications`);
   for (const [tab, label] of TYPED) {

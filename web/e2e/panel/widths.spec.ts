@@ -1,4 +1,4 @@
-/** Every page at every width, with a believable company, long names, Arabic, and text twice as large. */
+/** Checks every page at every width, with sample data, long names, Arabic, and 200% text size. */
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
@@ -104,7 +104,7 @@ for (const [who, text] of [
   [LONG_NAME, LONG_WORD],
   [ARABIC_NAME, ARABIC],
 ] as const)
-  test(`a chat with ${who} fits`, async ({ page, server, desk }) => {
+  test(`chat with ${who} fits`, async ({ page, server, desk }) => {
     furnish(desk);
     const chat = [...desk.conversations.values()].find(({ name }) => name === who);
     await page.goto(`${server.url}/inbox/${chat?.id}`);
@@ -112,7 +112,7 @@ for (const [who, text] of [
     await expectToFit(page);
   });
 
-test("the last message, the field and its button are seen above a phone's keyboard", async ({
+test("last message, reply field, and send button stay visible above the mobile keyboard", async ({
   page,
   server,
   desk,
@@ -136,7 +136,7 @@ async function expectToFit(page: Page): Promise<void> {
   }
 }
 
-/** The company of the pictures, and whatever is long. */
+/** Seeds the sample data, plus very long and right-to-left values. */
 function furnish(desk: Desk): void {
   fill(desk);
   for (const [name, body, minutesAgo] of [

@@ -1,4 +1,4 @@
-/** What runs in the browser. */
+/** Client entry point for the React test shop. */
 import { createElement } from "react";
 import { hydrateRoot } from "react-dom/client";
 import { Shop } from "./shop.ts";

@@ -1,10 +1,10 @@
-/** A site of two pages, rendered by a server, taken over in the browser, with the chat in the layout around them. */
+/** A two-page, server-rendered and hydrated site with the chat widget in its shared layout. */
 import { createElement as h, type MouseEvent, useEffect, useState } from "react";
 import { DeskbellChat } from "../../react/dist/index.js";
 
 export interface ShopProps {
   path: string;
-  /** The address of the chat's loader. */
+  /** URL of the widget loader. */
   chat: string;
 }
 
@@ -20,7 +20,7 @@ export function Shop({ path, chat }: ShopProps) {
     history.pushState(null, "", event.currentTarget.href);
     setAt(location.pathname);
   };
-  // As after a logout that loads the page anew, or one that does not.
+  // Supports testing logout both with and without a page load.
   const [user, setUser] = useState(path === "/account" ? "Ann" : undefined);
   const [title, href, label] = at === "/" ? ["Shop", "/about", "About"] : ["About", "/", "Shop"];
   return h(

@@ -1,16 +1,16 @@
-/** What has to hold on every site that is built with React. */
+/** Assertions shared by all React test sites. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, type Visitor } from "../fixtures.ts";
 
 interface Cast {
   page: Page;
-  /** The chat's server. */
+  /** The chat server. */
   server: FakeServer;
   visitor: Visitor;
 }
 
-/** The site has a link "About" on its first page, and one back to "Shop". */
+/** The site's home page must link to "About", which links back to "Shop". */
 export async function chatStaysThroughNavigation(
   { page, server, visitor }: Cast,
   url: string,

@@ -1,9 +1,9 @@
-/** Somebody who answers in the panel: by HTTP, and over the panel's live connection. */
+/** A test client that acts as an agent, over HTTP and the admin panel's WebSocket. */
 import { randomUUID } from "node:crypto";
 import { WebSocket } from "ws";
 import { expect } from "../fixtures.ts";
 
-/** A conversation as admin-api tells it. */
+/** A conversation as returned by admin-api. */
 export interface Told {
   name: string;
   page_url: string;
@@ -34,7 +34,7 @@ export class Agent {
     await post(path, headers, { client_message_id: randomUUID(), body });
   }
 
-  /** Texts what the customer has not seen, without waiting for more. */
+  /** Texts unseen replies to the customer immediately. */
   async sendNow(conversationId: string): Promise<void> {
     await post(
       `${this.url}/api/v1/conversations/${conversationId}/send-now`,
@@ -43,7 +43,7 @@ export class Agent {
     );
   }
 
-  /** The links that were texted open the conversation no more. */
+  /** Revokes the conversation's texted links. */
   async withdrawLinks(conversationId: string): Promise<void> {
     const headers = { Cookie: this.cookie, Origin: this.url };
     const path = `${this.url}/api/v1/conversations/${conversationId}/links`;
@@ -58,7 +58,7 @@ export class Agent {
     return { name, page_url, messages: page.messages.map(({ body }) => body) };
   }
 
-  /** Opens the conversation on the screen. */
+  /** Subscribes to the conversation's live updates. */
   async follow(conversationId: string): Promise<Screen> {
     const socket = new WebSocket(`${this.url.replace("http", "ws")}/api/v1/live`, {
       headers: { Cookie: this.cookie, Origin: this.url },

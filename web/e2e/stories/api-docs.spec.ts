@@ -2,7 +2,7 @@
 import { complaintsOf } from "./people.ts";
 import { expect, test } from "./stage.ts";
 
-test("the API reference is searchable and loads nothing from other hosts", { tag: "@quick" }, async ({
+test("API reference is searchable and loads nothing from other hosts", { tag: "@quick" }, async ({
   page,
   stage,
 }) => {

@@ -1,4 +1,6 @@
-/** The app on the real servers. What the stand-in for the push service has decrypted is handed to the real worker. */
+/**
+ * The installed app against real servers. Pushes decrypted by the simulator are relayed to the real service worker.
+ */
 import { FULL_BROWSER } from "../browser.ts";
 import { install, untilWorkerRuns } from "../panel/offline.ts";
 import { button } from "../panel/phones.ts";
@@ -8,7 +10,7 @@ import { expect, test } from "./stage.ts";
 
 test.use({ launchOptions: FULL_BROWSER });
 
-test("an alert opens its chat and takes the text back; an answer from a cellar asks if a colleague was faster", async ({
+test("tapping a push opens the chat and cancels the text, and an offline reply prompts on conflict", async ({
   page,
   browser,
   stage,

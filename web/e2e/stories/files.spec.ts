@@ -1,4 +1,4 @@
-/** A photo and a voice message from a phone on a bad line to the owner and the office, and back. */
+/** Photos and voice messages between a customer on a poor connection and the team. */
 
 import type { Locator, Page } from "@playwright/test";
 import { FULL_BROWSER } from "../browser.ts";
@@ -14,7 +14,7 @@ test.use({
 
 const WITH_MICROPHONE = { ...PHONE, permissions: ["microphone"] };
 
-/** About 100 kB of grain, as a phone held upright writes it. */
+/** About 100 kB of noise, with the EXIF data of a portrait phone photo. */
 async function leak(page: Page): Promise<Buffer> {
   const address = await page.evaluate(() => {
     const canvas = Object.assign(document.createElement("canvas"), { width: 480, height: 320 });
@@ -38,7 +38,7 @@ const expectSize = (picture: Locator, size: number[]) =>
     )
     .toEqual(size);
 
-test("a photo outlasts a broken line and a reload, and the owner answers with a photo and their voice", {
+test("photo survives a dropped connection and a reload, and the owner replies with photo and voice", {
   tag: "@quick",
 }, async ({ page, browser, stage }) => {
   const [[, window], [, phone]] = [

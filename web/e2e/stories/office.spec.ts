@@ -1,10 +1,10 @@
-/** The office on the real servers: handing over, searching, the website's look, and a cellar without a network. */
+/** The admin panel against real servers: assignment, search, widget appearance, and offline startup. */
 import { giveTo, noteButton, search } from "../panel/live-chat.ts";
 import { translate } from "../translate.ts";
 import { complaintsOf, expectFitForAPhone, linkIn, logIn, PHONE, person, sign, writes } from "./people.ts";
 import { expect, test } from "./stage.ts";
 
-test("a chat is found by its note and handed to a phone, which is translated and in a dead spot", async ({
+test("chat is found by its note, assigned, and answered from a translated page on a flaky network", async ({
   page,
   browser,
   stage,
@@ -34,7 +34,7 @@ test("a chat is found by its note and handed to a phone, which is translated and
   await phone.getByLabel("More").click();
 
   await translate(phone);
-  // The phone believes that it has a network, and its socket stays open.
+  // Fail only the request: the phone still appears online and its socket stays open.
   await phone.route("**/reply", (route) => route.abort());
   await phone.getByRole("textbox").fill("I come at five");
   await phone.getByRole("button", { name: /^»?Send$/ }).click();
@@ -47,7 +47,7 @@ test("a chat is found by its note and handed to a phone, which is translated and
   for (const context of [visitorsContext, phonesContext]) await context.close();
 });
 
-test("the first address leads to demo and panel, and the panel's corner reaches the website", async ({
+test("landing page links to the demo and admin panel, and widget position changes reach the website", async ({
   page,
   browser,
   stage,
@@ -72,7 +72,7 @@ test("the first address leads to demo and panel, and the panel's corner reaches 
   ] as const) {
     await panel.getByRole("radio", { name: corner }).check();
     await panel.getByRole("button", { name: /^Save/ }).click();
-    // With a route the browser keeps no script.
+    // Adding a route disables the browser cache.
     await page.route("**/widget.js", (route) => route.continue());
     await expect(async () => {
       await page.reload();
@@ -82,7 +82,7 @@ test("the first address leads to demo and panel, and the panel's corner reaches 
   await context.close();
 });
 
-test("the panel opens without a network, and goes on when there is one", async ({ page, context, stage }) => {
+test("admin panel opens offline and recovers on reconnect", async ({ page, context, stage }) => {
   await logIn(page, stage);
   await expect
     .poll(() => page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state))

@@ -1,4 +1,4 @@
-/** The owner and the office: real servers, the panel in Chromium, and the phone on which the SMS arrives. */
+/** Owner and agent workflows against real servers, in the admin panel and through SMS links. */
 
 import type { BrowserContext, Page } from "@playwright/test";
 import { Visitor } from "../fixtures.ts";
@@ -20,7 +20,7 @@ import {
 } from "./people.ts";
 import { expect, test } from "./stage.ts";
 
-test("numbers are configured, a test arrives, and a chat is answered from the link in its SMS", {
+test("owner adds a recipient, gets a test text, and replies from the SMS link", {
   tag: ["@quick", "@services"],
 }, async ({ page, browser, stage }) => {
   test.setTimeout(180_000);
@@ -58,7 +58,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await phone.getByRole("textbox").fill("I am there in an hour.");
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await expect(visitor.log).toContainText("I am there in an hour.");
-  // Nobody reloads the page on either side.
+  // Both sides update without a reload.
   await expect(phone.getByText("I am there in an hour.")).toBeVisible();
   await expect(phone.getByRole("textbox")).toHaveValue("");
   await visitor.composer.pressSequentially("The");
@@ -66,7 +66,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await visitor.say("The side door is open.");
   await expect(phone.getByText("The side door is open.")).toBeInViewport();
   await expectFitForAPhone(phone);
-  // As much as a keyboard leaves.
+  // The space left above an on-screen keyboard.
   await phone.setViewportSize({ width: 360, height: 400 });
   await expect(phone.getByRole("group", { name: "Quick replies" })).toBeHidden();
   for (const said of ["I am there in an hour.", "The side door is open."])
@@ -99,7 +99,7 @@ test("numbers are configured, a test arrives, and a chat is answered from the li
   await phonesContext.close();
 });
 
-test("an answer by the link arrives once, whether or not the phone had a connection or runs a script", async ({
+test("link page reply arrives once, even if written offline or without JavaScript", async ({
   browser,
   stage,
 }) => {
@@ -113,7 +113,7 @@ test("an answer by the link arrives once, whether or not the phone had a connect
   await phonesContext.setOffline(true);
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await expect(phone.getByText("Not sent")).toBeVisible();
-  // The phone drops the page, and loads it anew later.
+  // Simulate the phone discarding the page and reloading it later.
   const address = phone.url();
   await phone.goto("about:blank");
   await phonesContext.setOffline(false);
@@ -131,7 +131,7 @@ test("an answer by the link arrives once, whether or not the phone had a connect
   for (const context of [visitorsContext, phonesContext, plainContext]) await context.close();
 });
 
-test("a link that was used elsewhere is replaced by text, at one tap", async ({ browser, stage }) => {
+test("used link offers to text a new one", async ({ browser, stage }) => {
   const question = `${sign()} The toilet runs`;
   const [visitorsContext] = await writes(browser, stage, question);
   const link = await linkIn(stage, question.slice(0, 8));
@@ -150,7 +150,7 @@ test("a link that was used elsewhere is replaced by text, at one tap", async ({ 
   await phone.goto(await linkIn(stage, "New link to your chat"));
   await phone.getByRole("button", { name: "Open chat" }).click();
   await expect(phone.getByText(question)).toBeVisible();
-  // Whoever is there is looked for now and then.
+  // Presence is only refreshed periodically.
   await expect(async () => {
     await phone.reload();
     await expect(phone.getByText("on the website")).toBeVisible({ timeout: 1_000 });
@@ -158,7 +158,7 @@ test("a link that was used elsewhere is replaced by text, at one tap", async ({ 
   for (const context of [visitorsContext, oldContext, newContext]) await context.close();
 });
 
-test("one phone has the chats of several customers", async ({ browser, stage }) => {
+test("one phone can handle several customers' chats", async ({ browser, stage }) => {
   const questions = [`${sign()} The tap drips`, `${sign()} The oven is cold`];
   const [phonesContext, phone] = await person(browser, PHONE);
   const links: string[] = [];
@@ -188,7 +188,7 @@ test("one phone has the chats of several customers", async ({ browser, stage }) 
   await phonesContext.close();
 });
 
-test("what cannot be sent by the link is kept whole, and the page says why", async ({ browser, stage }) => {
+test("link page keeps an unsendable reply and explains the error", async ({ browser, stage }) => {
   const question = `${sign()} No hot water`;
   const [visitorsContext, visitor] = await writes(browser, stage, question);
   const [phonesContext, phone] = await person(browser, PHONE);
@@ -211,7 +211,7 @@ test("what cannot be sent by the link is kept whole, and the page says why", asy
   for (const context of [visitorsContext, phonesContext]) await context.close();
 });
 
-test("two agents and three visitors: one takes a chat, both see it, and a killed server loses nothing", async ({
+test("two agents race to claim one of three chats, and a server crash loses no messages", async ({
   browser,
   stage,
 }) => {
@@ -233,9 +233,9 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
     await agent.getByText(mark).first().click();
     await expect(bubbles(agent)).toHaveText([`${mark} Hello`]);
   }
-  // Both reach for it: one has it, and the other one sees who.
+  // Both agents claim the chat. One wins, and the other sees who did.
   const take = (agent: Page) => agent.getByRole("button", { name: "Claim chat" }).elementHandle();
-  // Found before anybody clicks: whoever comes second may have no button any more.
+  // Find both buttons before clicking, because the loser's button may disappear.
   const buttons = await Promise.all([take(first), take(second)]);
   await Promise.all(buttons.map((button) => button?.dispatchEvent("click")));
   const keeper = (agent: Page) => keeperOf(agent).locator("bdi");
@@ -274,7 +274,7 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
     expect((await bubbles(agent).allTextContents()).sort()).toEqual([...all].sort());
   }
   await expect(visitor.page.locator(".bubble")).toHaveCount(all.length, { timeout: RETURN_TIMEOUT_MS });
-  // The other two visitors are answered as well, by whoever comes to it.
+  // Each agent replies to one of the remaining visitors.
   for (const [index, [, other]] of visitors.slice(1).entries()) {
     const one = signs[index + 1] ?? "";
     const agent = index % 2 === 0 ? second : first;
@@ -289,7 +289,7 @@ test("two agents and three visitors: one takes a chat, both see it, and a killed
   await secondContext.close();
 });
 
-test("the answer follows a customer who has left, who answers by text and on another phone", {
+test("reply is texted to a customer who left, who continues by text and on another phone", {
   tag: "@quick",
 }, async ({ page, browser, stage }) => {
   test.setTimeout(120_000);

@@ -1,4 +1,4 @@
-/** The people of the stories, each with a browser of their own, and what they do again and again. */
+/** Browser sessions and common actions for the full-stack tests. */
 import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContext, Page } from "@playwright/test";
 import { devices } from "@playwright/test";
@@ -10,15 +10,15 @@ export const SMS_TIMEOUT_MS = 30_000;
 export const RETURN_TIMEOUT_MS = 40_000;
 export const PHONE = { ...devices["Pixel 7"], viewport: { width: 360, height: 740 } };
 
-/** Texts are cut short in an SMS, so the sign that tells them apart comes first. */
+/** Identifies a message. Put it first, because SMS previews are truncated. */
 export const sign = () => randomUUID().slice(0, 8);
 
-/** What the browser complains of: a policy that is violated, a script that fails. */
+/** Collects browser errors, such as CSP violations and uncaught exceptions. */
 export function complaintsOf(page: Page): string[] {
   const complaints: string[] = [];
   page.on("pageerror", (error) => complaints.push(String(error)));
   page.on("console", (message) => {
-    // A server that was killed is complained of too; that is what the story is about.
+    // Ignore network errors, because some tests kill a server on purpose.
     if (message.type() === "error" && !/Failed to load resource|WebSocket/.test(message.text()))
       complaints.push(message.text());
   });
@@ -33,7 +33,7 @@ export async function logIn(page: Page, stage: Stage, email = stage.scene.email)
   await expect(page.getByRole("navigation", { name: "Main" })).toBeVisible();
 }
 
-/** A page of its own for each person: nobody shares cookies or storage. */
+/** Opens a page in a new context, so users don't share cookies or storage. */
 export async function person(browser: Browser, options: object = {}): Promise<[BrowserContext, Page]> {
   const context = await browser.newContext(options);
   return [context, await context.newPage()];
@@ -66,7 +66,7 @@ export async function expectFitForAPhone(phone: Page): Promise<void> {
   expect(overhang).toBeLessThanOrEqual(0);
 }
 
-/** The link in the owner's SMS about a chat. */
+/** Waits for an SMS containing `marker` and returns its chat link. */
 export async function linkIn(stage: Stage, mark: string): Promise<string> {
   let link: string | undefined;
   await expect

@@ -1,4 +1,4 @@
-/** The real servers, one stage for each worker: started, killed and asked as a test wants. */
+/** Runs the real servers, one set per worker, and lets tests kill, restart, and query them. */
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
@@ -14,7 +14,7 @@ interface Scene {
   password: string;
 }
 
-/** A slow line takes 200 kbit/s from customers, and breaks once. */
+/** `slow` limits customer uploads to 200 kbit/s and drops the connection once. */
 type Line = "fast" | "slow";
 
 const START_TIMEOUT_MS = 120_000;
@@ -36,35 +36,35 @@ export class Stage {
     return new Stage(child, lines, JSON.parse(value) as Scene);
   }
 
-  /** `kill` or `start` a service; returns when it is done. */
+  /** Kills or starts a service and waits for completion. */
   async tell(verb: "kill" | "start", service: "chat-api" | "admin-api" | "sms-notifier"): Promise<void> {
     this.child.stdin.write(`${verb} ${service}\n`);
     const { value } = await this.lines.next();
     if (value !== "done") throw new Error(`${verb} ${service} was answered by ${value}`);
   }
 
-  /** Stops everything in good order. */
+  /** Shuts down all servers gracefully. */
   async stop(): Promise<void> {
     const ended = new Promise((resolve) => this.child.once("exit", resolve));
     this.child.stdin.end();
     expect(await ended, "the servers end in good order").toBe(0);
   }
 
-  /** The texts of all SMS that the stand-in for Twilio accepted. */
+  /** The body of every SMS accepted by the Twilio simulator. */
   async textMessages(): Promise<string[]> {
     const answer = await fetch(`${this.scene.twilio}/control/messages?limit=50000`);
     const { messages } = (await answer.json()) as { messages: { body: string }[] };
     return messages.map(({ body }) => body);
   }
 
-  /** One more who can log in, with the password of the scene. */
+  /** Creates an agent account with the harness's shared password. */
   async colleague(name: string): Promise<{ name: string; email: string }> {
     const email = `${name.toLowerCase().replaceAll(" ", ".")}@example.com`;
     await (await this.agent()).invite({ name, email, role: "agent", password: this.scene.password });
     return { name, email };
   }
 
-  /** Somebody who answers in the panel, logged in. */
+  /** Returns a logged-in agent client. */
   async agent(): Promise<Agent> {
     const { admin, email, password } = this.scene;
     return Agent.logIn(admin, email, password);

@@ -1,4 +1,4 @@
-/** A visitor, the real servers, and the SMS that has to arrive. */
+/** Visitor workflows against real servers, including the resulting SMS. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { PAYLOADS } from "../payloads.ts";
@@ -12,14 +12,14 @@ async function conversationId(page: Page): Promise<string> {
   return (JSON.parse(identity ?? "{}") as { conversationId: string }).conversationId;
 }
 
-/** Texts are cut short in an SMS, so the sign that tells them apart comes first. */
+/** Identifies a message. Put it first, because SMS previews are truncated. */
 const sign = () => randomUUID().slice(0, 8);
 
 test.beforeEach(async ({ page, stage }) => {
   await page.goto(`${stage.scene.chat}/demo`);
 });
 
-test("the first message becomes an SMS, and the answer appears in the window", { tag: "@quick" }, async ({
+test("first message triggers an SMS, and the reply appears in the widget", { tag: "@quick" }, async ({
   page,
   stage,
   visitor,
@@ -43,11 +43,7 @@ test("the first message becomes an SMS, and the answer appears in the window", {
   await expect(page.locator(".bubble")).toHaveText([question, "We are on our way.", "Thank you!"]);
 });
 
-test("a server that is killed and started again loses nothing and doubles nothing", async ({
-  page,
-  stage,
-  visitor,
-}) => {
+test("server restart doesn't lose or duplicate messages", async ({ page, stage, visitor }) => {
   test.setTimeout(120_000);
   await visitor.ask(`${sign()} first`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
@@ -65,7 +61,7 @@ test("a server that is killed and started again loses nothing and doubles nothin
   await expect(page.locator(".bubble")).toHaveText([/first/, "second", "third", "fourth"]);
 });
 
-test("a page that was loaded before the latest release has a chat, too", async ({ page, stage, visitor }) => {
+test("loader from a previous release still opens the chat", async ({ page, stage, visitor }) => {
   await page.route("**/widget.js", async (route) => {
     const answer = await route.fetch();
     const loader = (await answer.text()).replace(/-[0-9a-f]{8}\.js/, "-0123456789ab.js");
@@ -90,7 +86,7 @@ test("two tabs and a reload see the same conversation", async ({ page, context, 
   }
 });
 
-test("typing and seeing are told both ways", async ({ page, stage, visitor }) => {
+test("typing indicators and read receipts work in both directions", async ({ page, stage, visitor }) => {
   await visitor.ask(`${sign()} hello?`);
   await expect(page.locator(".meta").last()).toContainText("Sent");
   const agent = await stage.agent();
@@ -113,7 +109,7 @@ test("typing and seeing are told both ways", async ({ page, stage, visitor }) =>
   screen.close();
 });
 
-test("markup as name, message and address is stored and shown as the text it is", async ({
+test("markup in the name, message, and URL is stored and shown as plain text", async ({
   page,
   stage,
   visitor,

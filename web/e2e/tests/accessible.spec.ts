@@ -2,7 +2,7 @@ import { expectAccessible } from "../accessible.ts";
 import { expect, test } from "../fixtures.ts";
 import { listenTo } from "../screen-reader.ts";
 
-/** Nothing moves while colours are measured. */
+/** Disable animations so color contrast is measured reliably. */
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
 const page = (lang: string, dir: string) => `<!doctype html>
@@ -19,7 +19,7 @@ const looks = [
 
 for (const look of looks) {
   const { name, lang = "en", dir = "ltr", width = 1280, height = 800 } = { lang: undefined, ...look } as Look;
-  test(`no axe violation ${name}: form, mistakes, chat, failure, away`, async ({
+  test(`no axe violations ${name}: form, validation, chat, failure, away`, async ({
     page: tab,
     server,
     visitor,
@@ -65,9 +65,13 @@ for (const look of looks) {
   });
 }
 
-test("every message is announced once, whatever happens around it", async ({ page, server, visitor }) => {
+test("each message is announced once despite duplicates, reconnects, and reloads", async ({
+  page,
+  server,
+  visitor,
+}) => {
   const said = await listenTo(page);
-  /** Since the last time exactly this, sooner or later. */
+  /** Waits for exactly these announcements since the previous call. */
   const expectToHear = async (expected: string[]) => {
     const heard: string[] = [];
     const listen = async () => {
@@ -120,7 +124,7 @@ test("every message is announced once, whatever happens around it", async ({ pag
   expect(live?.value.value, "what the browser tells the screen reader").toBe("polite");
 });
 
-test("what the server says before the window is drawn is read out, too", async ({
+test("confirmation that arrives before the widget renders is announced", async ({
   page,
   server,
   visitor,

@@ -5,7 +5,7 @@ import { withChat } from "../website.ts";
 
 const REVIEWS = "https://reviews.example/harbor";
 
-test("a customer comes back to a closed chat, slips, corrects it, adds words and writes on", {
+test("customer rates a closed chat, changes the rating, comments, and keeps chatting", {
   tag: "@quick",
 }, async ({ page, server, visitor }) => {
   Object.assign(server.after, { asks: true, reviewUrl: REVIEWS });
@@ -49,7 +49,7 @@ test("a customer comes back to a closed chat, slips, corrects it, adds words and
   await expect(question).toBeHidden();
 });
 
-test("a customer has the chat mailed once a person has answered", async ({ page, server, visitor }) => {
+test("transcript can be emailed once an agent has replied", async ({ page, server, visitor }) => {
   server.after.mails = true;
   const offer = page.getByRole("button", { name: "Email transcript" });
   const address = page.getByLabel("Email address");
@@ -80,7 +80,7 @@ test("a customer has the chat mailed once a person has answered", async ({ page,
   expect(server.after.mailedTo).toEqual(["ada@work.example"]);
 });
 
-test("on a phone, in Arabic, the question comes into sight; a link that would run code is left out", async ({
+test("rating prompt scrolls into view on mobile in Arabic and omits a javascript: review link", async ({
   page,
   server,
   site,

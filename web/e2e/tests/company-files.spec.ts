@@ -1,7 +1,7 @@
 import { expect, test } from "../fixtures.ts";
 import { arrive, choose, expectDrawn, PDF, photo, press, sound } from "../window-files.ts";
 
-test("the company's files come, also without their frame, and go when they are removed", async ({
+test("agent's files appear even if their frame is missed, and disappear when removed", async ({
   page,
   server,
   site,
@@ -28,7 +28,7 @@ test("the company's files come, also without their frame, and go when they are r
   await expect(page.getByText("Photo removed")).toBeVisible();
 });
 
-test("addresses that have run out are mended at the first tap", async ({ page, server, site, visitor }) => {
+test("expired file URLs are refreshed on the first tap", async ({ page, server, site, visitor }) => {
   await arrive({ server, site, visitor });
   await visitor.writeFirst();
   const picture = server.files.make("photo", await photo(page));
@@ -41,7 +41,7 @@ test("addresses that have run out are mended at the first tap", async ({ page, s
   await press(page, "Pause");
 
   server.files.expire();
-  // As after a computer's sleep: the tap comes before any timer.
+  // Simulate waking from sleep, where the tap happens before any timer fires.
   await page.evaluate(() => {
     const later = Date.now() + 3 * 3_600_000;
     addEventListener("click", () => Object.assign(Date, { now: () => later }), true);
@@ -51,7 +51,7 @@ test("addresses that have run out are mended at the first tap", async ({ page, s
   await expect(await tab).toHaveURL(picture.url ?? "");
 });
 
-test("under a strict policy photos show, and the player becomes a link", async ({
+test("strict CSP still shows photos and replaces the player with a link", async ({
   page,
   server,
   site,

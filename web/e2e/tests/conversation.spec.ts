@@ -2,7 +2,7 @@ import { expect, test } from "../fixtures.ts";
 
 test.beforeEach(({ page, server }) => page.goto(`${server.url}/demo`));
 
-test("the first message tells who the visitor is, and the answer appears", { tag: "@quick" }, async ({
+test("first message includes the visitor's details, and the reply appears", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -27,7 +27,7 @@ test("the first message tells who the visitor is, and the answer appears", { tag
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
 });
 
-test("what the visitor writes goes through the socket, and typing is told", { tag: "@quick" }, async ({
+test("messages and typing indicators are sent over the socket", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -41,7 +41,7 @@ test("what the visitor writes goes through the socket, and typing is told", { ta
   await expect(page.locator(".meta").last()).toContainText("Sent");
 });
 
-test("what is urgent is said to be, in the form and later, and only once", { tag: "@quick" }, async ({
+test("urgent flag works in the form and composer, and applies to one message", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -64,7 +64,7 @@ test("what is urgent is said to be, in the form and later, and only once", { tag
   expect(server.chat.received.filter((frame) => "urgent" in frame).length).toBe(1);
 });
 
-test("a form that is put away half filled in is found as it was", async ({ visitor, page }) => {
+test("partly filled form survives closing the widget", async ({ visitor, page }) => {
   await visitor.open();
   await page.locator("#name").fill("Maria");
   await page.getByRole("button", { name: "Use email instead" }).click();
@@ -77,14 +77,14 @@ test("a form that is put away half filled in is found as it was", async ({ visit
   await expect(page.locator("#body")).toHaveValue("My sink");
 });
 
-test("nobody is asked whether it is urgent where that is not allowed", async ({ server, visitor, page }) => {
+test("urgent checkbox is hidden when disabled", async ({ server, visitor, page }) => {
   server.chat.info = { ...server.chat.info, urgent_allowed: false };
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   await expect(page.getByLabel("This is urgent")).toBeHidden();
 });
 
-test("an incomplete form says what is missing, and leads there", async ({ visitor, page }) => {
+test("incomplete form shows errors and focuses the first invalid field", async ({ visitor, page }) => {
   await visitor.open();
   await expect(page.locator("#name")).toBeVisible();
   await page.locator("button.primary").click();
@@ -105,7 +105,7 @@ test("an incomplete form says what is missing, and leads there", async ({ visito
   await expect(page.locator("#email")).toBeFocused();
 });
 
-test("a phone number may be written in any digits, with any words", async ({ server, visitor, page }) => {
+test("phone field accepts non-Latin digits and extra text", async ({ server, visitor, page }) => {
   await visitor.open();
   await page.locator("#name").fill("Mariam");
   await page.locator("#phone").fill("٠٥٠–١٢٣٤٥٦٧ بعد الخامسة");
@@ -114,11 +114,7 @@ test("a phone number may be written in any digits, with any words", async ({ ser
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual(["Help"]);
 });
 
-test("a number that lacks its area code is asked about once, then believed", async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("number without an area code is flagged once, then accepted", async ({ server, visitor, page }) => {
   await visitor.open();
   await page.locator("#body").fill("Help");
   const asked = page.locator("#phone-problem");
@@ -134,7 +130,7 @@ test("a number that lacks its area code is asked about once, then believed", asy
   await expect.poll(() => server.chat.started).toMatchObject({ phone: "555-0101" });
 });
 
-test("a mail address may be pasted with all that stands around it", async ({ server, visitor, page }) => {
+test("email field accepts a pasted address with surrounding text", async ({ server, visitor, page }) => {
   await visitor.open();
   await page.locator("#name").fill("Ada");
   await page.getByRole("button", { name: "Use email instead" }).click();
@@ -144,7 +140,7 @@ test("a mail address may be pasted with all that stands around it", async ({ ser
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual(["Help"]);
 });
 
-test("details that the server refuses come back to the form with the message", async ({
+test("details rejected by the server return to the form with the message", async ({
   server,
   visitor,
   page,
@@ -169,7 +165,11 @@ test("details that the server refuses come back to the form with the message", a
     await expect(page.locator(field)).toHaveValue(typed);
 });
 
-test("new answers do not take the reader away, and can be jumped to", async ({ server, visitor, page }) => {
+test("new replies keep the scroll position and offer a jump to the latest", async ({
+  server,
+  visitor,
+  page,
+}) => {
   await visitor.begin();
   for (let i = 0; i < 20; i += 1) server.chat.agentSays(`Line ${i}`);
   await expect(page.locator(".bubble")).toHaveCount(21);
@@ -184,7 +184,7 @@ test("new answers do not take the reader away, and can be jumped to", async ({ s
   await expect(page.locator(".latest")).toBeHidden();
 });
 
-test("a closed window counts what is unread", async ({ server, visitor, page }) => {
+test("closed widget shows the unread count", async ({ server, visitor, page }) => {
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   await page.keyboard.press("Escape");
@@ -198,11 +198,7 @@ test("a closed window counts what is unread", async ({ server, visitor, page }) 
   await expect(visitor.button.locator("b")).toBeHidden();
 });
 
-test("answers that were missed for want of a connection are heard when it is back", async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("replies missed while disconnected play a sound on reconnect", async ({ server, visitor, page }) => {
   await page.addInitScript(() => {
     const tones: string[] = [];
     class AudioContext {
@@ -226,11 +222,7 @@ test("answers that were missed for want of a connection are heard when it is bac
   expect(await page.evaluate("tones")).toEqual(["tone", "tone"]);
 });
 
-test("unsent text and the conversation survive a reload", { tag: "@quick" }, async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("draft and conversation survive a reload", { tag: "@quick" }, async ({ server, visitor, page }) => {
   await visitor.begin();
   server.chat.agentSays("Which street?");
   await expect(visitor.log).toContainText("Which street?");
@@ -240,7 +232,7 @@ test("unsent text and the conversation survive a reload", { tag: "@quick" }, asy
   await expect(page.locator(".bubble")).toHaveCount(2);
 });
 
-test("the end of a chat is told, and a message opens it again", async ({ server, visitor, page }) => {
+test("ended chat shows a notice, and a new message reopens it", async ({ server, visitor, page }) => {
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   server.chat.setStatus({ closed: true });
@@ -250,7 +242,7 @@ test("the end of a chat is told, and a message opens it again", async ({ server,
   await expect(page.getByText("This chat has ended.")).toBeHidden();
 });
 
-test("a conversation that is gone makes room for a new one", async ({ server, visitor, page }) => {
+test("unavailable conversation falls back to the new chat form", async ({ server, visitor, page }) => {
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
   server.chat.closeSockets(4401);

@@ -1,4 +1,4 @@
-/** What a page hears through `deskbell.on`. */
+/** Events delivered to the host page through `deskbell.on`. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { plain } from "../website.ts";
@@ -17,7 +17,7 @@ test.beforeEach(async ({ page, server, site }) => {
   await page.goto(site.url);
 });
 
-test("each thing is told once, also past a listener that throws and over reloads", { tag: "@quick" }, async ({
+test("each event fires once despite a throwing listener and reloads", { tag: "@quick" }, async ({
   page,
   server,
   visitor,
@@ -41,7 +41,7 @@ test("each thing is told once, also past a listener that throws and over reloads
   await expect.poll(() => heardBy(page)).toEqual(["unread 1", "opened", "unread 0"]);
 });
 
-test("a chat has not started before the server has the message", async ({ page, server, visitor }) => {
+test("started fires only after the server has the message", async ({ page, server, visitor }) => {
   await visitor.open();
   await expect(page.locator("#name")).toBeVisible();
   let release = () => {};
@@ -55,7 +55,7 @@ test("a chat has not started before the server has the message", async ({ page, 
   await expect.poll(() => heardBy(page)).toEqual(["opened", "closed", "opened", "started"]);
 });
 
-test("an answer that came while the visitor was away is new, one that they have read is not", async ({
+test("answered fires for a reply received while away, but not for one already read", async ({
   page,
   server,
   site,
@@ -72,7 +72,7 @@ test("an answer that came while the visitor was away is new, one that they have 
   await expect.poll(async () => (await heardBy(page)).sort()).toEqual(["answered", "unread 1"]);
 });
 
-test("of two tabs one hears an answer", async ({ page, context, server, site, visitor }) => {
+test("answered fires in only one of two tabs", async ({ page, context, server, site, visitor }) => {
   await visitor.begin();
   await expect.poll(() => heardBy(page)).toContain("started");
   await page.evaluate("deskbell.close()");

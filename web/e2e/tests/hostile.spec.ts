@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "../fixtures.ts";
 import { PAYLOADS } from "../payloads.ts";
 
-test("works under a strict policy with trusted types, and the console stays silent", {
+test("widget works under a strict CSP with Trusted Types and logs no errors", {
   tag: "@quick",
 }, async ({ page, server, site, visitor }) => {
   const complaints: string[] = [];
@@ -26,7 +26,7 @@ test("works under a strict policy with trusted types, and the console stays sile
   expect(complaints).toEqual([]);
 });
 
-/** What a page may have made of the methods of lists. Symbols are left alone: nothing at all works without them. */
+/** Ways a host page might patch array methods. Symbols are left intact because nothing works without them. */
 const ARRAYS = {
   "replaces methods of lists": `
     for (const name of ["push", "map", "filter", "some", "forEach", "slice", "indexOf", "includes", "sort"]) {
@@ -59,7 +59,7 @@ const HOSTILE = (
   <script>${JQUERY}</script>
   <script>
     window.faults = 0;
-    // What the page breaks in itself does not count.
+    // Only count errors thrown from widget code.
     const blame = (error) => { if (String(error?.stack).includes("/widget")) window.faults += 1; };
     window.onerror = (message, file, line, column, error) => blame(error);
     window.onunhandledrejection = ({ reason }) => blame(reason);
@@ -77,12 +77,7 @@ const HOSTILE = (
   <script src="${chat}/widget.js" async></script></body></html>`;
 
 for (const [what, arrays] of Object.entries(ARRAYS)) {
-  test(`a hostile page that ${what} neither breaks the widget nor is broken by it`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`widget coexists with a hostile page that ${what}`, async ({ page, server, site, visitor }) => {
     site.page("/", HOSTILE(server.url, arrays));
     await page.goto(site.url);
     await expect(visitor.button).toBeVisible();
@@ -105,13 +100,13 @@ for (const [what, arrays] of Object.entries(ARRAYS)) {
     await page.locator("#own").click();
     await expect(page.locator("#own")).toHaveText("Bought");
     if (what.startsWith("replaces")) await expect(page.locator("#own")).toHaveClass("mine tracked");
-    // Told by the page itself: what Playwright runs in a page needs methods of lists.
+    // The page reports its own state because Playwright's injected code needs array methods.
     await expect(page.locator("html")).toHaveAttribute("data-state", "0 faults, 0 sheets, styled: false");
   });
 }
 
 PAYLOADS.forEach((payload, i) => {
-  test(`payload ${i} stays text, whoever writes it wherever`, async ({ page, server, visitor }) => {
+  test(`XSS payload ${i} renders as text in every field`, async ({ page, server, visitor }) => {
     server.chat.info = { ...server.chat.info, business_name: payload, greeting: payload };
     server.chat.status.agent = payload;
     await page.goto(`${server.url}/demo?from=${payload}`);
@@ -132,12 +127,7 @@ PAYLOADS.forEach((payload, i) => {
   });
 });
 
-test("without a chat server the page works and leads to the contact page", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("widget links to the contact page when the server is down", async ({ page, server, site, visitor }) => {
   site.page(
     "/",
     `<!doctype html><title>Shop</title><script src="${server.url}/widget.js" data-fallback-url="/contact" async></script><body><h1>Shop</h1>`,
@@ -154,7 +144,7 @@ test("without a chat server the page works and leads to the contact page", async
   await expect(link).toBeHidden();
 });
 
-test("a server that is too slow is said to be", async ({ page, server, visitor }) => {
+test("slow server shows an unavailable notice", async ({ page, server, visitor }) => {
   await page.clock.install();
   let open = () => {};
   server.gate = new Promise((resolve) => {

@@ -1,4 +1,4 @@
-/** The chat can be seen and heard, whatever the page's style and the visitor's screen are. */
+/** The widget stays visible and accessible with any page style or screen. */
 import type { Locator } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { listenTo } from "../screen-reader.ts";
@@ -10,7 +10,7 @@ for (const style of [
   "contain: paint",
   "perspective: 900px",
 ]) {
-  test(`the button stays in its corner of a long page whose body has ${style}`, async ({
+  test(`button stays in its corner on a long page whose body has ${style}`, async ({
     page,
     server,
     site,
@@ -29,7 +29,7 @@ const styleOf = (element: Locator, name: string) =>
   element.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test(`in forced ${colorScheme} colours the button, its sign and the window have edges`, async ({
+  test(`button, icon, and widget have borders in forced ${colorScheme} colors`, async ({
     page,
     server,
     visitor,
@@ -45,15 +45,11 @@ for (const colorScheme of ["light", "dark"] as const) {
   });
 }
 
-test.describe("on a phone on its side", () => {
+test.describe("on a phone in landscape", () => {
   test.use({ ...PHONE, viewport: { width: 740, height: 360 } });
   const ABOVE_KEYBOARD = { width: 740, height: 150 };
 
-  test("the keyboard leaves room for the message, and for the last answer", async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test("message field and last reply stay visible above the keyboard", async ({ page, server, visitor }) => {
     await page.goto(`${server.url}/demo`);
     await visitor.open();
     await page.setViewportSize(ABOVE_KEYBOARD);
@@ -71,11 +67,7 @@ test.describe("on a phone on its side", () => {
   });
 });
 
-test("enlarged to 400 %, the window has room to write and a way to close", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("widget can be used and closed at 400% zoom", async ({ page, server, visitor }) => {
   await page.setViewportSize({ width: 320, height: 200 });
   await page.goto(`${server.url}/demo`);
   await visitor.open();
@@ -85,7 +77,7 @@ test("enlarged to 400 %, the window has room to write and a way to close", async
   await expect(visitor.panel).toBeHidden();
 });
 
-test("above a keyboard the field is one row, and what was sent is in sight", async ({
+test("composer shrinks to one row above the keyboard, keeping the sent message visible", async ({
   page,
   server,
   visitor,
@@ -98,7 +90,7 @@ test("above a keyboard the field is one row, and what was sent is in sight", asy
   expect((await page.locator(".box").boundingBox())?.height).toBeLessThan(60);
 });
 
-test("in a white chat, Send and the visitor's words have an edge", async ({
+test("white brand color adds an outline to Send and visitor bubbles", async ({
   page,
   server,
   site,
@@ -112,7 +104,7 @@ test("in a white chat, Send and the visitor's words have an edge", async ({
     await expect(page.locator(part)).toHaveCSS("box-shadow", /1px inset/);
 });
 
-test("answers that come while the window is closed are said, and the button keeps its name", async ({
+test("replies are announced while the widget is closed, and the button keeps its name", async ({
   page,
   server,
   visitor,

@@ -1,4 +1,4 @@
-/** The one line as people really paste it, and as their tools rewrite it. */
+/** The embed snippet as people paste it and as their tools rewrite it. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -21,7 +21,7 @@ const TAGS: Record<string, (chat: string, loader: string) => string> = {
 };
 
 for (const [how, tag] of Object.entries(TAGS)) {
-  test(`the script works when it is ${how}`, async ({ page, server, site, visitor }) => {
+  test(`script works when ${how}`, async ({ page, server, site, visitor }) => {
     const loader = await server.loader();
     site.page("/cache/min/1/widget.js", loader, SCRIPT);
     site.page("/all.js", `var slider = function () {}\n${loader}\n(function () {})()`, SCRIPT);
@@ -33,7 +33,7 @@ for (const [how, tag] of Object.entries(TAGS)) {
   });
 }
 
-test("a server that does not know its own address is found by the script's", async ({
+test("script URL takes precedence over a misconfigured server URL", async ({
   page,
   server,
   site,
@@ -46,12 +46,7 @@ test("a server that does not know its own address is found by the script's", asy
   expect(site.requests).toEqual(["GET /"]);
 });
 
-test("what the panel has set holds, unless the line says otherwise", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("admin settings apply unless the snippet overrides them", async ({ page, server, site, visitor }) => {
   server.look = { colour: "#aa3300", position: "left", locale: "es" };
   for (const [attributes, colour, x, name] of [
     ["", "rgb(170, 51, 0)", 20, "Chatea con nosotros"],
@@ -71,7 +66,12 @@ function warningsOf(page: Page): string[] {
   return warnings;
 }
 
-test("near misses are taken", async ({ page, server, site, visitor }) => {
+test("common variants of attribute names and values are accepted", async ({
+  page,
+  server,
+  site,
+  visitor,
+}) => {
   const warnings = warningsOf(page);
   const attributes =
     'data-color="red" data-position="Bottom-Left" data-offset-x="40px" data-lang="de" data-theme="Dark"';
@@ -92,7 +92,7 @@ test("near misses are taken", async ({ page, server, site, visitor }) => {
   expect(warnings).toEqual([]);
 });
 
-test("what cannot be taken is named once, and what plugins add is not", async ({
+test("invalid settings warn once, and plugin attributes are ignored", async ({
   page,
   server,
   site,
@@ -114,7 +114,7 @@ test("what cannot be taken is named once, and what plugins add is not", async ({
 });
 
 // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
-test("the React package that the server has can be installed in a new project", ({}, { outputDir }) => {
+test("served React package installs in a new project", ({}, { outputDir }) => {
   mkdirSync(outputDir, { recursive: true });
   writeFileSync(`${outputDir}/package.json`, "{}");
   const archive = fileURLToPath(new URL("../../widget/dist/deskbell-react.tgz", import.meta.url));

@@ -1,4 +1,4 @@
-/** What is typed in the chat stays there, whatever the page does with keys and the focus. */
+/** Keystrokes stay in the widget, however the host page handles keys and focus. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, test, type Visitor } from "../fixtures.ts";
@@ -18,7 +18,7 @@ for (const [how, capture] of [
   ["on their way up", false],
   ["on their way down", true],
 ] as const) {
-  test(`a page that takes keys and the wheel ${how} gets none of the chat's`, async ({
+  test(`page that intercepts key and wheel events ${how} gets none from the widget`, async ({
     page,
     server,
     site,
@@ -49,7 +49,7 @@ for (const [how, capture] of [
   });
 }
 
-test("Enter sends the first message too, or leads to what is missing", async ({ page, server, visitor }) => {
+test("Enter sends the first message or focuses the missing field", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator("#name")).toBeVisible();
@@ -61,7 +61,7 @@ test("Enter sends the first message too, or leads to what is missing", async ({ 
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual(["a\nb"]);
 });
 
-test("a draft is written on at its end", async ({ page, server, visitor }) => {
+test("cursor returns to the end of a draft", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   for (const words of ["My sink", " leaks"]) {
     await visitor.open();
@@ -108,7 +108,7 @@ const TRAPS: Record<string, (site: FakeServer) => [body: string, head: string, o
 };
 
 for (const [what, trap] of Object.entries(TRAPS)) {
-  test(`the chat can be opened and written in over ${what}`, async ({ page, server, site, visitor }) => {
+  test(`widget opens and accepts typing over ${what}`, async ({ page, server, site, visitor }) => {
     const [body, head, open] = trap(site);
     site.page("/", withChat(server, body, head));
     await page.goto(site.url);
@@ -129,7 +129,7 @@ for (const [what, trap] of Object.entries(TRAPS)) {
 }
 
 for (const ending of ["close()", "remove()"]) {
-  test(`a <dialog> that comes while somebody writes, and goes by ${ending}, takes nothing along`, async ({
+  test(`draft and scroll position survive a <dialog> opening and ending with ${ending}`, async ({
     page,
     server,
     site,
@@ -156,15 +156,11 @@ for (const ending of ["close()", "remove()"]) {
   });
 }
 
-test("Enter and Escape that belong to a Japanese word neither send nor close", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("Enter and Escape are ignored during IME composition", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin();
   await visitor.composer.fill("水漏れ");
-  // As Safari and Chrome tell them.
+  // Safari signals composition with keyCode 229, Chrome with isComposing.
   for (const composing of [{ keyCode: 229 }, { isComposing: true }])
     for (const key of ["Enter", "Escape"])
       await visitor.composer.dispatchEvent("keydown", { key, ...composing });
@@ -174,7 +170,7 @@ test("Enter and Escape that belong to a Japanese word neither send nor close", a
   await expect(page.locator(".bubble")).toHaveText([/sink/, "水漏れです"]);
 });
 
-test("the page's own fields hear the focus come from the chat and go to it", async ({
+test("host page fields get focus events when focus moves to or from the widget", async ({
   page,
   server,
   site,

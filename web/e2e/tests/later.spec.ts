@@ -1,4 +1,4 @@
-/** The part of the window that comes when the visitor writes. */
+/** The widget chunk that loads when the visitor starts typing. */
 import { expect, test } from "../fixtures.ts";
 
 const PART = "**/widget/later-*";
@@ -9,7 +9,7 @@ test.beforeEach(async ({ page, server }) => {
   await page.goto(`${server.url}/demo`);
 });
 
-test("it is fetched with the first letter", async ({ page, server, visitor }) => {
+test("chunk is fetched on the first keystroke", async ({ page, server, visitor }) => {
   await visitor.open();
   await expect(page.getByLabel("This is urgent")).toBeVisible();
   expect(server.requests.join()).not.toContain("/widget/later-");
@@ -17,7 +17,7 @@ test("it is fetched with the first letter", async ({ page, server, visitor }) =>
   await expect.poll(() => server.requests.join()).toContain("/widget/later-");
 });
 
-test("the chat works without it, and catches up when it comes", async ({ page, server, visitor }) => {
+test("chat works without the chunk and upgrades when it loads", async ({ page, server, visitor }) => {
   await page.route(PART, (route) => route.abort());
   await visitor.open();
   await visitor.writeFirst();
@@ -34,7 +34,7 @@ test("the chat works without it, and catches up when it comes", async ({ page, s
   await expect(visitor.composer).toBeFocused();
 });
 
-test("no number is taken without the carriers' sentence", async ({ page, server, visitor }) => {
+test("phone field is hidden until the carrier consent text loads", async ({ page, server, visitor }) => {
   const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
   Object.assign(server.chat.info, { contact_first: true, text_terms });
   await page.route(PART, (route) => route.abort());

@@ -33,7 +33,7 @@ async function expectTargets(targets: Locator): Promise<void> {
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("the window fills the screen and stays above the keyboard", { tag: "@quick" }, async ({
+  test("widget fills the screen and stays above the keyboard", { tag: "@quick" }, async ({
     page,
     server,
     visitor,
@@ -44,7 +44,7 @@ test.describe("on a phone", () => {
     await expect(visitor.panel).toHaveAttribute("aria-modal", "true");
     await page.keyboard.press("Escape");
     await visitor.begin();
-    // The keyboard takes the lower part of the visual viewport.
+    // Simulate the keyboard shrinking the visual viewport.
     await page.evaluate(() => {
       const viewport = window.visualViewport as VisualViewport;
       Object.defineProperty(viewport, "height", { value: 400 });
@@ -54,11 +54,7 @@ test.describe("on a phone", () => {
     expect((composer?.y ?? 0) + (composer?.height ?? 0)).toBeLessThan(400);
   });
 
-  test("nothing is too small to touch or to read, and nothing lies on something else", async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test("tap targets are large enough and don't overlap", async ({ page, server, visitor }) => {
     await page.goto(`${server.url}/demo`);
     await expectTargets(page.locator("deskbell-chat .at > button"));
     await visitor.open();
@@ -80,7 +76,7 @@ test.describe("on a phone", () => {
     await expectTargets(page.locator(".panel .latest, .panel .composer button, .panel .head button"));
   });
 
-  test("no field is so small that the phone zooms in on it", async ({ page, server, visitor }) => {
+  test("fields use 16px text to prevent zoom on focus", async ({ page, server, visitor }) => {
     await page.goto(`${server.url}/demo`);
     await visitor.open();
     for (const field of await page.locator(".panel input:not([type=checkbox]), .panel textarea").all()) {
@@ -88,7 +84,7 @@ test.describe("on a phone", () => {
     }
   });
 
-  test("Tab stays in the window that covers the page", async ({ page, server, visitor }) => {
+  test("full-screen widget traps Tab focus", async ({ page, server, visitor }) => {
     await page.goto(`${server.url}/demo`);
     await visitor.begin();
     for (let i = 0; i < 8; i += 1) {
@@ -99,7 +95,7 @@ test.describe("on a phone", () => {
 });
 
 for (const width of [320, 360]) {
-  test(`nothing scrolls sideways at ${width} pixels`, async ({ page, server, visitor }) => {
+  test(`no horizontal overflow at ${width} px`, async ({ page, server, visitor }) => {
     await page.setViewportSize({ width, height: 640 });
     await page.goto(`${server.url}/demo`);
     await visitor.begin(`${"unbreakable".repeat(20)} https://harbor.example/${"x".repeat(200)}`);
@@ -118,7 +114,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
   test.describe(`on a ${device}`, () => {
     test.use(options);
     for (const wait of [0, 1_500]) {
-      test(`nothing moves when the widget comes and opens, with the window ${wait} ms away`, async ({
+      test(`no layout shift on load or open with the widget chunk delayed ${wait} ms`, async ({
         page,
         server,
         visitor,
@@ -135,7 +131,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
           const shifts: unknown[] = [];
           Object.assign(window, { shifts });
           new PerformanceObserver((list) => {
-            // What follows the visitor's own doing within half a second does not count, nor what no tool would show.
+            // Ignore shifts within 500 ms of user input, and those too small for tools to report.
             for (const entry of list.getEntries() as unknown as Shift[])
               if (!entry.hadRecentInput && entry.value > 0.0005) shifts.push(JSON.stringify(entry));
           }).observe({ type: "layout-shift", buffered: true });
@@ -151,7 +147,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
 }
 
 for (const width of [1280, 360])
-  test(`an answer that comes late moves nothing in the window, ${width} pixels wide`, async ({
+  test(`slow response doesn't shift the widget's layout at ${width} px`, async ({
     page,
     server,
     visitor,
@@ -188,7 +184,7 @@ for (const width of [1280, 360])
     expect(await visitor.composer.boundingBox()).toEqual(field);
   });
 
-test("each message has the direction of its own text", async ({ page, server, visitor }) => {
+test("each message uses its own text direction", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("مرحبا");
   server.chat.agentSays("Hello");
@@ -197,7 +193,7 @@ test("each message has the direction of its own text", async ({ page, server, vi
   await expect(page.locator(".bubble").last()).toHaveCSS("direction", "ltr");
 });
 
-test("the hours are shown in the visitor's words", async ({ page, server, visitor }) => {
+test("reopening time is shown in the visitor's locale", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, open: false, open_again_at: "2030-01-07T08:00:00Z" };
   await page.goto(`${server.url}/demo`);
   await visitor.open();
@@ -205,11 +201,7 @@ test("the hours are shown in the visitor's words", async ({ page, server, visito
   await expect(page.locator(".notice")).toHaveText("We're away right now.");
 });
 
-test("the company's name stands beside its picture, also where the window is read from the right", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("business name stays next to the avatar in right-to-left layouts", async ({ page, server, visitor }) => {
   await page.addInitScript('(window.deskbell ||= []).push(["update", { locale: "ar" }])');
   await page.goto(`${server.url}/demo`);
   await visitor.open();
@@ -222,7 +214,7 @@ test("the company's name stands beside its picture, also where the window is rea
   expect((picture?.x ?? 0) - nameEnds).toBeCloseTo(12);
 });
 
-test("“This is urgent” and Send lie below what is written, whatever its direction", async ({
+test("urgent checkbox and Send don't overlap the draft in either text direction", async ({
   page,
   server,
   visitor,
@@ -237,11 +229,7 @@ test("“This is urgent” and Send lie below what is written, whatever its dire
   }
 });
 
-test("the window is as high as what is said, and grows upwards to 680 pixels", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("widget fits its content and grows upward to 680 px", async ({ page, server, visitor }) => {
   server.chat.info.contact_first = false;
   await page.setViewportSize({ width: 1280, height: 900 });
   await page.goto(`${server.url}/demo`);

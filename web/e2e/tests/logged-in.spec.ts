@@ -1,4 +1,4 @@
-/** Customers for whom the website vouches with a token. */
+/** Customers whose identity the website verifies with a signed token. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { tokenOf } from "../website.ts";
@@ -16,7 +16,7 @@ test.beforeEach(async ({ page, server, visitor }) => {
   await visitor.open();
 });
 
-test("a customer is asked nothing and keeps the chat; the next one has their own", async ({
+test("verified customer skips the contact prompt and keeps their chat, separate from the next customer's", async ({
   page,
   server,
   visitor,
@@ -41,7 +41,7 @@ test("a customer is asked nothing and keeps the chat; the next one has their own
   await expect(page.locator(".bubble")).toHaveCount(0);
 });
 
-test("after a logout the chat is hidden, and whoever writes has their own", async ({ page, visitor }) => {
+test("logout hides the chat, and a guest starts a new one", async ({ page, visitor }) => {
   await logIn(page, ZOE);
   await visitor.writeFirst();
   await expect.poll(() => stored(page)).toContain("deskbell:vouched");
@@ -60,11 +60,7 @@ test("after a logout the chat is hidden, and whoever writes has their own", asyn
   expect(await stored(page)).not.toContain(ZOE.email);
 });
 
-test("a guest logs in during the chat, first with a token that does not hold", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("guest can log in mid-chat after an invalid token", async ({ page, server, visitor }) => {
   const warnings: string[] = [];
   page.on("console", (message) => message.text().startsWith("Deskbell") && warnings.push(message.text()));
   await visitor.writeFirst();
@@ -85,11 +81,7 @@ test("a guest logs in during the chat, first with a token that does not hold", a
   expect(warnings).toEqual(["Deskbell: identity verification failed: sign it with HS256."]);
 });
 
-test("a message that one customer left unsent does not go with the next one's token", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("unsent message isn't sent with the next customer's token", async ({ page, server, visitor }) => {
   await logIn(page, ZOE);
   server.down = true;
   await visitor.writeFirst("From Zoë");

@@ -7,7 +7,7 @@ test.beforeEach(async ({ page, server, visitor }) => {
   await expect(page.locator(".who")).toContainText("Dana");
 });
 
-test("a server that is killed and comes back loses and doubles nothing", { tag: "@quick" }, async ({
+test("server restart doesn't lose or duplicate messages", { tag: "@quick" }, async ({
   server,
   visitor,
   page,
@@ -24,7 +24,7 @@ test("a server that is killed and comes back loses and doubles nothing", { tag: 
   expect(server.chat.log.map(({ body }) => body)).toEqual(["first", "written while you were away", "second"]);
 });
 
-test("an hour without a network is caught up with", async ({ server, page, context, visitor }) => {
+test("widget catches up after an hour offline", async ({ server, page, context, visitor }) => {
   await context.setOffline(true);
   server.chat.cutSockets();
   for (let i = 0; i < 30; i += 1) server.chat.agentSays(`news ${i}`);
@@ -35,18 +35,14 @@ test("an hour without a network is caught up with", async ({ server, page, conte
   expect((await visitor.bubbles()).slice(1)).toEqual(Array.from({ length: 30 }, (_, i) => `news ${i}`));
 });
 
-test("a laptop that slept for a night goes on where it was, though nobody closed its connection", async ({
-  server,
-  page,
-  visitor,
-}) => {
+test("widget recovers from a half-open socket after overnight sleep", async ({ server, page, visitor }) => {
   const session = await page.context().newCDPSession(page);
   await session.send("Page.setWebLifecycleState", { state: "frozen" });
   server.chat.loseSockets();
   server.chat.agentSays("good night");
   server.chat.agentSays("good morning");
   await session.send("Page.setWebLifecycleState", { state: "active" });
-  // Timers that are due fire once, as after waking up.
+  // Overdue timers fire once, as they do after waking from sleep.
   await page.clock.fastForward("08:00:00");
   await visitor.say("I am awake");
   await page.clock.runFor(1_000);
@@ -54,7 +50,7 @@ test("a laptop that slept for a night goes on where it was, though nobody closed
   expect(server.chat.log.length).toBe(4);
 });
 
-test("a laptop's sleep is noticed in a tab in the background, too", async ({ server, page }) => {
+test("background tab detects waking from sleep", async ({ server, page }) => {
   await page.evaluate(() => void Object.defineProperty(document, "hidden", { value: true }));
   server.chat.loseSockets();
   server.chat.agentSays("good morning");
@@ -62,11 +58,7 @@ test("a laptop's sleep is noticed in a tab in the background, too", async ({ ser
   await expect(page.locator(".bubble")).toHaveText(["first", "good morning"]);
 });
 
-test("a line that is stuck for minutes loses nothing and doubles nothing", async ({
-  server,
-  page,
-  visitor,
-}) => {
+test("stalled connection doesn't lose or duplicate messages", async ({ server, page, visitor }) => {
   server.chat.hold();
   await visitor.say("second");
   await visitor.say("third");
@@ -80,7 +72,7 @@ test("a line that is stuck for minutes loses nothing and doubles nothing", async
   expect(said.indexOf("second")).toBeLessThan(said.indexOf("third"));
 });
 
-test("where no live connection gets through, messages go by other ways and stay single", async ({
+test("messages fall back to HTTP without duplicates when WebSockets are blocked", async ({
   server,
   page,
   visitor,
@@ -99,7 +91,7 @@ test("where no live connection gets through, messages go by other ways and stay 
   expect((await visitor.bubbles()).sort()).toEqual(["first", "fourth", "second", "third"]);
 });
 
-test("Retry sends the message once, keeps the focus, and tells screen readers how it ended", async ({
+test("Retry sends once, keeps focus, and exposes the result to screen readers", async ({
   server,
   visitor,
   page,
@@ -121,24 +113,21 @@ test("Retry sends the message once, keeps the focus, and tells screen readers ho
   expect(server.chat.log.map(({ body }) => body)).toEqual(["first", "second"]);
 });
 
-test("frames that are lost or repeated leave no trace", async ({ server, visitor }) => {
+test("widget recovers from lost and duplicate frames", async ({ server, visitor }) => {
   server.chat.copies = [1, 0, 1, 2];
   for (const body of ["a", "b", "c", "d"]) server.chat.agentSays(body);
   await visitor.catchUpWith(server.chat);
 });
 
 for (const code of [1012, 4408, 4429]) {
-  test(`who was sent away with code ${code} comes back and has missed nothing`, async ({
-    server,
-    visitor,
-  }) => {
+  test(`widget reconnects and catches up after close code ${code}`, async ({ server, visitor }) => {
     server.chat.closeSockets(code);
     server.chat.agentSays("meanwhile");
     await visitor.catchUpWith(server.chat);
   });
 }
 
-test("another epoch makes the window ask for everything again", async ({ server, visitor, page }) => {
+test("epoch change refetches the whole conversation", async ({ server, visitor, page }) => {
   server.chat.agentSays("lost with the disk");
   await expect(page.locator(".bubble")).toHaveCount(2);
   server.chat.log.pop();
@@ -162,7 +151,7 @@ test("two tabs share one conversation", async ({ server, visitor, page, context 
   expect(new Set(server.chat.log.map(({ body }) => body)).size).toBe(4);
 });
 
-test("a reload while a message is on its way stores it once", async ({ server, visitor, page }) => {
+test("reload during a send stores the message once", async ({ server, visitor, page }) => {
   server.die();
   await visitor.say("second");
   await expect(page.locator(".bubble")).toHaveCount(2);

@@ -1,4 +1,4 @@
-/** The visitor goes from page to page, and back. */
+/** Widget state across page navigation and browser history. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, test, Visitor } from "../fixtures.ts";
@@ -9,7 +9,7 @@ function twoPages(site: FakeServer, server: FakeServer, head = ""): void {
   site.page("/prices", withChat(server, '<h1>Prices</h1><a href="/">Shop</a>', head));
 }
 
-/** Playwright cannot follow a page into the browser's cache and out of it, so the events are told. */
+/** Dispatches the events manually because Playwright doesn't support the back/forward cache. */
 const tellOf = (page: Page) => (type: string) =>
   page.evaluate(`dispatchEvent(new PageTransitionEvent("${type}", { persisted: true }))`);
 
@@ -21,12 +21,7 @@ async function follow(page: Page, link: string): Promise<void> {
   await expect(page.locator("h1")).toHaveText(link);
 }
 
-test("the window stays open from page to page, and leaves the focus to the page", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("widget stays open across pages without stealing focus", async ({ page, server, site, visitor }) => {
   twoPages(site, server);
   await page.goto(site.url);
   await visitor.open();
@@ -43,7 +38,7 @@ test("the window stays open from page to page, and leaves the focus to the page"
   await expect(page.locator("#body")).toBeFocused();
 });
 
-test("a page that is left closes its socket; back on it, the chat is as the pages between have left it", async ({
+test("pagehide closes the socket, and pageshow picks up changes from other pages", async ({
   page,
   server,
   site,
@@ -70,7 +65,7 @@ test("a page that is left closes its socket; back on it, the chat is as the page
   await expect(page.locator("#body"), "they have logged out meanwhile").toHaveValue("");
 });
 
-test("back on a page whose window was never loaded, nobody is known, and a chat that was begun since is there", async ({
+test("restored page with an unloaded widget drops its identity and picks up a newer chat", async ({
   page,
   context,
   server,
@@ -101,7 +96,12 @@ const SWAPPING = {
 };
 
 for (const [name, head] of Object.entries(SWAPPING)) {
-  test(`with ${name} there is one chat, forwards and backwards`, async ({ page, server, site, visitor }) => {
+  test(`${name} navigation keeps a single widget, forward and back`, async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
     twoPages(site, server, head(site));
     await page.goto(site.url);
     await visitor.begin();
@@ -119,7 +119,7 @@ for (const [name, head] of Object.entries(SWAPPING)) {
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("back closes the window that covers the page, and leaves a router its state", async ({
+  test("Back closes the full-screen widget and preserves router state", async ({
     page,
     server,
     site,
@@ -141,7 +141,7 @@ test.describe("on a phone", () => {
     await expect(page.locator("h1")).toHaveText("Shop");
   });
 
-  test("a window that was closed by its button, also after a reload, leaves no step behind", async ({
+  test("minimizing removes the history entry, even after a reload", async ({
     page,
     server,
     site,
@@ -161,7 +161,7 @@ test.describe("on a phone", () => {
     await expect(page.locator("h1")).toHaveText("Shop");
   });
 
-  test("a link to # opens the window, and Turbo leaves its page alone when that closes", async ({
+  test("link to # opens the widget, and closing it doesn't trigger a Turbo visit", async ({
     page,
     server,
     site,
@@ -183,12 +183,7 @@ test.describe("on a phone", () => {
     await expect(page.getByLabel("Street")).toHaveValue("12 Elm St");
   });
 
-  test("a page that opens and closes the window again and again makes one step", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("repeated opening and closing adds one history entry", async ({ page, server, site, visitor }) => {
     twoPages(site, server);
     await page.goto(site.url);
     const before = await page.evaluate<number>("history.length");
@@ -200,12 +195,7 @@ test.describe("on a phone", () => {
     expect(await page.evaluate("history.length")).toBe(before + 1);
   });
 
-  test("a page that closes the window and goes elsewhere gets there", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("closing the widget doesn't cancel a navigation", async ({ page, server, site, visitor }) => {
     twoPages(site, server);
     await page.goto(site.url);
     await visitor.open();

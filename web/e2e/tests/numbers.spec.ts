@@ -1,11 +1,11 @@
-/** Numbers read as they were written, in every language, and those that can be called can be tapped. */
+/** Numbers keep their digit order in every language, and phone numbers become links. */
 import type { Locator } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 import { withChat } from "../website.ts";
 
 const NUMBER = "+1 415 555 0142";
 
-/** The signs of the number as they stand on the screen: line by line, from left to right. */
+/** Returns digits and plus signs in rendered order: top to bottom, left to right. */
 const asSeen = (within: Locator) =>
   within.evaluate((element) => {
     const signs: { sign: string; box: DOMRect }[] = [];
@@ -22,7 +22,7 @@ const asSeen = (within: Locator) =>
     return signs.map(({ sign }) => sign).join("");
   });
 
-test("in Arabic, numbers read from left to right", async ({ page, server, site, visitor }) => {
+test("numbers read left to right in Arabic", async ({ page, server, site, visitor }) => {
   const sentence = `اتصل بنا على ${NUMBER} من فضلك`;
   server.look.locale = "ar";
   server.chat.info.greeting = sentence;
@@ -41,7 +41,7 @@ test("in Arabic, numbers read from left to right", async ({ page, server, site, 
     expect(await asSeen(page.locator(part)), part).toBe("+14155550142");
 });
 
-test("telephone numbers in answers are links in one piece; other numbers are none", async ({
+test("phone numbers in replies become unbroken links, and other numbers don't", async ({
   page,
   server,
   visitor,

@@ -1,6 +1,6 @@
 import { expect, test } from "../fixtures.ts";
 
-test("costs one request and stores nothing before it is wanted", { tag: "@quick" }, async ({
+test("loader makes one request and stores nothing before use", { tag: "@quick" }, async ({
   page,
   server,
   site,
@@ -21,8 +21,8 @@ test("costs one request and stores nothing before it is wanted", { tag: "@quick"
   ]);
 });
 
-test("asks nobody but the chat server", async ({ page, server, visitor }) => {
-  // Read now: a request may still come when the server has closed.
+test("widget makes no third-party requests", async ({ page, server, visitor }) => {
+  // Read the URL now, because a request may arrive after the server closes.
   const { url } = server;
   const foreign: string[] = [];
   page.on("request", (request) => {
@@ -33,7 +33,7 @@ test("asks nobody but the chat server", async ({ page, server, visitor }) => {
   expect(foreign).toEqual([]);
 });
 
-test("is fetched when the pointer comes near", async ({ page, server, visitor }) => {
+test("widget is prefetched on hover", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.button.hover();
   await expect
@@ -42,7 +42,7 @@ test("is fetched when the pointer comes near", async ({ page, server, visitor })
   await expect(visitor.panel).toBeHidden();
 });
 
-test("is opened and closed from the keyboard", async ({ page, server, visitor }) => {
+test("widget opens and closes by keyboard", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await expect(visitor.button).toBeVisible();
   await page.locator("#contact a").last().focus();
@@ -57,7 +57,7 @@ test("is opened and closed from the keyboard", async ({ page, server, visitor })
   await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
 });
 
-test("the first field has the focus as soon as it is there, not later when another may be in use", async ({
+test("first field is focused on render, without a delay that could steal focus", async ({
   page,
   server,
   visitor,
@@ -69,7 +69,7 @@ test("the first field has the focus as soon as it is there, not later when anoth
   await expect(page.locator("#body")).toBeFocused();
 });
 
-test("does what the page asks, also before it is loaded", { tag: "@quick" }, async ({
+test("API calls work before and after the widget loads", { tag: "@quick" }, async ({
   page,
   server,
   visitor,
@@ -94,7 +94,7 @@ test("does what the page asks, also before it is loaded", { tag: "@quick" }, asy
   await expect(visitor.button).toBeVisible();
 });
 
-test("loads its language with the window, in one request", async ({ page, server, visitor }) => {
+test("translations load with the widget in one request", async ({ page, server, visitor }) => {
   server.page(
     "/",
     `<!doctype html><html lang="de"><title>Laden</title><script src="/widget.js" async></script><body>`,

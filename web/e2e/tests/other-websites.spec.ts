@@ -1,4 +1,4 @@
-/** What website builders do to the chat without meaning to: their pages change, print, hide and lack things. */
+/** Compatibility with host pages and browsers: DOM replacement, positioning, printing, and missing APIs. */
 import type { Page } from "@playwright/test";
 import { parse } from "acorn";
 import { expect, test } from "../fixtures.ts";
@@ -8,7 +8,7 @@ const page = (chat: string, attributes = "", more = "") =>
   <script src="${chat}/widget.js" ${attributes} async></script></head><body><h1>Shop</h1>
   <a href="tel:+14155550100">Call us</a></body></html>`;
 
-/** What goes wrong on a page, as it comes. */
+/** Collects uncaught page errors. */
 function errorsOf(tab: Page): string[] {
   const errors: string[] = [];
   tab.on("pageerror", (error) => errors.push(error.message));
@@ -23,12 +23,7 @@ const REPLACED = {
 };
 
 for (const [how, code] of Object.entries(REPLACED)) {
-  test(`a website that ${how} keeps the chat, also while somebody writes`, async ({
-    page: tab,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`widget and draft survive a website that ${how}`, async ({ page: tab, server, site, visitor }) => {
     site.page("/", page(server.url));
     await tab.goto(site.url);
     await expect(visitor.button).toBeVisible();
@@ -48,11 +43,7 @@ for (const [how, code] of Object.entries(REPLACED)) {
   });
 }
 
-test("a page that takes the button out again and again is not brought to a halt", async ({
-  page: tab,
-  server,
-  site,
-}) => {
+test("page that keeps removing the button doesn't freeze", async ({ page: tab, server, site }) => {
   site.page("/", page(server.url));
   await tab.goto(site.url);
   await expect(tab.locator("deskbell-chat")).toBeAttached();
@@ -65,12 +56,7 @@ test("a page that takes the button out again and again is not brought to a halt"
   await expect(tab.locator("h1")).toHaveText("Shop");
 });
 
-test("on a website of one page the customer writes from where they are", async ({
-  page: tab,
-  server,
-  site,
-  visitor,
-}) => {
+test("chat records the current URL in a single-page app", async ({ page: tab, server, site, visitor }) => {
   site.page("/", page(server.url));
   await tab.goto(site.url);
   await expect(visitor.button).toBeVisible();
@@ -79,12 +65,7 @@ test("on a website of one page the customer writes from where they are", async (
   expect(server.chat.started).toMatchObject({ page_url: `${site.url}/boilers?model=3` });
 });
 
-test("the button makes way for what the website has in its corner", async ({
-  page: tab,
-  server,
-  site,
-  visitor,
-}) => {
+test("button can be offset from its corner", async ({ page: tab, server, site, visitor }) => {
   await tab.setViewportSize({ width: 375, height: 667 });
   const corner = async () => {
     const { x, y, width, height } = (await visitor.button.boundingBox()) ?? {
@@ -111,7 +92,7 @@ test("the button makes way for what the website has in its corner", async ({
   await expect(visitor.button).toBeInViewport({ ratio: 1 });
 });
 
-test("the window fits above a button that was moved", async ({ page: tab, server, site, visitor }) => {
+test("widget fits above an offset button", async ({ page: tab, server, site, visitor }) => {
   await tab.setViewportSize({ width: 700, height: 600 });
   site.page("/", page(server.url, 'data-offset-x="120" data-offset-y="150"'));
   await tab.goto(site.url);
@@ -119,7 +100,7 @@ test("the window fits above a button that was moved", async ({ page: tab, server
   await expect(visitor.panel).toBeInViewport({ ratio: 1 });
 });
 
-test("nothing of the chat is printed", async ({ page: tab, server, site, visitor }) => {
+test("widget is hidden in print", async ({ page: tab, server, site, visitor }) => {
   site.page("/", page(server.url));
   await tab.goto(site.url);
   await visitor.open();
@@ -140,12 +121,7 @@ const MISSING = {
 };
 
 for (const [what, code] of Object.entries(MISSING)) {
-  test(`a browser without ${what} has a chat like any other`, async ({
-    page: tab,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`widget works in a browser without ${what}`, async ({ page: tab, server, site, visitor }) => {
     const errors = errorsOf(tab);
     site.page("/", page(server.url, "", `<script>${code}</script>`));
     await tab.goto(site.url);
@@ -158,11 +134,7 @@ for (const [what, code] of Object.entries(MISSING)) {
   });
 }
 
-test("a browser that lacks what nothing goes without has a plain link, and no error", async ({
-  page: tab,
-  server,
-  site,
-}) => {
+test("browser without shadow DOM gets a fallback link and no error", async ({ page: tab, server, site }) => {
   const errors = errorsOf(tab);
   site.page("/", page(server.url, "", "<script>delete Element.prototype.attachShadow</script>"));
   await tab.goto(site.url);
@@ -171,14 +143,14 @@ test("a browser that lacks what nothing goes without has a plain link, and no er
   expect(errors).toEqual([]);
 });
 
-test("older browsers can read the loader", async ({ request, server }) => {
+test("loader parses as ES2017", async ({ request, server }) => {
   const loader = await (await request.get(`${server.url}/widget.js`)).text();
-  // They have import(), and nothing else that is younger than 2017: one `??` would leave nothing of the script.
+  // Older browsers support import() but no other post-2017 syntax. A single `??` would break the whole script.
   expect(loader).toContain("import(");
   parse(loader.replace("import(", "load("), { ecmaVersion: 2017 });
 });
 
-test("a browser that cannot read the window has a link, and no error", async ({
+test("browser that can't parse the widget gets a fallback link and no error", async ({
   page: tab,
   server,
   site,
@@ -196,7 +168,7 @@ test("a browser that cannot read the window has a link, and no error", async ({
   expect(errors).toEqual([]);
 });
 
-test("where the chat is out of order, the website's own telephone number helps", async ({
+test("fallback link uses the website's phone number when the server is down", async ({
   page: tab,
   server,
   site,

@@ -1,4 +1,4 @@
-/** `/chat`, and the link in a text or a mail. */
+/** The standalone `/chat` page, and chat links in texts and emails. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessible.ts";
@@ -9,7 +9,7 @@ const SAID = ["My sink is leaking", "Tomorrow at ten"] as const;
 
 const tap = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
-/** The link to a chat that was begun elsewhere, and answered. */
+/** Seeds an answered chat from another device and returns its link. */
 function linkOf({ chat, url, link }: FakeServer): string {
   chat.start({ visitor_token: "key", client_message_id: randomUUID(), body: SAID[0] });
   chat.changeContact({ phone: "(415) 555-2671", agrees_to_texts: true });
@@ -22,7 +22,7 @@ test.beforeEach(({ server }) => {
   Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
 });
 
-test("the page is the window, open for good, and tells where one came from", { tag: "@quick" }, async ({
+test("page shows an always-open widget and records the source URL", { tag: "@quick" }, async ({
   page,
   server,
   visitor,
@@ -44,13 +44,13 @@ test("the page is the window, open for good, and tells where one came from", { t
 });
 
 for (const file of ["*.js", "widget.js", "window-*"])
-  test(`without ${file} one can call`, async ({ page, server }) => {
+  test(`page shows a call link if ${file} fails to load`, async ({ page, server }) => {
     await page.route(`**/${file}`, (route) => route.abort());
     await page.goto(`${server.url}/chat`);
     await expect(page.getByRole("link")).toHaveAttribute("href", "tel:+14155550100");
   });
 
-test("a link asks nothing before the tap, whatever is glued to it", async ({ page, server }) => {
+test("link ignores trailing punctuation and makes no API calls before the tap", async ({ page, server }) => {
   server.linkLocale = "de-AT";
   await page.goto(`${linkOf(server)}).%E2%80%9D`, { waitUntil: "networkidle" });
   await expect(page.getByText("New reply from Harbor Plumbing")).toBeVisible();
@@ -66,7 +66,7 @@ test("a link asks nothing before the tap, whatever is glued to it", async ({ pag
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
 
-test("a link opens the chat where nothing can be stored", async ({ page, server, visitor }) => {
+test("link opens the chat when storage is blocked", async ({ page, server, visitor }) => {
   await page.addInitScript(
     `Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked") } })`,
   );
@@ -76,7 +76,7 @@ test("a link opens the chat where nothing can be stored", async ({ page, server,
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...SAID, "Fine"]);
 });
 
-test("nothing of another chat goes into that of the link, also from another tab", async ({
+test("another chat's draft and outbox don't leak into the linked chat, even across tabs", async ({
   page,
   context,
   server,
@@ -96,7 +96,7 @@ test("nothing of another chat goes into that of the link, also from another tab"
   expect(server.chat.log).toHaveLength(2);
 });
 
-test("the next link to the same chat keeps the draft", async ({ page, server, visitor }) => {
+test("reopening a link to the same chat keeps the draft", async ({ page, server, visitor }) => {
   const link = linkOf(server);
   await page.goto(link);
   await tap(page, "Open chat");
@@ -106,7 +106,7 @@ test("the next link to the same chat keeps the draft", async ({ page, server, vi
   await expect(visitor.composer).toHaveValue("A draft");
 });
 
-test("a link that fails is tried again, and one that is gone offers a new chat", async ({ page, server }) => {
+test("failed link can be retried, and an invalid link offers a new chat", async ({ page, server }) => {
   server.refusals.push({ status: 503, body: { code: "storage_unavailable" } });
   await page.goto(`${server.url}/c/Ab3`);
   await tap(page, "Open chat");
@@ -119,7 +119,7 @@ test("a link that fails is tried again, and one that is gone offers a new chat",
 });
 
 for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" }))
-  test(`"${label}" is asked about once more`, async ({ page, server }) => {
+  test(`"${label}" requires confirmation`, async ({ page, server }) => {
     await page.goto(linkOf(server));
     await tap(page, label);
     await tap(page, "Back");
@@ -132,7 +132,7 @@ for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat",
   });
 
 for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" }))
-  test(`"${label}" speaks of mail where the link came by mail`, async ({ page, server }) => {
+  test(`"${label}" uses email wording for an emailed link`, async ({ page, server }) => {
     await page.goto(`${linkOf(server)}?by=mail).`);
     await tap(page, label);
     await expect(page.locator("#step")).not.toContainText(/text|number/);
@@ -145,7 +145,7 @@ for (const [locale, colorScheme] of [
   ["de", "light"],
   ["ar", "dark"],
 ] as const)
-  test(`no axe violation in ${locale}, ${colorScheme}: link, chat, question`, async ({
+  test(`no axe violations in ${locale}, ${colorScheme}: link, chat, contact prompt`, async ({
     page,
     server,
     visitor,
@@ -164,7 +164,7 @@ for (const [locale, colorScheme] of [
     await expectAccessible(page);
   });
 
-test("a tab does not take up a chat again that another is still clearing away", async ({
+test("tab doesn't restore a chat that another tab is still clearing", async ({
   page,
   context,
   server,

@@ -4,7 +4,7 @@ import { arrive, choose, expectDrawn, kept, PDF, photo, press, withExif } from "
 
 test.beforeEach(({ server, site, visitor }) => arrive({ server, site, visitor }));
 
-test("a photo alone begins a chat, shows at once, and is not called sent before it is", {
+test("photo without text starts a chat, shows immediately, and is marked sent only after upload", {
   tag: "@quick",
 }, async ({ page, server, visitor }) => {
   let pass = () => {};
@@ -30,7 +30,7 @@ test("a photo alone begins a chat, shows at once, and is not called sent before 
   await expectAccessible(page);
 });
 
-test("a photo leaves the phone small, upright and without its place, also when Send is pressed at once", async ({
+test("photo is resized, rotated, and stripped of location data, even if sent immediately", async ({
   page,
   server,
 }) => {
@@ -50,7 +50,7 @@ test("a photo leaves the phone small, upright and without its place, also when S
   expect(seen).toEqual([1536, 2048, true]);
 });
 
-test("a photo outlasts reloads and a cut network, and arrives once", async ({ page, server, visitor }) => {
+test("photo survives reloads and network loss, and arrives once", async ({ page, server, visitor }) => {
   await visitor.writeFirst();
   await choose(page, await photo(page));
   await expect.poll(() => kept(page)).toBe(1);
@@ -70,7 +70,7 @@ test("a photo outlasts reloads and a cut network, and arrives once", async ({ pa
   await expect(page.locator(".tray li")).toHaveCount(0);
 });
 
-test("a refused file says why, and is tried again or removed; the words stay sent", async ({
+test("rejected file shows an error and can be retried or removed, while the text stays sent", async ({
   page,
   server,
   visitor,
@@ -95,7 +95,10 @@ test("a refused file says why, and is tried again or removed; the words stay sen
   await expect(page.getByText("The PDF didn't come through.")).toBeVisible();
 });
 
-test("what cannot be sent is said before: other files, HEIC, more than ten", async ({ page, server }) => {
+test("unsupported files, HEIC, and more than ten files are rejected before sending", async ({
+  page,
+  server,
+}) => {
   await choose(page, Buffer.from("<html>"));
   await expect(page.getByRole("alert")).toContainText("This file isn't a supported photo or PDF.");
   await choose(page, Buffer.from("\0\0\0\x18ftypheic"));
@@ -107,7 +110,7 @@ test("what cannot be sent is said before: other files, HEIC, more than ten", asy
   expect(server.chat.log[0]?.files).toHaveLength(10);
 });
 
-test("files are dropped and pasted; copied text stays text", async ({ page }) => {
+test("files can be dropped and pasted, and copied text pastes as text", async ({ page }) => {
   const cancelled = await page.locator("#body").evaluate((field) => {
     const hand = (type: string, isText = false) => {
       const data = new DataTransfer();
@@ -130,7 +133,7 @@ test("files are dropped and pasted; copied text stays text", async ({ page }) =>
   await expect(page.locator(".tray li")).toHaveText(["drop.pdf", "paste.pdf"]);
 });
 
-test("while the part cannot be fetched, that is said, no bubble is empty and nothing is lost", async ({
+test("failed files chunk shows an error and placeholders, and loses nothing", async ({
   page,
   server,
   visitor,
@@ -152,7 +155,7 @@ test("while the part cannot be fetched, that is said, no bubble is empty and not
   await expect(page.locator(".bubble")).toHaveText(["Hello", "You replied by text"]);
 });
 
-test("a first message that comes back to the form brings its files", async ({ page, server }) => {
+test("rejected first message keeps its files", async ({ page, server }) => {
   server.refusals.push({ status: 422, body: { errors: [{ pointer: "/body" }] } });
   await choose(page, PDF);
   await page.locator("#body").fill("Hello");
@@ -162,7 +165,7 @@ test("a first message that comes back to the form brings its files", async ({ pa
   await expect.poll(() => server.files.received).toEqual([PDF]);
 });
 
-test("a first message that is refused for its files says so", async ({ page, server, visitor }) => {
+test("first message rejected for its files shows an error", async ({ page, server, visitor }) => {
   server.refusals.push({ status: 422, body: { errors: [{ pointer: "/files" }] } });
   await choose(page, PDF);
   await page.locator("#body").fill("Hello");
@@ -178,10 +181,7 @@ test("a first message that is refused for its files says so", async ({ page, ser
   await expect.poll(() => server.chat.log).toMatchObject([{ body: "Hello" }]);
 });
 
-test("a visitor who is forgotten leaves no file behind, also where the window is not loaded", async ({
-  page,
-  visitor,
-}) => {
+test("reset deletes stored files even if the widget isn't loaded", async ({ page, visitor }) => {
   await choose(page, PDF);
   await expect.poll(() => kept(page)).toBe(1);
   await page.evaluate("deskbell.reset()");
@@ -197,7 +197,7 @@ test("a visitor who is forgotten leaves no file behind, also where the window is
   await expect.poll(() => kept(page)).toBe(0);
 });
 
-test("there is no camera where files are turned off", async ({ page, server, visitor }) => {
+test("attachment buttons are hidden when files are disabled", async ({ page, server, visitor }) => {
   await expect(page.locator(".box > .icon")).toHaveCount(2);
   server.chat.info.files_allowed = false;
   await visitor.reload();

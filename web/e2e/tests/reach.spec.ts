@@ -1,4 +1,4 @@
-/** Words first, the question how to reach the visitor, and what is promised. */
+/** Asking for contact details after the first message, and telling the visitor how we'll reply. */
 import { expectAccessible } from "../accessible.ts";
 import { expect, test, type Visitor } from "../fixtures.ts";
 
@@ -14,7 +14,7 @@ test.beforeEach(async ({ page, server }) => {
   await page.goto(`${server.url}/demo`);
 });
 
-test("one writes at once, and is asked for a number without being held up", { tag: "@quick" }, async ({
+test("visitor writes first and gets a non-blocking prompt for a number", { tag: "@quick" }, async ({
   page,
   server,
   visitor,
@@ -39,7 +39,7 @@ test("one writes at once, and is asked for a number without being held up", { ta
   expect(server.chat.changes).toEqual([AGREED]);
 });
 
-test("the question outlives the page until it is skipped, and is found again", async ({ page, visitor }) => {
+test("prompt survives reloads until skipped and can be reopened", async ({ page, visitor }) => {
   await visitor.open();
   await visitor.writeFirst();
   await visitor.reload();
@@ -57,7 +57,7 @@ test("the question outlives the page until it is skipped, and is found again", a
 });
 
 for (const reloads of [false, true])
-  test(`a number waits for the network${reloads ? ", also over a reload" : ""}`, async ({
+  test(`number is queued while offline${reloads ? ", also over a reload" : ""}`, async ({
     page,
     server,
     visitor,
@@ -76,7 +76,7 @@ for (const reloads of [false, true])
     await expect.poll(() => server.chat.changes).toEqual([AGREED]);
   });
 
-test("a number is corrected until the server has had enough", async ({ page, server, visitor }) => {
+test("number can be corrected up to the server's limit", async ({ page, server, visitor }) => {
   const change = page.getByRole("button", { name: "Change" });
   server.chat.landlines = ["(415) 555-0199"];
   await visitor.open();
@@ -95,7 +95,11 @@ test("a number is corrected until the server has had enough", async ({ page, ser
   );
 });
 
-test("an address agrees to no texts, and no mail is promised", async ({ page, server, visitor }) => {
+test("email address gives no text consent and promises no email when email is off", async ({
+  page,
+  server,
+  visitor,
+}) => {
   await visitor.open();
   await visitor.writeFirst();
   await page.getByRole("button", { name: "Use email instead" }).click();
@@ -106,7 +110,7 @@ test("an address agrees to no texts, and no mail is promised", async ({ page, se
   expect(server.chat.changes).toEqual([{ email: "maria@example.com" }]);
 });
 
-test("where only mail is sent, the address is asked for first", async ({ page, server, visitor }) => {
+test("prompt asks for email first when email is the only channel", async ({ page, server, visitor }) => {
   const email = `${"boris".repeat(12)}@example.com`;
   server.chat.info.answers_by = ["mail"];
   await page.setViewportSize({ width: 360, height: 720 });
@@ -125,7 +129,7 @@ test("where only mail is sent, the address is asked for first", async ({ page, s
   expect(server.chat.changes).toEqual([{ email }]);
 });
 
-test("the form asks for the address, too, where only mail is sent", async ({ page, server, visitor }) => {
+test("pre-chat form asks for email when email is the only channel", async ({ page, server, visitor }) => {
   Object.assign(server.chat.info, { contact_first: true, answers_by: ["mail"] });
   await visitor.open();
   await page.locator("#name").fill("Boris");
@@ -134,7 +138,7 @@ test("the form asks for the address, too, where only mail is sent", async ({ pag
   await expect(visitor.promise).toContainText("we'll email you at boris@example.com.");
 });
 
-test("an address is added to a landline, and a mobile number goes before it", async ({
+test("email takes priority over a landline, and a mobile number over email", async ({
   page,
   server,
   visitor,
@@ -161,7 +165,7 @@ test("an address is added to a landline, and a mobile number goes before it", as
   await expect(page.locator("#email")).toHaveAccessibleDescription("");
 });
 
-test("where no texts are sent, none are spoken of", async ({ server, visitor }) => {
+test("prompt doesn't mention texts when texting is off", async ({ server, visitor }) => {
   server.chat.info.answers_by = [];
   await visitor.open();
   await visitor.writeFirst();
@@ -171,7 +175,7 @@ test("where no texts are sent, none are spoken of", async ({ server, visitor }) 
   expect(server.chat.changes).toEqual([{ name: "Maria", phone: NUMBER }]);
 });
 
-test("what the page knows goes along, and is no consent", async ({ page, server, visitor }) => {
+test("details from identify() are sent without implying consent", async ({ page, server, visitor }) => {
   await visitor.open();
   await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
   await visitor.writeFirst();
@@ -181,7 +185,7 @@ test("what the page knows goes along, and is no consent", async ({ page, server,
   expect(server.chat.changes).toEqual([]);
 });
 
-test("the form shows the carriers' sentence, and the consent follows the chat", async ({
+test("pre-chat form shows the carrier consent text and sends consent after the chat starts", async ({
   page,
   server,
   visitor,
@@ -201,7 +205,7 @@ test("the form shows the carriers' sentence, and the consent follows the chat", 
   expect(server.chat.started).not.toHaveProperty("agrees_to_texts");
 });
 
-test("words that came by text are shown, or said to have come", async ({ page, server, visitor }) => {
+test("texted messages show their body or a placeholder", async ({ page, server, visitor }) => {
   await visitor.open();
   await visitor.writeFirst("Hello");
   await expect(page.getByText("Thanks. We got your message.")).toBeVisible();
@@ -210,7 +214,7 @@ test("words that came by text are shown, or said to have come", async ({ page, s
   await expect(page.locator(".visitor .bubble")).toHaveText(["Hello", "You replied by text", "At ten"]);
 });
 
-test("a poll tells only what was looked at", async ({ page, server, visitor }) => {
+test("polling reports only viewed messages as seen", async ({ page, server, visitor }) => {
   const nextPoll = async () => {
     server.polls = [];
     await expect.poll(() => page.clock.runFor(4_000).then(() => server.polls.length)).toBeGreaterThan(0);
@@ -228,11 +232,7 @@ test("a poll tells only what was looked at", async ({ page, server, visitor }) =
   await expect.poll(nextPoll).toBe("2");
 });
 
-test("a server of an earlier release gets the form, and polls that it understands", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("older server gets the pre-chat form and compatible polls", async ({ page, server, visitor }) => {
   server.earlier = server.chat.withoutSockets = true;
   await visitor.begin();
   await expect.poll(() => server.chat.log.length).toBe(1);
@@ -258,7 +258,7 @@ test.describe("on a phone with the keyboard up", () => {
     await expect(page.locator(".latest")).toBeHidden();
   }
 
-  test("the field, the consent and OK are in sight together", async ({ page, visitor }) => {
+  test("phone field, consent text, and OK are visible together", async ({ page, visitor }) => {
     await expectReadyForOk(visitor);
     await page.getByRole("button", { name: "I'll wait here" }).click();
     await page.getByRole("button", { name: "Leave a number" }).click();
@@ -266,7 +266,7 @@ test.describe("on a phone with the keyboard up", () => {
     await expectReadyForOk(visitor);
   });
 
-  test("a number in a message is offered, and saved only by OK", async ({ page, server, visitor }) => {
+  test("number in a message is prefilled but saved only on OK", async ({ page, server, visitor }) => {
     await visitor.say("415 555 0101");
     await expect(page.locator("#phone")).toHaveValue("415 555 0101");
     await visitor.say(`No, call ${NUMBER}. 2 taps drip`);
@@ -278,11 +278,7 @@ test.describe("on a phone with the keyboard up", () => {
     await expect.poll(() => server.chat.changes).toEqual([{ phone: NUMBER, agrees_to_texts: true }]);
   });
 
-  test("the question keeps what was typed, and hides no answer or failure", async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test("prompt keeps typed input and doesn't hide replies or errors", async ({ page, server, visitor }) => {
     await page.locator("#phone").fill(NUMBER);
     await visitor.say("My order is 1234567890");
     await expectReadyForOk(visitor);
