@@ -1,4 +1,4 @@
-// Writes the types of both APIs from their OpenAPI documents.
+// Generates types for both APIs from their OpenAPI documents.
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import openapiTypescript, { astToString } from "openapi-typescript";
 

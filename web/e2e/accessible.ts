@@ -1,4 +1,4 @@
-/** What axe finds wrong with a page. */
+/** Accessibility checks with axe. */
 import { expect, type Page } from "@playwright/test";
 import axe from "axe-core";
 
@@ -12,11 +12,11 @@ declare global {
 const tags = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"];
 export const COLOR_RULES = ["color-contrast", "link-in-text-block"];
 
-/** A document gets axe once, however often it is looked at: that takes longer than the look. */
+/** Injects axe only once per document, because loading it is slower than the scan. */
 export async function expectAccessible(page: Page, rules = tags): Promise<void> {
   if (await page.evaluate(() => !window.axe)) await page.evaluate(axe.source);
   const found = await page.evaluate(async (runOnly) => {
-    // What fades in has too little contrast until it is there.
+    // Finish animations first: an element that is fading in fails the contrast check.
     for (const one of document.getAnimations())
       if (one.effect?.getComputedTiming().endTime !== Number.POSITIVE_INFINITY) one.finish();
     const results = await window.axe?.run({ runOnly, resultTypes: ["violations"] });

@@ -1,4 +1,4 @@
-/** The base of all tests on a fake server: results don't depend on when they run. */
+/** Base fixture for fake-server tests. Pins the date so results don't depend on when they run. */
 import { test as base } from "@playwright/test";
 import { clockScript, startAtFixedDate } from "./fake/clock.ts";
 

@@ -1,4 +1,4 @@
-/** A fake chat server, a website on another origin, and the visitor's hands. */
+/** Widget test fixtures: a fake chat-api, a cross-origin website, and a `Visitor` page object. */
 
 import { expect, type Locator, type Page } from "@playwright/test";
 import type { FakeChat } from "./fake/chat.ts";
@@ -13,7 +13,7 @@ export class Visitor {
   readonly log: Locator;
   readonly composer: Locator;
   readonly question: Locator;
-  /** How the answer will come. */
+  /** The line that says how the visitor will get a reply. */
   readonly promise: Locator;
 
   constructor(readonly page: Page) {
@@ -30,7 +30,7 @@ export class Visitor {
     await expect(this.panel).toBeVisible();
   }
 
-  /** With the window open, as it stays. */
+  /** Reloads the page and expects the widget to stay open. */
   async reload(): Promise<void> {
     await this.page.reload();
     await expect(this.panel).toBeVisible();
@@ -51,14 +51,14 @@ export class Visitor {
     await expect(this.composer).toBeVisible();
   }
 
-  /** Sends the first message from an open window that asks for nothing else. */
+  /** Sends the first message from an open widget with no pre-chat form. */
   async writeFirst(body = "My sink is leaking, can you come today?"): Promise<void> {
     await this.page.locator("#body").fill(body);
     await this.page.locator("button.primary").click();
     await expect(this.composer).toBeVisible();
   }
 
-  /** Answers "How can we reach you?". */
+  /** Completes the "How can we reach you?" form. */
   async leaveNumber(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
     await this.question.locator("#name").fill(name);
     await this.question.locator("#phone").fill(phone);
@@ -66,7 +66,7 @@ export class Visitor {
     await expect(this.question).toBeHidden();
   }
 
-  /** Writes first and leaves a number then, as a new installation has it. */
+  /** The default flow: sends a message, then leaves a phone number. */
   async ask(body: string): Promise<void> {
     await this.open();
     await this.writeFirst(body);
@@ -78,18 +78,18 @@ export class Visitor {
     await this.composer.press("Enter");
   }
 
-  /** Lets time pass until something is there. */
+  /** Advances the clock until `target` is visible. */
   async waitFor(there: Locator): Promise<void> {
     await this.#passUntil(() => soon(there).toBeVisible());
   }
 
-  /** Lets time pass until the window shows what the server has. */
+  /** Advances the clock until the widget shows all of the server's messages. */
   async catchUpWith(chat: FakeChat): Promise<void> {
     const shown = this.page.locator(".bubble");
     await this.#passUntil(() => soon(shown).toHaveText(chat.log.map(({ body }) => body)));
   }
 
-  /** In small steps: what the network does between two timers takes real time, and a long step would time it out. */
+  /** Uses small steps, because requests take real time and a large jump would time them out. */
   async #passUntil(itIsSo: () => Promise<void>): Promise<void> {
     await expect(async () => {
       await this.page.clock.runFor(4_000);

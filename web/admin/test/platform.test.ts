@@ -12,5 +12,5 @@ test.each([
   ["(iPhone; CPU iPhone OS 18_0 like Mac OS X) Mobile/15E148", 5, true, "iphone"],
   ["(Android 14; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0", 5, false, "android"],
   ["(Linux; Android 14; K; wv) Version/4.0 Chrome/140.0 Safari/537.36", 5, false, "android-in-app"],
-])("%s, %i fingers, installed %s: %s", (userAgent, maxTouchPoints, isInstalled, platform) =>
+])("detects %s (%i touch points, installed: %s) as %s", (userAgent, maxTouchPoints, isInstalled, platform) =>
   expect(platformOf({ userAgent, maxTouchPoints }, isInstalled)).toBe(platform));

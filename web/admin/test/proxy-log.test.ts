@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 
-test("who reads the proxy's log of failed requests cannot open a chat with it", async () => {
+test("proxy error log redacts chat link tokens", async () => {
   const caddyfile = await readFile(new URL("../../../deploy/caddy/Caddyfile", import.meta.url), "utf8");
   const [, pattern = "", shown = ""] = /request>uri regexp "(.+)" "(.+)"/.exec(caddyfile) ?? [];
   expect(pattern).not.toBe("");

@@ -20,7 +20,7 @@ const push = (deskbell: object = {}, notification: object = {}) =>
     9,
   );
 
-test("a push becomes an alert that rings, with its badge and its receipt", () => {
+test("push payload becomes an audible notification with a badge and a receipt", () => {
   expect(push()).toMatchObject({
     title: "Ada",
     options: {
@@ -35,7 +35,7 @@ test("a push becomes an alert that rings, with its badge and its receipt", () =>
   });
 });
 
-test("only one chat that waits has buttons, and “Sam has it” does not ring", () => {
+test("only a single waiting chat gets actions, and claim notifications are silent", () => {
   expect(push({ kind: "urgent_chat" }).options.actions).toHaveLength(2);
   expect(push({ chat: null }).options.actions).toEqual([]);
   expect(push({ kind: "follow_up" }).options.actions).toEqual([]);
@@ -49,7 +49,7 @@ test.each([
   "javascript:alert(1)",
   "//other.example",
   7,
-])("%s leads to the chat all the same", (navigate) =>
+])("invalid URL %s falls back to the chat's path", (navigate) =>
   expect(push({}, { navigate }).options.data.path).toBe("/inbox/7"));
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   "null",
   "[]",
   '{"notification":{"title":" "},"app_badge":-1}',
-])("%s shows something", (text) =>
+])("malformed payload %s shows the default notification", (text) =>
   expect(readPush(text, 9)).toMatchObject({
     title: "New chat message",
     options: { tag: "deskbell", data: { path: "/inbox" } },
@@ -67,7 +67,7 @@ test.each([
     receipt: null,
   }));
 
-test("whatever stands in its fields, a push has a title, a tag and a page of the panel", () => {
+test("any payload yields a title, a tag, and an admin panel path", () => {
   const any = fc.jsonValue();
   fc.assert(
     fc.property(
@@ -94,7 +94,7 @@ test.each([
   [401, null, "Couldn't claim this chat while logged out. Tap to log in.", undefined],
   [404, null, "Couldn't claim this chat. Tap to open it.", undefined],
   [503, null, "Couldn't claim this chat due to a server error. Tap to try again.", true],
-])("Take answered by %i", (status, body, words, again) => {
+])("claim action handles status %i", (status, body, words, again) => {
   const { options } = afterTake("Ada", "7", { status, body });
   expect([options.body, options.tag, options.data.takeAgain]).toEqual([words, "chat-7", again]);
 });

@@ -2,7 +2,7 @@ import { encode } from "uqr";
 import { expect, test } from "vitest";
 import { pathOf } from "../src/features/profile/qr-path.ts";
 
-/** Draws the path again, module by module. */
+/** Converts an SVG path back into a grid of QR modules. */
 function drawn(path: string, size: number): boolean[][] {
   const rows = Array.from({ length: size }, () => Array.from({ length: size }, () => false));
   for (const [, x, y, width] of path.matchAll(/M(\d+) (\d+)h(\d+)v1H\d+z/g))
@@ -11,7 +11,7 @@ function drawn(path: string, size: number): boolean[][] {
   return rows;
 }
 
-test("the path has exactly the dark modules", () => {
+test("SVG path covers exactly the dark modules", () => {
   for (const text of [
     "a",
     "otpauth://totp/Deskbell:dana%40harbor.example?secret=JBSWY3DPEHPK3PXP&issuer=Deskbell",

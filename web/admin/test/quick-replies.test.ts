@@ -6,8 +6,8 @@ const reply = (id: string) => ({ id, title: `Title ${id}`, body: `Body ${id}` })
 const list = ["a", "b", "c"].map(reply);
 const ids = (replies: readonly { id: string }[]) => replies.map(({ id }) => id).join("");
 
-describe("a change to the quick replies", () => {
-  it("fits any state of the list", () => {
+describe("quick reply edits", () => {
+  it("apply to any list state", () => {
     expect(ids(put(reply("d"))(list))).toBe("abcd");
     expect(put({ ...reply("b"), title: "Other" })(list)[1]?.title).toBe("Other");
     expect(ids(put(reply("b"))([]))).toBe("b");
@@ -24,7 +24,7 @@ describe("a change to the quick replies", () => {
   });
 });
 
-it("what is wrong is said by field, counted in characters", () => {
+it("validation reports errors per field and counts characters", () => {
   expect(faults({ title: " ", body: "" })).toEqual({
     title: "Enter a title.",
     body: "Enter a message.",
@@ -36,8 +36,8 @@ it("what is wrong is said by field, counted in characters", () => {
   });
 });
 
-describe("the first run", () => {
-  it("goes on where somebody left it", () => {
+describe("setup wizard", () => {
+  it("resumes where the user left off", () => {
     expect(stepFor(undefined, { loggedIn: false, recipients: 0 })).toBe("account");
     expect(stepFor("website", { loggedIn: false, recipients: 0 })).toBe("account");
     expect(stepFor(undefined, { loggedIn: true, recipients: 0 })).toBe("phone");
@@ -49,7 +49,7 @@ describe("the first run", () => {
     expect(after("website")).toBeNull();
   });
 
-  it("takes the code from whatever was pasted", () => {
+  it("extracts the setup code from pasted text", () => {
     expect(codeIn(" abc ")).toBe("abc");
     expect(codeIn("https://desk.example/setup#abc")).toBe("abc");
     expect(codeIn("#abc")).toBe("abc");

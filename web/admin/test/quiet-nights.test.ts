@@ -14,8 +14,8 @@ const time = fc
   .tuple(fc.integer({ min: 0, max: 23 }), fc.integer({ min: 0, max: 59 }))
   .map(([hour, minute]) => `${String(hour).padStart(2, "0")}:${String(minute).padStart(2, "0")}`);
 
-describe("quiet hours that are the same on all their days", () => {
-  it("survive being stored", () => {
+describe("uniform quiet hours", () => {
+  it("round-trip through the weekly schedule", () => {
     fc.assert(
       fc.property(time, time, fc.subarray([...DAYS], { minLength: 1 }), (from, to, days) => {
         fc.pre(from !== to);
@@ -24,13 +24,13 @@ describe("quiet hours that are the same on all their days", () => {
     );
   });
 
-  it("may end at midnight, which is 24:00 for the server and 00:00 in a field", () => {
+  it("represent midnight as 24:00 in the API and 00:00 in the form", () => {
     const evenings = { from: "20:00", to: "00:00", days: ["monday"] } as const;
     expect(weeklyOf(evenings)).toEqual({ monday: [{ from: "20:00", to: "24:00" }] });
     expect(nightsOf({ monday: [{ from: "20:00", to: "24:00" }] })).toEqual(evenings);
   });
 
-  it("are told from those that differ", () => {
+  it("are distinguished from irregular schedules", () => {
     expect(
       nightsOf({ monday: [{ from: "22:00", to: "07:00" }], tuesday: [{ from: "23:00", to: "07:00" }] }),
     ).toBeNull();
@@ -46,7 +46,7 @@ describe("quiet hours that are the same on all their days", () => {
     expect(nightsOf({})).toBeNull();
   });
 
-  it("are said in a line", () => {
+  it("are summarized in one line", () => {
     const zone = "America/New_York";
     // The clock format depends on the machine's locale.
     const night = `${fieldClock("22:00")} to ${fieldClock("07:00")}`;
@@ -62,7 +62,7 @@ describe("quiet hours that are the same on all their days", () => {
   });
 });
 
-it("a form that is no week yet says what is missing", () => {
+it("validation reports missing times and days", () => {
   expect(wrong(USUAL)).toEqual({});
   expect(wrong({ ...USUAL, from: "" })).toHaveProperty("time");
   expect(wrong({ ...USUAL, to: USUAL.from })).toHaveProperty("time");

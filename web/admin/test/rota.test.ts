@@ -13,14 +13,14 @@ function duty({ turns, members }: Group, now = SATURDAY) {
   return `${members[place]} until ${new Date(until).toISOString().slice(0, 16)}`;
 }
 
-test("turns change by the company's clock, also before the first one", () => {
+test("shifts change in the business's time zone, even before the start date", () => {
   const at = (instant: string) => duty(group, wallClock(Date.parse(instant), "America/New_York"));
   expect(at("2026-12-28T12:59Z")).toBe("ana until 2026-12-28T08:00");
   expect(at("2026-12-28T13:00Z")).toBe("ben until 2027-01-04T08:00");
   expect(at("2026-10-26T12:00Z")).toBe("ben until 2026-11-02T08:00");
 });
 
-test("new turns begin with the first member, also on a Monday before they change", () => {
+test("new rotation starts with the first member, even on a Monday before the handoff", () => {
   const early = reading("2026-12-28", "07:00");
   expect(duty(takingTurns({ ...group, turns: null }, early), early)).toBe("sam until 2026-12-28T08:00");
 });
@@ -31,11 +31,11 @@ test.each<[Partial<Group>, string]>([
   [{ members: ["sam", "ben"] }, "ben until 2026-12-28T08:00"],
   [{ turns: onWeekday(turns, 6) }, "ana until 2026-12-27T08:00"],
   [{ turns: { ...turns, every: "day", at: "18:00" } }, "ana until 2026-12-26T18:00"],
-])("after %j it is %s", (change, expected) => {
+])("after change %j, on call is %s", (change, expected) => {
   expect(duty(changed(group, change, SATURDAY))).toBe(expected);
 });
 
-test("an order that is put back is no change", () => {
+test("restoring the member order leaves the group unchanged", () => {
   const moved = changed(group, { members: ["ana", "sam", "ben"] }, SATURDAY);
   expect(changed(moved, { members: group.members }, SATURDAY)).toEqual(group);
 });

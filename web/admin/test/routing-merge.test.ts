@@ -14,7 +14,7 @@ function merge(base: Group[], mine: Group[], groups: Group[]) {
   };
 }
 
-test("other fields and other groups go together", () => {
+test("edits to different fields and groups merge", () => {
   const both = merge(
     [a, b],
     [group("a", { name: "A" }), group("c")],
@@ -24,7 +24,7 @@ test("other fields and other groups go together", () => {
   expect(both.mine).toEqual([group("a", { name: "A", words: ["fuse"] }), group("d"), group("c")]);
 });
 
-test("the choice concerns only the field that both changed", () => {
+test("conflict resolution affects only the field both users changed", () => {
   const mine = group("a", { name: "Mine", pages: ["/a"] });
   const theirs = group("a", { name: "Theirs", words: ["fuse"] });
   expect(merge([a], [mine], [theirs])).toEqual({
@@ -34,11 +34,11 @@ test("the choice concerns only the field that both changed", () => {
   });
 });
 
-test("a group that one removed and the other changed is asked about", () => {
+test("removing a group that someone else edited conflicts", () => {
   const changed = group("b", { words: ["fuse"] });
   expect(merge([a, b], [a], [a, changed])).toEqual({ asked: true, mine: [a], theirs: [a, changed] });
 });
 
-test("two first groups do not become two groups", () => {
+test("concurrently created first groups conflict", () => {
   expect(merge([], [a], [b])).toEqual({ asked: true, mine: [a], theirs: [b] });
 });

@@ -25,15 +25,15 @@ const base: Settings = {
   currency: "USD",
 };
 
-describe("two people change the settings at once", () => {
-  it("different fields go together", () => {
+describe("concurrent settings edits", () => {
+  it("merge when the fields differ", () => {
     const theirs = { ...base, version: 8, daily_cap_segments: 50 };
     const mine: Change = { enabled: false };
     expect(clashes(base, theirs, mine)).toEqual([]);
     expect(merged(theirs, mine)).toEqual({ ...theirs, enabled: false });
   });
 
-  it("the same field with another value is a clash", () => {
+  it("conflict when a field has different values", () => {
     const theirs = { ...base, version: 8, daily_cap_segments: 50, enabled: false };
     expect(clashes(base, theirs, { daily_cap_segments: 100, enabled: true })).toEqual([
       "daily_cap_segments",
@@ -41,14 +41,14 @@ describe("two people change the settings at once", () => {
     ]);
   });
 
-  it("the same value is none", () => {
+  it("don't conflict when the values match", () => {
     const theirs = { ...base, version: 8, urgent_words: { es: ["fuga"], en: ["flood", "gas"] } };
     expect(clashes(base, theirs, { urgent_words: { en: ["flood", "gas"], es: ["fuga"] } })).toEqual([]);
   });
 });
 
-describe("what is written", () => {
-  it("is only what differs", () => {
+describe("settings diff", () => {
+  it("includes only changed fields", () => {
     expect(differences(base, { enabled: true, business_name: "Harbor" })).toEqual({
       business_name: "Harbor",
     });
@@ -57,14 +57,14 @@ describe("what is written", () => {
   });
 });
 
-it("what was edited while it was being saved is left, also when that is nothing", () => {
+it("edits made during a save are kept, including cleared values", () => {
   const written: Change = { daily_cap_segments: 300, currency: "EUR" };
   const now: Change = { daily_cap_segments: 400, currency: "EUR", price_per_segment: null };
   expect(without(now, written)).toEqual({ daily_cap_segments: 400, price_per_segment: null });
   expect(without(written, written)).toEqual({});
 });
 
-it("a value is the same however its keys are ordered, and absent is null", () => {
+it("equality ignores key order and treats missing as null", () => {
   fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue()), (value) => {
       const turned = Object.fromEntries(Object.entries(value).reverse());

@@ -11,8 +11,8 @@ const rows = (heights: number[]) => {
   });
 };
 
-describe("a dragged row", () => {
-  it("changes places once it is past the middle of its neighbour", () => {
+describe("dragged row", () => {
+  it("swaps after passing its neighbor's midpoint", () => {
     const even = rows([40, 40, 40]);
     expect(targetOf(0, 19, even)).toBe(0);
     expect(targetOf(0, 21, even)).toBe(1);
@@ -21,14 +21,14 @@ describe("a dragged row", () => {
     expect(targetOf(2, -500, even)).toBe(0);
   });
 
-  it("moves the others aside by its own height", () => {
+  it("shifts other rows by its own height", () => {
     const drag = { from: 0, to: 2, rows: rows([40, 60, 80, 20]) };
     expect([0, 1, 2, 3].map((index) => shiftOf(index, drag))).toEqual([0, -40, -40, 0]);
     const up = { from: 3, to: 1, rows: drag.rows };
     expect([0, 1, 2, 3].map((index) => shiftOf(index, up))).toEqual([0, 20, 20, 0]);
   });
 
-  it("stays in the list, wherever it is dragged", () => {
+  it("stays within the list bounds", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 200 }), { minLength: 1, maxLength: 20 }),
@@ -47,7 +47,7 @@ describe("a dragged row", () => {
   });
 });
 
-it("a list that is put into order keeps its entries", () => {
+it("reordering preserves all items", () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.nat(), { minLength: 1 }), fc.nat(), fc.nat(), (items, a, b) => {
       const [from, to] = [a % items.length, b % items.length];

@@ -26,7 +26,7 @@ const claim = (hour: number): TimelineEntry =>
 const kinds = (parts: Partial<Parameters<typeof streamOf>[0]>) =>
   streamOf({ messages: [], hasOlder: false, entries: [], pending: [], ...parts }).map(({ kind }) => kind);
 
-test("everything stands in the order of time, each day under its name", () => {
+test("items are chronological, with day separators", () => {
   const messages = [said(1, at(9, 1)), said(2, at(9)), said(3, at(12))];
   expect(kinds({ messages, entries: [claim(10), notice("d", "e", 13)] })).toEqual([
     "day",
@@ -39,7 +39,7 @@ test("everything stands in the order of time, each day under its name", () => {
   ]);
 });
 
-test("notices of one event stand together", () => {
+test("notifications for one event are grouped", () => {
   const items = streamOf({
     messages: [said(1, at(9))],
     hasOlder: false,
@@ -50,7 +50,7 @@ test("notices of one event stand together", () => {
   expect(items.find((item) => item.kind === "notices")?.deliveries).toHaveLength(2);
 });
 
-test("what happened before the first message that is here comes with the earlier ones", () => {
+test("events older than the first loaded message are hidden", () => {
   const messages = [said(101, at(10)), said(102, at(10))];
   expect(kinds({ messages, hasOlder: true, entries: [claim(9), claim(11)] })).toEqual([
     "message",
@@ -59,7 +59,7 @@ test("what happened before the first message that is here comes with the earlier
   ]);
 });
 
-test("the name stands once over what one person says in a row", () => {
+test("consecutive messages from one author are grouped", () => {
   const messages = [said(1, at(9)), said(2, at(9)), said(3, at(9), "agent"), said(4, at(10), "agent")];
   const items = streamOf({ messages, hasOlder: false, entries: [], pending: [] });
   expect(items.flatMap((item) => (item.kind === "message" ? [item.follows] : []))).toEqual([
@@ -70,14 +70,14 @@ test("the name stands once over what one person says in a row", () => {
   ]);
 });
 
-test("a mailed chat is one line, also once its transcript is forgotten", () => {
+test("emailed transcript appears once, even after its job is purged", () => {
   const entries = [{ ...claim(10), action: "conversation.mail" } as TimelineEntry];
   const mail = { id: "t", event: "transcript.agent", state: "done", attempts: 1 } as const;
   expect(kinds({ entries, transcripts: [{ ...mail, created_at: at(10) }] })).toEqual(["day", "transcript"]);
   expect(kinds({ entries })).toEqual(["day", "change"]);
 });
 
-test("a reply that is both stored and still queued is drawn once", () => {
+test("reply that is both saved and queued appears once", () => {
   const message = said(1, at(9), "agent");
   const pending = [
     pendingFrom({ conversationId: "c", clientId: message.client_message_id, body: "", writtenAt: 0 }),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { zoneGroups } from "../src/features/business/time-zones.ts";
 
-test("zones are found by their city, in groups by region", () => {
+test("zones are labeled by city and grouped by region", () => {
   const zones = ["Europe/Berlin", "America/Argentina/Buenos_Aires", "UTC", "America/New_York"];
   expect(zoneGroups(zones, "UTC")).toEqual([
     {
@@ -16,7 +16,7 @@ test("zones are found by their city, in groups by region", () => {
   ]);
 });
 
-test("cities have the names of today", () => {
+test("cities use their current names", () => {
   const [asia] = zoneGroups(["Asia/Saigon", "Asia/Calcutta", "Asia/Hong_Kong"], "Asia/Saigon");
   expect(asia?.zones.map(({ id, label }) => [id, label])).toEqual([
     ["Asia/Saigon", "Ho Chi Minh City"],
@@ -25,7 +25,7 @@ test("cities have the names of today", () => {
   ]);
 });
 
-test("a zone that is set and not known here stays in the list", () => {
+test("selected zone stays in the list even if unknown", () => {
   const groups = zoneGroups(["Europe/Berlin"], "Mars/Olympus_Mons");
   expect(groups.flatMap(({ zones }) => zones.map(({ id }) => id))).toContain("Mars/Olympus_Mons");
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { Delivery } from "../src/api/types.ts";
 import { whoWasTold } from "../src/features/inbox/chat/told.ts";
 
-/** "Sam delivered", "Ana sent mail". */
+/** Each argument is "name step [provider]", such as "Sam delivered" or "Ana sent mail". */
 function line(...notices: string[]): string {
   const deliveries = notices.map((notice) => {
     const [name, step, provider = "twilio"] = notice.split(" ");
@@ -12,7 +12,7 @@ function line(...notices: string[]): string {
   return others ? `${told} · ${others}` : told;
 }
 
-test("each person stands once, and nobody is said to be texted who was not", () => {
+test("summary lists each person once, with their actual status", () => {
   expect(line("Sam failed", "Sam delivered", "Sam sent mail", "Ana not_sent")).toBe(
     "Texted Sam · 1 person not notified",
   );
@@ -23,7 +23,7 @@ test("each person stands once, and nobody is said to be texted who was not", () 
   expect(line(" not_sent")).toBe("No one was texted");
 });
 
-test("an alert is no text, and one that failed is no failed text", () => {
+test("push notifications don't count as sent or failed texts", () => {
   expect(line("Sam delivered push", "Sam not_sent", "Ana sent push", "Ana queued")).toBe(
     "Push delivered to Sam · Push sent to Ana",
   );
@@ -31,7 +31,7 @@ test("an alert is no text, and one that failed is no failed text", () => {
   expect(line("Sam failed push", "Sam not_sent")).toBe("No one was texted");
 });
 
-test("a call is no text, and one that failed is no failed text", () => {
+test("calls don't count as sent or failed texts", () => {
   expect(line("Sam sent", "Sam delivered call", "Ana not_sent")).toBe(
     "Texted Sam · Called Sam · 1 person not notified",
   );

@@ -22,7 +22,7 @@ const written = (clientId: string, conversationId = "c"): LiveEvent => ({
 });
 const overtaken: LiveEvent = { type: "overtaken", clientId: "a", meanwhile: SAM };
 
-/** The state after these events, what was posted, and what is in the storage. */
+/** Returns the resulting state, the posted replies, and the storage contents. */
 function after(...events: LiveEvent[]) {
   let state = NOTHING;
   const posts: Stored[] = [];
@@ -40,10 +40,10 @@ function after(...events: LiveEvent[]) {
   return { state, posts, bodies: posts.map(({ body }) => body), kept: [...storage.values()] };
 }
 
-describe("an answer that waits", () => {
+describe("queued reply", () => {
   const asked = [opened, loaded, written("a"), written("b"), overtaken];
 
-  test("knows what its writer saw, and is late after a minute", () => {
+  test("records the last seen message and is late after 10 seconds", () => {
     const { kept } = after(opened, loaded, written("a"));
     expect(kept).toMatchObject([{ seenSeq: 2 }]);
     expect(kept.flatMap((one) => [isLate(one, NOW + 10_000), isLate(one, NOW + 10_001)])).toEqual([
@@ -52,12 +52,12 @@ describe("an answer that waits", () => {
     ]);
   });
 
-  test("of the release before is never late", () => {
+  test("is never late if saved by the previous release", () => {
     const old = { clientId: "a", conversationId: "c", body: "a", writtenAt: 0 };
     expect(after({ type: "started", outbox: [old] }).posts.map((one) => isLate(one, NOW))).toEqual([false]);
   });
 
-  test("is counted from its first failure on, with those behind it", () => {
+  test("counts as waiting after its first failure, along with later replies", () => {
     const events = [written("a"), written("b"), written("x", "other")];
     expect(waitingIn(after(...events).state, "c")).toHaveLength(0);
     const { state } = after(...events, {
@@ -68,13 +68,13 @@ describe("an answer that waits", () => {
     expect([waitingIn(state, "c").length, waitingIn(state, "other").length]).toEqual([2, 0]);
   });
 
-  test("for a choice holds up its own chat only, also after a reload", () => {
+  test("blocks only its own chat during a conflict, even after a reload", () => {
     const { bodies, kept } = after(...asked, written("x", "other"), { type: "timer", name: "resend" });
     expect(bodies).toEqual(["a", "x"]);
     expect(after({ type: "started", outbox: kept }).bodies).toEqual(["x"]);
   });
 
-  test("goes unchecked when its writer insists, and the next is not asked about the same", () => {
+  test("skips the check when sent anyway, and clears that conflict for the next reply", () => {
     const { posts } = after(
       ...asked,
       { type: "insisted", clientId: "a" },
@@ -87,12 +87,12 @@ describe("an answer that waits", () => {
     ]);
   });
 
-  test("leaves the next one to be checked when it is deleted", () => {
+  test("leaves the next reply to be checked when discarded", () => {
     const { posts } = after(...asked, { type: "discarded", clientId: "a" });
     expect(posts.slice(1).map((one) => [one.body, one.seenSeq, isLate(one, NOW)])).toEqual([["b", 2, true]]);
   });
 
-  test.each([undefined, "Waits for the server"])("waits in all tabs at once, for the reason %s", (reason) => {
+  test.each([undefined, "Waits for the server"])("shows as waiting in every tab with reason %s", (reason) => {
     const refusal = { kind: "passing", retryAfterMs: 0, ...(reason && { reason }) } as const;
     const heard = [after(written("a")), after(written("a"), { type: "not_stored", clientId: "a", refusal })]
       .flatMap(({ kept }) => kept)
@@ -103,7 +103,7 @@ describe("an answer that waits", () => {
     ]);
   });
 
-  test("is asked about and decided in all tabs", () => {
+  test("syncs a conflict and its resolution across tabs", () => {
     const hear = ({ kept }: { kept: Stored[] }) =>
       kept.map((answer): LiveEvent => ({ type: "written_elsewhere", answer }));
     const question = hear(after(...asked));
@@ -116,20 +116,20 @@ describe("an answer that waits", () => {
   });
 });
 
-describe("a kept chat", () => {
+describe("cached chat", () => {
   const recalled: LiveEvent = { type: "recalled", ...end };
 
-  test("is marked until the server is heard, and never replaces what that has said", () => {
+  test("is marked as cached until loaded, and never overwrites server data", () => {
     expect(after(opened, recalled).state.threads.c).toMatchObject({ phase: "ready", upTo: 2, isKept: true });
     expect(after(opened, recalled, loaded).state.threads.c?.isKept).toBe(false);
     expect(after(opened, loaded, recalled).state.threads.c?.isKept).toBe(false);
   });
 
-  test("has its answers checked at once", () => {
+  test("has its replies checked for conflicts immediately", () => {
     expect(after(opened, recalled, written("a")).posts.map((one) => isLate(one, NOW))).toEqual([true]);
   });
 
-  test("stands in the lists that need no server", () => {
+  test("appears in lists that work offline", () => {
     const chats = [{ id: "c", status: "open", waiting_since: null } as Conversation];
     const found = [
       { needs_answer: false },
@@ -140,14 +140,14 @@ describe("a kept chat", () => {
     expect(found).toEqual([1, 0, undefined, undefined]);
   });
 
-  test("names the day unless that is today", () => {
+  test("shows the day it was cached, unless today", () => {
     const on = (day: number) => new Date(2026, 2, day, 14, 5).getTime();
     const days = [4, 3, 2].map((day) => asOf(on(day), on(4)).replace(/\d.*/, ""));
     expect(days).toEqual(["at ", "yesterday at ", "on Monday at "]);
   });
 });
 
-test("the copy does not go back for an answer that is late, or a chat that lags", () => {
+test("late response or stale thread doesn't roll back the cache", () => {
   const chat = (last_seq: number) => ({ id: "c", last_seq }) as Conversation;
   expect([newest([chat(2)], [chat(1)]), newest([chat(2)], [chat(3)])]).toEqual([[chat(2)], [chat(3)]]);
   const thread = after(opened, loaded).state.threads.c;

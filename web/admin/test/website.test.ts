@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { isColour, longForm } from "../src/features/website/colours.ts";
 import { isUnsafe, readOrigin } from "../src/features/website/origins.ts";
 
-describe("a website's origin, as people write it", () => {
+describe("website origin parsing", () => {
   test.each([
     ["https://www.shop.example", "https://www.shop.example"],
     ["www.shop.example/contact?x=1#top", "https://www.shop.example"],
@@ -12,7 +12,7 @@ describe("a website's origin, as people write it", () => {
     ["https://bücher.example", "https://xn--bcher-kva.example"],
     ["shop.example:8443", "https://shop.example:8443"],
     ["*.Shop.example/", "https://*.shop.example"],
-  ])("%s", (typed, origin) => expect(readOrigin(typed)).toEqual({ origin }));
+  ])("normalizes %s", (typed, origin) => expect(readOrigin(typed)).toEqual({ origin }));
 
   test.each([
     "",
@@ -28,10 +28,10 @@ describe("a website's origin, as people write it", () => {
     "https://user:secret@shop.example",
     "data:text/html,x",
     "shop .example",
-  ])("%j is refused with a reason", (typed) =>
+  ])("rejects %j with a reason", (typed) =>
     expect(readOrigin(typed)).toEqual({ wrong: expect.stringMatching(/\.$/) }));
 
-  test("without encryption only this machine is safe", () => {
+  test("treats HTTP as safe only on localhost", () => {
     expect(isUnsafe("http://shop.example")).toBe(true);
     expect(isUnsafe("http://localhost:3000")).toBe(false);
     expect(isUnsafe("https://shop.example")).toBe(false);
@@ -39,7 +39,7 @@ describe("a website's origin, as people write it", () => {
   });
 });
 
-test("a colour may be written short or long", () => {
+test("colors accept short and long hex forms", () => {
   expect(isColour("#0f6b66") && isColour("#ABC")).toBe(true);
   expect(["0f6b66", "#12", "#12345", "red", "#0f6b66;", "#ggg"].some(isColour)).toBe(false);
   expect(longForm("#Ab3")).toBe("#aabb33");

@@ -13,11 +13,11 @@ test.each([
   ["2026-11-18T10:00:00Z", "5 days ago"],
   ["2026-03-03T10:00:00Z", "3 Mar 2026"],
   ["2026-11-23T12:00:20Z", "just now"],
-])("%s was %s", (at, expected) => expect(ago(at, now)).toBe(expected));
+])("formats past time %s as %s", (at, expected) => expect(ago(at, now)).toBe(expected));
 
 test.each([
   ["2026-11-30T12:00:00Z", "in 7 days"],
   ["2026-11-24T11:00:00Z", "in 23 hr"],
   ["2026-11-23T12:00:10Z", "in 1 min"],
   ["2026-11-23T11:59:59Z", "expired"],
-])("%s is %s", (at, expected) => expect(until(at, now)).toBe(expected));
+])("formats expiry %s as %s", (at, expected) => expect(until(at, now)).toBe(expected));

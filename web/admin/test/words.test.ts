@@ -7,7 +7,7 @@ import { coming, time, waited, when } from "../src/features/inbox/time.ts";
 import { webAddress } from "../src/features/inbox/words.ts";
 import { parseFrame } from "../src/live/frames.ts";
 
-test("only web addresses become links, whatever a stranger gave", () => {
+test("only HTTP and HTTPS URLs become links", () => {
   expect(webAddress("https://a.example/x?y=1")).toBe("https://a.example/x?y=1");
   for (const bad of [
     "javascript:alert(1)",
@@ -26,7 +26,7 @@ test("only web addresses become links, whatever a stranger gave", () => {
   );
 });
 
-test("a notice says who was told and how it ended", () => {
+test("delivery outcome includes the recipient and the result", () => {
   const delivery = {
     recipient: { name: "Luis", role: "manager", phone: "" },
     step: "failed",
@@ -43,7 +43,7 @@ test("a notice says who was told and how it ended", () => {
   });
 });
 
-test("a change says who did what", () => {
+test("change description names the actor and the action", () => {
   const names = new Map([
     ["dana@x.example", "Dana"],
     ["luis@x.example", "Luis"],
@@ -55,7 +55,7 @@ test("a change says who did what", () => {
   expect(say("conversation.something_new")).toBe("Dana: something new");
 });
 
-test("waiting is counted in minutes, then hours, then days", () => {
+test("wait times use minutes, then hours, then days", () => {
   const now = Date.parse("2026-03-05T12:00:00Z");
   const since = (seconds: number) => waited(new Date(now - seconds * 1000).toISOString(), now);
   expect([since(-5), since(42), since(725), since(7_500), since(90_000), since(300_000)]).toEqual([
@@ -68,7 +68,7 @@ test("waiting is counted in minutes, then hours, then days", () => {
   ]);
 });
 
-test("a moment is told by its time today, and by its day before", () => {
+test("timestamps show the time for today and the day otherwise", () => {
   const noon = new Date(2026, 2, 5, 12).getTime();
   expect(when(new Date(2026, 2, 5, 0, 1).toISOString(), noon)).toMatch(/12:01|00:01|0:01/);
   expect(when(new Date(2026, 2, 4, 23, 59).toISOString(), noon)).toBe("Yesterday");
@@ -76,7 +76,7 @@ test("a moment is told by its time today, and by its day before", () => {
   expect(when(new Date(2026, 0, 2, 9).toISOString(), noon)).toMatch(/2 Jan|Jan 2/);
 });
 
-test("frames that are not as agreed are dropped", () => {
+test("malformed frames are dropped", () => {
   for (const bad of [
     "",
     "null",
@@ -91,7 +91,7 @@ test("frames that are not as agreed are dropped", () => {
   expect(parseFrame('{"type":"note","conversation_id":"c"}')).toEqual({ type: "note", conversation_id: "c" });
 });
 
-test("an absence ends on a day of the calendar, however many hours away that is", () => {
+test("away end time is described by calendar day, not hours remaining", () => {
   const at = (day: number, hour: number) => new Date(2026, 2, day, hour);
   const ends = (end: Date, now: Date) => coming(end.toISOString(), now.getTime());
   expect(ends(at(5, 8), at(5, 7))).toBe(`at ${time(at(5, 8).toISOString())}`);

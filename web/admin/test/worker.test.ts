@@ -22,13 +22,13 @@ test.each([
   ["/healthz", "navigate", "network"],
   ["/docs", "navigate", "network"],
   ["https://elsewhere.example/icon.svg", "no-cors", "network"],
-])("%s (%s) comes from: %s", (path, mode, answer) => expect(ask(path, { mode })).toBe(answer));
+])("%s (%s) is served from: %s", (path, mode, answer) => expect(ask(path, { mode })).toBe(answer));
 
-test("what begins like a server's address and is none is a page", () => {
+test("paths that only share a prefix with a server route are pages", () => {
   expect(ask("/reports", { mode: "navigate" })).toBe("page");
   expect(ask("/apiary", { mode: "navigate" })).toBe("page");
 });
 
-test("nothing that is sent is answered from the cache", () => {
+test("POST requests bypass the cache", () => {
   expect(ask("/", { method: "POST", mode: "navigate" })).toBe("network");
 });

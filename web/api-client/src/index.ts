@@ -1,4 +1,4 @@
-/** The names that clients of chat-api use; everything else stands in the generated file. */
+/** The chat-api types that clients use. The rest are in the generated file. */
 import type { components } from "../dist/chat-api.ts";
 
 type Schemas = components["schemas"];

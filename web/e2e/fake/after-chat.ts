@@ -1,13 +1,13 @@
-/** The question after a chat, and the chat by mail. As in a new installation, both are off. */
+/** Fake rating and transcript endpoints. Both are off by default, as in a new installation. */
 import type { AfterChat, Rate, Transcript } from "@deskbell/api-client";
 import type { FakeChat } from "./chat.ts";
 
 export class FakeAfterChat {
-  /** Whether the visitor is asked while the chat is closed. */
+  /** Whether a closed chat asks for a rating. */
   asks = false;
   reviewUrl: string | null = null;
   mails = false;
-  /** What came in. */
+  /** Ratings received. */
   ratings: Rate[] = [];
   mailedTo: string[] = [];
 

@@ -1,4 +1,4 @@
-/** One conversation as chat-api keeps it, with levers that make it misbehave. */
+/** One in-memory chat-api conversation, with fault injection. */
 import { randomUUID } from "node:crypto";
 import type {
   AnnouncedFile,
@@ -40,19 +40,19 @@ export class FakeChat {
   epoch = "first";
   log: Message[] = [];
   token: string | null = null;
-  /** What the visitor said of themselves. */
+  /** The request that started the chat. */
   started: Record<string, unknown> | null = null;
   contact: Contact = { name: null, phone: null, email: null, answers_to: null, mails_to: null };
-  /** The changes of it that came in. */
+  /** Contact updates received. */
   changes: ChangeContact[] = [];
   landlines: string[] = [];
-  /** What is said of every token of the website; without it, all hold. */
+  /** The error reported for every customer token. If null, all tokens are valid. */
   tokenProblem: string | null = null;
-  /** Frames that came in, for tests to look at. */
+  /** Frames received, for assertions. */
   received: ClientFrame[] = [];
-  /** How many copies of the next message frame are sent: 0 loses it, 2 repeats it. */
+  /** How many times to send each upcoming message frame: 0 drops it, 2 duplicates it. */
   copies: number[] = [];
-  /** Live connections are closed at once, as by a proxy that knows none. */
+  /** Closes WebSockets immediately, like a proxy that doesn't support them. */
   withoutSockets = false;
   #sockets = new Set<WebSocket>();
 
@@ -94,7 +94,7 @@ export class FakeChat {
     for (const field of ["name", "phone", "email"] as const) this.contact[field] ??= claims[field] ?? null;
   }
 
-  /** What the answer to a request says of its token. */
+  /** Returns the response fields that report an invalid customer token. */
   problemWith({ customer_token }: { customer_token?: unknown }): object {
     return customer_token && this.tokenProblem ? { customer_token_problem: this.tokenProblem } : {};
   }
@@ -107,7 +107,7 @@ export class FakeChat {
     if (email && this.info.answers_by.includes("mail")) this.contact.mails_to = email;
   }
 
-  /** Empty words are withheld. */
+  /** An empty body represents a withheld message. */
   visitorTexts(body: string): void {
     this.#append({ author: "visitor", body, via: "text" });
   }
@@ -138,7 +138,7 @@ export class FakeChat {
     this.#tell(this.status);
   }
 
-  /** Whatever is sent waits for `release`, as on a line that is stuck. */
+  /** Buffers outgoing frames until `release`, like a stalled connection. */
   hold(): void {
     this.#held = [];
   }
@@ -149,7 +149,7 @@ export class FakeChat {
     for (const send of held) send();
   }
 
-  /** The connections are dead, and the browser does not know it. */
+  /** Drops all traffic on open sockets without closing them. */
   loseSockets(): void {
     for (const socket of this.#sockets) this.#lost.add(socket);
     this.#sockets.clear();

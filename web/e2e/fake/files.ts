@@ -1,4 +1,4 @@
-/** The bytes of the chat's files, and their addresses. */
+/** Fake chat-api file storage with expiring URLs. */
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { StoredFile } from "@deskbell/api-client";
@@ -7,25 +7,25 @@ import type { FakeChat } from "./chat.ts";
 const TYPES = { photo: "image/jpeg", document: "application/pdf", voice: "audio/wav" };
 
 export class FakeFiles {
-  /** Each upload that was taken. */
+  /** Accepted uploads. */
   received: Buffer[] = [];
-  /** The next uploads are answered with these. */
+  /** Queued errors for the next uploads. */
   refusals: { status: number; code: string }[] = [];
-  /** Uploads wait for this. */
+  /** Uploads wait for this promise. */
   gate: Promise<void> = Promise.resolve();
   #bytes = new Map<string, Buffer>();
   #hour = 0;
 
   constructor(readonly server: { chat: FakeChat; url: string }) {}
 
-  /** A file for a message of the company; without bytes it is still coming. */
+  /** Creates a file for an agent's reply. Without bytes, it's still uploading. */
   make(kind: StoredFile["kind"], bytes?: Buffer, more: Partial<StoredFile> = {}): StoredFile {
     const file: StoredFile = { id: randomUUID(), kind, state: "coming", ...more };
     if (bytes) this.arrive(file, bytes);
     return file;
   }
 
-  /** Without telling anybody. */
+  /** Doesn't notify clients. */
   arrive(file: StoredFile, bytes: Buffer): void {
     this.#bytes.set(file.id, bytes);
     file.state = "here";
@@ -33,7 +33,7 @@ export class FakeFiles {
     if (file.kind === "photo") file.small_url = file.url;
   }
 
-  /** The addresses given so far run out. */
+  /** Expires all URLs issued so far. */
   expire(): void {
     this.#hour += 1;
     for (const { file } of this.#all()) {

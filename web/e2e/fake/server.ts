@@ -1,4 +1,4 @@
-/** Serves what the build made and speaks the chat's protocol, on a free port; it can be slow, broken or gone. */
+/** Fake chat-api on a free port. Serves the built widget, and simulates delays, errors, and outages. */
 import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
@@ -33,32 +33,32 @@ export class FakeServer {
   chat = new FakeChat();
   readonly after = new FakeAfterChat();
   readonly files = new FakeFiles(this);
-  /** Every connection is cut without an answer. */
+  /** When true, connections are dropped without a response. */
   down = false;
-  /** Answers to the API wait for this. */
+  /** API responses wait for this promise. */
   gate: Promise<void> = Promise.resolve();
-  /** The next requests that change something are answered like this. */
+  /** Queued errors for the next write requests. */
   refusals: { status: number; body: object; retryAfterS?: number }[] = [];
-  /** So many of the next messages are stored, and the connection breaks before the answer. */
+  /** How many upcoming messages to store and then drop the connection without responding. */
   lostAnswers = 0;
   requests: string[] = [];
-  /** A release that knows no contact, no links and no `seen_seq`. */
+  /** Simulates a release without contact details, links, or `seen_seq`. */
   earlier = false;
-  /** The `seen_seq` of each poll that was answered. */
+  /** The `seen_seq` of each successful poll. */
   polls: (string | null)[] = [];
-  /** The token of the one link that opens the chat. */
+  /** The only valid chat link token. */
   link = "Ab3_dEf-Gh1jKlMn0pQrSw";
   linkLocale: string | null = null;
-  /** The reasons for which the link was given back. */
+  /** The reason given each time the link was revoked. */
   withdrawals: (string | null)[] = [];
-  /** What is filled into the chat's own page. */
+  /** Template values for the standalone chat page. */
   chatPage: Record<string, string> = {
     name: "Harbor Plumbing",
     colour: "#0b5c8a",
     phone: "(415) 555-0100",
     phone_uri: "tel:+14155550100",
   };
-  /** What the panel has set. */
+  /** Widget settings, as configured in the admin panel. */
   look: Omit<Served, "src"> = { colour: "#0b5c8a" };
   #pages = new Map<string, Page>();
   #server = createServer((request, response) => void this.#answer(request, response));
@@ -86,7 +86,7 @@ export class FakeServer {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** Serves a page of a website. */
+  /** Registers an HTML page of the host website. */
   page(path: string, html: string, headers: Record<string, string> = {}): void {
     this.#pages.set(path, { html, headers });
   }
@@ -96,7 +96,7 @@ export class FakeServer {
     return (await readFile(new URL("widget.js", DIST), "utf8")).replace("__SERVED__", JSON.stringify(served));
   }
 
-  /** Like `kill -9`: nothing is said, nothing answers. */
+  /** Simulates `kill -9`: drops sockets without a close frame and stops responding. */
   die(): void {
     this.down = true;
     this.chat.cutSockets();

@@ -1,11 +1,11 @@
-/** No axe violation in any state of Live Chat, light and dark, on a desktop and on a phone. */
+/** Runs axe on each Live Chat state, in light and dark mode, on desktop and mobile. */
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 import { fill } from "./scene.ts";
 
 test.beforeEach(() => test.slow());
 
-test("no such page, the keys, the details", async ({ page, server, desk }) => {
+test("customer details, shortcuts dialog, and 404 page are accessible", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.setViewportSize({ width: 1100, height: 800 });
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -23,7 +23,7 @@ test("no such page, the keys, the details", async ({ page, server, desk }) => {
   await expectAccessibleEverywhere(page);
 });
 
-test("lists, nothing found, nothing there", async ({ page, server, desk }) => {
+test("empty inbox, empty search, and missing chat are accessible", async ({ page, server, desk }) => {
   await page.goto(server.url);
   await expect(page.getByText("No open chats")).toBeVisible();
   await expectAccessibleEverywhere(page);
@@ -36,7 +36,11 @@ test("lists, nothing found, nothing there", async ({ page, server, desk }) => {
   await expectAccessibleEverywhere(page);
 });
 
-test("chats that wait, are answered, are written in", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("waiting chats, answered chats, and the composer are accessible", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   const { maria, tom, jonas } = fill(desk);
   for (const id of [maria, tom, jonas]) {
     await page.goto(`${server.url}/inbox/${id}`);
@@ -49,7 +53,7 @@ test("chats that wait, are answered, are written in", { tag: "@quick" }, async (
   await expectAccessibleEverywhere(page);
 });
 
-test("menu, closed chat with a way back, answer that did not get through", async ({ page, server, desk }) => {
+test("menu, undo toast, and unsent reply are accessible", async ({ page, server, desk }) => {
   const { tom, jonas } = fill(desk);
   await page.goto(`${server.url}/inbox/${jonas}`);
   await page.getByRole("button", { name: "More", exact: true }).click();

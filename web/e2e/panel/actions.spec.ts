@@ -4,16 +4,12 @@ import { giveTo, keeperOf, more } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 import { fill } from "./scene.ts";
 
-test("taking a chat is exclusive: the second one is told who has it", { tag: "@quick" }, async ({
-  page,
-  server,
-  desk,
-}) => {
+test("losing a claim race shows who claimed the chat", { tag: "@quick" }, async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const take = page.getByRole("button", { name: "Claim chat" });
   await expect(take).toBeVisible();
-  // A colleague takes it in the moment in which it is clicked.
+  // A teammate claims the chat just before the request arrives.
   await page.route("**/claim", (route) => {
     desk.conversations.set(maria, { ...desk.find(maria), assignee: desk.colleague });
     return route.continue();
@@ -26,11 +22,7 @@ test("taking a chat is exclusive: the second one is told who has it", { tag: "@q
   await expect(take).toBeHidden();
 });
 
-test("whoever took a chat from the road is shown, and it can be taken over", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat claimed by text shows its assignee and can be reassigned", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const take = page.getByRole("button", { name: "Claim chat" });
@@ -44,7 +36,7 @@ test("whoever took a chat from the road is shown, and it can be taken over", asy
   await expect(keeperOf(page)).toContainText("You");
 });
 
-test("a chat is taken, handed over, closed, taken back and reopened", { tag: "@quick" }, async ({
+test("chat can be claimed, assigned, closed, restored with Undo, and reopened", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -69,7 +61,7 @@ test("a chat is taken, handed over, closed, taken back and reopened", { tag: "@q
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
 });
 
-test("what needs no answer waits no longer", async ({ page, server, desk }) => {
+test("“No reply needed” clears the waiting state", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(chatOf(page).locator("header")).toContainText("Waiting");
@@ -80,7 +72,7 @@ test("what needs no answer waits no longer", async ({ page, server, desk }) => {
   await expect(page.getByRole("menuitem", { name: "No reply needed" })).toHaveCount(0);
 });
 
-test("an answer opens a closed chat again", async ({ page, server, desk }) => {
+test("replying reopens a closed chat", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   desk.change(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -91,7 +83,7 @@ test("an answer opens a closed chat again", async ({ page, server, desk }) => {
   await expect(page.getByText("Replying reopens it.")).toBeHidden();
 });
 
-test("it shows where the customer is, and what was written can go another way", async ({
+test("chat shows customer presence and offers to text the draft after they leave", async ({
   page,
   server,
   desk,
@@ -116,7 +108,7 @@ test("it shows where the customer is, and what was written can go another way", 
   await expect(page.getByText("and will see your reply if they return")).toBeVisible();
 });
 
-test("an admin deletes a chat for good, and everybody sees that it is gone", async ({
+test("deleting a chat is admin-only and removes it from every tab", async ({
   page,
   context,
   server,
@@ -142,7 +134,7 @@ test("an admin deletes a chat for good, and everybody sees that it is gone", asy
   await expect(page.getByRole("menuitem", { name: /Delete/ })).toHaveCount(0);
 });
 
-test("a customer can be deleted with all their chats", async ({ page, server, desk }) => {
+test("deleting a chat can include the customer's other chats", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   desk.begins("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -156,7 +148,7 @@ test("a customer can be deleted with all their chats", async ({ page, server, de
   await expect(page.getByRole("link", { name: /^Tom Baker/ })).toBeVisible();
 });
 
-test("the links in texts can be withdrawn", async ({ page, server, desk }) => {
+test("chat links can be revoked", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await more(page, "Revoke chat links");
@@ -164,7 +156,7 @@ test("the links in texts can be withdrawn", async ({ page, server, desk }) => {
   await expect(page.getByRole("log")).toContainText("revoked the chat links");
 });
 
-test("a closed chat can be taken back from the next one", async ({ page, server, desk }) => {
+test("closing a chat can be undone from another chat", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByRole("button", { name: "Claim chat" })).toBeVisible();

@@ -1,16 +1,16 @@
-/** Sounds and notifications, as the browser is asked for them. */
+/** Records the sounds and browser notifications that a page triggers. */
 import type { BrowserContext, Page } from "@playwright/test";
 
 declare global {
   interface Window {
-    /** Sounds, and the notifications' words. */
+    /** "sound" for each sound, and "title: body" for each notification. */
     told: string[];
     badge: number;
     lastNotification: { onclick?: () => void };
   }
 }
 
-/** Notes what the browser is asked for; `answer` is what its owner says when it asks. */
+/** `promptResult` is the user's response to the permission prompt. */
 export async function listen(
   context: BrowserContext,
   permission: NotificationPermission,

@@ -1,4 +1,4 @@
-/** The panel as an app: installed, opened without a network, brought up to date. */
+/** The admin panel as a PWA: installation, offline startup, and updates. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
 import { closeAnyway, expect, expectAccessible, test } from "./fixtures.ts";
@@ -11,7 +11,7 @@ async function untilKept(page: Page): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.ready);
 }
 
-test("it can be installed: manifest, icons, service worker", async ({ page, server, request }) => {
+test("app is installable, with a valid manifest and icons", async ({ page, server, request }) => {
   await page.goto(server.url);
   const href = await page.locator("link[rel=manifest]").getAttribute("href");
   expect(href).toBe("/manifest.webmanifest");
@@ -35,7 +35,7 @@ test("it can be installed: manifest, icons, service worker", async ({ page, serv
   );
 });
 
-test("it opens without a network, says so, and goes on when the server is back", { tag: "@quick" }, async ({
+test("app opens offline with an error and recovers when the server returns", { tag: "@quick" }, async ({
   page,
   server,
 }) => {
@@ -43,7 +43,7 @@ test("it opens without a network, says so, and goes on when the server is back",
   await untilKept(page);
   server.die();
   await page.goto(`${server.url}/business`);
-  // It tries a few times before it gives up.
+  // The app retries a few times before showing the error.
   const trouble = page.getByRole("heading", { name: "Can't connect to the server" });
   await expect(trouble).toBeVisible({ timeout: 20_000 });
   await expectAccessible(page);
@@ -53,14 +53,10 @@ test("it opens without a network, says so, and goes on when the server is back",
   });
 });
 
-test.describe("over plain HTTP, where the browser keeps nothing", () => {
+test.describe("without a service worker (plain HTTP)", () => {
   test.use({ serviceWorkers: "block" });
 
-  test("what cannot be loaded says so, and is there when the server is back", async ({
-    page,
-    server,
-    desk,
-  }) => {
+  test("page that fails to load shows an error and recovers", async ({ page, server, desk }) => {
     desk.begins("Maria", "Hello?");
     await page.goto(server.url);
     const row = page.getByRole("link", { name: "Maria" });
@@ -73,7 +69,7 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
     await expect(page.getByRole("log")).toContainText("Hello?");
   });
 
-  test("what went wrong is told while the server is gone", async ({ page, server, desk }) => {
+  test("error toasts appear while the server is down", async ({ page, server, desk }) => {
     const { id } = desk.begins("Maria", "Hello?");
     const loaded = page.waitForResponse(/toast-list.*js/);
     await page.goto(`${server.url}/inbox/${id}`);
@@ -84,7 +80,7 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
     await expect(told).toContainText("Couldn't claim the chat");
   });
 
-  test("a part that is missing takes nothing else with it", async ({ page, server, desk }) => {
+  test("missing chunk doesn't break the rest of the page", async ({ page, server, desk }) => {
     const { id } = desk.begins("Maria", "Hello?");
     await page.route(/toast-list|menu-of-entries/, (route) => route.abort());
     await page.goto(`${server.url}/inbox/${id}`);
@@ -94,7 +90,7 @@ test.describe("over plain HTTP, where the browser keeps nothing", () => {
   });
 });
 
-test("nothing that the server knows is kept, only the panel's own files", async ({ page, server }) => {
+test("service worker caches only static assets", async ({ page, server }) => {
   await page.goto(`${server.url}/team`);
   await untilKept(page);
   await page.reload();
@@ -113,7 +109,7 @@ test("nothing that the server knows is kept, only the panel's own files", async 
   expect(server.requests.filter((request) => request.includes("/r/some-token"))).toHaveLength(1);
 });
 
-test("a new release is offered, and taken when the person says so", async ({ page, server }) => {
+test("new release is offered and applied on Reload", async ({ page, server }) => {
   await page.goto(`${server.url}/team`);
   await untilKept(page);
   await page.reload();
@@ -128,12 +124,12 @@ test("a new release is offered, and taken when the person says so", async ({ pag
   const worker = (await text("sw.js")).replaceAll(await hash(await text("index.html")), await hash(html));
   server.files.set("/sw.js", worker);
 
-  // While an old server still answers with its page, nothing is taken.
+  // The update must not install while an old server still serves the old index.html.
   const isTaken = () =>
     page.evaluate(async () => {
       const registration = await navigator.serviceWorker.ready;
       await registration.update();
-      // The browser's own look for an update may have been first, and be at any point.
+      // The browser's own update check may have started first and be at any stage.
       const coming = registration.installing;
       if (coming?.state === "installing")
         await new Promise((resolve) => coming.addEventListener("statechange", resolve, { once: true }));

@@ -1,10 +1,10 @@
-/** Automatic answers: in a chat, and as the owner words them. */
+/** Auto-replies in the chat log and in settings. */
 import { autoAnswersOf } from "../fake/admin/auto-answers.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("one stands in the chat as what it is", async ({ page, server, desk }) => {
+test("auto-reply is labeled in the chat", async ({ page, server, desk }) => {
   const { id } = desk.begins("Ada", "My tap drips.");
   desk.machineSays(id, "We are closed now.");
   await page.goto(`${server.url}/inbox/${id}`);
@@ -12,7 +12,7 @@ test("one stands in the chat as what it is", async ({ page, server, desk }) => {
   await expect(page.getByRole("log")).not.toContainText("By text");
 });
 
-test("are switched off, reworded, and made standard again", { tag: "@quick" }, async ({
+test("auto-replies can be disabled, edited, and reset to the default", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -45,7 +45,7 @@ test("are switched off, reworded, and made standard again", { tag: "@quick" }, a
   expect(autoAnswersOf(desk).urgent.texts).toEqual({});
 });
 
-test("what is never said or left out is pointed out", async ({ page, server, desk }) => {
+test("page warns about missing business hours and emergency number", async ({ page, server, desk }) => {
   officeOf(desk).settings.opening_hours = null;
   await page.goto(`${server.url}/replies/auto`);
   const card = page.getByRole("region", { name: "Auto-replies" });
@@ -55,7 +55,12 @@ test("what is never said or left out is pointed out", async ({ page, server, des
   await expect(page.getByLabel("Emergency phone number")).toBeVisible();
 });
 
-test("a colleague's words are shown before they are replaced", async ({ page, context, server, desk }) => {
+test("teammate's concurrent edit is shown before it's overwritten", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
   const other = await context.newPage();
   for (const one of [page, other]) {
     await one.goto(`${server.url}/replies/auto`);

@@ -1,10 +1,10 @@
-/** Chats and numbers that are to ring nobody. */
+/** Blocking chats and phone numbers. */
 
 import { officeOf } from "../fake/admin/office.ts";
 import { chatOf, expect, test } from "./fixtures.ts";
 import { more } from "./live-chat.ts";
 
-test("an agent blocks a chat, reads what comes later, and unblocks it", async ({ page, server, desk }) => {
+test("agent blocks a chat, still sees new messages, and unblocks it", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   const { id } = desk.begins("Pest", "Buy this");
   await page.goto(`${server.url}/inbox/${id}?view=closed`);
@@ -20,7 +20,7 @@ test("an agent blocks a chat, reads what comes later, and unblocks it", async ({
   expect(desk.find(id)).toMatchObject({ blocked: false, status: "waiting" });
 });
 
-test("an agent blocks a number as it is typed, and unblocks it", async ({ page, server, desk }) => {
+test("agent blocks a loosely formatted number and unblocks it", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   officeOf(desk).settings.country = "US";
   await page.goto(`${server.url}/replies/blocked`);

@@ -16,7 +16,11 @@ async function addHoliday(page: Page, first: string, last = ""): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("hours are changed: a break, a night, a holiday", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("split hours, overnight hours, and holidays can be edited", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
   await page.goto(`${server.url}/business`);
   await expect(page.getByLabel("Monday from")).toHaveCount(2);
   await expect(page.getByText("Ends the next day")).toBeVisible();
@@ -60,7 +64,7 @@ test("hours are changed: a break, a night, a holiday", { tag: "@quick" }, async 
   });
 });
 
-test("the head says whether the saved hours are open, by the fields’ clock", async ({
+test("header shows open status from the saved hours, in the inputs' time format", async ({
   page,
   server,
   desk,
@@ -80,7 +84,11 @@ test("the head says whether the saved hours are open, by the fields’ clock", a
   await expect(page.getByText("December 25, 2030")).toBeVisible();
 });
 
-test("mistakes stand where they are and in the bar, and nothing is sent", async ({ page, server, desk }) => {
+test("validation errors appear inline and in the save bar, and block saving", async ({
+  page,
+  server,
+  desk,
+}) => {
   await page.goto(`${server.url}/business`);
   await page.getByLabel("Tuesday from").fill("18:00");
   await expect(barOf(page)).toContainText("Tuesday: Opening and closing times are the same.");
@@ -101,7 +109,7 @@ test("mistakes stand where they are and in the bar, and nothing is sent", async 
 
 test.describe("in Denver", () => {
   test.use({ timezoneId: "America/Denver" });
-  test("texts show the company's time though nobody has set it", async ({ page, server, desk }) => {
+  test("unset time zone defaults to the browser's", async ({ page, server, desk }) => {
     const office = officeOf(desk);
     const { time_zone: _, opening_hours: __, ...settings } = office.settings;
     office.settings = settings;
@@ -112,8 +120,8 @@ test.describe("in Denver", () => {
   });
 });
 
-test("a holiday lasts until midnight where the business is", async ({ page, server }) => {
-  // Half past eight in the evening of Christmas Day in New York.
+test("holiday lasts until midnight in the business's time zone", async ({ page, server }) => {
+  // 8:30 PM on Christmas Day in New York.
   await page.clock.install({ time: "2030-12-26T01:30:00Z" });
   await page.goto(`${server.url}/business`);
   await expect(page.getByRole("button", { name: "Remove December 25, 2030" })).toBeVisible();

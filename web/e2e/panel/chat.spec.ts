@@ -12,7 +12,7 @@ const answer = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 const note = (page: Page) => page.getByRole("textbox", { name: "Internal note" });
 const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
 
-test("an answer goes out, is stored and seen; the visitor's words come in and are announced once", {
+test("reply is sent and marked seen, and incoming messages are announced once", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
@@ -28,7 +28,7 @@ test("an answer goes out, is stored and seen; the visitor's words come in and ar
 
   desk.visitorSees(id);
   await expect(page.getByRole("log")).toContainText("Seen");
-  // What is typed is told for a few seconds only: she goes on until it is seen.
+  // The typing indicator expires after a few seconds, so resend until it's visible.
   const typing = page.getByText("Maria is typing…");
   await expect
     .poll(() => {
@@ -42,7 +42,7 @@ test("an answer goes out, is stored and seen; the visitor's words come in and ar
   await expect(page.locator("[aria-live=polite] p", { hasText: "The tap drips." })).toHaveCount(1);
 });
 
-test("nothing is lost, doubled or mixed up when the server is killed", { tag: "@quick" }, async ({
+test("server crash doesn't lose, duplicate, or reorder replies", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -67,11 +67,11 @@ test("nothing is lost, doubled or mixed up when the server is killed", { tag: "@
   await expect(bubbles(page)).toHaveText(["Hello?", "Are you there?", "one", "two", "three"]);
 });
 
-test("Retry sends at once, and what the server refuses can be changed", async ({ page, server, desk }) => {
+test("rejected reply can be edited and resent", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
-  // Answering also takes the chat, and either request may come first.
+  // Replying also claims the chat, and either request may come first.
   const reply = `POST /api/v1/conversations/${id}/messages`;
   server.answers.set(reply, problem(422, "invalid_body", "must not be rude", "/body"));
   await answer(page).fill("Go away");
@@ -86,7 +86,7 @@ test("Retry sends at once, and what the server refuses can be changed", async ({
   expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
 });
 
-test("a connection that comes back brings what was missed, lost frames are found, repeated ones ignored", async ({
+test("chat recovers from dropped frames, duplicate frames, and disconnects", async ({
   page,
   server,
   desk,
@@ -105,7 +105,7 @@ test("a connection that comes back brings what was missed, lost frames are found
   await expect(bubbles(page)).toHaveText(["1", "2", "3", "4", "5", "6"]);
 });
 
-test("a restored database is shown as it is", async ({ page, server, desk }) => {
+test("chat resyncs after a database restore", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "1");
   desk.visitorSays(id, "lost 2");
   await page.goto(`${server.url}/inbox/${id}`);
@@ -117,7 +117,7 @@ test("a restored database is shown as it is", async ({ page, server, desk }) => 
   await expect(bubbles(page)).toHaveText(["1", "new 2"]);
 });
 
-test("every chat keeps its own draft, also across a reload", async ({ page, server, desk }) => {
+test("each chat keeps its own draft across a reload", async ({ page, server, desk }) => {
   const maria = desk.begins("Maria", "Hello?", { minutesAgo: 2 }).id;
   const tom = desk.begins("Tom", "Hi", { minutesAgo: 1 }).id;
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -138,7 +138,7 @@ test("every chat keeps its own draft, also across a reload", async ({ page, serv
   expect(desk.messagesOf(tom)).toHaveLength(1);
 });
 
-test("two tabs keep each other's answers and drafts", async ({ page, server, desk, context }) => {
+test("two tabs preserve each other's queued replies and drafts", async ({ page, server, desk, context }) => {
   const maria = desk.begins("Maria", "Hello?").id;
   const tom = desk.begins("Tom", "Hi").id;
   const other = await context.newPage();
@@ -161,11 +161,7 @@ test("two tabs keep each other's answers and drafts", async ({ page, server, des
   expect([maria, tom].map((id) => desk.messagesOf(id).length)).toEqual([2, 2]);
 });
 
-test("the field grows with the text, also where the browser does not see to it", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("composer grows with its text, even without field-sizing support", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await answer(page).fill("1\n2\n3\n4\n5");
@@ -181,7 +177,7 @@ test("the field grows with the text, also where the browser does not see to it",
   expect(await height()).toBeLessThan(before ?? 0);
 });
 
-test("a note is for colleagues alone", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
@@ -195,7 +191,7 @@ test("a note is for colleagues alone", { tag: "@quick" }, async ({ page, server,
   expect(desk.messagesOf(id)).toHaveLength(1);
 });
 
-test("a note that is being saved leaves alone what is written meanwhile", async ({ page, server, desk }) => {
+test("text typed while a note is saving is preserved", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   let save = () => {};
@@ -220,7 +216,7 @@ test("a note that is being saved leaves alone what is written meanwhile", async 
   await expect(note(page)).toHaveValue("Pays late, calls often");
 });
 
-test("a note is saved once when the answer to it was lost, and can be changed then", async ({
+test("note is saved once when the response is lost, and can then be edited", async ({
   page,
   server,
   desk,
@@ -229,7 +225,7 @@ test("a note is saved once when the answer to it was lost, and can be changed th
   const notes = () =>
     (desk.happenings.get(id) ?? []).flatMap((one) => (one.type === "note" ? [one.note.body] : []));
   let lost = 0;
-  // Not `times`: that ends all interception just when the page asks for the toasts' program.
+  // Avoid `times`: it stops all interception just as the page requests the toast chunk.
   await page.route("**/notes", async (route) => {
     lost += 1;
     if (lost > 2) return route.continue();
@@ -237,7 +233,7 @@ test("a note is saved once when the answer to it was lost, and can be changed th
     await route.abort();
   });
   await page.goto(`${server.url}/inbox/${id}`);
-  // It comes late, and pushes the note's button aside.
+  // This button loads late and shifts the note button.
   await expect(page.getByRole("button", { name: "Photo or PDF" })).toBeVisible();
   const writeNote = noteButton(page);
   const save = page.getByRole("button", { name: "Save note" });
@@ -256,7 +252,7 @@ test("a note is saved once when the answer to it was lost, and can be changed th
   expect(notes()).toEqual(["Pays late", "Pays late, but pays"]);
 });
 
-test("10,000 messages: the end shows at once, the beginning is read while scrolling", async ({
+test("chat with 10,000 messages opens at the end and loads history on scroll", async ({
   page,
   server,
   desk,
@@ -274,7 +270,7 @@ test("10,000 messages: the end shows at once, the beginning is read while scroll
   await expect(page.getByText("Loading older messages…")).toBeHidden();
   expect(await bubbles(page).count()).toBeLessThan(60);
   await expect(page.getByRole("button", { name: "Latest" })).toBeVisible();
-  // What is being read stays where it is while news arrive.
+  // New messages must not move the scroll position.
   const first = await log.locator("[class*=bubble]").nth(10).textContent();
   desk.visitorSays(id, "message 10001");
   await expect(page.locator("[aria-live=polite]", { hasText: "message 10001" })).toBeAttached();
@@ -283,7 +279,7 @@ test("10,000 messages: the end shows at once, the beginning is read while scroll
   await expect(log.getByText("message 10001", { exact: true })).toBeInViewport();
 });
 
-test("whatever anybody writes is only ever text", { tag: "@quick" }, async ({ page, server, desk }) => {
+test("user content renders as plain text", { tag: "@quick" }, async ({ page, server, desk }) => {
   desk.quickReplies.replies = PAYLOADS.map((text) => ({ id: randomUUID(), title: text, body: text }));
   for (const [index, text] of PAYLOADS.entries()) {
     const minutesAgo = 60 - index;
@@ -311,7 +307,7 @@ test("whatever anybody writes is only ever text", { tag: "@quick" }, async ({ pa
   await expectUnharmed(page);
 });
 
-test("a session that ended leads to the login, and the draft is kept", async ({ page, server, desk }) => {
+test("expired session redirects to login and keeps the draft", async ({ page, server, desk }) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await answer(page).fill("Half an ans");
@@ -324,11 +320,7 @@ test("a session that ended leads to the login, and the draft is kept", async ({ 
   await expect(answer(page)).toHaveValue("Half an ans");
 });
 
-test("the end stays in sight when the room for it changes, unless one reads further up", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("latest message stays visible on resize unless the user scrolled up", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   const latest = page.getByRole("button", { name: "Latest" });
   const end = page.getByText("Tomorrow works. Do I need to be there");
@@ -347,7 +339,7 @@ test("the end stays in sight when the room for it changes, unless one reads furt
   await expect(latest).toBeVisible();
 });
 
-test("who wants less motion gets none", async ({ page, server, desk }) => {
+test("reduced motion disables smooth scrolling and animations", async ({ page, server, desk }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1100, height: 800 });
   const { id } = desk.begins("Maria", "message 1");

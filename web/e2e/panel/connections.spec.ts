@@ -1,14 +1,10 @@
-/** The page Connections, and what it brings into a chat. */
+/** Integrations, ratings, and transcripts, in settings and in a chat. */
 import { connectionsOf } from "../fake/admin/connections.ts";
 import { ago } from "../fake/admin/desk.ts";
 import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
 import { customerOf, more } from "./live-chat.ts";
 
-test("an owner switches the question on, and sends a mail again that failed", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("owner enables ratings and resends a failed transcript email", async ({ page, server, desk }) => {
   const all = connectionsOf(desk);
   all.afterChat.has_mail = true;
   const conversation_id = desk.begins("Ada", "Hello").id;
@@ -35,7 +31,7 @@ test("an owner switches the question on, and sends a mail again that failed", as
   await expect(json).toHaveAttribute("href", /\/api\/v1\/export\/chats\?.*format=json/);
 });
 
-test("a webhook is added, tested, switched off and removed", { tag: "@quick" }, async ({
+test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -65,7 +61,7 @@ test("a webhook is added, tested, switched off and removed", { tag: "@quick" }, 
   await expect(hook).toContainText("Test → sending");
   all.settle({ last_status: 200 });
   await expect(hook).toContainText("Test → 200 in 0.3 sec");
-  // Nothing is on its way, and the open log still looks for new calls.
+  // The open log keeps polling even when nothing is pending.
   await page.waitForRequest(/outgoing\?hook=/);
 
   await hook.getByRole("button", { name: "More actions for hooks.slack.com" }).click();
@@ -79,7 +75,7 @@ test("a webhook is added, tested, switched off and removed", { tag: "@quick" }, 
   await expect(hook).toBeHidden();
 });
 
-test("a programmer gets a token once, and a secret for the website", async ({ page, server, desk }) => {
+test("API token is shown once, and an identity secret can be created", async ({ page, server, desk }) => {
   desk.present = false;
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Create token" }).click();
@@ -99,7 +95,7 @@ test("a programmer gets a token once, and a secret for the website", async ({ pa
   await expect(page.locator("#known-customers")).toContainText(String(connectionsOf(desk).identity.secret));
 });
 
-test("an agent mails a chat, closes it without the question, and sees a rating", async ({
+test("agent emails a transcript, sees a rating, and closes without asking for one", async ({
   page,
   server,
   desk,

@@ -1,4 +1,4 @@
-/** What stands beside a chat, and "Remind me". */
+/** The customer sidebar and "Remind me". */
 import { ago } from "../fake/admin/desk.ts";
 import { listen, told } from "./alerts.ts";
 import { chatOf, expect, test } from "./fixtures.ts";
@@ -7,7 +7,7 @@ import { fill } from "./scene.ts";
 
 const LIST = "nav[aria-label$=chats] :is(h2, a bdi)";
 
-test("an agent sees the customer's earlier chats, and taps what is in a message", async ({
+test("agent sees previous chats, and phone numbers and addresses are linked", async ({
   page,
   server,
   desk,
@@ -34,7 +34,7 @@ test("an agent sees the customer's earlier chats, and taps what is in a message"
   await expect(chatOf(page).locator("h1")).toHaveText("A. Whitcombe");
 });
 
-test("a reminder waits under Later, rings when it is due, and follows another device", async ({
+test("reminder is listed under Later, notifies when due, and syncs across devices", async ({
   page,
   context,
   server,
@@ -62,7 +62,7 @@ test("a reminder waits under Later, rings when it is due, and follows another de
   await expect(page.locator(LIST)).toHaveText(["Replied", /Wei|Tom/, /Wei|Tom/]);
 });
 
-test("a reminder does not put off a customer who waits", async ({ page, server, desk }) => {
+test("reminder doesn't move a waiting chat to Later", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   await more(page, "Remind me tomorrow");

@@ -1,4 +1,4 @@
-/** Taking turns, being away, offers and groups. */
+/** Rotations, time off, chat offers, and groups. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -22,7 +22,7 @@ const groupOf = (name: string, members: string[]) => ({
   words: [],
 });
 
-/** Ben has the week from 21 December; Dana, who is logged in, and Ana follow. */
+/** Ben is on call the week of December 21, followed by Dana (the current user) and Ana. */
 async function takeTurns(page: Page, desk: Desk) {
   const notices = noticesOf(desk);
   const ben = notices.recipient("Ben", "+14155552671");
@@ -35,7 +35,7 @@ async function takeTurns(page: Page, desk: Desk) {
   return { ben, dana, ana, line: page.getByRole("list", { name: "On call" }) };
 }
 
-test("one takes over until the turn ends, and the line follows turns and colleagues", {
+test("cover can't outlast the shift, and the banner tracks schedule changes", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   const { ben, dana, ana, line } = await takeTurns(page, desk);
@@ -64,7 +64,11 @@ test("one takes over until the turn ends, and the line follows turns and colleag
   );
 });
 
-test("a week away is swapped, shown in the weeks, and taken back", async ({ page, server, desk }) => {
+test("week off can be swapped, appears in the schedule, and can be canceled", async ({
+  page,
+  server,
+  desk,
+}) => {
   const { line } = await takeTurns(page, desk);
   await page.goto(`${server.url}/inbox`);
   await line.getByRole("button", { name: "Ben is on call" }).click();
@@ -94,7 +98,11 @@ test("a week away is swapped, shown in the weeks, and taken back", async ({ page
   ).toBeVisible();
 });
 
-test("one day away is no swap, and a stand-in who is away too is marked", async ({ page, server, desk }) => {
+test("one day off offers no swap, and an unavailable substitute is flagged", async ({
+  page,
+  server,
+  desk,
+}) => {
   const { ben, line } = await takeTurns(page, desk);
   dutyOf(desk).absences.push({
     id: randomUUID(),
@@ -115,7 +123,7 @@ test("one day away is no swap, and a stand-in who is away too is marked", async 
   await expect(away.getByRole("button", { name: "Done" })).toBeVisible();
 });
 
-test("taking over ends where one's own absence begins", async ({ page, server, desk }) => {
+test("covering a shift ends when the user's own time off begins", async ({ page, server, desk }) => {
   const { dana, line } = await takeTurns(page, desk);
   dutyOf(desk).absences.push({
     id: randomUUID(),
@@ -133,7 +141,7 @@ test("taking over ends where one's own absence begins", async ({ page, server, d
   await expect(page.getByText("Dec 28, 12:00 AM – 8:00 AM Ana")).toBeVisible();
 });
 
-test("who is away or cannot be texted is marked, as soon as the server hints at it", async ({
+test("people who are away or can't be texted are flagged after a server hint", async ({
   page,
   server,
   desk,
@@ -157,7 +165,7 @@ test("who is away or cannot be texted is marked, as soon as the server hints at 
   await giveTo(page, "Ana Away until tomorrow");
 });
 
-test("without turns Live Chat shows nothing of them, and a colleague's illness can be entered", async ({
+test("on-call status is hidden without a rotation, but time off can still be added", async ({
   page,
   server,
   desk,
@@ -174,7 +182,7 @@ test("without turns Live Chat shows nothing of them, and a colleague's illness c
   await expect(page.getByText("on call")).toHaveCount(0);
 });
 
-test("an offer rings, stands below emergencies, goes on, and is taken by the first letter", async ({
+test("offer notifies, sorts below urgent chats, moves on, and is claimed by typing", async ({
   page,
   context,
   server,
@@ -211,7 +219,7 @@ test("an offer rings, stands below emergencies, goes on, and is taken by the fir
   expect(claims).toHaveLength(1);
 });
 
-test("a chat names its group, and is passed on to another", async ({ page, server, desk }) => {
+test("chat shows its group and can be transferred to another", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   const plumbers = groupOf("Plumbers", []);
   routingOf(desk).routing.groups = [plumbers, groupOf("Electricians", [])];

@@ -1,4 +1,4 @@
-/** What has to hold on every page around the chats. Live Chat has tests of its own. */
+/** Checks that apply to every page except Live Chat, which has its own tests. */
 import type { Page } from "@playwright/test";
 import { alertsOf } from "../fake/admin/alerts.ts";
 import { connectionsOf } from "../fake/admin/connections.ts";
@@ -12,22 +12,22 @@ import { expectAccessibleEverywhere, expectUnharmed } from "./office.ts";
 
 interface Row {
   path: string;
-  /** What follows `#`. */
+  /** The URL fragment, without `#`. */
   secret?: (office: Office) => string | undefined;
-  /** Puts payloads wherever people write. */
+  /** Puts XSS payloads in every user-editable field. */
   fill: (office: Office, desk: Desk) => unknown;
-  /** The texts that stand on the page then, by a selector of their elements. */
+  /** Text expected after seeding, by selector. */
   shows?: Record<string, readonly string[]>;
-  /** What fields hold then, by their labels. */
+  /** Field values expected after seeding, by label. */
   holds?: Record<string, string>;
-  /** Each leads on from the one before to a state that axe looks at, and in which `until` is read. */
+  /** Run in order. After each step, the test waits for the `until` text and runs axe. */
   steps?: { take: (page: Page) => Promise<unknown>; until: string }[];
   agent?: {
     reads: string[];
     noButton?: RegExp;
     locked?: (string | RegExp)[];
   };
-  /** A field that is saved by the bar, and what is said once it is. */
+  /** A field that the save bar saves, and the confirmation to expect. */
   edit?: { label: string; says: RegExp; stored: (office: Office) => string | null | undefined };
 }
 
@@ -295,11 +295,7 @@ const PAGES: Row[] = [
 ];
 
 for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit } of PAGES) {
-  test(`${path}: what people wrote is only ever text, and there is no axe violation`, async ({
-    page,
-    server,
-    desk,
-  }) => {
+  test(`${path}: renders user content as plain text and passes axe`, async ({ page, server, desk }) => {
     test.slow();
     fill(officeOf(desk), desk);
     await page.goto(`${server.url}${path}${secret ? `#${secret(officeOf(desk))}` : ""}`);
@@ -319,7 +315,7 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
   });
 
   if (agent)
-    test(`${path}: an agent reads and changes nothing`, async ({ page, server, desk }) => {
+    test(`${path}: is read-only for agents`, async ({ page, server, desk }) => {
       test.slow();
       noticesOf(desk).fill();
       desk.me = { ...desk.me, role: "agent" };
@@ -340,7 +336,7 @@ for (const { path, secret, fill, shows = {}, holds = {}, steps = [], agent, edit
 
   if (edit)
     for (const how of ["further", "back to what it was"])
-      test(`${path}: what is edited ${how} while it is saved stays`, async ({ page, server, desk }) => {
+      test(`${path}: keeps a field edited ${how} during a save`, async ({ page, server, desk }) => {
         const stored = () => edit.stored(officeOf(desk)) ?? "";
         const meanwhile = how === "further" ? "Harbor & Sons" : stored();
         await page.goto(`${server.url}${path}`);

@@ -1,4 +1,4 @@
-/** Photos and PDFs on their way to a customer. */
+/** Sending photos and PDFs to a customer. */
 import type { Page } from "@playwright/test";
 import { problem } from "../fake/admin/route.ts";
 import { answer, choose, chosen, expectLoaded, filesIn, hand, PDF, photo, send } from "./files.ts";
@@ -12,7 +12,7 @@ const keptBytes = (page: Page) =>
       if (name.startsWith("deskbell:files:"))
         count += await new Promise<number>((resolve) => {
           const opening = indexedDB.open(name);
-          // It was deleted since it was listed.
+          // The database was deleted after it was listed.
           opening.onupgradeneeded = () => opening.transaction?.abort();
           opening.onerror = (event) => {
             event.preventDefault();
@@ -27,7 +27,7 @@ const keptBytes = (page: Page) =>
     return count;
   });
 
-test("files are chosen, dropped and pasted, and go without words", { tag: "@quick" }, async ({
+test("files can be picked, dropped, or pasted, and sent without text", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -56,7 +56,7 @@ test("files are chosen, dropped and pasted, and go without words", { tag: "@quic
   await expect(chosen(page)).toHaveCount(10);
 });
 
-test("chosen files stay with their chat, over a reload too", async ({ page, server, desk }) => {
+test("draft attachments stay with their chat across a reload", async ({ page, server, desk }) => {
   const [maria, tom] = [desk.begins("Maria", "Hello?").id, desk.begins("Tom", "Hi").id];
   await page.goto(`${server.url}/inbox/${maria}`);
   await choose(page, PDF);
@@ -72,12 +72,7 @@ test("chosen files stay with their chat, over a reload too", async ({ page, serv
   await expect.poll(() => filesIn(desk, maria)).toEqual(["document here"]);
 });
 
-test("an answer keeps its photo without a network and over a reload", async ({
-  page,
-  context,
-  server,
-  desk,
-}) => {
+test("reply keeps its photo while offline and across a reload", async ({ page, context, server, desk }) => {
   const sink = await photo(page);
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
@@ -94,13 +89,13 @@ test("an answer keeps its photo without a network and over a reload", async ({
   await expectLoaded(page.getByRole("img", { name: "Your photo" }));
   await expect(chosen(page)).toHaveCount(0);
   server.answers.delete(path);
-  // It goes on without its chat on the screen.
+  // The upload continues even when its chat isn't open.
   await page.goto(`${server.url}/team`);
   await expect.poll(() => filesIn(desk, id)).toEqual(["photo here"]);
   expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Like this one?"]);
 });
 
-test("each file fails, is tried again and is given up by itself", async ({ page, server, desk }) => {
+test("failed files can be retried or removed individually", async ({ page, server, desk }) => {
   const sink = await photo(page);
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
@@ -127,7 +122,11 @@ test("each file fails, is tried again and is given up by itself", async ({ page,
   await expect.poll(() => keptBytes(page)).toBe(0);
 });
 
-test("files beside a note go to the customer only when that is asked for", async ({ page, server, desk }) => {
+test("files added while writing a note are sent only after “Attach to reply”", async ({
+  page,
+  server,
+  desk,
+}) => {
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await choose(page, PDF);
@@ -149,7 +148,7 @@ test("files beside a note go to the customer only when that is asked for", async
   await expect.poll(() => filesIn(desk, id)).toEqual(["document here", "document here"]);
 });
 
-test("on a phone the camera is behind +, and logging out leaves no file", async ({ page, server, desk }) => {
+test("files attach from the + menu on mobile and are cleared on logout", async ({ page, server, desk }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
   await page.getByRole("button", { name: "Photo, voice, quick replies, note" }).click();

@@ -5,7 +5,7 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 import { more } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("a photo is on its way, comes and is removed, and nothing moves", async ({ page, server, desk }) => {
+test("photo uploads, loads, and is removed without layout shift", async ({ page, server, desk }) => {
   const { buffer } = await photo(page);
   const { id } = desk.begins("Maria", "Hello?", { minutesAgo: 70 });
   desk.files.visitorSends(id, "", [{ kind: "document" }], 61);
@@ -33,7 +33,7 @@ test("a photo is on its way, comes and is removed, and nothing moves", async ({ 
   expect((await frame.boundingBox())?.height).toBe(height);
 });
 
-test("photos open over the panel, PDFs are saved and recordings play, hours later too", async ({
+test("photos open, PDFs download, and recordings play after their URLs expire", async ({
   page,
   server,
   desk,
@@ -83,7 +83,7 @@ test("photos open over the panel, PDFs are saved and recordings play, hours late
   await expect(page.getByRole("button", { name: "Play voice message" })).toBeVisible();
 });
 
-test("a recording that cannot be played says so; agents remove nothing", async ({ page, server, desk }) => {
+test("unplayable recording shows an error, and agents can't remove files", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   const { id } = desk.begins("Maria", "Hello?");
   desk.files.visitorSends(id, "", [{ kind: "voice", duration_ms: 3_000, bytes: Buffer.from("no sound") }]);
@@ -95,7 +95,7 @@ test("a recording that cannot be played says so; agents remove nothing", async (
   await expect(page.getByRole("button", { name: "Options for this" })).toHaveCount(0);
 });
 
-test("deleting a chat says when its files are gone, without backups too", async ({ page, server, desk }) => {
+test("delete dialog says when files are erased if backups are off", async ({ page, server, desk }) => {
   desk.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
   await page.goto(`${server.url}/inbox/${desk.begins("Maria", "Hello?").id}`);
   await more(page, "Delete chat…");
@@ -104,7 +104,7 @@ test("deleting a chat says when its files are gone, without backups too", async 
   );
 });
 
-test("without a place for files there are no buttons, and the switch says why", async ({
+test("missing file storage hides attachment buttons, and the setting explains why", async ({
   page,
   server,
   desk,

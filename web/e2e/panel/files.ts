@@ -1,4 +1,4 @@
-/** Files for the tests, made on the spot, and the ways to hand them to the panel. */
+/** Helpers that generate test files and attach them in the admin panel. */
 import type { Locator, Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
 import { expect } from "./fixtures.ts";
@@ -33,7 +33,7 @@ export async function photo(page: Page, width = 300, height = 400): Promise<Made
   };
 }
 
-/** Silence, as a WAV file of 8 bits and 8 kHz. */
+/** 8-bit, 8 kHz. */
 export function sound(seconds: number): Buffer {
   const wav = Buffer.alloc(44 + seconds * 8_000, 128);
   wav.write("RIFF....WAVEfmt ");
@@ -76,6 +76,6 @@ export function hand(target: Locator, by: "drop" | "paste", { name, buffer }: Ma
 
 export const expectLoaded = (image: Locator) => expect(image).not.toHaveJSProperty("naturalWidth", 0);
 
-/** "photo here", for each file of a chat on the server. */
+/** Returns "kind state", such as "photo here", for each of the chat's files on the server. */
 export const filesIn = (desk: Desk, id: string) =>
   desk.messagesOf(id).flatMap(({ files = [] }) => files.map(({ kind, state }) => `${kind} ${state}`));

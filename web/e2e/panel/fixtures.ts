@@ -1,4 +1,4 @@
-/** A fake admin-api and a person in front of the panel; a complaint of the browser fails the test. */
+/** Admin panel fixtures: a fake admin-api and a logged-in user. Console errors fail the test. */
 
 import { expect, type Locator, type Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
@@ -8,7 +8,7 @@ import { test as base } from "../fixed-date.ts";
 interface Fixtures {
   server: FakeAdmin;
   desk: Desk;
-  /** What the console said about the content policy and broken pages. */
+  /** Console errors, including CSP violations, and uncaught exceptions. */
   complaints: string[];
 }
 
@@ -41,7 +41,7 @@ export function chatOf(page: Page): Locator {
   return page.getByRole("region", { name: "Chat", exact: true });
 }
 
-/** Closes the open chat, whose customer waits. */
+/** Closes the open chat and confirms the warning that the customer is still waiting. */
 export async function closeAnyway(page: Page): Promise<void> {
   await chatOf(page).getByRole("button", { name: "Close", exact: true }).click();
   await page.getByRole("button", { name: "Close anyway" }).click();

@@ -1,9 +1,9 @@
-/** Ctrl+K. */
+/** The "Go to" command palette (Ctrl+K). */
 import { SETTINGS } from "../../admin/src/app/go-to/settings.ts";
 import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
 import { fill } from "./scene.ts";
 
-test("two letters and Enter open a chat, and none of them goes to the customer before", {
+test("palette opens a chat without leaking keystrokes into the current reply", {
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   const { maria } = fill(desk);
@@ -25,7 +25,7 @@ test("two letters and Enter open a chat, and none of them goes to the customer b
   expect(desk.messagesOf(maria)).toHaveLength(1);
 });
 
-test("it finds closed chats, words in messages, colleagues and settings from any page", async ({
+test("palette finds closed chats, messages, teammates, and settings from any page", async ({
   page,
   server,
   desk,
@@ -50,7 +50,7 @@ test("it finds closed chats, words in messages, colleagues and settings from any
   await expectAccessible(page);
 });
 
-test("every setting that it offers is on its page", async ({ page, server }) => {
+test("every setting in the palette exists on its page", async ({ page, server }) => {
   for (const { to, settings } of SETTINGS) {
     await page.goto(server.url + to);
     for (const [anchor, label] of settings)

@@ -1,11 +1,11 @@
-/** Giving a chat to a colleague, and being given one. */
+/** Assigning chats and receiving assignments. */
 import { randomUUID } from "node:crypto";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { listen, told } from "./alerts.ts";
 import { chatOf, expect, expectAccessible, test } from "./fixtures.ts";
 import { fill } from "./scene.ts";
 
-test("whoever is handed a chat hears and sees it, until they have opened it", async ({
+test("assignee is notified, and the chat stays highlighted until opened", async ({
   page,
   context,
   server,
@@ -35,7 +35,7 @@ test("whoever is handed a chat hears and sees it, until they have opened it", as
   expect(desk.find(tom).hand_over).toBeUndefined();
 });
 
-test("people with only a phone can be chosen, if it is texted", async ({ page, server, desk }) => {
+test("phone-only recipients can be assigned if they receive texts", async ({ page, server, desk }) => {
   const { jonas } = fill(desk);
   const notices = noticesOf(desk);
   notices.recipient("Sam", "+14155552671");

@@ -7,7 +7,7 @@ import { fill } from "./scene.ts";
 
 const rows = "nav[aria-label$=chats] a";
 
-test("emergencies stand first, then who waits longest, with counters that run", { tag: "@quick" }, async ({
+test("chats sort by urgency, then wait time, with live timers", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -34,7 +34,7 @@ test("emergencies stand first, then who waits longest, with counters that run", 
   await expect(page).toHaveTitle("(4) Live Chat · Deskbell");
 });
 
-test("a search and a view leave the open chat open", async ({ page, server, desk }) => {
+test("searching or switching views keeps the chat open", async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(server.url);
   const open = page.getByRole("heading", { name: "Tom Baker", level: 1 });
@@ -47,7 +47,7 @@ test("a search and a view leave the open chat open", async ({ page, server, desk
   await expect(open).toBeVisible();
 });
 
-test("views and search narrow the list, and stand in the address", async ({ page, server, desk }) => {
+test("views and search filter the list and persist in the URL", async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
@@ -64,11 +64,7 @@ test("views and search narrow the list, and stand in the address", async ({ page
   await expect(names).toHaveCount(6);
 });
 
-test("the list shows nobody's chats, a colleague's, or the urgent ones, as they change", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("unassigned, teammate, and urgent filters update live", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
@@ -89,7 +85,7 @@ test("the list shows nobody's chats, a colleague's, or the urgent ones, as they 
   await expect(names).toHaveText(["Maria Keller"]);
 });
 
-test("rows wait while the mouse aims at one, and no longer", async ({ page, server, desk }) => {
+test("reordering pauses briefly while the pointer is over a row", async ({ page, server, desk }) => {
   fill(desk);
   await page.clock.install();
   await page.goto(server.url);
@@ -105,7 +101,7 @@ test("rows wait while the mouse aims at one, and no longer", async ({ page, serv
   await expect(names.nth(1)).toHaveText("Ben");
 });
 
-test("news move chats to where they belong", async ({ page, server, desk }) => {
+test("new messages reorder the list", async ({ page, server, desk }) => {
   const { jonas } = fill(desk);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
@@ -124,11 +120,7 @@ test("news move chats to where they belong", async ({ page, server, desk }) => {
   await expect(names.nth(1)).toHaveText("Ben");
 });
 
-test("a chat that is answered while the lists are read stands in one of them", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat answered while the lists load appears exactly once", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   const answer = async (route: Route) => {
     await expect(page.locator(rows, { hasText: "Tom Baker" })).toBeVisible();
@@ -141,7 +133,7 @@ test("a chat that is answered while the lists are read stands in one of them", a
   await expect(page.locator(rows)).toHaveCount(6);
 });
 
-test("every page says that texts are switched off", async ({ page, server, desk }) => {
+test("banner warns that notifications are off", async ({ page, server, desk }) => {
   fill(desk);
   const office = officeOf(desk);
   office.settings = { ...office.settings, enabled: false };
@@ -156,14 +148,14 @@ test("every page says that texts are switched off", async ({ page, server, desk 
   ).toBeHidden();
 });
 
-test("every page says that alerts do not get through", async ({ page, server, desk }) => {
+test("banner warns that notifications are failing", async ({ page, server, desk }) => {
   officeOf(desk).words.push({ part: "mail", status: "alarm", title: "A mail has waited for 3 min." });
   await page.goto(server.url);
   await page.getByRole("link", { name: "See why" }).click();
   await expect(page.getByText("A mail has waited for 3 min.")).toBeVisible();
 });
 
-test("who was told, and how it ended, stands in the chat in plain words", async ({ page, server, desk }) => {
+test("chat shows who was notified and each delivery result", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const log = page.getByRole("log");
@@ -174,7 +166,7 @@ test("who was told, and how it ended, stands in the chat in plain words", async 
   await expect(log).toContainText("Register the sender's brand");
 });
 
-test("one says whether one is there, and sees who else is", async ({ page, server, desk }) => {
+test("user sets their availability and sees who else is viewing", async ({ page, server, desk }) => {
   const { tom } = fill(desk);
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(chatOf(page).locator("header")).toContainText("Luis Ortega is also viewing");
@@ -190,10 +182,10 @@ test("one says whether one is there, and sees who else is", async ({ page, serve
     .toBe(tom);
 });
 
-/** Faster, it would be a word. */
+/** Faster keystrokes count as typing, not shortcuts. */
 const KEY_BY_KEY = { delay: 400 };
 
-test("everything goes by keyboard", async ({ page, server, desk }) => {
+test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(server.url);
   await expect(page.locator(rows)).toHaveCount(6);
@@ -234,7 +226,7 @@ test("everything goes by keyboard", async ({ page, server, desk }) => {
   await expect(page.getByRole("heading", { name: "Live Chat", level: 1 })).toBeVisible();
 });
 
-test("without chats the line for the website stands there, and a search in vain can be cleared", async ({
+test("empty inbox shows the install snippet, and a search with no results can be cleared", async ({
   page,
   server,
   desk,
@@ -253,7 +245,7 @@ test("without chats the line for the website stands there, and a search in vain 
   await expect(page.getByRole("link", { name: "Maria" })).toBeVisible();
 });
 
-test("10,000 chats scroll without weighing on the page", async ({ page, server, desk }) => {
+test("list of 10,000 chats is virtualized", async ({ page, server, desk }) => {
   for (let i = 0; i < 10_000; i += 1) desk.begins(`Visitor ${i}`, "Hello", { minutesAgo: 20_000 - i });
   await page.goto(server.url);
   const list = page.locator("nav[aria-label$=chats]");
@@ -265,7 +257,7 @@ test("10,000 chats scroll without weighing on the page", async ({ page, server, 
   expect(await page.locator(rows).count()).toBeLessThan(60);
 });
 
-test("on a phone one pane is shown, within thumb's reach, with nothing cut off", { tag: "@quick" }, async ({
+test("mobile layout shows one pane, with reachable controls and no overflow", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -297,7 +289,7 @@ test("on a phone one pane is shown, within thumb's reach, with nothing cut off",
   expect(desk.find(maria).seen_by_agent).toBe(1);
 });
 
-test("on a tablet there is room for the name and for what can be done", async ({ page, server, desk }) => {
+test("tablet layout fits the customer's name and the actions", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const name = chatOf(page).locator("h1 bdi");

@@ -8,11 +8,7 @@ test.beforeEach(({ desk }) => {
   desk.loggedIn = false;
 });
 
-test("an invited person joins with a name and a password", { tag: "@quick" }, async ({
-  page,
-  server,
-  desk,
-}) => {
+test("invitee joins with a name and a password", { tag: "@quick" }, async ({ page, server, desk }) => {
   const { token } = officeOf(desk).invite(SAM);
   await page.goto(`${server.url}/invite#${token}`);
   await expect(page.getByRole("heading", { name: "Join Harbor Plumbing" })).toBeVisible();
@@ -34,7 +30,7 @@ test("an invited person joins with a name and a password", { tag: "@quick" }, as
   ).toEqual([]);
 });
 
-test("a revoked or truncated link explains what to do", async ({ page, server }) => {
+test("revoked or truncated link explains what to do", async ({ page, server }) => {
   for (const fragment of ["#gone", ""]) {
     await page.goto(`${server.url}/invite${fragment}`);
     await expect(page.getByRole("heading", { name: "This link isn't valid" })).toBeVisible();

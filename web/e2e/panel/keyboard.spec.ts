@@ -1,4 +1,4 @@
-/** A whole visit without a mouse; wherever the focus goes, it can be seen. */
+/** Keyboard-only use, with focus visible at every step. */
 
 import type { Locator, Page } from "@playwright/test";
 import { chatOf, expect, test } from "./fixtures.ts";
@@ -7,7 +7,7 @@ import { fill } from "./scene.ts";
 
 const TABS_MAX = 60;
 
-/** Something has the focus, lies on the screen, is not covered, and it or its frame is outlined. */
+/** Asserts that the focused element is on screen and uncovered, and that it or its wrapper has an outline. */
 async function expectFocusSeen(page: Page): Promise<void> {
   const hidden = () =>
     page.evaluate(() => {
@@ -38,7 +38,7 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
   throw new Error(`no way by ${key} to ${target}`);
 }
 
-test("a visit from logging in to logging out", async ({ page, server, desk }) => {
+test("session works by keyboard from login to logout", async ({ page, server, desk }) => {
   const { maria } = fill(desk);
   desk.loggedIn = false;
   await page.goto(server.url);
@@ -83,7 +83,7 @@ test("a visit from logging in to logging out", async ({ page, server, desk }) =>
   expect(desk.loggedIn).toBe(false);
 });
 
-test("single keys can be switched off; the others go on working", async ({ page, server, desk }) => {
+test("disabling single-key shortcuts leaves other keys working", async ({ page, server, desk }) => {
   fill(desk);
   await page.goto(`${server.url}/profile`);
   const keys = page.getByRole("switch", { name: "Single-key shortcuts" });

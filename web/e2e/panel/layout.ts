@@ -1,7 +1,7 @@
-/** What a browser can tell of how a page is laid out. Each check runs within the page, and knows nothing from around it. */
+/** Layout checks. Each runs inside the page, so it can't reference anything else in this module. */
 import { expect, type Page } from "@playwright/test";
 
-/** Nothing is wrong with the page as it stands; what moves into place has a moment to do so. */
+/** Polls briefly so that transitions can finish. */
 export async function expectLaidOut(page: Page, targetPx: number, where: string): Promise<void> {
   const flaws = async () => [
     ...(await page.evaluate(cutOff)),
@@ -11,20 +11,20 @@ export async function expectLaidOut(page: Page, targetPx: number, where: string)
   await expect.poll(flaws, { message: where, timeout: 3_000, intervals: [50, 100, 250] }).toEqual([]);
 }
 
-/** What is wider than its place. Only quick replies are made to scroll sideways. */
+/** Finds content wider than its container. Only quick replies may scroll horizontally. */
 function cutOff(): string[] {
   return [...document.querySelectorAll("html, #root *:not(input, textarea, svg, svg *)")]
     .filter((one) => {
       const { overflowX, textOverflow } = getComputedStyle(one);
       const isMeant = textOverflow === "ellipsis" || one.matches("[aria-label='Quick replies']");
-      // What only a screen reader meets is 1 px wide.
+      // Screen-reader-only elements are 1 px wide.
       const isCut = one.clientWidth > 1 && one.scrollWidth > one.clientWidth + 1;
       return isCut && !isMeant && (overflowX !== "visible" || one.localName === "html");
     })
     .map((one) => `lacks ${one.scrollWidth - one.clientWidth} px: ${one.outerHTML.slice(0, 120)}`);
 }
 
-/** Lines of text that stand outside of their box, or on each other. */
+/** Finds lines of text that overflow their box or overlap each other. */
 function overlapping(): string[] {
   const found = new Set<string>();
   const lines: { text: Element; left: number; top: number; right: number; bottom: number }[] = [];
@@ -63,12 +63,12 @@ function overlapping(): string[] {
   return [...found];
 }
 
-/** Controls that cannot be hit in their middle, and as far above and below it as a finger needs. */
+/** Finds controls that are covered, or whose tap area is less than `targetPx` tall. */
 function hardToHit(targetPx: number): string[] {
   const controls = "a[href]:not(.skip), button, input:not([aria-hidden]), select, textarea, summary";
   return [...document.querySelectorAll<HTMLInputElement>(controls)]
     .filter((one) => {
-      // A link within a text is as high as the text.
+      // Inline links are exempt, because they're only as tall as their text.
       if (!one.checkVisibility({ visibilityProperty: true }) || getComputedStyle(one).display === "inline")
         return false;
       one.scrollIntoView({ block: "center", inline: "center" });

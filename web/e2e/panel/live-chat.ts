@@ -1,16 +1,16 @@
-/** The ways through Live Chat, for the tests on fake servers and the stories alike. */
+/** Live Chat locators and actions, shared by the fake-server and full-stack tests. */
 import type { Locator, Page } from "@playwright/test";
 
 export const customerOf = (page: Page): Locator =>
   page.getByRole("region", { name: "Customer", exact: true });
 
-/** Who looks after the open chat, with the buttons beside the name. */
+/** The open chat's assignee and assignment buttons. */
 export const keeperOf = (page: Page): Locator =>
   customerOf(page).locator("section", { hasText: "Assigned to" });
 
 export const noteButton = (page: Page): Locator => page.getByRole("button", { name: "Add internal note" });
 
-/** Chooses from the menu behind ⋯. */
+/** Chooses an item from the More (⋯) menu. */
 export async function more(page: Page, entry: string): Promise<void> {
   await page.getByRole("button", { name: "More", exact: true }).click();
   await page.getByRole("menuitem", { name: entry }).click();
@@ -22,7 +22,7 @@ export async function giveTo(page: Page, name: string): Promise<void> {
   await page.getByRole("dialog", { name: "Assign chat" }).getByRole("button", { name }).first().click();
 }
 
-/** Narrows the list to the chats that have this text. */
+/** Filters the list to chats that contain `text`. */
 export async function search(page: Page, text: string): Promise<void> {
   await page.getByRole("button", { name: "Search chats" }).click();
   await page.getByRole("combobox", { name: "Go to" }).fill(text);

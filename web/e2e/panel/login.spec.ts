@@ -5,7 +5,7 @@ test.beforeEach(({ desk }) => {
   desk.loggedIn = false;
 });
 
-test("whoever is not logged in is asked to, and goes on where they were headed", { tag: "@quick" }, async ({
+test("logged-out user is sent to login, then back to the requested page", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -24,7 +24,7 @@ test("whoever is not logged in is asked to, and goes on where they were headed",
   await expect(page.getByRole("navigation", { name: "Main" })).toBeVisible();
 });
 
-test("an account with a second factor asks for the code", async ({ page, server, desk }) => {
+test("two-factor login asks for a code", async ({ page, server, desk }) => {
   desk.code = "123456";
   await page.goto(server.url);
   await page.getByLabel("Email").fill(desk.me.email);
@@ -37,7 +37,7 @@ test("an account with a second factor asks for the code", async ({ page, server,
   await expect(page).toHaveURL(/\/inbox$/);
 });
 
-test("logging out leads to the login page", async ({ page, server, desk }) => {
+test("logout redirects to the login page", async ({ page, server, desk }) => {
   desk.loggedIn = true;
   await page.goto(server.url);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();

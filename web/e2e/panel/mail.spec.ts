@@ -1,4 +1,4 @@
-/** Mails to recipients and customers: how they are asked for, and that none is taken for a text. */
+/** Email to recipients and customers: setup, and labeling that distinguishes it from texts. */
 
 import { ago } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notices.ts";
@@ -6,7 +6,7 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 
 const MAILED = { email: "sam@acme.example", email_when: "at_once" } as const;
 
-test("an address is given, stands in for texts, and is removed", async ({ page, server, desk }) => {
+test("email address can be added as a fallback for texts, and removed", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   const sam = notices.recipient("Sam", "+14155552671");
   const dialog = page.getByRole("dialog");
@@ -41,7 +41,11 @@ test("an address is given, stands in for texts, and is removed", async ({ page, 
   await expect.poll(() => sam).toMatchObject({ email: null, email_when: "never" });
 });
 
-test("the test and the log tell a mail from a text, also after STOP", async ({ page, server, desk }) => {
+test("test results and the log distinguish emails from texts, even after STOP", async ({
+  page,
+  server,
+  desk,
+}) => {
   const notices = noticesOf(desk);
   notices.canMail = true;
   const sam = notices.recipient("Sam", "+14155552671", { ...MAILED, disabled_reason: "opted_out" });
@@ -62,7 +66,7 @@ test("the test and the log tell a mail from a text, also after STOP", async ({ p
   await expect(attempts).not.toContainText("counts as");
 });
 
-test("a chat says what went by mail", async ({ page, server, desk }) => {
+test("chat shows which messages were emailed", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   const sam = notices.recipient("Sam", "+14155552671", MAILED);
   const { id } = desk.begins("Boris", "The tap drips", { minutesAgo: 9, visitor_left_at: ago(8) });

@@ -1,9 +1,9 @@
-/** Settings that were not meant as they were typed. */
+/** Catching and correcting mistakes in settings. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
-test("the number that was given at the set-up can be changed there", async ({ page, server, desk }) => {
+test("phone number can be corrected during setup", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Dana", "+14155552617", { role: "owner" });
   await page.goto(`${server.url}/setup?step=test`);
@@ -29,7 +29,11 @@ test("the number that was given at the set-up can be changed there", async ({ pa
     .toEqual(["+14155552671", "+14155550135"]);
 });
 
-test("opening hours that end before they begin are not saved; a night is", async ({ page, server, desk }) => {
+test("business hours reject likely AM/PM mistakes but allow overnight ranges", async ({
+  page,
+  server,
+  desk,
+}) => {
   const { version } = officeOf(desk).settings;
   await page.goto(`${server.url}/business`);
   for (const [from, to, hours] of [
@@ -49,7 +53,7 @@ test("opening hours that end before they begin are not saved; a night is", async
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
 });
 
-test("only those are counted who are texted when a customer writes", async ({ page, server, desk }) => {
+test("recipient count includes only people texted about new chats", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Tess", "+14155552671", { types: [] });
   const status = page.getByRole("main");

@@ -1,4 +1,4 @@
-/** How whoever has the panel open learns of chats that need an answer. */
+/** Sounds, badges, and browser notifications while the admin panel is open. */
 import type { Page } from "@playwright/test";
 import { ago } from "../fake/admin/desk.ts";
 import { listen, told } from "./alerts.ts";
@@ -8,11 +8,7 @@ import { fill } from "./scene.ts";
 
 const chats = (page: Page) => page.getByRole("link", { name: /^Live Chat/ });
 
-test("a chat that begins to need an answer is told once, until somebody has looked", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("waiting chat notifies only once until someone views it", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
   const { maria, jonas } = fill(desk);
   await page.goto(server.url);
@@ -41,7 +37,7 @@ test("a chat that begins to need an answer is told once, until somebody has look
   await expect(chatOf(page).locator("h1")).toHaveText("Ben");
 });
 
-test("a screen that nobody is at has seen nothing", async ({ page, server, desk }) => {
+test("messages aren't marked seen while the user is idle", async ({ page, server, desk }) => {
   await page.clock.install();
   const { id } = desk.begins("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
@@ -54,7 +50,7 @@ test("a screen that nobody is at has seen nothing", async ({ page, server, desk 
   await expect.poll(() => desk.find(id).seen_by_agent).toBe(2);
 });
 
-test("the chat in front of somebody's eyes makes no noise", async ({ page, server, desk }) => {
+test("open chat doesn't notify while the tab has focus", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
   const { tom } = fill(desk);
   await page.goto(server.url);
@@ -73,7 +69,7 @@ test("the chat in front of somebody's eyes makes no noise", async ({ page, serve
   await expect.poll(() => told(page)).toContain("Tom Baker: Hello?");
 });
 
-test("of several tabs one tells", async ({ page, context, server, desk }) => {
+test("only one of several tabs notifies", async ({ page, context, server, desk }) => {
   await listen(context, "granted");
   const tabs = [page, await context.newPage(), await context.newPage()];
   for (const tab of tabs) {
@@ -91,7 +87,7 @@ test("of several tabs one tells", async ({ page, context, server, desk }) => {
   await expect.poll(all).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-test("what is found after the connection was lost is no news", async ({ page, server, desk }) => {
+test("chats loaded after a reconnect don't notify", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
   await page.goto(server.url);
   await expect(page.getByText("No open chats")).toBeVisible();
@@ -114,11 +110,7 @@ async function answer(page: Page, text: string): Promise<void> {
   await expect(page.getByText("Sending")).toHaveCount(0);
 }
 
-test("after the first answer the panel asks whether it may notify, and takes a No for good", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("notification prompt appears after the first reply and remembers No", async ({ page, server, desk }) => {
   await listen(page.context(), "default");
   const { maria } = fill(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -140,7 +132,7 @@ test("after the first answer the panel asks whether it may notify, and takes a N
   await expect(page.getByText("This browser can only notify you while Deskbell is open")).toBeVisible();
 });
 
-test("a Yes has the browser ask; sound and notifications are switched by themselves", async ({
+test("Yes requests permission, and sound and notifications toggle independently", async ({
   page,
   server,
   desk,
@@ -166,14 +158,14 @@ test("a Yes has the browser ask; sound and notifications are switched by themsel
   await expect.poll(() => told(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-test("a browser that blocks notifications: “Your phone” says what to do", async ({ page, server }) => {
+test("“My notifications” explains how to unblock notifications", async ({ page, server }) => {
   await listen(page.context(), "denied");
   await page.goto(`${server.url}/phone`);
   await expect(page.getByText("Select the icon in the address bar")).toBeVisible();
   await expect(page.getByRole("button", { name: "Turn on" })).toHaveCount(0);
 });
 
-test("an answer that reached nobody is told once, a blocked chat never", async ({ page, server, desk }) => {
+test("undelivered reply notifies once, and a blocked chat never does", async ({ page, server, desk }) => {
   await listen(page.context(), "granted");
   const { id: pest } = desk.begins("Pest", "Buy this", {
     blocked: true,

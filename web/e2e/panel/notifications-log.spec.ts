@@ -1,4 +1,4 @@
-/** What was sent: one row for each event. */
+/** The delivery log, with one row per event. */
 import type { Page } from "@playwright/test";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { expect, test } from "./fixtures.ts";
@@ -14,7 +14,7 @@ async function choose(page: Page, name: string): Promise<void> {
   await expect(page.getByRole("menu")).toBeHidden();
 }
 
-test("an event is one row, and unfolds to each person and each attempt", { tag: "@quick" }, async ({
+test("event row expands to show each recipient and attempt", { tag: "@quick" }, async ({
   page,
   server,
   desk,
@@ -53,7 +53,7 @@ test("an event is one row, and unfolds to each person and each attempt", { tag: 
   await expectAccessibleEverywhere(page);
 });
 
-test("a row leads to the chat that it was about", async ({ page, server, desk }) => {
+test("row links to its chat", async ({ page, server, desk }) => {
   const { dana } = noticesOf(desk).fill();
   const chat = desk.begins("Ada Whitcombe", "Water everywhere!");
   noticesOf(desk).text("new_chat", dana, 0, { conversation_id: chat.id, customer: "Ada Whitcombe" });
@@ -64,7 +64,7 @@ test("a row leads to the chat that it was about", async ({ page, server, desk })
   await expect(page.getByRole("log")).toContainText("Water everywhere!");
 });
 
-test("it is searched and filtered; the filter stands in the address", async ({ page, server, desk }) => {
+test("search and filters persist in the URL", async ({ page, server, desk }) => {
   const { luis } = noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications/log?step=failed`);
   await expect(rowsOf(page)).toHaveText([/Maria Keller/]);
@@ -87,10 +87,10 @@ test("it is searched and filtered; the filter stands in the address", async ({ p
   await expect(rowsOf(page)).toHaveCount(5);
 });
 
-test.describe("days", () => {
+test.describe("date filter", () => {
   test.use({ timezoneId: "America/New_York" });
 
-  test("are chosen, and begin at the reader's midnight", async ({ page, server, desk }) => {
+  test("starts days at midnight in the user's time zone", async ({ page, server, desk }) => {
     const dana = noticesOf(desk).recipient("Dana", "+14155552671");
     for (const [customer, created_at] of [
       ["Ada", "2026-03-20T04:00:00Z"],
@@ -117,7 +117,7 @@ test.describe("days", () => {
   });
 });
 
-test("what did not arrive is found, however far back", async ({ page, server, desk }) => {
+test("undelivered filter finds old entries", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   const { dana } = notices.fill();
   for (let minute = 0; minute < 1_050; minute += 1) notices.text("new_chat", dana, 2_000 + minute);
@@ -134,7 +134,7 @@ test("what did not arrive is found, however far back", async ({ page, server, de
   await expect(page.getByRole("button", { name: "Show more" })).toBeHidden();
 });
 
-test("it is empty at first, and moves while it is looked at", async ({ page, server, desk }) => {
+test("log starts empty and updates live", async ({ page, server, desk }) => {
   const dana = noticesOf(desk).recipient("Dana", "+14155552671");
   await page.goto(`${server.url}/notifications/log`);
   await expect(logOf(page)).toContainText("No notifications yet");
@@ -144,7 +144,7 @@ test("it is empty at first, and moves while it is looked at", async ({ page, ser
   await expect(rowsOf(page)).toHaveText([/Urgent chat/]);
 });
 
-test("it says when it cannot be read, and is read again", async ({ page, server, desk }) => {
+test("load failure shows an error and can be retried", async ({ page, server, desk }) => {
   noticesOf(desk).text("new_chat", null, 1, { reason: "no_recipients", step: "not_sent", attempts: [] });
   await page.goto(`${server.url}/notifications/log`);
   await expect(rowsOf(page)).toHaveCount(1);

@@ -1,14 +1,12 @@
-/** The one form of Mobile Notifications: what its bar saves, and what it does not. */
+/** Which Mobile Notifications settings save immediately, and which use the save bar. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("texts go off at once; all else waits for one bar, and can be undone", { tag: "@quick" }, async ({
-  page,
-  server,
-  desk,
-}) => {
+test("main switch saves immediately, while other changes use the save bar and can be undone", {
+  tag: "@quick",
+}, async ({ page, server, desk }) => {
   const office = officeOf(desk);
   const { types } = office.settings;
   noticesOf(desk).fill();
@@ -41,7 +39,11 @@ test("texts go off at once; all else waits for one bar, and can be undone", { ta
     .toMatchObject({ enabled: false, types, visitor_may_mark_urgent: true, quiet_hours: null });
 });
 
-test("what is not stored says why: the switch goes back, the form stays", async ({ page, server, desk }) => {
+test("failed save shows an error, reverts the main switch, and keeps form edits", async ({
+  page,
+  server,
+  desk,
+}) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
@@ -71,7 +73,7 @@ test("Enter blocks a number and adds a recipient", async ({ page, server }) => {
   await expect(page.getByRole("list", { name: "Recipients" })).toContainText("Dana");
 });
 
-test("on a phone, adding a number is the first thing", async ({ page, server, desk }) => {
+test("“Add a phone number” is visible without scrolling on mobile", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications`);

@@ -1,4 +1,4 @@
-/** A test text on its way to the phone. */
+/** Sending a test notification and tracking its delivery. */
 import type { Page } from "@playwright/test";
 import { noticesOf } from "../fake/admin/notices.ts";
 import { problem } from "../fake/admin/route.ts";
@@ -12,7 +12,7 @@ async function sendTest(page: Page, name: string): Promise<void> {
   await page.getByRole("menuitem", { name: "Send test" }).click();
 }
 
-test("the page begins with whether texts arrive", async ({ page, server, desk }) => {
+test("status shows whether texts are being delivered", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Dana Whitfield", "+14155552671", { role: "owner" });
   await page.goto(`${server.url}/notifications`);
@@ -40,8 +40,8 @@ test("the page begins with whether texts arrive", async ({ page, server, desk })
   await expectAccessibleEverywhere(page);
 });
 
-test.describe("a test", () => {
-  test("is followed from the queue to the phone, each recipient on their own", { tag: "@quick" }, async ({
+test.describe("test notification", () => {
+  test("is tracked from queued to delivered for each recipient", { tag: "@quick" }, async ({
     page,
     server,
     desk,
@@ -73,11 +73,7 @@ test.describe("a test", () => {
     await expectAccessibleEverywhere(page);
   });
 
-  test("is followed without the socket, too, and survives a look at another page", async ({
-    page,
-    server,
-    desk,
-  }) => {
+  test("is tracked without WebSocket updates and survives navigation", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     notices.recipient("Dana Whitfield", "+14155552671", { role: "owner" });
     await page.goto(`${server.url}/notifications`);
@@ -96,7 +92,7 @@ test.describe("a test", () => {
     await expect(result(page, "Send test")).toBeHidden();
   });
 
-  test("asks whoever holds the phone, where the carrier does not tell", async ({ page, server, desk }) => {
+  test("asks for confirmation when the carrier sends no receipt", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     notices.recipient("Dana Whitfield", "+14155552671", { verified: false });
     await page.clock.install();
@@ -114,11 +110,7 @@ test.describe("a test", () => {
     expect(notices.recipients[0]?.verified).toBe(true);
   });
 
-  test("comes into sight on a phone, and without moving there where motion is unwanted", async ({
-    page,
-    server,
-    desk,
-  }) => {
+  test("scrolls into view on mobile, respecting reduced motion", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     // Results appear above the list, so the test starts from far down it.
     for (let index = 1; index < 9; index += 1) notices.recipient(`Van ${index}`, `+1415555010${index}`);
@@ -132,7 +124,7 @@ test.describe("a test", () => {
     const button = page.getByRole("menuitem", { name: "Send test" });
     await button.scrollIntoViewIfNeeded();
     await pane.evaluate(async (element) => {
-      // The way to the button does not count.
+      // Don't count the scroll to the button.
       await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
       let steps = 0;
       element.addEventListener("scroll", () => (steps += 1));
@@ -143,7 +135,7 @@ test.describe("a test", () => {
     await expect(result(page, "Dana Whitfield")).toBeInViewport({ ratio: 1 });
   });
 
-  test("without an SMS account says so and shows the text", async ({ page, server, desk }) => {
+  test("shows the logged text when there's no SMS account", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     notices.recipient("Dana", "+14155552671");
     notices.isDry = true;
@@ -154,7 +146,7 @@ test.describe("a test", () => {
     await expectAccessibleEverywhere(page);
   });
 
-  test("that nobody takes up is kept, and goes on when somebody does", async ({ page, server, desk }) => {
+  test("stays queued until the notifier consumes it", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     notices.recipient("Dana", "+14155552671");
     notices.isAwake = false;
@@ -170,7 +162,7 @@ test.describe("a test", () => {
     await expect(result(page, "Dana")).toContainText("Queued");
   });
 
-  test("too many of them: says when the next one may be sent", async ({ page, server, desk }) => {
+  test("shows the retry time when rate limited", async ({ page, server, desk }) => {
     const notices = noticesOf(desk);
     notices.recipient("Dana", "+14155552671");
     notices.testsLeft = 0;
@@ -179,7 +171,7 @@ test.describe("a test", () => {
     await expect(page.getByRole("alert")).toContainText("Too many attempts. Try again in 12 minutes.");
   });
 
-  test("that cannot be sent says why", async ({ page, server, desk }) => {
+  test("shows the error when rejected", async ({ page, server, desk }) => {
     noticesOf(desk).recipient("Dana", "+14155552671");
     await page.goto(`${server.url}/notifications`);
     await expect(page.getByText("No texts sent yet")).toBeVisible();

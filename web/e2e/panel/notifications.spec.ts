@@ -1,11 +1,11 @@
-/** Mobile Notifications: about what texts are sent, when and for how much. */
+/** Mobile Notifications settings: notification types, timing, and cost. */
 import { noticesOf } from "../fake/admin/notices.ts";
 import { officeOf } from "../fake/admin/office.ts";
 import { problem } from "../fake/admin/route.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./office.ts";
 
-test("that no text reaches a phone is said where texts are set up", async ({ page, server, desk }) => {
+test("page warns when texts are only logged", async ({ page, server, desk }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Texts are working")).toBeVisible();
@@ -25,11 +25,7 @@ test("that no text reaches a phone is said where texts are set up", async ({ pag
   );
 });
 
-test("numbers out of their bounds are refused at their field, by the page and by the server", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("out-of-range numbers show client and server errors inline", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications/rules`);
@@ -71,7 +67,7 @@ test("numbers out of their bounds are refused at their field, by the page and by
   await expect(page.getByText("12 of 40 texts")).toBeVisible();
 });
 
-test("urgent words are added, taken back, pasted and removed, for each language", async ({
+test("urgent keywords can be added, edited, pasted, and removed per language", async ({
   page,
   server,
   desk,
@@ -114,7 +110,7 @@ test("urgent words are added, taken back, pasted and removed, for each language"
   await expect(page.getByRole("button", { name: "Restore default keywords" })).toHaveCount(0);
 });
 
-test("quiet hours are set, and what is no week yet is not stored", async ({ page, server, desk }) => {
+test("quiet hours save only when valid", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Quiet hours" });
@@ -141,7 +137,7 @@ test("quiet hours are set, and what is no week yet is not stored", async ({ page
   await expect.poll(() => office.settings.quiet_hours).toBeNull();
 });
 
-test("quiet hours that differ by day are said, and replaced only when asked", async ({
+test("quiet hours that vary by day are summarized and replaced only on request", async ({
   page,
   server,
   desk,
@@ -159,7 +155,7 @@ test("quiet hours that differ by day are said, and replaced only when asked", as
   await expect(card).toContainText("Mon 8:00 PM to 7:00 AM");
 });
 
-test("a text is shown as it would be, with what it costs", async ({ page, server, desk }) => {
+test("preview shows the text and its cost", async ({ page, server, desk }) => {
   noticesOf(desk).fill().luis.types = null;
   await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Text preview" });
@@ -217,7 +213,7 @@ test("unsaved changes prompt before leaving the tab or page", async ({ page, ser
   await expect(question).toBeHidden();
 });
 
-test("the bar that saves does not cover what is typed into", async ({ page, server }) => {
+test("save bar doesn't cover the focused field", async ({ page, server }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications/rules`);
   const minutes = page.getByLabel("Remind after (minutes)");
@@ -231,7 +227,7 @@ test("the bar that saves does not cover what is typed into", async ({ page, serv
   expect(await isSeen).toBe(true);
 });
 
-test("a window with something unsaved asks before it closes", async ({ page, server }) => {
+test("closing the window with unsaved changes prompts first", async ({ page, server }) => {
   await page.goto(`${server.url}/notifications/usage`);
   await page.getByLabel("Team texts per day").fill("300");
   const asked = page.waitForEvent("dialog");
@@ -241,7 +237,7 @@ test("a window with something unsaved asks before it closes", async ({ page, ser
   await dialog.accept();
 });
 
-test("what is edited while something is saved stays, and is saved next", async ({ page, server, desk }) => {
+test("edits made during a save are kept for the next save", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   await page.goto(`${server.url}/notifications/usage`);
   const cap = page.getByLabel("Team texts per day");
@@ -262,8 +258,8 @@ test("what is edited while something is saved stays, and is saved next", async (
   expect(server.requests.filter((request) => request.startsWith("PUT"))).toHaveLength(2);
 });
 
-test.describe("somebody else saves at the same time", () => {
-  test("something else: both are kept", async ({ page, server, desk }) => {
+test.describe("concurrent saves", () => {
+  test("merge changes to different fields", async ({ page, server, desk }) => {
     const office = officeOf(desk);
     await page.goto(`${server.url}/notifications/rules`);
     await expect(page.getByText("of 160 characters")).toBeVisible();
@@ -276,7 +272,7 @@ test.describe("somebody else saves at the same time", () => {
     expect(office.settings.unassigned_after_s).toBe(600);
   });
 
-  test("the same: a person chooses", async ({ page, server, desk }) => {
+  test("ask the user to resolve changes to the same field", async ({ page, server, desk }) => {
     const office = officeOf(desk);
     await page.goto(`${server.url}/notifications/usage`);
     await expect(page.getByText("12 of 200 texts")).toBeVisible();
@@ -300,14 +296,14 @@ test.describe("somebody else saves at the same time", () => {
     await page.getByRole("button", { name: "Save" }).click();
     await dialog.getByRole("button", { name: "Keep theirs" }).click();
     await expect(cap).toHaveValue("60");
-    // Nobody else had changed the price.
+    // The price had no conflict, so it's saved.
     await expect.poll(() => office.settings.price_per_segment).toBe("0.02");
     expect(office.settings.daily_cap_segments).toBe(60);
     await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
   });
 });
 
-test("the page works with a keyboard alone", async ({ page, server, desk }) => {
+test("page works with only a keyboard", async ({ page, server, desk }) => {
   const office = officeOf(desk);
   noticesOf(desk).fill();
   await page.goto(`${server.url}/notifications`);
@@ -347,7 +343,7 @@ test("the page works with a keyboard alone", async ({ page, server, desk }) => {
   await expect.poll(() => office.settings.types).not.toContain("new_chat");
 });
 
-test("a page that could not be read is tried again", async ({ page, server, desk, complaints }) => {
+test("page retries after failing to load", async ({ page, server, desk, complaints }) => {
   noticesOf(desk).fill();
   await page.goto(`${server.url}/replies`);
   await expect(page.getByRole("heading", { name: "Replies", level: 1 })).toBeVisible();
@@ -356,6 +352,6 @@ test("a page that could not be read is tried again", async ({ page, server, desk
   await expect(page.getByText("Couldn't reach the server").first()).toBeVisible({ timeout: 30_000 });
   server.down = false;
   await expect(page.getByText("1 person is texted")).toBeVisible({ timeout: 20_000 });
-  // React tells the console of every page that could not be shown.
+  // React logs every render error to the console.
   for (const complaint of complaints.splice(0)) expect(complaint).toContain("Couldn't reach the server");
 });

@@ -4,7 +4,7 @@ import { problem } from "../../../e2e/fake/admin/route.ts";
 import { open, test } from "./panel.tsx";
 import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user.ts";
 
-test("a teammate's concurrent change is kept", async ({ desk }) => {
+test("saving keeps a teammate's concurrent change", async ({ desk }) => {
   await open("/replies");
   const list = await find("list", "Quick replies");
   const theirs = { id: crypto.randomUUID(), title: "Theirs", body: "Theirs" };
@@ -31,7 +31,7 @@ test("server errors are shown at their field or in the dialog", async ({ server,
     .toContain("Something went wrong on the server");
 });
 
-test("the limit is 50 quick replies", async ({ desk }) => {
+test("quick replies are limited to 50", async ({ desk }) => {
   desk.quickReplies.replies = Array.from({ length: 50 }, (_, index) => ({
     id: crypto.randomUUID(),
     title: `Reply ${index}`,

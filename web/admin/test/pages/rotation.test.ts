@@ -3,7 +3,7 @@ import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
 import { open, test } from "./panel.tsx";
 import { click, find, press } from "./user.ts";
 
-test("a new rotation leaves out people who can't be texted", async ({ desk }) => {
+test("new rotation excludes people who can't be texted", async ({ desk }) => {
   const notices = noticesOf(desk);
   notices.recipient("Al", "+14155550101");
   notices.recipient("Bo", "+14155550102");

@@ -22,7 +22,7 @@ test("no page promises a text that can't be sent", async ({ desk }) => {
   await expectNoText("when a customer starts a chat");
 });
 
-test("an admin links the owner's phone from Live Chat", async ({ desk }) => {
+test("admin links the owner's phone from Live Chat", async ({ desk }) => {
   noticesOf(desk).recipient("Owner", "+14155552671", { role: "owner" });
   await open("/inbox");
   await press("Link phone");

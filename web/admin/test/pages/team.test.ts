@@ -22,7 +22,7 @@ const memberRow = (name: string) =>
     .map((row) => row.textContent)
     .find((text) => text.includes(name));
 
-test("a team of one sees an empty state", async ({ desk }) => {
+test("team of one sees an empty state", async ({ desk }) => {
   officeOf(desk).others = [];
   await open("/team");
   await expectText("It's just you so far");
@@ -115,7 +115,7 @@ test("disabling a teammate removes only the selected destinations", async ({ des
   expect(recipients.map(({ id }) => notices.recipients.some((one) => one.id === id))).toEqual([false, true]);
 });
 
-test("a rate limit is shown in the dialog, which can retry", async ({ server }) => {
+test("dialog shows a rate limit error and allows a retry", async ({ server }) => {
   await open("/team");
   await chooseFromMenu("Manage Luis Ortega", /^Reset password/);
   server.refusals.push({

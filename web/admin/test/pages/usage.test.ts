@@ -20,7 +20,7 @@ test("usage is shown against the daily limit, with its estimated cost", async ({
   await expectText("Estimated at $0.0083 per text, as set under Costs", card);
 });
 
-test("a reached limit is flagged, and no cost is shown without a price", async ({ desk }) => {
+test("reaching the limit shows a warning, and cost is hidden without a price", async ({ desk }) => {
   noticesOf(desk).spent = { today: 200, month: 930 };
   officeOf(desk).settings.price_per_segment = null;
   const card = await openUsage();

@@ -1,4 +1,4 @@
-/** What a user does and sees. Each helper waits for its element. Names and labels match exactly. */
+/** User actions and assertions. Each helper waits for its element. Names and labels match exactly. */
 import { type ByRoleMatcher, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect } from "vitest";

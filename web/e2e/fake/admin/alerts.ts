@@ -1,4 +1,4 @@
-/** The devices that ring for whoever is logged in, and their test alarm. */
+/** Fake endpoints for the current user's push devices and test notification. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
@@ -12,7 +12,7 @@ export const newKey = () => Buffer.concat([Buffer.of(4), randomBytes(64)]).toStr
 class Alerts {
   publicKey: string | null = newKey();
   devices: Device[] = [];
-  /** Every subscription that was handed in. */
+  /** Every subscription received. */
   subscriptions: Record<string, unknown>[] = [];
   shown: Record<string, unknown>[] = [];
   textAfterS = 0;
@@ -78,7 +78,7 @@ export const ALERTS = [
     alerts.devices = alerts.devices.filter(({ id }) => id !== params.id);
     return nothing;
   }),
-  // Due at once, whatever was asked for: the test delivers the push itself.
+  // Ignores the requested delay, because the test delivers the push itself.
   route("POST", "/me/alerts/test", ({ desk }) =>
     ownOf(desk) ? { status: 202, body: { event_id: randomUUID(), due_at: ago(0) } } : noRecipient(),
   ),

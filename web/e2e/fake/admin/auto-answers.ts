@@ -1,4 +1,4 @@
-/** The automatic answers. Their blanks are not filled here. */
+/** Fake auto-reply endpoints. Placeholders aren't filled in. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
 import { ok, problem, route } from "./route.ts";

@@ -1,11 +1,11 @@
-/** The settings that the page of opening hours changes. */
+/** Fake business and notification settings endpoints. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { officeOf } from "./office.ts";
 import { ok, problem, route } from "./route.ts";
 
 const ZONES: Readonly<Record<string, string>> = { DE: "Europe/Berlin", GB: "Europe/London" };
 
-/** With the time zone that follows from the rest. */
+/** Adds the time zone derived from the other settings. */
 function answered({ local_time_zone: _, ...settings }: Schemas["NotificationSettings"]) {
   const zone = settings.time_zone ?? settings.opening_hours?.time_zone ?? ZONES[settings.country ?? ""];
   return ok({ ...settings, ...(zone && { local_time_zone: zone }) });

@@ -1,4 +1,4 @@
-/** What happens after a chat, webhooks, tokens and the website's secret. Nothing is sent: a test says how a call ends. */
+/** Fake post-chat, webhook, API token, and identity endpoints. Nothing is sent: tests set each job's result. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
@@ -21,7 +21,7 @@ class Connections {
   hooks: Hook[] = [];
   tokens: Schemas["ApiToken"][] = [];
   identity: Schemas["Identity"] = { secret: null, old_secret_until: null };
-  /** The latest first. */
+  /** Newest first. */
   outgoing: Outgoing[] = [];
 
   plan(what: Partial<Outgoing> & { event: string }): Outgoing {
@@ -38,7 +38,7 @@ class Connections {
     return planned;
   }
 
-  /** All that is due ends like this; with a `last_error` it is given up. */
+  /** Completes every due job with this result. A `last_error` marks them as failed. */
   settle(end: Pick<Outgoing, "last_status" | "last_error"> = {}): void {
     const state = end.last_error ? "failed" : "done";
     const ended = { state, attempts: 1, next_at: null, last_at: ago(0), last_ms: 300, last_error: null };

@@ -1,4 +1,4 @@
-/** A company's chats as admin-api keeps them, with what visitors and colleagues do to them. */
+/** In-memory chat state of the fake admin-api, with methods that simulate visitors and teammates. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { FakeFiles } from "./files.ts";
@@ -8,14 +8,14 @@ type Message = Schemas["Message"];
 type Person = Schemas["Person"];
 type Me = Schemas["Me"];
 
-/** A conversation; who has it is always said. */
+/** A conversation whose `assignee` is never undefined. */
 export interface Kept extends Omit<Schemas["Conversation"], "assignee"> {
   assignee: Person | null;
 }
 
-/** Something of the timeline that is no message. */
+/** A timeline entry other than a message. */
 export type Happening = Exclude<Schemas["TimelineEntry"], { type: "message" }>;
-/** The same before it has happened. */
+/** An `ActivityEntry` without its timestamp. */
 export type Event = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
 
 const PREVIEW_CHARS = 120;
@@ -31,18 +31,18 @@ export class Desk {
     passkeys: 0,
   };
   password = "correct horse battery";
-  /** The second factor, where it is on. */
+  /** The two-factor code, if enabled. */
   code: string | null = null;
   loggedIn = false;
-  /** Whether the log-in was just now, or has been confirmed. */
+  /** Whether the user just logged in or confirmed their identity. */
   present = true;
   colleague: Person = { id: randomUUID(), name: "Luis Ortega" };
   live = new FakeLive(this);
   files = new FakeFiles(this);
   conversations = new Map<string, Kept>();
-  /** Since when, by the number. */
+  /** When each phone number was blocked. */
   blockedNumbers = new Map<string, string>();
-  /** When the user wants to be reminded, by the conversation. */
+  /** Follow-up due times, by conversation ID. */
   followUps = new Map<string, string>();
   happenings = new Map<string, Happening[]>();
   quickReplies: Schemas["QuickReplies"] = {
@@ -60,7 +60,7 @@ export class Desk {
     return (this.#messages.get(id) ?? []).map((message) => this.files.within(message));
   }
 
-  /** A visitor begins a chat; `minutesAgo` says when. */
+  /** Starts a chat as a visitor, optionally backdated by `minutesAgo`. */
   begins(
     name: string | null,
     body: string,
@@ -74,7 +74,7 @@ export class Desk {
       email: null,
       email_uri: rest.email ? `mailto:${rest.email}` : null,
       phone: null,
-      // All numbers here are of one country.
+      // Assumes a US number.
       phone_uri: rest.phone ? `tel:+1${rest.phone.replace(/\D/g, "").slice(-10)}` : null,
       page_url: "https://harbor.example/services/leaks",
       locale: "en-US",
@@ -129,7 +129,7 @@ export class Desk {
     agent: Person,
     client_message_id: string = randomUUID(),
     at?: string,
-    /** As the panel does; the server does not by itself. */
+    /** The admin panel claims a chat when replying. The server doesn't by default. */
     takesIt = true,
   ): Message {
     const known = this.messagesOf(id).find((message) => message.client_message_id === client_message_id);
@@ -151,7 +151,7 @@ export class Desk {
     );
   }
 
-  /** An answer by the link in a text message. */
+  /** Adds a reply sent from the link in a text. */
   recipientSays(id: string, body: string, by_link: string): void {
     const message = { client_message_id: randomUUID(), body, created_at: new Date().toISOString() };
     this.#append(id, { author: "agent", by_link, ...message }, { status: "open", waiting_since: null });
@@ -162,7 +162,7 @@ export class Desk {
     this.#append(id, { author: "agent", automatic: true, ...message }, {});
   }
 
-  /** The text to the customer has come further; only a `delivery` frame says so. */
+  /** Updates the status of the text to the customer, broadcasting only a `delivery` frame. */
   textMoves(id: string, reach: Kept["reach"]): void {
     this.conversations.set(id, { ...this.find(id), reach });
     this.live.tell({ type: "delivery", conversation_id: id, event_id: randomUUID() });
@@ -183,7 +183,7 @@ export class Desk {
     this.live.tellFollowers({ conversation_id: id, type: "seen", author: "agent", seq });
   }
 
-  /** Changes a conversation and says so. */
+  /** Updates a conversation and broadcasts the change. */
   change(id: string, change: Partial<Kept>): Kept {
     const conversation = { ...this.find(id), ...change };
     this.conversations.set(id, conversation);
@@ -191,12 +191,11 @@ export class Desk {
     return conversation;
   }
 
-  /** Somebody did something with it. */
   note(id: string, event: Event, at = new Date().toISOString()): void {
     this.happenings.set(id, [...(this.happenings.get(id) ?? []), { at, ...event }]);
   }
 
-  /** The database goes back to an earlier day, unseen. */
+  /** Simulates a database restore, without notifying clients. */
   forgetAfter(id: string, seq: number): void {
     this.#messages.set(id, this.messagesOf(id).slice(0, seq));
     this.conversations.set(id, { ...this.find(id), last_seq: seq });

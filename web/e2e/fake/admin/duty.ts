@@ -1,4 +1,4 @@
-/** Who is on duty, and who is away. Turns are of equal length here: summer time does not move them. */
+/** Fake on-call and time-off endpoints. Shifts have a fixed length and ignore daylight saving time. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
@@ -12,7 +12,7 @@ type Named = Schemas["NamedRecipient"];
 const DAY_MS = 86_400_000;
 const STORED = new WeakMap<Desk, { absences: Schemas["Absence"][]; now: () => number }>();
 
-/** A test changes what this gives. */
+/** Returns state that tests can mutate. */
 export function dutyOf(desk: Desk) {
   const stored = STORED.get(desk) ?? { absences: [], now: Date.now };
   STORED.set(desk, stored);
@@ -26,7 +26,7 @@ function named(desk: Desk, wanted: unknown): Named | null {
   return found ? { id: found.id, name: found.name } : null;
 }
 
-/** The person, or whom they have named. */
+/** Returns the recipient, or their substitute during time off. */
 function there(desk: Desk, id: string | undefined, at: number, asked: string[] = []): Named | null {
   if (!id || asked.includes(id)) return null;
   const away = [...dutyOf(desk).absences]

@@ -1,4 +1,4 @@
-/** Photos, PDFs and voice messages: announced by a message, put afterwards, and served from the chat's origin. */
+/** Fake attachments: announced in a message, uploaded afterward, and served from the chat origin. */
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Schemas } from "@deskbell/api-client/admin";
@@ -8,7 +8,7 @@ import { type Answer, created, nothing, problem, route } from "./route.ts";
 interface Row {
   file: Schemas["File"];
   chat: string;
-  /** Its `client_message_id`. */
+  /** The message's `client_message_id`. */
   message: string;
   bytes?: Buffer | undefined;
 }
@@ -18,9 +18,9 @@ type Sent = Omit<Schemas["AnnouncedFile"], "id"> & { bytes?: Buffer };
 export class FakeFiles {
   storage: Schemas["Health"]["files"] = { used_bytes: 0, max_bytes: 1e10, backup_days: 7, reads_heic: false };
   origin = "";
-  /** Addresses of an earlier hour have run out. */
+  /** Increment to expire all URLs issued so far. */
   hour = 1;
-  /** The next uploads are answered like this. */
+  /** Queued responses for the next uploads. */
   refusals: Answer[] = [];
   rows = new Map<string, Row>();
 
@@ -32,7 +32,7 @@ export class FakeFiles {
         this.rows.set(file.id, { file: { ...file, state: "coming" }, chat, message });
   }
 
-  /** Those without bytes are still coming. Gives the ids. */
+  /** Returns the file IDs. Files without bytes are still uploading. */
   visitorSends(chat: string, body: string, sent: readonly Sent[], minutesAgo = 0): string[] {
     const message = randomUUID();
     const ids = sent.map(({ bytes, ...rest }) => {
@@ -44,7 +44,7 @@ export class FakeFiles {
     return ids;
   }
 
-  /** It arrives, or without bytes it is removed. */
+  /** Completes the upload, or removes the file if `bytes` is omitted. */
   set(id: string, bytes?: Buffer): void {
     const row = this.rows.get(id);
     if (!row) throw new Error(`no file ${id}`);
@@ -53,7 +53,7 @@ export class FakeFiles {
     this.desk.live.tellFollowers({ type: "file", conversation_id: row.chat, seq });
   }
 
-  /** A message with its files as they are now. */
+  /** Returns the message with the current state of its files. */
   within(message: Schemas["Message"]): Schemas["Message"] {
     const files = [...this.rows.values()]
       .filter((row) => row.message === message.client_message_id)

@@ -1,4 +1,4 @@
-/** Conversations, their messages, notes and timeline, and the quick replies. */
+/** Fake endpoints for conversations, messages, notes, timelines, and quick replies. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { connectionsOf } from "./connections.ts";
@@ -250,7 +250,7 @@ function contains(desk: Call["desk"], { id, name, email, phone }: Kept, text: st
   return [name, email, phone, ...bodies].some((part) => part?.toLowerCase().includes(text));
 }
 
-/** The other chats of a customer: those with the same mail address. */
+/** Finds the customer's other chats by email address. */
 function sameCustomer(desk: Call["desk"], id: string): Kept[] {
   const email = desk.conversations.get(id)?.email;
   return [...desk.conversations.values()]

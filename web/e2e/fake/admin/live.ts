@@ -1,4 +1,4 @@
-/** The panel's socket as admin-api speaks it. */
+/** Fake admin-api WebSocket. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { WebSocket } from "ws";
 import type { Desk } from "./desk.ts";
@@ -8,11 +8,11 @@ type ServerFrame = Schemas["ServerFrame"];
 type Agent = Schemas["PresentAgent"];
 
 export class FakeLive {
-  /** Frames that came in, for tests to look at. */
+  /** Frames received, for assertions. */
   received: ClientFrame[] = [];
-  /** Colleagues who have a panel open. */
+  /** Teammates who are online. */
   colleagues: Agent[] = [];
-  /** How many copies of the next message frame are sent: 0 loses it, 2 repeats it. */
+  /** How many times to send each upcoming message frame: 0 drops it, 2 duplicates it. */
   copies: number[] = [];
   #sockets = new Map<WebSocket, Set<string>>();
   #lookingAt: string | null = null;
@@ -42,12 +42,10 @@ export class FakeLive {
     this.#sockets.clear();
   }
 
-  /** Tells every panel. */
   tell(frame: ServerFrame): void {
     for (const socket of this.#sockets.keys()) send(socket, frame);
   }
 
-  /** Tells the panels that follow the conversation. */
   tellFollowers(frame: ServerFrame & { conversation_id: string }): void {
     const copies = frame.type === "message" ? (this.copies.shift() ?? 1) : 1;
     for (const [socket, followed] of this.#sockets) {

@@ -1,4 +1,4 @@
-/** Who is texted, and what became of each text. */
+/** In-memory recipients and delivery log. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
@@ -29,19 +29,18 @@ export class Notices {
   deliveries: Delivery[] = [];
   /** Segments sent, as the provider counts them. */
   spent = { today: 12, month: 318 };
-  /** The part of it that went to customers. */
+  /** The portion of `spent` that went to customers. */
   spentOnCustomers = { today: 0, month: 0 };
-  /** Segments on each of the last 30 days, today being the last. */
+  /** Segments per day for the last 30 days, ending today. */
   spentByDay = [
     14, 9, 21, 17, 4, 0, 12, 16, 19, 11, 23, 6, 2, 13, 18, 15, 37, 20, 5, 0, 14, 12, 17, 22, 19, 3, 1, 16, 18,
     12,
   ];
-  /** Whether there is no provider. */
+  /** True when no SMS provider is configured. */
   isDry = false;
   canMail = false;
   staffReach: Schemas["StaffReach"] = { by_text: 1, by_push: 0, by_email: 0, urgent: true };
   companyNumber: string | null = null;
-  /** Whether somebody takes up what is to be sent. */
   isAwake = true;
   testsLeft = 5;
   tests = new Set<string>();
@@ -75,7 +74,7 @@ export class Notices {
     return recipient;
   }
 
-  /** A text in the log. */
+  /** Adds a delivery log entry, by default a delivered text. */
   text(
     kind: Delivery["kind"],
     recipient: Recipient | null,
@@ -115,7 +114,6 @@ export class Notices {
     return delivery;
   }
 
-  /** A mail in the log. */
   mail(kind: Delivery["kind"], to: Recipient, rest: Partial<Delivery> = {}): Delivery {
     const text = "New chat: Maria\n\nWater is coming through the ceiling";
     const status = rest.step === "failed" ? "550 No such user" : "250 OK";
@@ -150,7 +148,7 @@ export class Notices {
     return event_id;
   }
 
-  /** The notifier has heard of the test. */
+  /** Simulates the notifier consuming a test event. */
   takeUp(event_id: string, recipientId?: string): void {
     const chosen = this.recipients.filter(({ id }) => !recipientId || id === recipientId);
     for (const recipient of chosen)
@@ -173,7 +171,7 @@ export class Notices {
     this.tell(event_id);
   }
 
-  /** How far the last test of this recipient has come. */
+  /** Moves the recipient's latest test notification to `step`. */
   testGets(name: string, step: "sending" | "sent" | "delivered" | "failed", quietly = false): void {
     const delivery = this.deliveries.find(
       ({ kind, recipient }) => kind === "test_notification" && recipient?.name === name,
@@ -191,7 +189,7 @@ export class Notices {
     this.desk.live.tell({ type: "delivery", conversation_id: null, event_id });
   }
 
-  /** A company that has been at it for a while. */
+  /** Adds sample recipients and delivery history. */
   fill(): { dana: Recipient; luis: Recipient; old: Recipient } {
     const dana = this.recipient("Dana Whitfield", "+14155552671", { role: "owner" });
     const luis = this.recipient("Luis Ortega", "+14155550134", { types: ["urgent_chat", "unassigned_chat"] });

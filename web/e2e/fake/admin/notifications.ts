@@ -1,4 +1,4 @@
-/** Recipients, tests, the log and what it costs. The settings themselves are those of the opening hours. */
+/** Fake endpoints for recipients, test notifications, the delivery log, and usage. Settings are in business.ts. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
 import { noticesOf } from "./notices.ts";
@@ -177,7 +177,7 @@ function fits(row: Schemas["Delivery"], query: URLSearchParams): boolean {
   );
 }
 
-/** Agents see no text and not the whole number. */
+/** Hides message text and masks phone numbers for agents. */
 function forReader<Row extends { recipient?: { phone: string } | null; attempts: object[] }>(
   row: Row,
   desk: Desk,
@@ -194,7 +194,7 @@ function masked(phone: string): string {
   return `+1••••••••${phone.slice(-2)}`;
 }
 
-/** Numbers of the United States and the United Kingdom are all that the fake knows. */
+/** Supports only US and UK numbers. */
 function parsed(raw: string): { e164: string; national: string; country: string } | string {
   if (/[a-z]/i.test(raw)) return "enter digits only: letters and symbols are not part of a phone number";
   const digits = raw.replace(/\D/g, "");

@@ -1,4 +1,4 @@
-/** The numbers, counted from the desk's chats, and the chats behind each. Days and hours are those of UTC here. */
+/** Fake reports and drill-down filters, computed from the desk's chats. Days and hours are in UTC. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Kept } from "./desk.ts";
 import { officeOf } from "./office.ts";
@@ -64,7 +64,7 @@ export const NUMBERS = [
   }),
 ];
 
-/** Whether it is among the chats behind a number; any is, if none is asked for. */
+/** Every chat matches if the query has no date range. */
 export function isCounted(chat: Kept, query: URLSearchParams): boolean {
   const [from, to] = [query.get("from"), query.get("to")];
   if (!from || !to) return true;

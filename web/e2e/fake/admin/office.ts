@@ -1,26 +1,26 @@
-/** What there is beside chats: people and how they log in, the website, the log, and how everything is. */
+/** In-memory state other than chats: team, credentials, settings, audit log, and health. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
 
 type Member = Schemas["User"];
 
-/** What waits behind a link, with the link's secret. */
+/** An invitation or password reset, with its link token. */
 export type Invitation = Schemas["Invitation"] & { token: string; purpose: Schemas["InvitationPurpose"] };
 
-/** A passkey with what the browser calls it. */
+/** A passkey with its WebAuthn credential ID. */
 type Passkey = Schemas["Passkey"] & { credential: string };
 
 const offices = new WeakMap<Desk, Office>();
 
-/** The office around a desk; each desk has one. */
+/** Returns the desk's organization, creating it on first use. */
 export function officeOf(desk: Desk): Office {
   const office = offices.get(desk) ?? new Office(desk);
   offices.set(desk, office);
   return office;
 }
 
-/** A website that holds the chat. */
+/** Builds a record of a website where the widget is installed. */
 export function installation(origin: string, minutesAgo: number, allowed = true): Schemas["Installation"] {
   return { origin, allowed, first_seen_at: ago(60 * 24 * 60), last_seen_at: ago(minutesAgo) };
 }
@@ -28,7 +28,7 @@ export function installation(origin: string, minutesAgo: number, allowed = true)
 export const inDays = (days: number) => ago(-days * 24 * 60);
 
 export class Office {
-  /** Beside the person in front of the screen. */
+  /** Everyone except the current user. */
   others: Member[];
   invitations: Invitation[] = [];
   access: Schemas["UserAccess"] = { tokens: [], users: [], webhooks: [], recipients: [], copies_to: null };
@@ -93,7 +93,7 @@ export class Office {
       locale: null,
     },
   };
-  /** Where websites load the chat from. */
+  /** The origin that serves the widget. */
   chatUrl = "https://chat.harbor.example";
   installations: Schemas["Installation"][] = [installation("https://harbor.example", 2)];
   log: Schemas["AuditLine"][] = [];
@@ -160,7 +160,6 @@ export class Office {
     return invitation;
   }
 
-  /** A line of the log. */
   noted(
     action: string,
     detail: object = {},

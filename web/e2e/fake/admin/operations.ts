@@ -1,4 +1,4 @@
-/** The log of changes, and how everything is. */
+/** Fake audit log, health, and dead letter endpoints. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
 import { noticesOf } from "./notices.ts";

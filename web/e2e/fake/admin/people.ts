@@ -1,4 +1,4 @@
-/** The team, invitations, and how the person in front of the screen logs in. */
+/** Fake team, invitation, profile, and passkey endpoints. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago } from "./desk.ts";

@@ -1,11 +1,11 @@
-/** How the fake admin-api answers a request: a table of methods, paths and handlers, as the real one has. */
+/** Route and response helpers for the fake admin-api. */
 import type { Desk } from "./desk.ts";
 
 export interface Call {
   desk: Desk;
-  /** Where the panel is, as links name it. */
+  /** The admin panel's origin, for building links. */
   origin: string;
-  /** What the path's `{…}` stood for. */
+  /** Values of the path's `{…}` parameters. */
   params: Record<string, string>;
   query: URLSearchParams;
   body: Record<string, unknown>;
@@ -21,7 +21,7 @@ export interface FakeRoute {
   method: string;
   path: RegExp;
   handle: (call: Call) => Answer;
-  /** Needs no session. */
+  /** True if no session is required. */
   open: boolean;
 }
 
@@ -30,7 +30,7 @@ export function route(method: string, path: string, handle: FakeRoute["handle"],
   return { method, path: new RegExp(`^/api/v1${pattern}$`), handle, open };
 }
 
-/** `Body` names the answer's schema where nothing else has checked it. */
+/** Pass `Body` to type-check the response against its schema. */
 export const ok = <Body>(body: Body): Answer => ({ status: 200, body });
 export const created = <Body>(body: Body): Answer => ({ status: 201, body });
 export const nothing: Answer = { status: 204 };

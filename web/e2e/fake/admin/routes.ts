@@ -1,4 +1,4 @@
-/** All endpoints of the fake admin-api; each part of the panel has its own file. */
+/** All routes of the fake admin-api. Each feature has its own file. */
 import { ALERTS } from "./alerts.ts";
 import { AUTO_ANSWERS } from "./auto-answers.ts";
 import { BUSINESS } from "./business.ts";

@@ -1,4 +1,4 @@
-/** Who is told of a chat. */
+/** Fake notification routing endpoints. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
@@ -8,7 +8,7 @@ import { ok, problem, route } from "./route.ts";
 
 const STORED = new WeakMap<Desk, Schemas["StoredRouting"]>();
 
-/** A test changes what this gives. */
+/** Returns state that tests can mutate. */
 export function routingOf(desk: Desk): Schemas["StoredRouting"] {
   const stored = STORED.get(desk) ?? {
     version: 7,
@@ -27,7 +27,7 @@ export function routingOf(desk: Desk): Schemas["StoredRouting"] {
   return stored;
 }
 
-/** Not the server's rules: the first group's first member is always on duty, and the company's clock is New York's in winter. */
+/** Simpler than the real server: the group's first member is always on call, and the time zone is fixed at UTC-5. */
 function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["Rehearsal"] {
   const { groups, urgent } = question.routing ?? routingOf(desk).routing;
   const group =

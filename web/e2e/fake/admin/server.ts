@@ -1,4 +1,4 @@
-/** Serves the built panel under the real content policy and speaks admin-api, on a free port; it can be slow or gone. */
+/** Fake admin-api on a free port. Serves the built admin panel with the real CSP, and simulates delays and outages. */
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -40,7 +40,7 @@ const policy = (chat: string) =>
 
 const WORKER_POLICY = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
 
-/** What the real API keeps from agents, as its document says. */
+/** Read from the real API's OpenAPI document. */
 const FOR_ADMINS = readAdminOnly();
 
 function readAdminOnly(): { method: string; path: RegExp }[] {
@@ -63,16 +63,16 @@ const isForAdmins = (method: string, pathname: string) =>
 
 export class FakeAdmin {
   desk = new Desk();
-  /** Every connection is cut without an answer. */
+  /** When true, connections are dropped without a response. */
   down = false;
-  /** Answers to the API wait for this. */
+  /** API responses wait for this promise. */
   gate: Promise<void> = Promise.resolve();
-  /** The next writes are answered like this. */
+  /** Queued responses for the next non-GET requests. */
   refusals: Answer[] = [];
-  /** What is answered always, by method and path. */
+  /** Fixed responses, keyed by method and path. */
   answers = new Map<string, Answer>();
   requests: string[] = [];
-  /** What is served instead of a file of the build, by its path. */
+  /** Overrides for built files, by path. */
   files = new Map<string, string>();
   #server = createServer((request, response) => void this.#answer(request, response));
   #connections = new Set<Socket>();
@@ -116,7 +116,7 @@ export class FakeAdmin {
     this.files.clear();
   }
 
-  /** Lets answers to the API wait until what comes back is called. */
+  /** Holds API responses until the returned function is called. */
   hold(): () => void {
     let open: () => void = () => undefined;
     this.gate = new Promise((resolve) => {
@@ -125,7 +125,7 @@ export class FakeAdmin {
     return () => open();
   }
 
-  /** Like `kill -9`: nothing is said, nothing answers. */
+  /** Simulates `kill -9`: drops sockets without a close frame and stops responding. */
   die(): void {
     this.down = true;
     this.desk.live.cut();
@@ -169,7 +169,7 @@ export class FakeAdmin {
     return problem(404, "not_found", `the fake has no ${method} ${pathname}`);
   }
 
-  /** What is no file is a page of the panel. */
+  /** Paths without an extension get index.html. */
   async #file(response: ServerResponse, path: string): Promise<void> {
     const name = extname(path) === "" ? "/index.html" : path;
     const file = (suffix: string) => readFile(join(DIST, name + suffix));

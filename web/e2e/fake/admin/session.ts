@@ -1,4 +1,4 @@
-/** Logging in and out. */
+/** Fake login and session endpoints. */
 import { nothing, ok, problem, route } from "./route.ts";
 
 export const SESSION = [

@@ -1,4 +1,4 @@
-/** The first run. */
+/** Fake first-run setup endpoints. */
 import type { Desk } from "./desk.ts";
 import { officeOf } from "./office.ts";
 import { nothing, ok, problem, route } from "./route.ts";
@@ -9,7 +9,7 @@ interface Beginning {
 
 const beginnings = new WeakMap<Desk, Beginning>();
 
-/** Nobody has an account yet; the log shows this code. */
+/** Simulates a new installation with no accounts and the given setup code. */
 export function nobodyYet(desk: Desk, code: string): void {
   desk.loggedIn = false;
   beginnings.set(desk, { code });

@@ -1,9 +1,9 @@
-/** The chat on the website. */
+/** Fake widget settings endpoints. */
 import { unescape as decoded } from "node:querystring";
 import { officeOf } from "./office.ts";
 import { ok, problem, route } from "./route.ts";
 
-/** "checkout" and "https://example.com/Checkout/?x=1" are `/checkout`. */
+/** "checkout" and "https://example.com/Checkout/?x=1" both become `/checkout`. */
 function pathOf(typed: string): string {
   const path = typed.replace(/^https?:\/\/[^/]*|[?#].*/g, "").replace(/^\/|\/$/g, "");
   return `/${decoded(path).toLowerCase()}`;
