@@ -29,7 +29,7 @@ if (import.meta.env.PROD) followUpdates();
 const root = document.getElementById("root");
 if (!root) throw new Error("index.html is missing the #root element");
 
-/** What the server refuses or does not give is shown on the page; it is no fault of the program's. */
+/** API and chunk load errors are shown on the page and aren't bugs, so don't log them. */
 const onCaughtError = (error: unknown) => {
   if (!Problem.is(error) && !(error instanceof MissingPart)) console.error(error);
 };

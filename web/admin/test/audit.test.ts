@@ -29,13 +29,13 @@ const said = (...lines: Line[]) => rows(...lines).map(({ who, did }) => `${who} 
 const setting = (name: string, from: unknown, to: unknown) =>
   said(line("settings.update", { [name]: { from, to } }));
 
-test("a file that was removed is named by its kind, if that was written down", () => {
+test("describes a removed file by its kind, if recorded", () => {
   const removed = (detail: object) => said(line("conversation.remove_file", detail, { customer: "Maria" }));
   expect(removed({ kind: "document" })).toEqual(["Dana removed a PDF from the chat with Maria"]);
   expect(removed({})).toEqual(["Dana removed a file from the chat with Maria"]);
 });
 
-test("people have their names, however the server wrote them down", () => {
+test("resolves every actor format to a display name", () => {
   const actors = ["luis@harbor.example", "Lena (by SMS link)", "first start", "command line", "x@y.example"];
   const told = rows(...actors.map((actor) => line("user.log_out", {}, { actor, actor_id: null })));
   expect(told.map(({ who }) => who)).toEqual([
@@ -48,20 +48,20 @@ test("people have their names, however the server wrote them down", () => {
   expect(told[1]?.how).toBe("Via text link");
 });
 
-test("a chat is called after its customer and is led to while it exists", () => {
+test("names a chat's customer and links to the chat while it exists", () => {
   const there = line("conversation.close", {}, { target: "conversation:9", customer: "Ada" });
   const gone = line("conversation.assign", { to: "Luis" }, { target: "conversation:8" });
   expect(said(there, gone)).toEqual(["Dana closed the chat with Ada", "Dana assigned a chat to Luis"]);
   expect(rows(there, gone).map(({ chat }) => chat)).toEqual(["9", undefined]);
 });
 
-test("a chat without a name is a visitor's", () => {
+test("falls back to Customer for unnamed chats", () => {
   expect(said(line("conversation.close", {}, { customer: "" }))).toEqual([
     "Dana closed the chat with Customer",
   ]);
 });
 
-test("of quick replies, what came or went since the line before is named", () => {
+test("diffs quick replies against the previous entry", () => {
   const saves = ["Hello Prices", "Hello", "Hello Bye", "Bye Hello", "Bye Hi", "Bye Hi", ""];
   const lines = saves.map((titles) => line("quick_replies.update", { titles: titles.match(/\w+/g) ?? [] }));
   expect(said(...lines.toReversed()).toReversed()).toEqual([
@@ -75,7 +75,7 @@ test("of quick replies, what came or went since the line before is named", () =>
   ]);
 });
 
-test("of a setting made of several, only the parts that changed are named", () => {
+test("lists only the changed fields of a nested setting", () => {
   const from = { colour: "#2f6b2a", position: "end", greeting: "Hello" };
   const to = {
     colour: "#0b5a8a",
@@ -92,7 +92,7 @@ test("of a setting made of several, only the parts that changed are named", () =
   ]);
 });
 
-test("kinds, waits, countries and words are read as on their page", () => {
+test("formats types, delays, countries, and keywords as the settings pages do", () => {
   expect(setting("types", ["new_chat", "urgent_chat"], ["urgent_chat"])).toEqual([
     "Dana turned off texts for “New chat”",
   ]);
@@ -105,7 +105,7 @@ test("kinds, waits, countries and words are read as on their page", () => {
   ]);
 });
 
-test("hours name the days that changed, and like ones together", () => {
+test("groups days with the same business hours change", () => {
   const [long, short] = [[{ from: "08:00", to: "18:00" }], [{ from: "08:00", to: "16:00" }]];
   const from = { time_zone: "UTC", weekly: { monday: long, tuesday: long, wednesday: long, friday: long } };
   const to = { ...from, weekly: { monday: long, tuesday: short, friday: short }, holidays: ["2026-12-25"] };
@@ -120,7 +120,7 @@ test("hours name the days that changed, and like ones together", () => {
   );
 });
 
-test("a time zone is told once, though it is stored twice", () => {
+test("reports a time zone change once, though it's stored twice", () => {
   const [from, to] = ["Europe/London", "America/New_York"];
   const both = line("settings.update", {
     time_zone: { from, to },
@@ -130,7 +130,7 @@ test("a time zone is told once, though it is stored twice", () => {
   expect(rows(both)[0]?.place).toBe("/business");
 });
 
-test("whoever was changed is named, also when they are gone", () => {
+test("names the affected person, even after deletion", () => {
   expect(
     said(
       line("user.update", { role: { from: "agent", to: "admin" } }, { target: "user:2" }),
@@ -148,7 +148,7 @@ test("whoever was changed is named, also when they are gone", () => {
   ]);
 });
 
-test("what a newer server writes is told as well as can be", () => {
+test("falls back to generic text for unknown actions and settings", () => {
   expect(said(line("webhook.turn_on", { retry_count: 3 }))).toEqual([
     "Dana performed “webhook turn on”: retry count 3",
   ]);
@@ -157,7 +157,7 @@ test("what a newer server writes is told as well as can be", () => {
   ]);
 });
 
-test("a filter looks at what is said, and where it was done", () => {
+test("filters by text and page", () => {
   const all = rows(line("settings.update", { business_name: { from: "A", to: "Harbor Plumbing" } }));
   const found = (text: string, place: "/business" | "/team" | null = null) =>
     all.some((row) => fits(row, { place, text }));
@@ -165,7 +165,7 @@ test("a filter looks at what is said, and where it was done", () => {
   expect([found("dana", "/team"), found("luis")]).toEqual([false, false]);
 });
 
-test("who is told is said in the words of its tab, also from and to how it is at first", () => {
+test("describes routing changes, including to and from the defaults", () => {
   const turns = { every: "week", since: "2026-12-21", at: "08:00" };
   const routing = {
     groups: [{ id: "g", name: "General", members: ["7"], turns, pages: [], words: [] }],
@@ -184,7 +184,7 @@ test("who is told is said in the words of its tab, also from and to how it is at
   );
 });
 
-test("an automatic answer is named, with what became of it", () => {
+test("describes each auto-reply change", () => {
   const standard = { on: true, texts: {} };
   const saved = (change: object) =>
     line("auto_answers.update", {
@@ -203,7 +203,7 @@ test("an automatic answer is named, with what became of it", () => {
   ]);
 });
 
-test("an edit to the safety advice is named, even if the previous entry predates that auto-reply", () => {
+test("describes safety advice edits when the previous entry predates that auto-reply", () => {
   const standard = { on: true, texts: {} };
   const others = { closed: standard, urgent: standard, late: standard, late_after_min: 10 };
   const saved = (change: object) => line("auto_answers.update", { ...others, ...change });
@@ -217,7 +217,7 @@ test("an edit to the safety advice is named, even if the previous entry predates
   expect(rows(edited)).toMatchObject([{ place: "/replies", path: "/replies/auto" }]);
 });
 
-test("a key that was pressed in a call is told as such", () => {
+test("attributes keypress claims to the phone call", () => {
   const pressed = line("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
   expect(rows(pressed)).toMatchObject([{ who: "Sam", how: "Via phone call" }]);
 });

@@ -46,7 +46,9 @@ const CONVERSATIONS = [
   },
 ];
 
-/** Runs the script on a stand-in with pages of two, which answers `status` so many `times` for chat 3. */
+/**
+ * Runs the script against a mock Chatwoot with a page size of two. The first `times` requests for chat 3 get `status`.
+ */
 async function convert({ token = "right", role = "administrator", status = 200, times = 0, counted = 3 }) {
   const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
@@ -75,7 +77,7 @@ async function convert({ token = "right", role = "administrator", status = 200, 
   return { lines, said, code: child.exitCode };
 }
 
-test("an account comes over whole, and only people's answers are people's", async () => {
+test("converts a full account and marks bot replies as automatic", async () => {
   const { lines, said, code } = await convert({});
   const [first, sam, kim, ada, ben, last] = lines;
   expect(code).toBe(0);
@@ -97,7 +99,7 @@ test("an account comes over whole, and only people's answers are people's", asyn
   expect(said).toContain("Empty chats skipped: 1.");
 });
 
-test("chats keep their ids at another address, and after waiting for 429", async () => {
+test("keeps chat IDs stable across URLs and 429 retries", async () => {
   const runs = await Promise.all([convert({}), convert({ status: 429, times: 10 })]);
   const [one, other] = runs.map(({ lines }) => lines.flatMap((line) => (line.messages ? [line.id] : [])));
   expect(other).toEqual(one);
@@ -113,7 +115,7 @@ for (const [trouble, advice] of [
   [{ status: 500, times: 1 }, "Check the Chatwoot logs"],
   [{ counted: 4 }, "Received only 3 of 4"],
 ] as const) {
-  test(`${JSON.stringify(trouble)} leaves the file without its end, and says what to do`, async () => {
+  test(`${JSON.stringify(trouble)} omits the end marker and suggests a fix`, async () => {
     const { lines, said, code } = await convert(trouble);
     expect(code).toBe(1);
     expect(lines.filter((line) => line.type === "end")).toEqual([]);

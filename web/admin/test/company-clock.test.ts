@@ -8,10 +8,15 @@ test.each([
   ["Europe/Berlin", "2026-10-25T02:30", "2026-10-25T00:30Z"],
   ["Pacific/Auckland", "2026-12-28T00:00", "2026-12-27T11:00Z"],
   [null, "2026-12-28T08:00", "2026-12-28T08:00Z"],
-])("in %s the wall shows %s at %s", (zone, wall, instant) => {
+])("converts %s local time %s to %s", (zone, wall, instant) => {
   expect(new CompanyClock(zone).instant(wall)).toBe(Date.parse(instant));
 });
 
-test.each(["", "T00:00", "0002-12-28T08:00", "20261-12-28T08:00"])("a half-typed %j is no time", (wall) => {
+test.each([
+  "",
+  "T00:00",
+  "0002-12-28T08:00",
+  "20261-12-28T08:00",
+])("returns NaN for incomplete input %j", (wall) => {
   expect(new CompanyClock("Europe/Berlin").instant(wall)).toBeNaN();
 });

@@ -10,7 +10,7 @@ import {
 
 const word = (status: "ok" | "warning" | "alarm") => ({ part: "sms" as const, status, title: "" });
 
-test("everything is as good as its worst part", () => {
+test("summary reports the worst status", () => {
   expect(summaryOf([word("ok"), word("ok")]).standing).toBe("good");
   expect(summaryOf([word("ok"), word("warning")]).standing).toBe("warning");
   expect(summaryOf([word("warning"), word("alarm"), word("ok")])).toEqual({
@@ -19,19 +19,19 @@ test("everything is as good as its worst part", () => {
   });
 });
 
-test("what is not known to be good is looked at", () => {
+test("treats unknown statuses as warnings", () => {
   expect(standingOf("strange")).toBe("warning");
   expect(standingOf("failed")).toBe("bad");
 });
 
-test("parts and sizes have names for people", () => {
+test("formats component names and sizes", () => {
   expect(partName("dead_letters")).toBe("Failed events");
   expect(partName("public_addresses")).toBe("Public URLs");
   expect(partName("Broker")).toBe("Message queue");
   expect([size(412), size(1_250)]).toEqual(["412 bytes", "1.3 kB"]);
 });
 
-test("what only the server's keeper understands is kept apart, and something to do is left", () => {
+test("separates technical details and still suggests a next step", () => {
   const title = "Nobody is texted. The broker cannot be reached.";
   expect(
     findingOf("broker", { status: "alarm", title, remedy: "Set AMQP_URL. Then restart." }),
@@ -48,7 +48,7 @@ test("what only the server's keeper understands is kept apart, and something to 
   });
 });
 
-test("the worst comes first", () => {
+test("sorts problems by severity", () => {
   const all = [word("warning"), word("ok"), word("alarm")].map((one) => findingOf(one.part, one));
   expect(troublesIn(all).map(({ standing }) => standing)).toEqual(["bad", "warning"]);
 });

@@ -16,7 +16,7 @@ const hours = (monday: readonly Slot[]): Hours => {
 };
 const wrong = (monday: readonly Slot[]) => Object.fromEntries(mistakes(hours(monday)));
 
-test("what the server sends is what it gets back", () => {
+test("round-trips the wire format", () => {
   const wire = {
     time_zone: "America/New_York",
     weekly: {
@@ -32,14 +32,14 @@ test("what the server sends is what it gets back", () => {
   expect(toWire(fromWire(wire))).toEqual(wire);
 });
 
-test("the end of the day is midnight while it is edited", () => {
+test("represents 24:00 as midnight while editing", () => {
   const read = fromWire({ time_zone: "UTC", weekly: { monday: [{ from: "18:00", to: "24:00" }] } });
   expect(read.week.monday).toEqual([{ from: "18:00", to: "00:00" }]);
   expect(isOvernight({ from: "18:00", to: "00:00" })).toBe(false);
   expect(isOvernight({ from: "22:00", to: "02:00" })).toBe(true);
 });
 
-test("times are saved in their order, whatever order they were added in", () => {
+test("sorts time slots on save", () => {
   const { weekly } = toWire(
     hours([
       { from: "14:00", to: "18:00" },
@@ -49,7 +49,7 @@ test("times are saved in their order, whatever order they were added in", () => 
   expect(weekly.monday?.map(({ from }) => from)).toEqual(["08:00", "14:00"]);
 });
 
-describe("a mistake is named where it is", () => {
+describe("validation", () => {
   test.each([
     [
       "a time is missing",
@@ -88,14 +88,14 @@ describe("a mistake is named where it is", () => {
     ["it is the whole day", [{ from: "00:00", to: "00:00" }], {}],
   ])("%s", (_, slots, expected) => expect(wrong(slots)).toEqual(expected));
 
-  test("a week without a single time", () => {
+  test("rejects a week with no open hours", () => {
     const { week, ...rest } = usualHours("UTC");
     const closed = Object.fromEntries(Object.keys(week).map((day) => [day, []])) as unknown as Hours["week"];
     expect([...mistakes({ ...rest, week: closed }).keys()]).toEqual(["week"]);
   });
 });
 
-test("a further time begins after the last one and stays within the day", () => {
+test("new slot starts after the last one and ends by midnight", () => {
   expect(nextSlot([])).toEqual({ from: "09:00", to: "17:00" });
   expect(nextSlot([{ from: "08:00", to: "12:00" }])).toEqual({ from: "13:00", to: "16:00" });
   expect(nextSlot([{ from: "20:00", to: "23:30" }])).toEqual({ from: "23:00", to: "00:00" });

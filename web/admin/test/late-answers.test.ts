@@ -16,7 +16,7 @@ const conversation = (last_seq: number) =>
 
 let queries: QueryClient;
 let stop: () => void;
-/** Questions on their way, the oldest first; each is answered by the test. */
+/** Resolvers of in-flight requests, oldest first. */
 let asked: ((answer: unknown) => void)[];
 const ask = () => new Promise<unknown>((resolve) => asked.push(resolve));
 
@@ -31,7 +31,6 @@ afterEach(() => {
   queries.clear();
 });
 
-/** Lets all that is due run. */
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 
 async function answer(value: unknown): Promise<void> {
@@ -66,7 +65,7 @@ function watch(queryKey: readonly unknown[]): () => unknown {
   return () => observer.getCurrentResult().data;
 }
 
-test("an answer that was on its way does not undo what was heard meanwhile", async () => {
+test("in-flight response doesn't overwrite a newer socket update", async () => {
   const { seqs } = watchList();
   await answer(page(1));
   outdate(queries, ["conversations"]);
@@ -76,7 +75,7 @@ test("an answer that was on its way does not undo what was heard meanwhile", asy
   expect(seqs()).toEqual([2]);
 });
 
-test("what is heard before the first answer is in it", async () => {
+test("applies updates received before the first response", async () => {
   const { seqs } = watchList();
   const one = watch(["conversation", conversation(1).id]);
   learn(queries, conversation(2), ME);
@@ -86,7 +85,7 @@ test("what is heard before the first answer is in it", async () => {
   expect(one()).toEqual(conversation(2));
 });
 
-test("what was heard before a question leaves its answer alone", async () => {
+test("doesn't replay updates received before the request", async () => {
   const { seqs } = watchList();
   await answer(page(1));
   learn(queries, conversation(2), ME);
@@ -95,7 +94,7 @@ test("what was heard before a question leaves its answer alone", async () => {
   expect(seqs()).toEqual([3]);
 });
 
-test("of a long list the beginning is read again, and the rest stays", async () => {
+test("refetches the start of a long list and keeps the rest", async () => {
   const chats = (...minutes: number[]) => ({
     conversations: minutes.map((minute) => ({
       ...conversation(minute),
@@ -112,7 +111,7 @@ test("of a long list the beginning is read again, and the rest stays", async () 
   }
   expect(seqs()).toEqual([50, 49, 48, 47, 46, 45, 44, 43]);
   outdate(queries, ["conversations"]);
-  // One has come, and one is gone.
+  // One chat was added and one removed.
   await answer(chats(51, 50));
   await answer(chats(48, 47));
   expect(asked).toHaveLength(0);
@@ -122,7 +121,7 @@ test("of a long list the beginning is read again, and the rest stays", async () 
   expect(seqs().slice(-4)).toEqual([44, 43, 42, 41]);
 });
 
-test("what becomes outdated before its first answer is asked for again, once", async () => {
+test("refetches once when invalidated during the initial load", async () => {
   const counts = watch(["counts"]);
   outdate(queries, ["counts"]);
   outdate(queries, ["counts"]);

@@ -28,11 +28,11 @@ test.each([
   ["Bitte zur Hauptstraße 12a, 10115 Berlin kommen", "Hauptstraße 12a, 10115 Berlin"],
   ["au 8 rue de la Paix", "8 rue de la Paix"],
   ["en Calle Mayor, 5", "Calle Mayor, 5"],
-])("%s leads to a map", (text, street) => {
+])("links %s to a map", (text, street) => {
   expect(linked(text)).toEqual([{ text: street, href: expect.stringContaining(encodeURIComponent(street)) }]);
 });
 
-test("dates, hours, prices and distances stay words", () => {
+test("doesn't link dates, times, prices, or distances", () => {
   for (const text of [
     "24.12.2026 1400",
     "2026-12-24 14:00",

@@ -25,7 +25,7 @@ const ids = (list: Parameters<typeof flat>[0]) => flat(list).map(({ id }) => id)
 const WAITING: Filter = { needs_answer: true, order: "waiting" };
 const ANSWERED: Filter = { needs_answer: false };
 
-test("a customer begins to need somebody once, until somebody has looked or answered", () => {
+test("flags a waiting chat once until a teammate views it or replies", () => {
   const first = chat("a", 1);
   expect(needsLook(first, undefined)).toBe(true);
   const second = chat("a", 1, { last_seq: 2 });
@@ -34,36 +34,36 @@ test("a customer begins to need somebody once, until somebody has looked or answ
   expect(needsLook(seen, second)).toBe(false);
   const third = chat("a", 1, { last_seq: 3, seen_by_agent: 2 });
   expect(needsLook(third, seen)).toBe(true);
-  // That somebody looked is heard with the next message only.
+  // The read receipt may only arrive with the next message.
   expect(needsLook(third, second)).toBe(true);
   expect(needsLook(chat("a", 1, { last_seq: 3, waiting_since: null }), undefined)).toBe(false);
 });
 
-test("whoever waits stands by how long, a new one last", () => {
+test("sorts waiting chats by longest wait", () => {
   const list = pages([chat("a", 1), chat("c", 3)]);
   expect(ids(placed(list, WAITING, chat("b", 2), "me"))).toEqual(["a", "b", "c"]);
   expect(ids(placed(list, WAITING, chat("d", 9), "me"))).toEqual(["a", "c", "d"]);
 });
 
-test("an answered chat leaves the waiting ones and stands first among the others", () => {
+test("moves a replied chat from the waiting list to the top of the replied list", () => {
   const answered = chat("a", 9, { status: "open", waiting_since: null });
   expect(ids(placed(pages([chat("a", 1), chat("b", 2)]), WAITING, answered, "me"))).toEqual(["b"]);
   const others = pages([chat("x", 5, { status: "open", waiting_since: null })]);
   expect(ids(placed(others, ANSWERED, answered, "me"))).toEqual(["a", "x"]);
 });
 
-test("a customer who writes again waits again, whoever has the chat", () => {
+test("new customer message makes an assigned chat wait again", () => {
   const asksAgain = chat("a", 9, { status: "open", assignee: { id: "luis", name: "Luis" } });
   expect(ids(placed(pages([chat("b", 2)]), WAITING, asksAgain, "me"))).toEqual(["b", "a"]);
   expect(ids(placed(pages([asksAgain]), ANSWERED, asksAgain, "me"))).toEqual([]);
 });
 
-test("what belongs past the pages that were read comes with the next one", () => {
+test("omits chats that sort after the loaded pages", () => {
   const list = pages([chat("a", 1)], "more");
   expect(ids(placed(list, WAITING, chat("z", 50), "me"))).toEqual(["a"]);
 });
 
-test("views narrow by who has a chat", () => {
+test("filters by assignee", () => {
   const mine: Filter = { ...WAITING, assignee: "me" };
   const taken = chat("a", 1, { assignee: { id: "luis", name: "Luis" } });
   expect(ids(placed(pages([chat("a", 1)]), mine, taken, "me"))).toEqual([]);
@@ -71,14 +71,14 @@ test("views narrow by who has a chat", () => {
   expect(ids(placed(pages([]), mine, own, "me"))).toEqual(["a"]);
 });
 
-test("what a search found is renewed and stays where it stands", () => {
+test("updates search results in place", () => {
   const found = pages([chat("a", 1), chat("b", 2)]);
   const renewed = placed(found, { q: "leak" }, chat("b", 9, { name: "Bea" }), "me");
   expect(flat(renewed)[1]?.name).toBe("Bea");
   expect(ids(placed(found, { q: "leak" }, chat("c", 9), "me"))).toEqual(["a", "b"]);
 });
 
-test("a chat that stands on two pages is shown once", () => {
+test("deduplicates chats across pages", () => {
   const twice = {
     pages: [...pages([chat("a", 1)]).pages, ...pages([chat("a", 1), chat("b", 2)]).pages],
     pageParams: [],
@@ -86,7 +86,7 @@ test("a chat that stands on two pages is shown once", () => {
   expect(ids(twice)).toEqual(["a", "b"]);
 });
 
-test("whoever needs an answer comes first, emergencies before the others", () => {
+test("orders sections as urgent, waiting, then replied", () => {
   const [urgent, waiting, answered] = sectionsOf("mine", "");
   expect(urgent?.filter).toMatchObject({ assignee: "me", needs_answer: true, urgent: true });
   expect(waiting).toMatchObject({ title: urgent?.title, withoutUrgent: true });

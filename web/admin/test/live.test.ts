@@ -23,7 +23,7 @@ function conversation(last_seq: number): Conversation {
   return { id: ID, status: "waiting", last_seq, created_at: "", last_message_at: "" } as Conversation;
 }
 
-/** A panel to which things happen, with time standing still. */
+/** Drives the reducer with a frozen clock. */
 function panel(state = NOTHING) {
   const all: Effect[] = [];
   return {
@@ -76,8 +76,8 @@ function live(...messages: Message[]) {
   return it;
 }
 
-describe("the connection", () => {
-  test("comes back later and later, and at once when the browser is online again", () => {
+describe("connection", () => {
+  test("reconnects with backoff, or immediately when back online", () => {
     const it = live();
     const waits = [1, 2, 3, 12].map((failures) => {
       const away = panel({ ...it.state, failures: failures - 1 });
@@ -88,13 +88,13 @@ describe("the connection", () => {
     expect(it.do({ type: "woke" })).toContainEqual({ type: "connect" });
   });
 
-  test("is given up when the session has ended", () => {
+  test("stops reconnecting when the session expires", () => {
     const it = live();
     expect(it.do({ type: "socket_closed", code: 4401 })).toContainEqual({ type: "expired" });
     expect(it.do({ type: "woke" })).toEqual([]);
   });
 
-  test("resumes after the last message and reads the lists anew", () => {
+  test("resumes after the last message and refetches lists", () => {
     const it = live(message(1), message(2));
     it.do(
       { type: "socket_closed", code: 1012 },
@@ -111,7 +111,7 @@ describe("the connection", () => {
 });
 
 describe("messages", () => {
-  test("come in any order, any number of times, and are shown in order without a gap", () => {
+  test("display in order without gaps, despite reordering and duplicates", () => {
     const seqs = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 40 });
     fc.assert(
       fc.property(seqs, (order) => {
@@ -124,7 +124,7 @@ describe("messages", () => {
     );
   });
 
-  test("that went missing are read over HTTP", () => {
+  test("are fetched over HTTP to fill a gap", () => {
     const it = live(message(1));
     expect(it.do(frame(message(3)))).toContainEqual({ type: "timer", name: `gap:${ID}`, ms: 1_500 });
     const effects = it.do({ type: "timer", name: `gap:${ID}` });
@@ -133,7 +133,7 @@ describe("messages", () => {
     expect(it.bodies).toEqual(["1", "2", "3"]);
   });
 
-  test("of another epoch replace those that were here", () => {
+  test("are replaced when the epoch changes", () => {
     const it = live(message(1), message(2));
     it.do({ type: "socket_closed", code: 1012 }, { type: "timer", name: "reconnect" });
     const effects = it.do(welcome("e2"));
@@ -150,8 +150,8 @@ describe("messages", () => {
   });
 });
 
-describe("answers", () => {
-  test("of a chat go out one at a time, in order", () => {
+describe("replies", () => {
+  test("are sent one at a time per chat, in order", () => {
     const it = live();
     it.do(written("a"), written("b"));
     expect(it.posts()).toEqual(["a"]);
@@ -164,7 +164,7 @@ describe("answers", () => {
     expect(it.state.outbox.map(({ clientId }) => clientId)).toEqual(["b"]);
   });
 
-  test("are known to be stored by whatever tells it first", () => {
+  test("are confirmed by the socket or HTTP, whichever is first", () => {
     const it = live();
     it.do(written("a"), frame(message(1, { author: "agent", client_message_id: "a" })));
     expect(it.state.outbox).toEqual([]);
@@ -172,7 +172,7 @@ describe("answers", () => {
     expect(it.bodies).toEqual(["1"]);
   });
 
-  test("that do not get through are tried again, then said to be unsent, and tried on", () => {
+  test("are retried, marked unsent, then retried again", () => {
     const it = live();
     it.do(written("a"));
     const fail: LiveEvent = {
@@ -187,7 +187,7 @@ describe("answers", () => {
     expect(it.posts()).toHaveLength(5);
   });
 
-  test("that are refused wait for the writer, and hold nothing else up", () => {
+  test("stay in the outbox when rejected, without blocking others", () => {
     const it = live();
     it.do(written("a"), written("b"));
     it.do({ type: "not_stored", clientId: "a", refusal: { kind: "refused", reason: "too long" } });
@@ -195,7 +195,7 @@ describe("answers", () => {
     expect(it.state.outbox[0]).toMatchObject({ phase: "refused", reason: "too long" });
   });
 
-  test("of another tab are sent by this one only if that one does not", () => {
+  test("are adopted from another tab only if it doesn't send them", () => {
     const it = live();
     const answer = (clientId: string): LiveEvent => ({
       type: "written_elsewhere",
@@ -211,7 +211,7 @@ describe("answers", () => {
     expect(it.posts()).toEqual(["b", "c"]);
   });
 
-  test("are neither lost nor stored out of order, whatever fails", () => {
+  test("are never lost or reordered by failures", () => {
     const ends = fc.array(fc.constantFrom("stored", "passing", "stored_unheard"), { maxLength: 30 });
     fc.assert(
       fc.property(ends, (how) => {
@@ -238,7 +238,7 @@ describe("answers", () => {
   });
 });
 
-test("one's own typing is not told back to oneself", () => {
+test("ignores the user's own typing events", () => {
   const it = live(message(1));
   const typing = (agent: string): LiveEvent => ({
     type: "frame",
@@ -259,17 +259,17 @@ describe("files", () => {
   const reads = (effects: Effect[]) =>
     effects.flatMap((effect) => (effect.type === "load" ? [[effect.afterSeq, effect.limit]] : []));
 
-  test("one that is awaited is looked for, for an hour", () => {
+  test("are polled for up to an hour while pending", () => {
     const it = live(photo(1, "coming", -3_000_000), photo(2, "here"), photo(3, "coming"), message(4));
     expect(reads(it.do({ type: "timer", name: "reread" }))).toEqual([[2, 1]]);
   });
 
-  test("all are read again after a new connection", () => {
+  test("are refetched after a reconnect", () => {
     const it = live(message(1), photo(2, "here"), photo(3, "coming"), message(4));
     expect(reads(it.do(welcome()))).toContainEqual([1, 2]);
   });
 
-  test("an answer that was overtaken brings no removed photo back", () => {
+  test("stay removed when a stale response arrives", () => {
     const it = live(photo(1, "coming"));
     it.do(loaded(0, photo(1, "removed")), loaded(0, photo(1, "here")));
     expect(it.state.threads[ID]?.messages).toEqual([photo(1, "removed")]);

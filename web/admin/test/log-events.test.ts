@@ -29,12 +29,12 @@ const to = (name: string, rest: Partial<Delivery> = {}): Delivery => ({
   ...rest,
 });
 
-it("an event is one, also with another in between", () => {
+it("groups interleaved deliveries by event", () => {
   const events = eventsOf([to("Lena"), to("Sam", { event_id: "two" }), to("Ben")]);
   expect(events.map((event) => event.map(({ id }) => id))).toEqual([["Lena", "Ben"], ["Sam"]]);
 });
 
-describe("the outcome", () => {
+describe("outcome", () => {
   const failed = { step: "failed" } as const;
   const call = (rest: Partial<Delivery>) => to("Sam", { provider: "call", ...rest });
   const stopped = to("Ben", { step: "not_sent", reason: "recipient_disabled" });
@@ -89,7 +89,7 @@ describe("the outcome", () => {
   });
 });
 
-it("a chat without a name is a visitor's", () => {
+it("falls back to Customer for unnamed chats", () => {
   const event: LogEvent = [to("Lena", { customer: "" })];
   expect([titleOf(event), outcomeOf(event, Date.parse(AT))]).toEqual([
     "Customer",
@@ -97,7 +97,7 @@ it("a chat without a name is a visitor's", () => {
   ]);
 });
 
-it("days go from midnight to midnight", () => {
+it("date ranges run from midnight to midnight", () => {
   const now = new Date(2026, 10, 1, 15).getTime();
   const midnight = (month: number, day: number) => new Date(2026, month, day).toISOString();
   expect(instantsOf(undefined, now)).toEqual({});
@@ -107,7 +107,7 @@ it("days go from midnight to midnight", () => {
   expect(instantsOf("2026-03-31", now)).toEqual({ from: midnight(2, 31), until: midnight(3, 1) });
 });
 
-it("an alert that failed is no miss beside its text, and one that was not shown hides none", () => {
+it("delivered text offsets a failed push, but an unshown push doesn't offset a missed text", () => {
   const alert = (step: Delivery["step"]) => to("Sam", { provider: "push", step });
   const capped = to("Sam", { step: "not_sent", reason: "daily_cap" });
   expect(missedOf([alert("failed"), to("Sam")])).toEqual([]);

@@ -7,7 +7,7 @@ import { locale, setCountry } from "../src/ui/locale.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
-test("a quick reply gets one plain word as the name, or none", () => {
+test("quick replies insert a plain first name or omit it", () => {
   expect(withName("Hello {name}, I come.", " Zoë-Ann O'Neil")).toBe("Hello Zoë-Ann, I come.");
   for (const name of [null, "", "Mrs Jones", "Dr. Li", "evil.example", "07700 900121", "$&"])
     expect(withName("Hello {name}, I come.", name)).toBe("Hello, I come.");
@@ -20,12 +20,12 @@ test("a quick reply gets one plain word as the name, or none", () => {
   expect(withName("{name}, we are late.", null)).toBe("We are late.");
 });
 
-test("names are found at the beginning of a word, without their accents", () => {
+test("search matches word prefixes, ignoring accents", () => {
   expect(split("Ana-Émile Müller", "emi")).toEqual(["Ana-", "Émi", "le Müller"]);
   expect([matches("Jürgen Müller", "mull JUR"), matches("Brad", "ad")]).toEqual([true, false]);
 });
 
-test("a page is named by its path", () => {
+test("derives a page name from its path", () => {
   const names = ["/services/leaks-and-pipes/", "/boilers.html?a=1", "/index.php", "/chat?from=van"];
   expect(names.map((path) => pageName(`https://example.com${path}`))).toEqual([
     "Leaks and pipes",
@@ -41,7 +41,7 @@ test.each([
   ["de", "CH", "de-CH"],
   ["en-AU", null, "en-AU"],
   ["zh-Hant-TW", null, "zh-TW"],
-])("a browser in %s at a company in %s writes as %s", (language, country, expected) => {
+])("browser language %s and business country %s give locale %s", (language, country, expected) => {
   vi.stubGlobal("navigator", { language });
   setCountry(country);
   expect(locale()).toBe(expected);

@@ -9,7 +9,7 @@ import { price, readable, STEPS, sum, times, written } from "../src/features/not
 import { setCountry } from "../src/ui/locale.ts";
 
 describe("money", () => {
-  it("is shown with as many digits as say something", () => {
+  it("shows extra decimals only for small amounts", () => {
     expect(price({ amount: "0.0083", currency: "USD" })).toBe("$0.0083");
     expect(price({ amount: "12.50", currency: "EUR" })).toBe("€12.50");
     expect(price({ amount: "0.00", currency: "USD" })).toBe("$0.00");
@@ -31,48 +31,48 @@ describe("money", () => {
   });
 });
 
-it("numbers are grouped for the eye, and every digit stays", () => {
+it("groups phone number digits without dropping any", () => {
   expect(readable("+14155552671")).toBe("+1 415 555 2671");
   expect(readable("+442071838750")).toBe("+442071838750");
   expect(readable("+1••••••••71")).toBe("+1••••••••71");
 });
 
-it("numbers at home lose their country code, others keep it", () => {
+it("omits the country code for domestic numbers only", () => {
   expect(written("+447700900133", "GB")).toBe("07700 900133");
   expect(written("+14155552671", "GB")).toBe("+1 415 555 2671");
   expect(written("+14155552671", null)).toBe("+1 415 555 2671");
 });
 
-it("wishes are said in a word", () => {
+it("summarizes notification preferences", () => {
   expect(wishes(null)).toBe("All types");
   expect(wishes([])).toBe("Tests only");
   expect(wishes(["unassigned_chat", "urgent_chat"])).toBe("Urgent, Unanswered");
 });
 
-describe("a test's way", () => {
+describe("test notification progress", () => {
   const taken = { attempts: [{ id: "1", number: 1, segments: 1, started_at: "", sid: "SM1" }] };
   const titles = (step: Step, { attempts }: Pick<Delivery, "attempts"> = taken) =>
     stagesOf({ step, attempts })?.map(({ title }) => title);
 
-  it("has three stages, and is delivered in the last one when it is, never before", () => {
+  it("has three stages and shows Delivered only after delivery", () => {
     for (const step of STEPS.filter((one) => one !== "simulated" && one !== "not_sent")) {
       expect(titles(step)).toHaveLength(3);
       expect(titles(step)?.indexOf("Delivered")).toBe(step === "delivered" ? 2 : -1);
     }
   });
 
-  it("is none where there is no provider, or nothing to send", () => {
+  it("has no stages for simulated or skipped texts", () => {
     expect(titles("simulated")).toBeUndefined();
     expect(titles("not_sent")).toBeUndefined();
   });
 
-  it("ends where it ended: at the provider or at the carrier", () => {
+  it("distinguishes provider failures from carrier failures", () => {
     expect(titles("failed")).toEqual(["Ready", "Sent", "Not delivered"]);
     expect(titles("failed", { attempts: [] })).toEqual(["Ready", "Not sent", "Not delivered"]);
   });
 });
 
-it("the address takes only what the log knows", () => {
+it("drops invalid delivery log query parameters", () => {
   const known = { step: "failed", kind: "new_chat", days: "2026-11-23", missed: true };
   expect(notificationsSearch({ tab: "log", q: 415, ...known })).toEqual({ q: "415", ...known });
   expect(notificationsSearch({ step: "<script>", kind: 7, recipient_id: {}, days: "2026-13-01" })).toEqual(
@@ -81,7 +81,7 @@ it("the address takes only what the log knows", () => {
   expect(notificationsSearch({ q: "x".repeat(101) }).q).toHaveLength(100);
 });
 
-it("the older, the coarser", () => {
+it("adds the weekday, date, and year as timestamps age", () => {
   setCountry("GB");
   onTestFinished(() => setCountry(null));
   const now = new Date(2026, 10, 23, 15, 0, 0).getTime();

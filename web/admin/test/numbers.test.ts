@@ -11,7 +11,7 @@ test.each([
   [1, 4, "1 was"],
 ])("%i of %i chats: %s", (some, chats, words) => expect(shareOf(some, chats)).toBe(words));
 
-test("the slowest hours have five chats or more, and somebody waited", () => {
+test("slowest hour requires at least five chats and one long wait", () => {
   const cell = (chats: number, over_15_min: number) => ({ weekday: 6, hour: 15, chats, over_15_min });
   expect(slowestOf([cell(4, 4), cell(9, 0)])).toBeUndefined();
   expect(slowestOf([cell(4, 4), cell(9, 2), cell(5, 2), cell(5, 1)])).toEqual(cell(5, 2));

@@ -4,7 +4,7 @@ import { type Hours, usualHours } from "../src/features/business/hours.ts";
 import { inWords, openNow } from "../src/features/business/open-now.ts";
 
 const plain = (time: string) => time;
-/** Monday to Friday from 9 to 17, on Friday night until 2, in New York (five hours behind in winter). */
+/** Weekdays 9:00 AM to 5:00 PM, plus Friday night until 2:00 AM, in New York (UTC-5 in winter). */
 const usual = usualHours("America/New_York");
 const hours: Hours = {
   ...usual,
@@ -21,25 +21,25 @@ test.each([
   ["over the weekend", "2026-11-28T12:00:00Z", "Closed now. Opens Monday at 09:00"],
 ])("%s", (_, at, expected) => expect(words(at)).toBe(expected));
 
-test("on a holiday no time begins", () => {
+test("stays closed on holidays", () => {
   const closed = { ...hours, holidays: ["2026-11-23", "2026-11-24"] };
   expect(words("2026-11-23T15:00:00Z", closed)).toBe("Closed now. Opens Wednesday at 09:00");
 });
 
-test("from a week on, the date is given", () => {
+test("shows the date when reopening is a week or more away", () => {
   vi.stubGlobal("navigator", { language: "en-GB" });
   const closed = { ...usual, holidays: Array.from({ length: 9 }, (_, day) => dateAfter("2026-12-28", day)) };
   expect(words("2026-12-30T15:00:00Z", closed)).toBe("Closed now. Opens 6 January at 09:00");
   expect(words("2026-12-31T15:00:00Z", closed)).toBe("Closed now. Opens Wednesday at 09:00");
 });
 
-test("times that touch are one", () => {
+test("merges adjacent time slots", () => {
   const all = { ...usual, week: { ...usual.week, monday: [{ from: "09:00", to: "00:00" }] } };
   const tuesday = { ...all, week: { ...all.week, tuesday: [{ from: "00:00", to: "11:00" }] } };
   expect(words("2026-11-23T15:00:00Z", tuesday)).toBe("Open until tomorrow at 11:00");
 });
 
-test("round the clock there is no end in sight", () => {
+test("shows no closing time when always open", () => {
   const day = [{ from: "00:00", to: "00:00" }];
   const week = Object.fromEntries(
     Object.keys(usual.week).map((name) => [name, day]),

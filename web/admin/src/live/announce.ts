@@ -1,4 +1,7 @@
-/** Tells of chats that begin to need an answer, are handed or offered to oneself, or that one wanted to be reminded of: in one tab, and once until somebody of the company has looked. */
+/**
+ * Notifies the user of waiting chats, assignments, offers, and follow-up reminders. Fires in one tab only, and not
+ * again until a teammate has viewed the chat.
+ */
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../api/types.ts";
@@ -11,10 +14,10 @@ import { toast } from "../ui/toast.tsx";
 import { playChime } from "./chime.ts";
 import type { Engine } from "./engine.ts";
 
-/** Everybody who waits; the same list as in Live Chat. */
+/** All waiting chats. Shares its cache with Live Chat. */
 export const waitingQuery = listQuery({ needs_answer: true, order: "waiting" });
 
-/** Browsers let a page make a sound only after a click in it: one without leaves the others time to be first. */
+/** Browsers block sound until a page is clicked, so untouched tabs let the others go first. */
 const PATIENCE_MS = { clicked: 100, untouched: 1_500 };
 
 interface World {
@@ -25,12 +28,12 @@ interface World {
 }
 
 const SHOWN_MS = 30_000;
-/** An offer that comes so soon after the customer's message shares its sound. */
+/** An offer this soon after the customer's message doesn't get a second sound. */
 const AT_ONCE_MS = 5_000;
-/** Hand-overs and offers. */
+/** Assignments and offers already notified. */
 const known = new Set<string>();
 
-/** To be called before the lists know how the chat is now. */
+/** Call before updating the cached lists, which hold the chat's previous state. */
 export function announce(chat: Conversation, world: World): void {
   const { id, waiting_since, seen_by_agent, offer } = chat;
   const handOver = handedTo(world.userId, chat);
@@ -55,13 +58,13 @@ export function announce(chat: Conversation, world: World): void {
   if (needsLook(chat, before)) ring(chat, waitKey, words, world);
 }
 
-/** Timers of more than 24 days would go off at once. */
+/** Longer timeouts (about 24 days) overflow and fire immediately. */
 const TIMER_MAX_MS = 2 ** 31;
 
-/** Those that were still to come when this page saw them. What was due before only stands in the list. */
+/** Follow-ups not yet due when this page loaded them. Overdue ones only appear in the list. */
 const awaited = new Set<string>();
 
-/** Rings for each when its time comes, until it is stopped by what it returns. */
+/** Schedules a reminder for each follow-up. Returns a cancel function. */
 export function watchFollowUps(followUps: readonly FollowUp[], world: World): () => void {
   const timers = followUps.flatMap(({ conversation: chat, due_at }) => {
     const key = `${chat.id}:${due_at}`;
@@ -82,7 +85,7 @@ const opener =
   () =>
     void router.navigate({ to: "/inbox/$id", params: { id } });
 
-/** Rings, and says why: it is meant for this person alone. */
+/** For events directed at this user. */
 function call(chat: Conversation, key: string, title: string, world: World, text = ""): void {
   const action = { label: "Open", run: opener(chat, world) };
   toast({ title, text, ...(!isOnScreen(chat, world) && { action, timeoutMs: SHOWN_MS }) });
@@ -102,7 +105,7 @@ function ring(chat: Conversation, key: string, body: string, world: World): void
   setTimeout(() => void inOneTab(`deskbell:told:${key}`, tell), isSeen ? 0 : PATIENCE_MS[patience]);
 }
 
-/** Whoever gets the lock keeps it for as long as the tab is open. Without https there are no locks. */
+/** The winning tab holds the lock until it closes. Web Locks require HTTPS. */
 async function inOneTab(name: string, run: () => void): Promise<void> {
   if (!navigator.locks) return run();
   await navigator.locks.request(name, { ifAvailable: true }, (lock) => {

@@ -1,10 +1,10 @@
-/** Open chats: which are followed, how their messages are read, and how a gap is healed. */
+/** Keeps open chats in sync: subscribes, loads messages, and fills sequence gaps. */
 import type { Conversation, Message } from "../api/types.ts";
 import { settle } from "./outbox.ts";
 import type { LiveEvent, Step } from "./state.ts";
 import { before, hasGap, newThread, startingWith, type Thread, withMessages } from "./thread.ts";
 
-/** The server lets a panel follow 20. */
+/** The server's limit is 20 per connection. */
 const FOLLOWED_MAX = 12;
 const PAGE = 100;
 const GAP_TIMEOUT_MS = 1_500;
@@ -20,7 +20,7 @@ export function amend(step: Step, id: string, change: Partial<Thread>): void {
   if (thread) step.state.threads = { ...step.state.threads, [id]: { ...thread, ...change } };
 }
 
-/** Shows a chat: begins to follow it, if it is not followed yet. */
+/** Starts following the chat, unless it's already followed. */
 export function open(step: Step, conversation: Conversation): void {
   const { id, last_seq } = conversation;
   step.state.recent = [...step.state.recent.filter((other) => other !== id), id];
@@ -38,7 +38,7 @@ function leave(step: Step, id: string): void {
   tell(step, { type: "unfollow", conversation_id: id });
 }
 
-/** What the server says of a conversation also says whether its messages are all here. */
+/** Applies the server's sequence numbers, which may reveal missing messages. */
 export function hear(step: Step, conversation: Conversation): void {
   const { id, last_seq } = conversation;
   const thread = step.state.threads[id];
@@ -70,7 +70,7 @@ export function loaded(step: Step, event: Extract<LiveEvent, { type: "loaded" }>
   if (now && hasGap(now) && hasMore) load(step, id, now.upTo);
 }
 
-/** Shows the installed app's copy of messages that cannot be read. */
+/** Falls back to the offline cache when messages can't be loaded. */
 export function recalled(step: Step, id: string, messages: readonly Message[]): void {
   const thread = step.state.threads[id];
   if (!thread || thread.phase === "ready") return;
@@ -78,7 +78,7 @@ export function recalled(step: Step, id: string, messages: readonly Message[]): 
   for (const message of messages) settle(step, id, message);
 }
 
-/** The server's last word differs from what is here: its database has gone back in time. */
+/** A different message at the same `seq` means the server's database was rolled back. */
 function restored(thread: Thread, { afterSeq, messages }: Extract<LiveEvent, { type: "loaded" }>): boolean {
   const own = thread.messages.find(({ seq }) => seq === afterSeq + 1);
   return own !== undefined && messages[0]?.id !== own.id;
@@ -100,7 +100,7 @@ export function loadOlder(step: Step, id: string): void {
   step.effects.push({ type: "load", conversationId: id, afterSeq, limit: before(thread) - afterSeq });
 }
 
-/** After a new connection: checks that the last message is still the one that is here, reads on, and follows. */
+/** After a reconnect: verifies the last local message, loads newer ones, and resubscribes. */
 export function resume(step: Step, id: string): void {
   const thread = step.state.threads[id];
   if (thread?.phase !== "ready") return loadEnd(step, id);
@@ -109,7 +109,7 @@ export function resume(step: Step, id: string): void {
   follow(step, id);
 }
 
-/** Reads messages that are here once more, for what has become of their files. Neighbours share a request. */
+/** Refetches loaded messages to update their file states. Nearby messages share a request. */
 export function readAgain(step: Step, conversationId: string, which: (message: Message) => boolean): void {
   let wanted = (step.state.threads[conversationId]?.messages ?? []).filter(which).map(({ seq }) => seq);
   while (wanted[0] !== undefined) {
@@ -120,10 +120,10 @@ export function readAgain(step: Step, conversationId: string, which: (message: M
   }
 }
 
-/** Whether files of a message that are not here may still come. */
+/** Whether a message's missing files may still arrive. */
 export const isAwaited = (writtenAt: string, now: number) => now - Date.parse(writtenAt) < FILE_AWAITED_MS;
 
-/** The frame that tells of a file can be lost. */
+/** Fallback for lost `file` frames. */
 export function lookForFiles(step: Step): void {
   const waits = ({ files = [], created_at }: Message) =>
     files.some(({ state }) => state === "coming") && isAwaited(created_at, step.now);
@@ -144,13 +144,13 @@ export function typing(step: Step, id: string, change: Partial<Thread>): void {
   step.effects.push({ type: "timer", name: TYPING + id, ms: TYPING_SHOWN_MS });
 }
 
-/** A gap that does not close by itself is read over HTTP. */
+/** Fetches missing messages over HTTP. */
 export function closeGap(step: Step, id: string): void {
   const thread = step.state.threads[id];
   if (thread && hasGap(thread)) load(step, id, thread.upTo);
 }
 
-/** Reads the chats that lag behind; the way news come when there is no socket. */
+/** Catches up all open chats. This is how messages arrive when the socket is down. */
 export function closeGaps(step: Step): void {
   for (const id of step.state.recent) {
     if (step.state.threads[id]?.phase === "failed") resume(step, id);
@@ -179,7 +179,7 @@ function follow(step: Step, id: string): void {
   if (thread?.phase === "ready") tell(step, { type: "follow", conversation_id: id, after_seq: thread.upTo });
 }
 
-/** Says something to the server, if it listens. */
+/** Drops the frame if the socket isn't connected. */
 export function tell(step: Step, frame: Extract<Step["effects"][number], { type: "send" }>["frame"]): void {
   if (step.state.link === "live") step.effects.push({ type: "send", frame });
 }

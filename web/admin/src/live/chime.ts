@@ -1,4 +1,4 @@
-/** A short soft sound of two tones. */
+/** A short two-tone chime. */
 const TONES = [
   { hz: 660, atS: 0 },
   { hz: 880, atS: 0.14 },
@@ -19,6 +19,6 @@ export function playChime(): void {
     tone.start(atS);
     tone.stop(atS + TONE_S);
   }
-  // Without a click so far the browser holds the sound back, and would play it at the first one.
+  // Otherwise, a sound blocked by the autoplay policy would play on the first click.
   setTimeout(() => void context.close(), ENDS_AFTER_MS);
 }

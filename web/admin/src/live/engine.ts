@@ -1,4 +1,4 @@
-/** Runs the steps against the world. All that waits, asks or remembers is passed in. */
+/** Runs the live reducer and executes its effects. Network and storage are injected as ports. */
 import type { Conversation, Message } from "../api/types.ts";
 import type { Kept } from "../app/kept.ts";
 import { parseFrame } from "./frames.ts";
@@ -33,11 +33,11 @@ export interface Ports {
   ): Promise<{ messages: Message[]; has_more: boolean }>;
   storeAnswer(answer: Stored): Promise<Message | Meanwhile>;
   refusalOf(error: unknown): Refusal | "expired";
-  /** Answers that are not known to be stored, by their ids. */
+  /** Unconfirmed replies, by client ID. */
   memory: Kept<Stored>;
   random(): number;
   newId(): string;
-  /** What concerns the lists and pages around the chats. */
+  /** Publishes an update to the rest of the app. */
   tell(news: News): void;
 }
 
@@ -88,7 +88,7 @@ export class Engine {
     this.dispatch({ type: "opened", conversation });
   }
 
-  /** One has seen the chat up to here. Said even if it was seen before: it takes back the text that waits for this person. */
+  /** Marks the chat read up to `seq`. Sent even if already read, because it cancels this user's pending text. */
   seen(conversationId: string, seq: number): void {
     const thread = this.#state.threads[conversationId];
     if (this.#state.link !== "live" || thread?.phase !== "ready" || thread.isKept) return;
@@ -122,7 +122,7 @@ export class Engine {
         return void this.#post(effect);
       case "keep":
       case "keep_again":
-        // What was taken back or logged out meanwhile stays gone.
+        // Don't restore a reply that was discarded or cleared by logout.
         if (effect.type === "keep" || this.ports.memory.all().has(effect.answer.clientId))
           this.ports.memory.keep(effect.answer.clientId, effect.answer);
         return;

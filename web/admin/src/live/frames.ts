@@ -1,4 +1,4 @@
-/** What is said over the socket. A frame that is not as agreed is dropped: a newer server may know more kinds. */
+/** WebSocket frames. Unrecognized frames are dropped, since a newer server may add types. */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type ClientFrame = Schemas["ClientFrame"];

@@ -1,4 +1,4 @@
-/** Answers that are not known to be stored, in the browser's storage. */
+/** Persists unconfirmed replies in browser storage. */
 import { Kept } from "../app/kept.ts";
 import type { Stored } from "./state.ts";
 

@@ -1,13 +1,13 @@
 /**
- * Files on their way to customers. Their bytes are in IndexedDB, with a program that is loaded once there are any. Which chat
- * each belongs to stands in the storage that all tabs hear of.
+ * Outgoing attachments. The lazy-loaded `Uploads` module keeps their bytes in IndexedDB. Each file's chat is recorded
+ * in localStorage, which syncs across tabs.
  */
 import type { Draft } from "../../../files/prepare.js";
 import type { Upload, Uploads } from "../../../files/uploads.js";
 import { Kept } from "../app/kept.ts";
 import { part } from "../ui/part.tsx";
 
-/** `aside`: it came with a note, and goes with no answer. `announced`: the server has its message. */
+/** `aside`: added while writing a note, so not sent with a reply. `announced`: the server has its message. */
 export type Stage = "chosen" | "aside" | "announced" | "given_up";
 
 interface Place {
@@ -17,14 +17,14 @@ interface Place {
 }
 
 const PLACES = "deskbell:file:";
-/** As long as `Uploads` keeps the bytes. */
+/** Matches the retention in `Uploads`. */
 const KEPT_MS = 7 * 86_400_000;
 export const fileDatabase = (userId: string) => `deskbell:files:${userId}`;
 const placeIn = (value: unknown) => ((value as Place | null)?.chat ? (value as Place) : null);
 const loadUploads = part(() => import("../../../files/uploads.js"));
 
 export class KeptFiles {
-  /** Another one after every change. */
+  /** Incremented on every change. */
   version = 0;
   readonly places: Map<string, Place>;
   #kept: Kept<Place>;
@@ -45,7 +45,7 @@ export class KeptFiles {
     return () => this.#listeners.delete(listener);
   };
 
-  /** Goes on with what earlier pages have left. */
+  /** Resumes uploads from earlier page loads. */
   resume(): void {
     if (this.places.size > 0) this.#openSoon();
     for (const [id, { at }] of this.places) if (Date.now() - at > KEPT_MS) this.remove(id);
@@ -55,7 +55,7 @@ export class KeptFiles {
     return this.#uploads?.all.get(id);
   }
 
-  /** Where this page can show it from, without the server. */
+  /** A local URL for previewing the file. */
   address(id: string): string | undefined {
     const blob = this.upload(id)?.draft.blob;
     if (blob && !this.#addresses.has(id)) this.#addresses.set(id, URL.createObjectURL(blob));
@@ -66,7 +66,7 @@ export class KeptFiles {
     const uploads = await this.#open();
     if (this.#isClosed) return;
     const keeping = uploads.keep([draft]);
-    // First, so that logging out finds it.
+    // Record the file before awaiting, so logout can find it.
     this.#kept.keep(draft.id, { chat, stage, at: Date.now() });
     await keeping;
     if (!this.#isClosed) this.#put(draft.id, { chat, stage, at: Date.now() });
@@ -76,7 +76,7 @@ export class KeptFiles {
     for (const id of ids) {
       const place = this.places.get(id);
       if (place && place.stage !== "given_up") this.#put(id, { ...place, stage });
-      // The tab that had it may be closed.
+      // The tab that added the file may have closed.
       if (place) this.#openSoon();
     }
   }

@@ -1,7 +1,6 @@
 /**
- * Answers that news have overtaken: asked for before the news came, arrived after them. Such an answer tells how things
- * were. What was heard meanwhile is put into it again, and what can only be asked for is asked for once more. Of a long
- * list only the beginning is asked for again; the rest is put back, too.
+ * Fixes HTTP responses made stale by socket updates that arrived mid-request: replays the updates, or refetches if they
+ * carried no data. Long lists refetch only their first pages, so the tail is restored too.
  */
 import type { InfiniteData, Query, QueryClient, QueryKey } from "@tanstack/react-query";
 import type { Conversation, ConversationPage } from "../api/types.ts";
@@ -10,13 +9,12 @@ import { continued, type Filter, folded, placed } from "../conversations/lists.t
 type Pages = InfiniteData<ConversationPage>;
 type Heard = Map<Conversation["id"], Conversation>;
 
-/** What was heard since the query was last asked. At most what one socket tells during one request. */
+/** Bounded by the socket updates received during one request. */
 const heard = new WeakMap<Query, Heard>();
 const askAgain = new WeakSet<Query>();
-/** Lists as they were when they were asked for again. */
 const before = new WeakMap<Query, Pages>();
 
-/** Puts a conversation as it is now wherever it is shown, or will be once its answer is here. */
+/** Writes a conversation to all cached and in-flight queries. */
 export function show(queries: QueryClient, conversation: Conversation, userId: string): void {
   const cache = queries.getQueryCache();
   const lists = cache.findAll({ queryKey: ["conversations"] });
@@ -45,7 +43,7 @@ function put(queries: QueryClient, query: Query, news: Iterable<Conversation>, u
   }
 }
 
-/** Has what was read asked for again; also what is being asked for the first time, which the library leaves as it is. */
+/** Refetches cached queries, and also in-flight initial loads, which TanStack Query skips. */
 export function outdate(queries: QueryClient, queryKey: QueryKey): void {
   for (const query of queries.getQueryCache().findAll({ queryKey }))
     if (query.state.data === undefined && query.state.fetchStatus !== "idle") askAgain.add(query);
@@ -57,7 +55,7 @@ function remind(query: Query, forMore: boolean): void {
   else if (query.queryKey[0] === "conversations") before.set(query, query.state.data as Pages);
 }
 
-/** Gives a list its end back, in as few pages as are read the next time. */
+/** Reattaches a list's tail, merged into only as many pages as the next refetch loads. */
 function complete(queries: QueryClient, query: Query): void {
   const [kind, filter] = query.queryKey as [string, Filter];
   if (kind !== "conversations") return;
@@ -69,7 +67,7 @@ function complete(queries: QueryClient, query: Query): void {
   );
 }
 
-/** Mends late answers, for as long as it is not stopped by what it returns. */
+/** Returns an unsubscribe function. */
 export function mendLateAnswers(queries: QueryClient, userId: string): () => void {
   return queries.getQueryCache().subscribe((event) => {
     if (event.type !== "updated") return;

@@ -1,4 +1,4 @@
-/** What the socket tells, put where pages read it: into the caches of what was read over HTTP. */
+/** Applies socket updates to the query cache. */
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation } from "../api/types.ts";
@@ -27,7 +27,7 @@ export function spread(news: News, world: World): void {
       const { id } = news.conversation;
       const known = queries.getQueryData(["conversation", id]);
       learn(queries, news.conversation, world.userId);
-      // A frame that changes nothing is all that is told of a transcript. The cache keeps what is equal.
+      // An unchanged conversation is the only signal of a transcript. The cache keeps the same object for equal data.
       if (known && known === queries.getQueryData(["conversation", id])) outdate(queries, ["timeline", id]);
       return;
     }
@@ -40,11 +40,11 @@ export function spread(news: News, world: World): void {
     case "delivered":
       if (news.conversationId) {
         outdate(queries, ["timeline", news.conversationId]);
-        // No other frame tells how far a text to the customer has come.
+        // Only this frame reports the delivery status of texts to the customer.
         outdate(queries, ["conversation", news.conversationId]);
       }
       outdate(queries, ["test", news.eventId]);
-      // A refusal may have stopped somebody's texts.
+      // A rejected delivery may have stopped a recipient's texts.
       outdate(queries, ["recipients"]);
       return outdate(queries, ["deliveries"]);
     case "people":
@@ -56,7 +56,7 @@ export function spread(news: News, world: World): void {
   }
 }
 
-/** Puts a conversation as it is now wherever it is shown. */
+/** Caches a conversation and invalidates the queries that depend on it. */
 export function learn(queries: QueryClient, conversation: Conversation, userId: string): void {
   const known = queries.getQueryData<Conversation>(["conversation", conversation.id]);
   show(queries, conversation, userId);
@@ -65,7 +65,7 @@ export function learn(queries: QueryClient, conversation: Conversation, userId: 
   if (!known || changedHands(known, conversation)) outdate(queries, ["timeline", conversation.id]);
 }
 
-/** A conversation that was deleted: asked for anew, the chat on the screen says that it is gone. */
+/** Removes a deleted conversation. If it's open, the refetch shows that it's gone. */
 export function forget(queries: QueryClient, id: string, userId: string): void {
   filesOf(userId).forget(id);
   void offline().then(({ forgetChat }) => forgetChat(id), console.info);

@@ -1,4 +1,4 @@
-/** Sends what was written: of each chat one answer at a time, in order, until each is stored exactly once. */
+/** Sends replies in order, one at a time per chat, retrying until each is stored exactly once. */
 import type { Message } from "../api/types.ts";
 import type { LiveState, Meanwhile, Pending, Refusal, Step, Stored } from "./state.ts";
 import { withMessages } from "./thread.ts";
@@ -6,11 +6,11 @@ import { withMessages } from "./thread.ts";
 const ATTEMPTS_MAX = 4;
 const RESEND_MIN_MS = 1_000;
 const RESEND_MAX_MS = 60_000;
-/** How often an answer that was given up is tried again without being asked. */
+/** The automatic retry interval after `ATTEMPTS_MAX` failures. */
 const RESEND_SLOW_MS = 20_000;
-/** How long another tab is left to send its answers; it may have been closed. */
+/** How long to wait before taking over replies from another tab, which may have closed. */
 const ADOPT_AFTER_MS = 10_000;
-/** An answer that has waited longer may not fit any more. */
+/** Older replies are checked for conflicts before sending. */
 const LATE_AFTER_MS = 10_000;
 
 export const RESEND = "resend";
@@ -31,7 +31,7 @@ export function pendingFrom(stored: Stored): Pending {
 
 const storedOf = ({ phase: _, attempts: __, reason: ___, ...answer }: Pending): Stored => answer;
 
-/** The answers of a chat that are held up: by the network, the server or a question. */
+/** A chat's replies that are waiting on the network, the server, or a conflict prompt. */
 export function waitingIn({ outbox, asOf }: LiveState, chat: string): readonly Pending[] {
   const all = outbox.filter(({ conversationId, phase }) => conversationId === chat && phase !== "refused");
   return asOf || all.some(({ attempts, meanwhile }) => attempts > 0 || meanwhile) ? all : [];
@@ -40,7 +40,7 @@ export function waitingIn({ outbox, asOf }: LiveState, chat: string): readonly P
 export function write(step: Step, written: Omit<Stored, "writtenAt">): void {
   const thread = step.state.threads[written.conversationId];
   const seenSeq = thread ? Math.min(thread.upTo, thread.lastSeq) : 0;
-  // What a copy shows may be hours old, however fresh the answer is.
+  // Cached messages may be hours old, so check even a new reply for conflicts.
   const lateAt = thread?.isKept ? 0 : step.now + LATE_AFTER_MS;
   const answer = { ...written, writtenAt: step.now, seenSeq, lateAt };
   enqueue(step, pendingFrom(answer));
@@ -48,12 +48,12 @@ export function write(step: Step, written: Omit<Stored, "writtenAt">): void {
   pump(step);
 }
 
-/** Its writer is asked. The answers behind it are checked too, however fresh they are. */
+/** Prompts the author, and forces a conflict check on the replies queued behind this one. */
 export function overtaken(step: Step, clientId: string, meanwhile: Meanwhile): void {
   rewrite(step, clientId, { meanwhile, phase: "overtaken" }, () => ({ lateAt: 0 }));
 }
 
-/** "Send mine too": no answer of this chat is asked about the same again. */
+/** Dismisses the conflict for all of the chat's replies. */
 export function insist(step: Step, clientId: string): void {
   const upTo = step.state.outbox.find((one) => one.clientId === clientId)?.meanwhile?.upTo;
   if (upTo === undefined) return;
@@ -70,7 +70,7 @@ export function insist(step: Step, clientId: string): void {
   pump(step);
 }
 
-/** Changes one answer and all of its chat, also in the storage. Those of earlier releases stay as they are. */
+/** Updates and persists a reply and the others in its chat. Skips replies queued by older releases. */
 function rewrite(
   step: Step,
   clientId: string,
@@ -91,7 +91,7 @@ export function enqueue(step: Step, pending: Pending): void {
   step.state.outbox = [...step.state.outbox, pending];
 }
 
-/** Another tab has something to send, and does so; or it has news of an answer that is known here. */
+/** Tracks a reply that another tab queued or updated. */
 export function hearOf(step: Step, answer: Stored): void {
   const { clientId, meanwhile } = answer;
   const phase = meanwhile ? "overtaken" : "elsewhere";
@@ -103,26 +103,26 @@ export function hearOf(step: Step, answer: Stored): void {
   step.effects.push({ type: "timer", name: ADOPT, ms: ADOPT_AFTER_MS });
 }
 
-/** Sends what another tab has not. Should that tab do it after all, the server knows the answer by its id. */
+/** Takes over another tab's unsent replies. If both tabs send, the server deduplicates by ID. */
 export function adopt(step: Step): void {
   amend(step, ({ phase }) => phase === "elsewhere", { phase: "queued" });
   pump(step);
 }
 
-/** Forgets an answer, and goes on with the next one. */
+/** Drops a reply and sends the next. */
 export function discard(step: Step, clientId: string): void {
   step.state.outbox = step.state.outbox.filter((pending) => pending.clientId !== clientId);
   step.effects.push({ type: "drop", clientId });
   pump(step);
 }
 
-/** Makes everything that failed for want of a connection ready to be sent. */
+/** Requeues replies that failed with transient errors. */
 export function requeue(step: Step, attempts = 1): void {
   amend(step, ({ phase }) => phase === "unsent", { phase: "queued", attempts });
   pump(step);
 }
 
-/** The time has come for what did not get through; what had been given up gets one more try. */
+/** Handles the retry timer. Replies that ran out of attempts get one more. */
 export function resend(step: Step): void {
   requeue(step, ATTEMPTS_MAX - 1);
 }
@@ -132,7 +132,7 @@ export function retry(step: Step, clientId: string): void {
   requeue(step);
 }
 
-/** Sends the next answer of every chat that has none on its way. */
+/** Sends the next reply in each chat that has none in flight. */
 export function pump(step: Step): void {
   const busy = new Set<string>();
   for (const pending of step.state.outbox) {
@@ -145,7 +145,7 @@ export function pump(step: Step): void {
   }
 }
 
-/** The answer is stored, however that became known. */
+/** Handles a message confirmed by the server, over HTTP or the socket. */
 export function settle(step: Step, conversationId: string, message: Message): void {
   const thread = step.state.threads[conversationId];
   if (thread?.phase === "ready")
@@ -156,7 +156,7 @@ export function settle(step: Step, conversationId: string, message: Message): vo
   discard(step, message.client_message_id);
 }
 
-/** The answer was not stored: try again soon, or say so. */
+/** Schedules a retry, or marks the reply as rejected. */
 export function unsettled(step: Step, clientId: string, refusal: Refusal): void {
   const pending = step.state.outbox.find((one) => one.clientId === clientId);
   if (pending?.phase !== "sending") return;

@@ -1,4 +1,4 @@
-/** The world as the engine needs it: the socket, HTTP and the browser's storage. */
+/** The engine's browser I/O: WebSocket, HTTP, and storage. */
 import { api, the } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
 import { offline } from "../offline/part.ts";
@@ -19,7 +19,7 @@ export function browserPorts(userId: string, tell: Ports["tell"]): Ports {
     async storeAnswer(answer) {
       const send = async () =>
         isLate(answer, Date.now()) ? (await offline()).sendChecked(answer, userId) : sendFresh(answer);
-      // Without https there are no locks, and no worker.
+      // Without HTTPS, there are no Web Locks and no service worker.
       return navigator.locks?.request(SEND_LOCK, { mode: "shared" }, send) ?? send();
     },
     refusalOf,
@@ -70,7 +70,7 @@ function refusalOf(error: unknown): ReturnType<Ports["refusalOf"]> {
   if (error instanceof MissingPart) return { kind: "refused", reason: "Reload the page to send it." };
   if (!(error instanceof Problem) || error.status === 0) return { kind: "passing", retryAfterMs: 0 };
   if (error.status === 401) return "expired";
-  // Waiting for room would hold up the answers behind it.
+  // Retrying until storage is available would block later replies.
   if (error.code === "files_off" || error.code === "files_full")
     return {
       kind: "refused",

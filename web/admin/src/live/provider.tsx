@@ -1,4 +1,4 @@
-/** The engine for as long as somebody is logged in, and how components look at it. */
+/** Provides the live engine and its hooks while a user is logged in. */
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyncExternalStore } from "react";
@@ -55,7 +55,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
     () => watchFollowUps(followUps ?? [], { queries, router, engine, userId }),
     [followUps, queries, router, engine, userId],
   );
-  // Whoever is known to wait is not announced again.
+  // Keep the waiting list cached, so chats already in it don't notify again.
   useInfiniteQuery({ ...waitingQuery, notifyOnChangeProps: [] });
 
   return <Context value={engine}>{children}</Context>;
@@ -67,7 +67,7 @@ export function useEngine(): Engine {
   return engine;
 }
 
-/** A part of the live state. `select` must give the same value for the same state. */
+/** Subscribes to a slice of live state. `select` must return a stable value for the same state. */
 export function useLive<T>(select: (state: LiveState) => T): T {
   const engine = useEngine();
   const chosen = useRef(select);

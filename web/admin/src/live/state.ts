@@ -1,86 +1,87 @@
-/** What a panel knows beyond its lists: the open chats, what is to be sent, who else is there. */
+/** Live state: open chats, the outbox, and teammate presence. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { AnnouncedFile, Conversation, Message } from "../api/types.ts";
 import type { ClientFrame, ServerFrame } from "./frames.ts";
 import type { Thread } from "./thread.ts";
 
-/** A colleague who has a panel open. */
+/** A teammate with the admin panel open. */
 export type Agent = Schemas["PresentAgent"];
 
-/** What has happened in a chat while an answer waited. */
+/** Chat activity that happened while a reply was queued. */
 export interface Meanwhile {
   by: string | null;
-  /** The last answer of a colleague, or else the customer's last words; null if the chat was only closed. */
+  /** The latest teammate reply, or else the latest customer message. Null if the chat was only closed. */
   said: string | null;
   isCustomer?: true;
-  /** The number of the last message that the writer knows of with this. */
+  /** The `seq` of the last message this conflict covers. */
   upTo: number;
 }
 
-/** The part of an unsent answer that outlives the page. Earlier releases kept nothing of what follows `writtenAt`. */
+/** The persisted part of an unsent reply. Older releases didn't store the fields after `writtenAt`. */
 export interface Stored {
   clientId: string;
   conversationId: string;
   body: string;
-  /** Their bytes follow once it is stored. */
+  /** Uploaded after the server stores the reply. */
   files?: AnnouncedFile[];
-  /** When it was written; the order in which answers of a chat are sent. */
+  /** Determines the send order within a chat. */
   writtenAt: number;
   /** The customer's name. */
   to?: string;
-  /** The last message that its writer had before them. */
+  /** The last message the author had seen. */
   seenSeq?: number;
-  /** Nobody had the chat, and whoever answers first takes it. */
+  /** The chat was unassigned, so the first reply claims it. */
   claim?: boolean;
-  /** Its writer knew the chat to be closed. */
+  /** The author knew the chat was closed. */
   wasClosed?: boolean;
-  /** From then on it goes only if nothing has happened after `seenSeq`. */
+  /** After this time, the reply is only sent if nothing has happened since `seenSeq`. */
   lateAt?: number;
-  /** It did not get through, as other tabs have to say too: the server's reason, or empty for want of a network. */
+  /** Why sending failed, shared with other tabs: the server's reason, or empty when offline. */
   heldBy?: string | undefined;
-  /** Its writer is asked what to do. */
+  /** A conflict the author must resolve. */
   meanwhile?: Meanwhile | undefined;
 }
 
-/** An answer that is not known to be stored. */
+/** A reply the server hasn't confirmed. */
 export interface Pending extends Stored {
   /**
-   * `unsent` did not get through and is tried again now and then, `refused` was rejected for what it says, `elsewhere`
-   * is sent by another tab, `overtaken` waits for its writer's choice.
+   * - `unsent`: failed, and retried periodically.
+   * - `refused`: rejected for its content.
+   * - `elsewhere`: another tab is sending it.
+   * - `overtaken`: the author must resolve a conflict.
    */
   phase: "queued" | "sending" | "unsent" | "refused" | "elsewhere" | "overtaken";
   attempts: number;
-  /** Why the server did not take it. */
+  /** Why the server didn't accept the reply. */
   reason: string | null;
 }
 
 export const isLate = ({ lateAt }: Stored, now: number) => lateAt !== undefined && now > lateAt;
 
-/** Pages share it while they send; the worker sends only if it has it alone. */
+/** Pages send under a shared lock. The service worker needs it exclusively. */
 export const SEND_LOCK = "deskbell:send";
-/** On a network that hangs, a request would take minutes to fail. */
+/** Otherwise, a stalled request takes minutes to fail. */
 export const SEND_TIMEOUT_MS = 15_000;
 
 export type Link = "off" | "connecting" | "live" | "waiting" | "ended";
 
 export interface LiveState {
   link: Link;
-  /** Oneself, once the server has said so. */
+  /** The current user's ID, from the `welcome` frame. */
   me: string | null;
-  /** Of the numbers; another one means that the server's database has gone back in time. */
+  /** Changes when the server's database is rolled back, invalidating sequence numbers. */
   epoch: string | null;
-  /** Failed connections in a row. */
+  /** Consecutive connection failures. */
   failures: number;
-  /** Those who have a panel open, oneself included. */
+  /** Online teammates, including the current user. */
   agents: readonly Agent[];
-  /** Chats that are followed, the one used last at the end. */
+  /** Followed chats. `recent` lists their IDs, most recently used last. */
   threads: Readonly<Record<string, Thread>>;
   recent: readonly string[];
   outbox: readonly Pending[];
-  /** The chat on the screen. */
   lookingAt: string | null;
   typingToldAt: number;
-  /** While the installed app has no network: of when its chats are, in words. */
+  /** The formatted time of the cached chats, while the installed app is offline. */
   asOf: string | null;
 }
 
@@ -98,7 +99,6 @@ export const NOTHING: LiveState = {
   asOf: null,
 };
 
-/** How an attempt to store an answer ended badly. */
 export type Refusal =
   | { kind: "passing"; retryAfterMs: number; reason?: string }
   | { kind: "refused"; reason: string };
@@ -151,13 +151,13 @@ export type Effect =
   | { type: "noted" | "deleted"; conversationId: string }
   | { type: "delivered"; conversationId: string | null; eventId: string };
 
-/** Time and chance, passed in. */
+/** Injected clock and randomness. */
 export interface Env {
   now: number;
   random: () => number;
 }
 
-/** One step in progress: a copy of the state that the handlers change, and what they ask for. */
+/** A reducer call in progress: a mutable copy of the state, and the effects to run. */
 export interface Step extends Env {
   state: LiveState;
   effects: Effect[];

@@ -1,4 +1,4 @@
-/** What happens to the state, and what is to be done, when something happens. Pure: time and chance are passed in. */
+/** A pure reducer that maps an event to the next live state and its effects. */
 import { CLOSE, waitAfter } from "./backoff.ts";
 import {
   amend,
@@ -42,9 +42,9 @@ import type { Effect, Env, LiveEvent, LiveState, Step } from "./state.ts";
 import { newThread } from "./thread.ts";
 
 const HELLO_TIMEOUT_MS = 10_000;
-/** A connection that holds this long counts as good. */
+/** A connection that lasts this long resets the backoff. */
 const STABLE_AFTER_MS = 5_000;
-/** How often lists are read anew, so that a lost hint heals. */
+/** Lists are refetched periodically in case a hint is lost. */
 const REREAD_EVERY_MS = 15_000;
 const TYPING_TOLD_EVERY_MS = 3_000;
 
@@ -100,7 +100,7 @@ function handle(step: Step, event: LiveEvent): void {
   }
 }
 
-/** What oneself does, and how it ended. */
+/** Handles the user's typing, replies, and send results. */
 function written(
   step: Step,
   event: Extract<LiveEvent, { clientId: string } | { type: "typed" | "written_elsewhere" }>,

@@ -1,22 +1,20 @@
-/** The messages of one chat as far as they are here: a stretch without gaps, and what has arrived past it. */
+/** A chat's loaded messages: a contiguous range, plus any that arrived after a gap. */
 import type { Message, Person } from "../api/types.ts";
 
 export interface Thread {
-  /** Ordered by `seq`, which never repeats. Empty until the first page is here. */
+  /** Sorted by `seq`, which is unique. Empty until the first page loads. */
   messages: readonly Message[];
-  /** Everything between the first message and this number is here; what is past it stands after a gap. */
+  /** The last `seq` of the contiguous range. */
   upTo: number;
-  /** The number of the last message, as far as the server has said. */
+  /** The latest `seq` reported by the server. */
   lastSeq: number;
   phase: "loading" | "ready" | "failed";
-  /** The messages are from the installed app's copy, and the server has not been heard since. */
+  /** The messages came from the offline cache and haven't been refreshed. */
   isKept?: boolean;
-  /** Whether earlier messages are being read. */
   loadingOlder: boolean;
   seenByVisitor: number;
   seenByAgent: number;
   visitorTypes: boolean;
-  /** A colleague who is writing an answer. */
   agentTypes: Person | null;
 }
 
@@ -34,7 +32,6 @@ export function newThread(lastSeq: number): Thread {
   };
 }
 
-/** The number before the first message that is here. */
 export function before(thread: Thread): number {
   return (thread.messages[0]?.seq ?? 1) - 1;
 }
@@ -43,14 +40,14 @@ export function hasGap(thread: Thread): boolean {
   return thread.phase === "ready" && thread.lastSeq > thread.upTo;
 }
 
-/** Puts messages in their places; of those that are there already only the files change. */
+/** Merges messages in order. For known messages, only the files are updated. */
 export function withMessages(known: Thread, more: readonly Message[]): Thread {
   return withNew(more.reduce(withFilesOf, known), more);
 }
 
 const STATES = ["coming", "here", "removed"];
 
-/** Answers overtake each other: no file goes back to an earlier state. */
+/** Responses can arrive out of order, so never move a file to an earlier state. */
 function withFilesOf(thread: Thread, { id, files: read }: Message): Thread {
   const index = read ? thread.messages.findIndex((message) => message.id === id) : -1;
   const message = thread.messages[index];
@@ -75,14 +72,14 @@ function withNew(thread: Thread, more: readonly Message[]): Thread {
   return { ...thread, messages, lastSeq, upTo: endOfStretch(messages, thread.upTo) };
 }
 
-/** The first page: all that was here before is forgotten. */
+/** Replaces all loaded messages. */
 export function startingWith(thread: Thread, messages: readonly Message[], afterSeq: number): Thread {
   const upTo = endOfStretch(messages, messages.length > 0 ? Number.POSITIVE_INFINITY : afterSeq);
   const lastSeq = Math.max(thread.lastSeq, messages.at(-1)?.seq ?? afterSeq);
   return { ...thread, phase: "ready", messages, upTo, lastSeq };
 }
 
-/** What is shown: nothing past a gap, so that the order never changes under the reader's eyes. */
+/** Hides messages after a gap, so the order never shifts on screen. */
 export function shown(thread: Thread): readonly Message[] {
   const last = thread.messages.at(-1);
   if (!last || last.seq <= thread.upTo) return thread.messages;

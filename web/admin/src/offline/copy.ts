@@ -1,4 +1,4 @@
-/** The chats that the installed app keeps, in the database and for this page in memory. They are one user's. */
+/** The installed app's offline cache of one user's chats, in IndexedDB and in memory. */
 import { type Account, clear, type KeptChat, rowsOf, transact } from "./database.ts";
 
 const KEPT_MS = 7 * 86_400_000;
@@ -6,7 +6,7 @@ const KEPT_MS = 7 * 86_400_000;
 export class Copy {
   account: Account | undefined;
   readonly chats = new Map<string, KeptChat>();
-  /** What was asked for before must not bring anything back. */
+  /** Keeps in-flight requests from restoring purged data. */
   #isForgotten = false;
   #deleted = new Set<string>();
 
@@ -49,7 +49,7 @@ let reading: Promise<void> | undefined;
 
 export const copy = (): Copy => current;
 
-/** The copy, once it is read. One that is too old, or another user's than this one's, is forgotten. */
+/** Loads the cache, purging it if it has expired or belongs to another user. */
 export async function copyOf(userId?: string): Promise<Copy> {
   reading ??= read(current);
   await reading;

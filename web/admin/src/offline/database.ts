@@ -1,12 +1,15 @@
-/** The browser's database, for the page and the worker. Where the browser keeps no data, all is empty and nothing fails. */
+/**
+ * IndexedDB access for the page and the service worker. If storage is unavailable, reads are empty and writes are
+ * no-ops.
+ */
 import type { Conversation, Me, Message } from "../api/types.ts";
 import type { Stored } from "../live/state.ts";
 
 export interface Account {
   me: Me;
-  /** Says how times are written. */
+  /** Determines the time format. */
   country: string | null;
-  /** When all chats were last known to be as they are kept. */
+  /** When all cached chats were last known to be current. */
   keptAt: number;
 }
 
@@ -23,7 +26,7 @@ interface Rows {
   answers: Unsent;
 }
 
-/** Under this name the page asks the browser to have the worker send `answers`. */
+/** The Background Sync tag that has the service worker send queued replies. */
 export const SYNC_TAG = "answers";
 
 const NAME = "deskbell";
@@ -33,7 +36,7 @@ export async function rowsOf<Name extends keyof Rows>(name: Name): Promise<Rows[
   return (await transact(name, (store) => store.getAll()))?.result ?? [];
 }
 
-/** One transaction; what `work` gives is there when it is complete. */
+/** Runs `work` in a transaction, and resolves with its result on commit. */
 export function transact<T>(name: keyof Rows, work: (store: IDBObjectStore) => T): Promise<T | undefined> {
   return new Promise<T>((resolve, reject) => {
     const opening = indexedDB.open(NAME, 1);

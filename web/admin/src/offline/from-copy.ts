@@ -1,11 +1,11 @@
-/** What is made of the copy for the screen. Pure. */
+/** Pure functions that turn the offline cache into display data. */
 import type { Conversation } from "../api/types.ts";
 import { type Filter, type Pages, placed } from "../conversations/lists.ts";
 import { day, time } from "../features/inbox/time.ts";
 
 const EMPTY: Pages = { pages: [{ conversations: [], next_cursor: null }], pageParams: [""] };
 
-/** Nothing where only the server knows the list: what a search finds, and what is closed. */
+/** Returns undefined for searches and closed chats, which need the server. */
 export function listOf(chats: readonly Conversation[], filter: Filter, userId: string): Pages | undefined {
   if (filter.q !== undefined || filter.status === "closed") return undefined;
   return chats.reduce((pages, chat) => placed(pages, filter, chat, userId), EMPTY);

@@ -1,4 +1,4 @@
-/** Answers that wait do not depend on their chat being on the screen, nor on the page being open. */
+/** Handles queued replies after the user leaves the chat or closes the page. */
 import type { Engine } from "../live/engine.ts";
 import { toast } from "../ui/toast.tsx";
 import { SYNC_TAG, transact, type Unsent } from "./database.ts";
@@ -6,7 +6,7 @@ import { toldOf } from "./words.ts";
 
 const SHOWN_MS = 12_000;
 
-/** Copies them to where the worker can read them, until it is stopped by what it returns. */
+/** Mirrors the outbox to IndexedDB for the service worker. Returns an unsubscribe function. */
 export function handOverAnswers(engine: Engine, userId: string): () => void {
   let known: unknown;
   const handOver = async () => {
@@ -15,7 +15,7 @@ export function handOverAnswers(engine: Engine, userId: string): () => void {
     if (engine.state.outbox.length > 0) await askForSync().catch(() => undefined);
   };
   const unfollow = engine.subscribe(() => known !== engine.state.outbox && void handOver());
-  // The worker leaves them to a page that is visible.
+  // The worker doesn't send while a page is visible, so sync again when that changes.
   document.addEventListener("visibilitychange", handOver);
   void handOver();
   return () => {
@@ -24,7 +24,7 @@ export function handOverAnswers(engine: Engine, userId: string): () => void {
   };
 }
 
-/** From the storage, which logging out empties first. */
+/** Reads from storage, because logout clears it first. */
 function sendable(engine: Engine, userId: string): Unsent[] {
   const refused = engine.state.outbox.filter(({ phase }) => phase === "refused");
   return [...engine.ports.memory.all().values()]
@@ -40,13 +40,13 @@ function replace(store: IDBObjectStore, userId: string, answers: () => Unsent[])
   };
 }
 
-/** Only Chrome and its kin have it. */
+/** Chromium only. */
 async function askForSync(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   await (registration as { sync?: { register(tag: string): Promise<void> } }).sync?.register(SYNC_TAG);
 }
 
-/** Tells once of the questions in chats that are not on the screen: their writer takes the answers for sent. */
+/** Shows one toast per conflict in an off-screen chat. Otherwise, the author would assume the reply was sent. */
 export function pointToQuestions(engine: Engine, open: (chat: string) => void): () => void {
   const told = new Set<string>();
   let shown: { count: number; takeAway: () => void } | undefined;

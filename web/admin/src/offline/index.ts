@@ -1,4 +1,4 @@
-/** What the rest of the panel asks of this folder. */
+/** The offline module's public API. */
 import type { Engine } from "../live/engine.ts";
 import { copyOf } from "./copy.ts";
 import { handOverAnswers, pointToQuestions } from "./hand-over.ts";
@@ -12,7 +12,7 @@ export { hearOfChat } from "./remember.ts";
 export { sendChecked } from "./send.ts";
 export { openApp } from "./show-copy.ts";
 
-/** Works for the user who is logged in, until the signal ends it. `open` leads to a chat. */
+/** Runs for the logged-in user until `signal` aborts. */
 export async function attend(
   engine: Engine,
   userId: string,

@@ -1,6 +1,6 @@
 /**
- * Whether the installed app reaches the server. A network that hangs counts as none. While the line is cut, whatever is to be
- * read fails at once, and only the question who is logged in goes out, again and again.
+ * Tracks whether the installed app can reach the server. A stalled network counts as offline. While offline, GET
+ * requests fail immediately, except for the `/me` poll.
  */
 import { api, the } from "../api/client.ts";
 import { NO_NETWORK, Problem } from "../api/problem.ts";
@@ -15,7 +15,7 @@ const GIVE_UP_MS = 20_000;
 
 class Line {
   isCut = false;
-  /** Grows on a network that is slow but works, which would otherwise come and go all the time. */
+  /** Grows on a slow but working network, to avoid flapping. */
   #patienceMs = PATIENCE_MS;
   #checking: Promise<void> | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
@@ -26,7 +26,7 @@ class Line {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Finds out how the line is. Without a copy there is nothing to fall back on. */
+  /** Probes the server, unless there's no cache to fall back on. */
   check = (): Promise<void> => {
     if (!copy().account) return Promise.resolve();
     this.#checking ??= this.#check().finally(() => {
@@ -35,7 +35,7 @@ class Line {
     return this.#checking;
   };
 
-  /** Checks whenever a request fails or takes long, until it is stopped by what it returns. */
+  /** Checks whenever a request fails or is slow. Returns an unsubscribe function. */
   watch(): () => void {
     const timers = new Map<string, ReturnType<typeof setTimeout>>();
     const ended = ({ id }: { id: string }) => {
@@ -67,7 +67,7 @@ class Line {
     if (!(await Promise.race([this.#ask(), patience]))) this.#set(copy().account !== undefined);
   }
 
-  /** Whether the server answers. It may do so long after the patience has run out. */
+  /** Whether the server responds. May resolve long after the app has switched to offline. */
   async #ask(): Promise<boolean> {
     const askedAt = Date.now();
     const asking = the<Me>(api.GET("/api/v1/me", { signal: AbortSignal.timeout(GIVE_UP_MS) }));
@@ -77,7 +77,7 @@ class Line {
     if (me && me.id === copy().account?.me.id) queries.setQueryData(meQuery.queryKey, me);
     else {
       await forgetCopy();
-      // The copy is on the screen, too.
+      // Cached data is still on screen.
       if (this.isCut) location.reload();
     }
     this.#set(false);

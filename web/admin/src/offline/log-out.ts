@@ -1,4 +1,4 @@
-/** Logging out leaves nothing of any chat in the browser, also not of colleagues whose sessions ran out here. */
+/** Logout purges all chat data from the browser, including that of teammates whose sessions expired here. */
 
 import { api } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
@@ -18,7 +18,7 @@ export function hasUnsent(): boolean {
   return WRITTEN.some((kept) => [...kept.all().values()].some(({ stage }) => stage !== "given_up"));
 }
 
-/** Only the server can end a session: until it has, all stays as it is. */
+/** Local data is only purged after the server ends the session. */
 export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): Promise<void> {
   await api.DELETE(path, { signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((error: unknown) => {
     if (Problem.is(error, "unauthorized") && path === "/api/v1/session") return;

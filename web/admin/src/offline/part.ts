@@ -1,7 +1,7 @@
-/** All that serves times without a network is one part, loaded after the first paint; in the installed app before it. */
+/** Offline support is one chunk. It loads after first paint, or before it in the installed app. */
 import { part } from "../ui/part.tsx";
 
 export const offline = part(() => import("./index.ts"));
 
-/** An ordinary tab may be on somebody else's computer. */
+/** Only the installed app caches chats. A regular tab may be on someone else's computer. */
 export const isInstalled = () => matchMedia("(display-mode: standalone)").matches;

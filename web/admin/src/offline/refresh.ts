@@ -1,4 +1,4 @@
-/** Keeps the copy fresh: two requests for the lists, and one after another for each chat that has new messages. */
+/** Refreshes the offline cache: two list requests, then one request at a time for each chat with new messages. */
 import { api, the } from "../api/client.ts";
 import type { Conversation } from "../api/types.ts";
 import { queries } from "../app/queries.ts";
@@ -11,19 +11,19 @@ import { line } from "./line.ts";
 import { followNews, remember } from "./remember.ts";
 import { CHATS_MAX, endOf, MESSAGES_MAX, newest } from "./to-copy.ts";
 
-/** After news, and without any. */
+/** With and without new activity. */
 const AFTER_MS = { news: 5_000, quiet: 120_000 };
 const TIMEOUT_MS = 60_000;
 
 interface Run {
   engine: Engine;
   userId: string;
-  /** What was heard since the lists were asked for: their answer may be older. */
+  /** Updates received since the lists were requested. The response may be older. */
   heard: Map<string, Conversation>;
   stopped: AbortSignal;
 }
 
-/** Until it is stopped by what it returns. */
+/** Returns a cleanup function. */
 export function keepFresh(engine: Engine, userId: string): () => void {
   const stopped = new AbortController();
   const heard: Run["heard"] = new Map();
@@ -31,7 +31,7 @@ export function keepFresh(engine: Engine, userId: string): () => void {
   const run = async () => {
     if (isBusy || line.isCut) return;
     [isBusy, hasNews] = [true, false];
-    // What has failed is made up for the next time.
+    // The next run retries any failures.
     await refresh(copy(), { engine, userId, heard, stopped: stopped.signal }).catch(() => undefined);
     [isBusy, lastAt] = [false, Date.now()];
   };
@@ -48,7 +48,7 @@ export function keepFresh(engine: Engine, userId: string): () => void {
     const kept = [...into.chats.values()].map(({ conversation }) => conversation);
     if (into.account?.me.id === userId) void remember(into, newest(kept, news), engine.state);
   });
-  // The phone goes into the pocket.
+  // Refresh before the app is suspended.
   document.addEventListener("visibilitychange", () => hasNews && void run(), { signal: stopped.signal });
   const timer = setInterval(runIfDue, 1_000);
   void run();

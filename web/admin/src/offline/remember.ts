@@ -1,4 +1,4 @@
-/** Puts into the copy at once what the page learns, without a request: the network may be gone in a second. */
+/** Writes data to the offline cache as soon as the page receives it, since the network may drop at any moment. */
 import type { Conversation } from "../api/types.ts";
 import { queries } from "../app/queries.ts";
 import { type Filter, flat, type Pages } from "../conversations/lists.ts";
@@ -9,12 +9,12 @@ import { endOf, latestOf } from "./to-copy.ts";
 
 const listeners = new Set<(news: readonly Conversation[]) => void>();
 
-/** For what the socket tells, also of chats that stand in no list that was read. */
+/** Receives socket updates, including for chats that aren't in a loaded list. */
 export function hearOfChat(conversation: Conversation): void {
   for (const listener of listeners) listener([conversation]);
 }
 
-/** Calls with the chats that the server tells of, and with none when messages come, until it is stopped by what it returns. */
+/** Calls `onUpdate` with updated chats, or an empty list when messages arrive. Returns an unsubscribe function. */
 export function followNews(engine: Engine, hear: (news: readonly Conversation[]) => void): () => void {
   let { threads } = engine.state;
   listeners.add(hear);
@@ -38,7 +38,7 @@ export function followNews(engine: Engine, hear: (news: readonly Conversation[])
   };
 }
 
-/** The latest of these are the copy's chats from now on. Only what has changed is written. */
+/** Replaces the cached chats with the most recent of `known`, writing only changes. */
 export function remember(
   into: Copy,
   known: readonly Conversation[],

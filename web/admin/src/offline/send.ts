@@ -1,10 +1,12 @@
-/** Sends an answer that has waited, for the page and the worker: under its writer's login only, and not over what they have not read. */
+/**
+ * Sends a queued reply from the page or service worker, only if its author is logged in and hasn't missed new messages.
+ */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { Problem } from "../api/problem.ts";
 import type { Conversation, Me, Member, Message } from "../api/types.ts";
 import { isLate, type Meanwhile, SEND_TIMEOUT_MS, type Stored } from "../live/state.ts";
 
-/** The message as it is stored, or why its writer has to decide. Anything else is thrown as a `Problem`. */
+/** Returns the stored message, or a conflict for the author to resolve. Otherwise throws a `Problem`. */
 export async function sendChecked(answer: Stored, userId: string): Promise<Message | Meanwhile> {
   const { conversationId, clientId, body, files, claim, seenSeq } = answer;
   if ((await ask<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
@@ -24,7 +26,7 @@ export async function sendChecked(answer: Stored, userId: string): Promise<Messa
   }
 }
 
-/** The server refuses for every closed chat, also for one that the writer knew to be closed. */
+/** The server reports a conflict for any closed chat, even if the author knew it was closed. */
 async function whatHappened(answer: Stored, userId: string): Promise<Meanwhile | undefined> {
   const chat = `conversations/${answer.conversationId}`;
   const messages = await readAfter(chat, answer.seenSeq ?? 0);

@@ -1,4 +1,4 @@
-/** While the line is cut, the copy fills what is empty. It never takes the place of what the server has said. */
+/** While offline, fills empty queries and threads from the cache. Never overwrites server data. */
 import type { Query } from "@tanstack/react-query";
 import { setLineCut } from "../app/network.ts";
 import { queries } from "../app/queries.ts";
@@ -10,7 +10,7 @@ import { copy, copyOf } from "./copy.ts";
 import { asOf, listOf } from "./from-copy.ts";
 import { line } from "./line.ts";
 
-/** Before the first page: if the server does not say soon who is logged in, the copy does. */
+/** Runs before the first render. Uses the cached user if the server is slow to respond. */
 export async function openApp(): Promise<void> {
   await copyOf();
   await line.check();
@@ -20,7 +20,7 @@ export async function openApp(): Promise<void> {
   queries.setQueryData(meQuery.queryKey, account.me);
 }
 
-/** Until it is stopped by what it returns. */
+/** Returns a cleanup function. */
 export function showCopy(engine: Engine): () => void {
   const cache = queries.getQueryCache();
   const show = () => {
@@ -65,7 +65,7 @@ function fillQuery({ queryKey, state }: Query): void {
     queries.setQueryData(queryKey, listOf(all, which as Filter, account.me.id), options);
 }
 
-/** Each dispatch leads here again, so one is enough. */
+/** Each dispatch calls this again, so fill one thread at a time. */
 function fillThread(engine: Engine): void {
   if (!line.isCut) return;
   for (const [conversationId, { phase }] of Object.entries(engine.state.threads)) {

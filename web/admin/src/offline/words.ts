@@ -1,4 +1,4 @@
-/** What is said of an answer that waits for its writer, away from its chat. */
+/** Conflict text for toasts and notifications. */
 import type { Meanwhile } from "../live/state.ts";
 
 export function toldOf({ by, said, isCustomer }: Meanwhile, to = "a customer"): string {

@@ -1,8 +1,7 @@
-/** Whether somebody is at the screen: a page can stay open and visible all night. */
+/** Idle detection. Visibility isn't enough, since a page can stay open all night. */
 
-/** Somebody who has touched the page within this time is looking at it. */
 const WITHIN_MS = 60_000;
-/** Not "scroll": a new message scrolls the chat by itself. */
+/** Excludes "scroll", because new messages scroll the chat automatically. */
 const SIGNS = ["pointermove", "pointerdown", "keydown", "wheel"] as const;
 
 const returned = new Set<() => void>();
@@ -13,7 +12,7 @@ function use(): void {
   usedAt = Date.now();
 }
 
-/** Also for a tap on an alert, which the page does not feel. */
+/** Also called for notification taps, which fire no input event on the page. */
 export function comeBack(): void {
   usedAt = Date.now();
   for (const tell of returned) tell();
@@ -26,7 +25,7 @@ export function isWatched(): boolean {
   return document.visibilityState === "visible" && Date.now() - usedAt < WITHIN_MS;
 }
 
-/** Calls when somebody is back at the screen, until the answer is called. */
+/** Calls `listener` when the user becomes active again. Returns an unsubscribe function. */
 export function onReturn(tell: () => void): () => void {
   returned.add(tell);
   return () => returned.delete(tell);

@@ -1,4 +1,3 @@
-/** Whether somebody does not want to be asked now. */
 import { Badge } from "./badge.tsx";
 import { useNow } from "./time.tsx";
 

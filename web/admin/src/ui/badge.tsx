@@ -1,4 +1,4 @@
-/** A state in a small word, in the colour of its meaning. */
+/** A small, color-coded status label. */
 import type { ReactNode } from "react";
 import styles from "./badge.module.css";
 

@@ -1,4 +1,4 @@
-/** Buttons. An icon alone needs a `label`. */
+/** Buttons. Icon-only buttons require a `label`. */
 import type { ButtonHTMLAttributes, Ref } from "react";
 import styles from "./button.module.css";
 import { Icon, type IconName } from "./icon.tsx";
@@ -12,7 +12,7 @@ export const buttonClass = (look: Look | "icon") =>
 interface Props extends ButtonHTMLAttributes<HTMLButtonElement> {
   look?: Look;
   icon?: IconName;
-  /** Something is on its way; the button stays focusable and does nothing. */
+  /** An action is in progress. The button stays focusable but ignores clicks. */
   busy?: boolean;
   small?: boolean;
   ref?: Ref<HTMLButtonElement>;

@@ -1,4 +1,3 @@
-/** One of several things that may be chosen together. */
 import { type ReactNode, useId } from "react";
 import styles from "./checkbox.module.css";
 
@@ -41,7 +40,6 @@ interface GroupProps {
   children: ReactNode;
 }
 
-/** Checkboxes under one heading. */
 export function Checkboxes({ label, error, children }: GroupProps) {
   const id = useId();
   return (

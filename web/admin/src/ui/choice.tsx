@@ -1,4 +1,4 @@
-/** One of a few: as segments beside each other, or as cards that say what each means. */
+/** A radio group, shown as a segmented control or as cards with descriptions. */
 import { useId } from "react";
 import styles from "./choice.module.css";
 import { Icon, type IconName } from "./icon.tsx";

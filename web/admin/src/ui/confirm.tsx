@@ -1,4 +1,4 @@
-/** Asks before something that hurts. What went wrong is said where it was asked. */
+/** Confirms a destructive action. Errors appear in the dialog. */
 import { useMutation } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { Button } from "./button.tsx";
@@ -9,9 +9,9 @@ interface Props {
   open: boolean;
   onClose: () => void;
   title: string;
-  /** What will be the case afterwards. */
+  /** Explains the consequences. */
   children: ReactNode;
-  /** The verb. */
+  /** The confirm button's label. */
   action: string;
   run: () => Promise<unknown>;
 }

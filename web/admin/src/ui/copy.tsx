@@ -1,4 +1,4 @@
-/** Text that is meant for somewhere else, and the button that copies it. */
+/** Copy-to-clipboard controls. */
 import { useEffect, useState } from "react";
 import { Button } from "./button.tsx";
 import styles from "./copy.module.css";
@@ -8,7 +8,7 @@ const SHOWN_MS = 2_500;
 
 interface CopyButtonProps {
   text: string;
-  /** What is copied, for those who do not see it. */
+  /** Names the copied content for screen readers. */
   what: string;
   label?: string;
   look?: "plain" | "primary";
@@ -45,7 +45,7 @@ export function CopyButton({ text, what, label = "Copy", look = "plain" }: CopyB
   );
 }
 
-/** The text itself stands there too, so that it can be read, selected and typed off. */
+/** Also shows the text, so it can be selected or retyped. */
 export function CopyBox({ text, what }: { text: string; what: string }) {
   return (
     <div className={styles.box}>

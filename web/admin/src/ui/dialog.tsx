@@ -1,4 +1,4 @@
-/** A dialog; on a phone a sheet at the bottom. */
+/** A modal dialog, shown as a bottom sheet on phones. */
 import { Dialog as Base } from "@base-ui/react/dialog";
 import { type ReactNode, use, useRef } from "react";
 import { IconButton } from "./button.tsx";
@@ -10,12 +10,12 @@ interface Props {
   onOpenChange: (open: boolean) => void;
   title: string;
   description?: ReactNode;
-  /** What it shows cannot be shown again: a click beside it does not close it. */
+  /** Ignores outside clicks and Escape, for content that can't be shown again. */
   sticky?: boolean;
   children: ReactNode;
 }
 
-/** What is typed into; a finger gets no keyboard before it asks for one. */
+/** Not focused on touch, to avoid opening the keyboard. */
 const FIELD = "input:not([type=radio], [type=checkbox]), textarea, select";
 
 export function Dialog({ open, onOpenChange, title, description, sticky = false, children }: Props) {
@@ -41,7 +41,7 @@ export function Dialog({ open, onOpenChange, title, description, sticky = false,
           </header>
           {description && <Base.Description className={styles.description}>{description}</Base.Description>}
           {children}
-          {/* It is a dialog itself, and nothing is asked over that. */}
+          {/* Reset the context, so the nested dialog doesn't render itself recursively. */}
           {over && <OverDialogs value={null}>{over}</OverDialogs>}
         </Base.Popup>
       </Base.Portal>
@@ -49,7 +49,7 @@ export function Dialog({ open, onOpenChange, title, description, sticky = false,
   );
 }
 
-/** The buttons at a dialog's end, the way on last. */
+/** The dialog's footer. Put the primary action last. */
 export function DialogActions({ children }: { children: ReactNode }) {
   return <footer className={styles.actions}>{children}</footer>;
 }

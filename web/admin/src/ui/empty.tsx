@@ -1,10 +1,10 @@
-/** What stands where nothing is: it says why, and what to do. */
+/** Explains why there's no content, and what to do next. */
 import type { ReactNode } from "react";
 import styles from "./empty.module.css";
 
 interface Props {
   title: string;
-  /** 1 where it is all there is on the page. */
+  /** The heading level. Use 1 if this is the page's only content. */
   level?: 1 | 2;
   children?: ReactNode;
 }

@@ -1,13 +1,11 @@
-/** A labelled control with what is expected and what is wrong. */
+/** Form controls with a label, hint, and error message. */
 import { Field as Base } from "@base-ui/react/field";
 import type { InputHTMLAttributes, ReactNode, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
 import styles from "./field.module.css";
 
 interface Around {
   label: ReactNode;
-  /** What is expected. */
   hint?: ReactNode;
-  /** What is wrong. */
   error?: string | undefined;
 }
 
@@ -15,7 +13,7 @@ interface FrameProps extends Around {
   children: ReactNode;
 }
 
-/** For any control of one's own: `Field.Control` of Base UI stands within. */
+/** Wraps a custom control, which must render Base UI's `Field.Control`. */
 export function Field({ label, hint, error, children }: FrameProps) {
   return (
     <Base.Root className={styles.field} invalid={error !== undefined}>

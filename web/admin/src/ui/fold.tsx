@@ -1,13 +1,13 @@
-/** What is rarely needed, behind a line that unfolds. */
+/** A collapsible section for rarely needed content. */
 import { type ReactNode, useState } from "react";
 import styles from "./fold.module.css";
 import { Icon } from "./icon.tsx";
 
 interface Props {
   title: string;
-  /** Something within has to be seen, such as a field that is wrong. */
+  /** Keeps the section open, such as when it contains an invalid field. */
   needed?: boolean;
-  /** What is within asks the server, so it is there only while it is seen. */
+  /** Mounts children only while open, for content that fetches data. */
   lazy?: boolean;
   children: ReactNode;
 }

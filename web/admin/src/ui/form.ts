@@ -1,4 +1,4 @@
-/** A form that says under its fields what is wrong, whether that is seen here or the server says so. */
+/** Form validation that shows client and server errors under their fields. */
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { Problem } from "../api/problem.ts";
 import { showFault } from "./faults.ts";
@@ -17,7 +17,7 @@ export const newPassword = (text: string) =>
 export const mailAddress = (text: string) =>
   /^\S+@\S+$/.test(text.trim()) ? undefined : "Enter a valid email address, like dana@example.com.";
 
-/** `faults` names every field of the form, with what is wrong with it now. `send` runs if nothing is. */
+/** `errors` must have a key for every field. `submit` runs only if all are valid. */
 export function useForm<Name extends string>(
   faults: Readonly<Record<Name, string | undefined>>,
   error: Error | null,
@@ -30,7 +30,7 @@ export function useForm<Name extends string>(
   }, [error]);
   const onSubmit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    // React would pass it on from a dialog to the form below.
+    // React would bubble a dialog's submit event to the enclosing form.
     event.stopPropagation();
     const isWrong = Object.values(faults).some(Boolean);
     setPressed(isWrong);
@@ -42,7 +42,7 @@ export function useForm<Name extends string>(
     form: { ref, onSubmit, noValidate: true },
     errorOf: (name: Name) => (pressed ? faults[name] : undefined) ?? refused[name],
     forget: () => setPressed(false),
-    /** What went wrong that belongs to no field. */
+    /** An error that isn't tied to a field. */
     trouble: Object.keys(faults).some((name) => name in refused) ? undefined : error?.message,
   };
 }

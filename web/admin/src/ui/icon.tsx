@@ -1,4 +1,4 @@
-/** Line icons of 20 by 20. They are decoration: what they mean stands beside them or in the control's name. */
+/** Decorative 20x20 line icons. Pair each with visible text or an accessible name. */
 const PATHS = {
   alert:
     "M10 6.5v4.2M10 13.6v.1M8.7 3.6 2.4 14.4a1.5 1.5 0 0 0 1.3 2.3h12.6a1.5 1.5 0 0 0 1.3-2.3L11.3 3.6a1.5 1.5 0 0 0-2.6 0Z",
@@ -65,10 +65,10 @@ const PATHS = {
 
 export type IconName = keyof typeof PATHS;
 
-/** Nothing but dots, which a thin line would hide. */
+/** These need a thicker stroke to be visible. */
 const DOTS: ReadonlySet<IconName> = new Set<IconName>(["grip", "more"]);
 
-/** As large as the text around it: `size` is for text that nobody has enlarged. */
+/** Scales with the font size. `size` is in pixels at the default of 16px. */
 export function Icon({ name, size = 20 }: { name: IconName; size?: number }) {
   return (
     <svg

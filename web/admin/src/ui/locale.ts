@@ -1,4 +1,4 @@
-/** Dates, times and numbers are written in the browser's language, as the company's country does. */
+/** The formatting locale: the browser's language plus the business's country. */
 
 let country: string | undefined;
 
@@ -6,12 +6,12 @@ export function setCountry(code: string | null | undefined): void {
   country = code ?? undefined;
 }
 
-/** For `Intl` and `toLocale…`. Ask each time: the country comes with the settings. */
+/** For `Intl` and `toLocale…`. Don't cache the result, since the country loads with the settings. */
 export function locale(): string {
   const [language = "en", ...rest] = globalThis.navigator?.language?.split("-") ?? [];
   const region = country ?? rest.find((part) => part.length === 2);
   if (!region) return language;
-  // For a country without English of its own, browsers would fall back to American dates and hours.
+  // Browsers fall back to US formats for countries without an English locale.
   const isKnown = language !== "en" || ENGLISH.includes(region);
   return isKnown ? `${language}-${region}` : "en-GB";
 }

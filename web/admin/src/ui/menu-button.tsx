@@ -1,4 +1,4 @@
-/** A button with a menu. The menu's program is only loaded when somebody is about to use it. */
+/** A button with a menu, which is lazy-loaded on hover or focus. */
 import { lazy, type ReactNode, useRef, useState } from "react";
 import type { IconName } from "./icon.tsx";
 import { Late, part } from "./part.tsx";
@@ -7,13 +7,13 @@ import { toastMissing } from "./toast.tsx";
 export interface MenuEntry {
   label: ReactNode;
   icon?: IconName;
-  /** A name, whose initials stand in place of an icon. */
+  /** Shows this name's initials instead of an icon. */
   face?: string;
-  /** Small words at the end of the line. */
+  /** Secondary text at the end of the row. */
   hint?: string | undefined;
-  /** Whether it is the chosen one, where the menu is a choice. */
+  /** Makes this a radio item. */
   checked?: boolean;
-  /** The id of what gets the focus afterwards, instead of the button. */
+  /** The ID of an element to focus after selection, instead of the button. */
   leadsTo?: string;
   danger?: boolean;
   disabled?: boolean;
@@ -21,10 +21,10 @@ export interface MenuEntry {
 }
 
 interface Props {
-  /** What the button is called, where its content does not say it. */
+  /** The accessible name, if the content doesn't provide one. */
   label?: string;
   className?: string | undefined;
-  /** In groups, with a line between them; `false` is left out. */
+  /** Groups of entries, with separators between them. `false` is skipped. */
   entries: readonly (readonly (MenuEntry | false)[])[];
   side?: "top" | "bottom";
   align?: "start" | "end";
@@ -33,7 +33,7 @@ interface Props {
 
 const load = part(() => import("./menu-of-entries.tsx"));
 const MenuOfEntries = lazy(() => load().then((module) => ({ default: module.MenuOfEntries })));
-/** Should it be missing, that is said when the menu is opened. */
+/** Load errors are reported when the menu opens. */
 const loadSoon = () => void load().catch(() => undefined);
 
 export function MenuButton({ label, className, entries, side = "bottom", align = "start", children }: Props) {

@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function MenuOfEntries({ anchor, open, onOpenChange, entries, side, align }: Props) {
-  // With what it belongs to, so that it is part of a landmark. Looked for late: at the first drawing there is none.
+  // Portal into the button's landmark. Resolved lazily, because the ref is empty on first render.
   const [container] = useState(() => ({
     get current() {
       return anchor.current?.closest<HTMLElement>("main, nav") ?? document.querySelector("main");
@@ -31,7 +31,7 @@ export function MenuOfEntries({ anchor, open, onOpenChange, entries, side, align
     <Menu.Root
       open={open}
       onOpenChange={(next, { event }) => {
-        // A press on the button closes the menu by itself.
+        // The button's own click handler closes the menu.
         if (!next && event.target instanceof Node && anchor.current?.contains(event.target)) return;
         onOpenChange(next);
       }}

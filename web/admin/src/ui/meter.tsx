@@ -1,4 +1,4 @@
-/** How much of something is used up. */
+/** Shows usage against a limit. */
 import { Meter as Base } from "@base-ui/react/meter";
 import styles from "./meter.module.css";
 
@@ -6,7 +6,7 @@ interface Props {
   label: string;
   value: number;
   max: number;
-  /** The value in words. */
+  /** The formatted value. */
   text: string;
 }
 

@@ -1,6 +1,4 @@
-/** How the page may move. */
-
-/** For calls that scroll: a behaviour that is asked for there is not subject to the stylesheet's. */
+/** An explicit `behavior` in a scroll call overrides the stylesheet's reduced-motion rule. */
 export function scrolling(): ScrollBehavior {
   return matchMedia("(prefers-reduced-motion: reduce)").matches ? "instant" : "smooth";
 }

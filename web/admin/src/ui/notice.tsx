@@ -1,4 +1,4 @@
-/** Something worth knowing, in the place it is about. What went wrong is also read out. */
+/** An inline message. Errors are announced to screen readers. */
 import type { ReactNode } from "react";
 import { Icon, type IconName } from "./icon.tsx";
 import styles from "./notice.module.css";

@@ -1,4 +1,4 @@
 import { createContext, type ReactNode } from "react";
 
-/** What may have to be asked over any dialog. */
+/** A prompt that can open on top of any dialog. */
 export const OverDialogs = createContext<ReactNode>(null);

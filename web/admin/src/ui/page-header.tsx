@@ -1,4 +1,4 @@
-/** The heading of a page, what it is for, and what can be done there. The document is named after it. */
+/** A page's heading, description, and actions. Also sets the document title. */
 import type { ReactNode } from "react";
 import styles from "./page-header.module.css";
 import { usePageTitle } from "./page-title.ts";
@@ -6,7 +6,7 @@ import { usePageTitle } from "./page-title.ts";
 interface Props {
   title: string;
   text?: ReactNode;
-  /** The way back, before the title. */
+  /** A back link, shown before the title. */
   back?: ReactNode;
   actions?: ReactNode;
 }

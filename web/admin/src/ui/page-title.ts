@@ -1,4 +1,4 @@
-/** What the browser's tab says: the page's name, and before it how much there is to do. */
+/** The document title: the page name, prefixed with a count of pending items. */
 import { useEffect } from "react";
 
 let name = "";

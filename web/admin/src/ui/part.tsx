@@ -1,10 +1,10 @@
-/** Parts of the program that are loaded when they are first needed. One that cannot be loaded takes nothing else with it. */
+/** Code-splitting helpers that keep a failed chunk from breaking the page. */
 import { Component, type ReactNode, Suspense } from "react";
 
-/** Browsers remember what they failed to load: it stays missing until the whole page is loaded anew. */
+/** Browsers cache failed imports until the page reloads. */
 export class MissingPart extends Error {}
 
-/** An import that fails with a `MissingPart`. */
+/** Wraps a dynamic import so it rejects with `ChunkLoadError`. */
 export function part<Module>(load: () => Promise<Module>): () => Promise<Module> {
   return () =>
     load().catch((cause: unknown) => {
@@ -17,7 +17,7 @@ interface Props {
   children: ReactNode;
 }
 
-/** Shows nothing in place of a part that is on its way or missing. */
+/** Renders nothing while a chunk is loading, or if it fails. */
 export class Late extends Component<Props, { missing: boolean }> {
   override state = { missing: false };
 

@@ -1,4 +1,4 @@
-/** A password, which can be looked at. */
+/** A password field with a show/hide toggle. */
 import { Field as Base } from "@base-ui/react/field";
 import { type InputHTMLAttributes, useState } from "react";
 import { IconButton } from "./button.tsx";

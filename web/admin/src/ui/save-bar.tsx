@@ -1,24 +1,22 @@
-/** Stands at the bottom of a page while something on it is not saved. A page has one. */
+/** Appears at the bottom of a page with unsaved changes. Use one per page. */
 import { type ReactNode, useEffect } from "react";
 import { Button } from "./button.tsx";
 import styles from "./save-bar.module.css";
 import { Unsaved } from "./unsaved.tsx";
 
 interface Props {
-  /** What was changed, by the labels on the page. */
+  /** Labels of the changed fields. */
   changed: readonly string[];
-  /** Why it cannot be saved as it is. */
   fault?: string | undefined;
   saving: boolean;
   onUndo: () => void;
-  /** What went wrong when it was saved. */
   trouble?: ReactNode;
 }
 
-/** The last child of the page's `<form>`, whose submit is what saves. */
+/** Must be the last child of the page's `<form>`, which the Save button submits. */
 export function SaveBar({ changed, fault, saving, onUndo, trouble }: Props) {
   const isDirty = changed.length > 0;
-  // The bar comes up while somebody types, perhaps over the very field.
+  // The bar may appear over the field being edited.
   useEffect(() => {
     if (isDirty) document.activeElement?.scrollIntoView({ block: "nearest" });
   }, [isDirty]);

@@ -1,15 +1,14 @@
-/** A part of a page with a heading of its own. */
+/** A page section with a heading. */
 import { type ReactNode, useId } from "react";
 import styles from "./section.module.css";
 
 interface Props {
   title: string;
-  /** What links lead to, behind the page's `#`. */
+  /** The URL fragment that links to this section. */
   anchor?: string | undefined;
   text?: ReactNode;
-  /** How it is, in a word beside the heading. */
+  /** A status shown next to the heading. */
   badge?: ReactNode;
-  /** What can be done with all of it. */
   actions?: ReactNode;
   children: ReactNode;
 }

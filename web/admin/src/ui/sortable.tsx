@@ -1,6 +1,6 @@
 /**
- * A list that people put into order: by dragging the handle, or with the arrow keys on it.
- * While something is dragged the page's own order stays; `onMove` says how it ended.
+ * A list reordered by dragging or with the arrow keys. DOM order doesn't change during a drag; `onMove` reports the
+ * result.
  */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { Icon } from "./icon.tsx";
@@ -12,7 +12,7 @@ interface Props<Item> {
   items: readonly Item[];
   keyOf: (item: Item) => string;
   nameOf: (item: Item) => string;
-  /** Without it the order is fixed. */
+  /** Omit to disable reordering. */
   onMove?: ((key: string, to: number) => void) | undefined;
   children: (item: Item, index: number) => ReactNode;
 }
@@ -23,7 +23,7 @@ interface Drag {
   to: number;
   startY: number;
   byY: number;
-  /** Top and height of each row when it began. */
+  /** Row positions at the start of the drag. */
   rows: readonly { top: number; height: number }[];
 }
 
@@ -34,7 +34,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
   const [moved, setMoved] = useState<{ key: string; words: string } | null>(null);
   const movable = onMove !== undefined && items.length > 1;
 
-  // Moving a row in the document takes the focus off its handle.
+  // Moving a row in the DOM blurs its handle.
   useEffect(() => {
     if (!moved) return;
     list.current?.querySelector<HTMLElement>(`[data-handle="${CSS.escape(moved.key)}"]`)?.focus();

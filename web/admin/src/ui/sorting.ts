@@ -1,11 +1,11 @@
-/** Where a dragged row would come to stand, and how far the others make room. */
+/** Geometry for drag-to-reorder lists. */
 
 interface Row {
   top: number;
   height: number;
 }
 
-/** The place of a row that began at `from` and was dragged by so many pixels. */
+/** Where the row at `from` lands after being dragged `offsetY` pixels. */
 export function targetOf(from: number, byY: number, rows: readonly Row[]): number {
   const row = rows[from];
   if (!row) return from;
@@ -20,7 +20,7 @@ export function targetOf(from: number, byY: number, rows: readonly Row[]): numbe
   return to;
 }
 
-/** How far the row at `index` makes room for the one that is dragged. */
+/** How far the row at `index` moves to make room for the dragged row. */
 export function shiftOf(
   index: number,
   { from, to, rows }: { from: number; to: number; rows: readonly Row[] },
@@ -31,7 +31,6 @@ export function shiftOf(
   return 0;
 }
 
-/** The list with one entry moved. */
 export function reordered<Item>(items: readonly Item[], from: number, to: number): Item[] {
   const [item] = items.slice(from, from + 1);
   if (item === undefined) return [...items];

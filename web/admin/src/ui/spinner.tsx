@@ -1,4 +1,3 @@
-/** Something is on its way. */
 import styles from "./spinner.module.css";
 
 export function Spinner({ label }: { label: string }) {

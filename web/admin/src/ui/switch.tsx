@@ -1,4 +1,3 @@
-/** On or off. */
 import { Switch as Base } from "@base-ui/react/switch";
 import { type ReactNode, useId } from "react";
 import styles from "./switch.module.css";

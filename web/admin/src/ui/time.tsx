@@ -1,4 +1,4 @@
-/** An instant in words, which stay true while the page is open; the exact time is a hover away. */
+/** Self-updating relative times, with the exact time on hover. */
 import { useEffect, useState } from "react";
 import styles from "./time.module.css";
 import { ago, exactly, until } from "./when.ts";

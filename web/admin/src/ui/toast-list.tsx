@@ -1,4 +1,4 @@
-/** Draws the toasts. */
+/** Renders toasts. Lazy-loaded by `ToastProvider`. */
 import { Toast as Base } from "@base-ui/react/toast";
 import { useEffect } from "react";
 import { Icon } from "./icon.tsx";
@@ -51,7 +51,7 @@ function List() {
           <Base.Description className={styles.text} />
         </div>
         <Base.Action className={styles.button} />
-        {/* The library hides it from screen readers until it has the focus, which a phone's reader cannot give it. */}
+        {/* Base UI hides this from screen readers until it's focused, which mobile screen readers can't do. */}
         <Base.Close className={styles.button} aria-label="Dismiss" aria-hidden={false}>
           <Icon name="close" size={16} />
         </Base.Close>

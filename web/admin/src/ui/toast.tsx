@@ -1,4 +1,4 @@
-/** Short words about what just happened, with at most one thing to do about it. They are drawn once there are any. */
+/** Toasts, each with an optional action. The renderer mounts on first use. */
 import { lazy, type ReactNode, useEffect, useSyncExternalStore } from "react";
 import { Late, part } from "./part.tsx";
 
@@ -21,7 +21,7 @@ export interface Drawer {
 }
 
 const TIMEOUT_MS = 6_000;
-/** The page itself comes first. */
+/** Lets the page load first. */
 const LOAD_AFTER_MS = 2_000;
 
 const load = part(() => import("./toast-list.tsx"));
@@ -33,7 +33,7 @@ let drawer: Drawer | null = null;
 let wanted = false;
 const listeners = new Set<() => void>();
 
-/** Shows a toast; the function that comes back takes it away. */
+/** Shows a toast and returns a function that dismisses it. */
 export function toast(words: Words): () => void {
   count += 1;
   const shown: Shown = { timeoutMs: TIMEOUT_MS, ...words, id: `toast-${count}` };
@@ -47,17 +47,15 @@ export function toast(words: Words): () => void {
   };
 }
 
-/** Takes the place of the save bar. */
+/** Replaces the save bar after a save. */
 export function toastSaved(undo: () => void): void {
   toast({ title: "Saved", action: { label: "Undo", run: undo } });
 }
 
-/** Says that something did not work. */
 export function toastError(title: string, error: unknown): void {
   toast({ title, ...(error instanceof Error && { text: error.message }), bad: true });
 }
 
-/** Says that a part of the program is missing. */
 export function toastMissing(): void {
   toast({
     title: "Couldn't load this feature",
@@ -67,7 +65,7 @@ export function toastMissing(): void {
   });
 }
 
-/** From now on toasts go there. */
+/** Sends queued and future toasts to `next`. */
 export function listen(next: Drawer): () => void {
   drawer = next;
   for (const one of waiting) next.show(one);
@@ -85,7 +83,7 @@ function subscribe(listener: () => void): () => void {
 export function Toasts({ children }: { children: ReactNode }) {
   const used = useSyncExternalStore(subscribe, () => wanted);
   useEffect(() => {
-    // They are needed most when the server is gone, which is too late to load them.
+    // Preload, since toasts matter most when the server is unreachable.
     const timer = setTimeout(() => void load().catch(() => undefined), LOAD_AFTER_MS);
     return () => clearTimeout(timer);
   }, []);

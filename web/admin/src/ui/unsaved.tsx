@@ -1,8 +1,8 @@
-/** Asks before changes that are not saved are left behind: for another page, or by closing the window. */
+/** Prompts before navigating away or closing the window with unsaved changes. */
 import { type ShouldBlockFn, useBlocker } from "@tanstack/react-router";
 import { Confirm } from "./confirm.tsx";
 
-/** Whoever was logged out can save nothing any more. */
+/** Allows the redirect to login, since a logged-out user can't save. */
 const shouldBlockFn: ShouldBlockFn = ({ current, next }) =>
   next.pathname !== current.pathname && next.pathname !== "/login";
 

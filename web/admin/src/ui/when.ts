@@ -1,11 +1,10 @@
-/** Instants in words. */
 import { locale } from "./locale.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
 const DAY_MS = 24 * HOUR_MS;
 
-/** "2 min ago", "yesterday", "3 Nov 2026": the older, the coarser. */
+/** "2 min ago", "yesterday", or "Nov 3, 2026". */
 export function ago(at: string, now: number): string {
   const then = Date.parse(at);
   const passed = now - then;
@@ -18,7 +17,7 @@ export function ago(at: string, now: number): string {
   return day(at);
 }
 
-/** "in 6 days", "in 3 h": how long something is still good. */
+/** "in 3 hr", "in 6 days", or "expired". */
 export function until(at: string, now: number): string {
   const left = Date.parse(at) - now;
   if (left <= 0) return "expired";
@@ -27,12 +26,12 @@ export function until(at: string, now: number): string {
   return `in ${Math.round(left / DAY_MS)} days`;
 }
 
-/** "3 Nov 2026". */
+/** "Nov 3, 2026". */
 export function day(at: string): string {
   return new Date(at).toLocaleDateString(locale(), { day: "numeric", month: "short", year: "numeric" });
 }
 
-/** "14:02:07". */
+/** "2:02:07 PM". */
 export function timeOfDay(at: string): string {
   return new Date(at).toLocaleTimeString(locale(), {
     hour: "numeric",
@@ -41,7 +40,7 @@ export function timeOfDay(at: string): string {
   });
 }
 
-/** "3 Nov 2026, 14:02:07": what happened exactly when. */
+/** "Nov 3, 2026, 2:02:07 PM". */
 export function exactly(at: string): string {
   return `${day(at)}, ${timeOfDay(at)}`;
 }

@@ -1,4 +1,4 @@
-/** A list of words or phrases: Enter or a comma takes what was typed, Backspace takes it back. The newest stands first. */
+/** Edits a list of words or phrases, newest first. Enter or a comma adds a tag; Backspace edits the newest. */
 import { type ClipboardEvent, type KeyboardEvent, useId, useRef, useState } from "react";
 import { Icon } from "./icon.tsx";
 import styles from "./words.module.css";
@@ -71,7 +71,7 @@ export function Words({
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>
-      {/* Above the words, which may be more than fit on a phone. */}
+      {/* Above the tags, which may overflow a phone's screen. */}
       {wrong && (
         <p id={`${id}-error`} className={styles.error}>
           {wrong}

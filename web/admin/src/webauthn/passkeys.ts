@@ -1,4 +1,6 @@
-/** The device's part of passkeys. A library turns JSON into bytes and back: Safari before 18.4 does not do it itself. */
+/**
+ * Browser-side passkey calls. A library converts between JSON and bytes, which Safari before 18.4 can't do natively.
+ */
 import {
   type PublicKeyCredentialCreationOptionsJSON,
   type PublicKeyCredentialRequestOptionsJSON,
@@ -6,26 +8,25 @@ import {
   startRegistration,
 } from "@simplewebauthn/browser";
 
-/** The person closed the device's question; nothing to complain about. */
+/** The user dismissed the passkey prompt. Not shown as an error. */
 export class PasskeyCancelled extends Error {}
 
 export function havePasskeys(): boolean {
   return typeof PublicKeyCredential === "function" && "credentials" in navigator;
 }
 
-/** Makes a passkey on this device. The options are the server's, of which its document only says that WebAuthn defines them. */
+/** `options` comes from the server, whose OpenAPI schema leaves it untyped. */
 export async function createPasskey(options: object): Promise<object> {
   return startRegistration({ optionsJSON: options as PublicKeyCredentialCreationOptionsJSON }).catch(refused);
 }
 
-/** Proves with a passkey who this is; the options are the server's. */
 export async function askPasskey(options: object): Promise<object> {
   return startAuthentication({ optionsJSON: options as PublicKeyCredentialRequestOptionsJSON }).catch(
     refused,
   );
 }
 
-/** The library's errors bear the names of the browser's. */
+/** The library preserves the browser's error names. */
 function refused(error: unknown): never {
   const name = error instanceof Error ? error.name : "";
   if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCancelled();
@@ -37,14 +38,14 @@ function refused(error: unknown): never {
   throw new Error("Couldn't use a passkey on this device. Use your password instead.");
 }
 
-/** How the person may call a passkey made here: "Chrome on Android". */
+/** A default passkey name, such as "Chrome on Android". */
 export function deviceName(userAgent: string): string {
   const browser = BROWSERS.find(([, pattern]) => pattern.test(userAgent))?.[0] ?? "Browser";
   const system = SYSTEMS.find(([, pattern]) => pattern.test(userAgent))?.[0];
   return system ? `${browser} on ${system}` : browser;
 }
 
-/** The first that fits; many name others too. */
+/** Order matters, since user agents often name several browsers. */
 const BROWSERS: readonly (readonly [string, RegExp])[] = [
   ["Edge", /Edg/],
   ["Firefox", /Firefox|FxiOS/],

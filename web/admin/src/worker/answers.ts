@@ -1,4 +1,4 @@
-/** Sends the answers that wait while no page does, when the browser says that there is a network. */
+/** Sends queued replies when the network returns and no page is visible. */
 
 import { Problem } from "../api/problem.ts";
 import { SEND_LOCK } from "../live/state.ts";
@@ -10,7 +10,7 @@ import { ICON, type Target } from "./push.ts";
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope;
 
-/** When it fails, the browser calls again later. */
+/** Throwing makes the browser retry the sync later. */
 export async function sendAll(): Promise<void> {
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   if (windows.some(({ visibilityState }) => visibilityState === "visible")) return;
@@ -25,7 +25,7 @@ export async function sendAll(): Promise<void> {
   });
 }
 
-/** The page keeps each answer until it has heard from the server itself, and tells what was refused. */
+/** The page keeps its own copy of each reply until the server confirms it, and reports rejections. */
 async function sendInOrder(answers: readonly Unsent[]): Promise<void> {
   for (const answer of answers) {
     if (answer.meanwhile) return;
@@ -46,7 +46,7 @@ async function askToLogIn(answer: Unsent): Promise<void> {
   await alert(answer, `Log in to send your reply to ${answer.to ?? "a customer"}.`);
 }
 
-/** Where alerts are not allowed, the page says it when it is opened. */
+/** If notifications are blocked, the page shows the problem when it's next opened. */
 async function alert({ conversationId: id }: Unsent, body: string): Promise<void> {
   const data: Target = { path: `/inbox/${id}`, chat: id };
   const options = { body, tag: `answer-${id}`, icon: ICON, data };

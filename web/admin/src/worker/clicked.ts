@@ -1,4 +1,4 @@
-/** What a tap on an alert, or on one of its buttons, does. */
+/** Handles taps on a notification or its action buttons. */
 import { withNotificationLock } from "./notification-lock.ts";
 import type { Target } from "./push.ts";
 import { ask } from "./server.ts";
@@ -17,7 +17,7 @@ export async function clicked({ notification, action }: NotificationEvent): Prom
   await open(action === "answer" ? `${path}#answer` : path);
 }
 
-/** Never queued: a claim of five minutes ago helps nobody. */
+/** Never queued, since a delayed claim would be stale. */
 function claim(chat: string): Promise<Claimed> {
   return ask("POST", `/conversations/${chat}/claim`).then(
     async (answer) => ({ status: answer.status, body: await answer.json().catch(() => null) }),
@@ -25,9 +25,9 @@ function claim(chat: string): Promise<Claimed> {
   );
 }
 
-/** An open panel goes there by itself, and keeps what is on it. One that does not answer is loaded anew. */
+/** An open admin panel navigates in place, keeping its state. If it doesn't respond, it's reloaded. */
 async function open(path: string): Promise<void> {
-  // The one that was used last comes first. Pages behind the links in texts are not the panel.
+  // Sorted by most recent focus. Skip SMS link pages, which aren't the admin panel.
   const windows = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
   const panel = windows.find(({ url }) => !/^\/(r|api)\//.test(new URL(url).pathname));
   await panel?.focus().catch(() => undefined);

@@ -4,7 +4,7 @@
  */
 
 export const NOTIFICATION_LOCK = "deskbell:notifications";
-/** A suspended page may hold the lock, and must not keep a push from ringing. */
+/** A suspended page may hold the lock, and must not block a push notification. */
 const WAIT_MAX_MS = 1_000;
 
 /** Runs `work` exactly once: with the lock, or without it if it isn't available in time. */

@@ -1,13 +1,14 @@
-/** What an alert looks like: a push goes in, a notification comes out. Pure, and it never fails: iPhones end a
- * subscription whose pushes show nothing. */
+/**
+ * Converts a push payload to a notification. Never throws, because iOS revokes subscriptions whose pushes show nothing.
+ */
 
-/** What a notification remembers for the tap on it. */
+/** Stored on a notification for its click handler. */
 export interface Target {
   path: string;
   chat: string | null;
-  /** The tap tries to take the chat once more. */
+  /** Tapping retries the claim. */
   takeAgain?: true;
-  /** When a push brought it, by this device's clock. */
+  /** When the push arrived, by this device's clock. */
   pushedAt?: number;
 }
 
@@ -34,7 +35,7 @@ export const BUTTONS = [
 ];
 export const tagOf = (chat: string) => `chat-${chat}`;
 
-/** The kinds of notice whose customer waits. */
+/** Notice kinds where a customer is waiting. */
 const WAITS: readonly unknown[] = [
   "new_chat",
   "urgent_chat",
@@ -81,7 +82,7 @@ export function receiptOf(value: unknown): Receipt | null {
   return delivery && device ? { delivery, device } : null;
 }
 
-/** Always a page of this panel, whatever host the address names. */
+/** Drops the host, so the link always stays in this admin panel. */
 function pathOf(address: unknown): string | null {
   return /^https?:\/\/[^/]+((?:\/[\w-]+)+)$/.exec(textOf(address) ?? "")?.[1] ?? null;
 }

@@ -1,4 +1,4 @@
-/** What the worker does when the push service calls. */
+/** Handles `push` and `pushsubscriptionchange` events. */
 import { withNotificationLock } from "./notification-lock.ts";
 import { readPush, receiptOf } from "./push.ts";
 import { ask } from "./server.ts";
@@ -7,7 +7,7 @@ import { subscribe } from "./subscription.ts";
 const worker = globalThis as unknown as ServiceWorkerGlobalScope;
 
 export async function pushed(event: PushEvent & { notification?: Notification | null }): Promise<void> {
-  // Safari reads a declarative push itself, keeps its bytes from us, and shows it unless we show another.
+  // Safari parses declarative pushes itself, omits `event.data`, and shows its own notification unless we show one.
   const receipt = !event.data && event.notification ? receiptOf(event.notification.data) : await show(event);
   if (receipt) await ask("POST", "/me/alerts/shown", receipt).catch(() => undefined);
 }
@@ -19,7 +19,7 @@ async function show({ data }: PushEvent) {
   return receipt;
 }
 
-/** Only for a login that still has its device: whether a missing one is wanted back, the page knows. */
+/** Only if this session still has a registered device. The page decides whether to restore a missing one. */
 export async function resubscribe(): Promise<void> {
   const answer = await ask("GET", "/me/alerts");
   if (!answer.ok) return;

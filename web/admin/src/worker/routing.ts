@@ -1,8 +1,8 @@
-/** What the service worker answers from its cache, and what it leaves to the network. */
+/** Decides which requests the service worker serves from its cache. */
 
 export type Answer = "page" | "file" | "network";
 
-/** Addresses that are never the panel's page, and never kept: the API, and the links in texts. */
+/** Never cached or served the app shell: the API and SMS link pages. */
 const SERVERS = ["/api", "/r", "/healthz", "/readyz", "/metrics", "/openapi.json", "/docs"];
 
 export function answerFor(

@@ -1,4 +1,4 @@
-/** The browser's subscription at its push service; the page and the worker both keep it up. */
+/** Push subscription helpers, shared by the page and the service worker. */
 
 export function keyOf(base64url: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (one) =>
@@ -11,7 +11,7 @@ export function isFor(subscription: PushSubscription, publicKey: string): boolea
   return own !== null && new Uint8Array(own).join() === keyOf(publicKey).join();
 }
 
-/** Subscribes, and gives what the server wants to know. A browser has one subscription, for one key. */
+/** Subscribes and returns the registration payload. A browser allows one subscription, tied to one key. */
 export async function subscribe(pushes: PushManager, publicKey: string) {
   const old = await pushes.getSubscription();
   if (old && !isFor(old, publicKey)) await old.unsubscribe();

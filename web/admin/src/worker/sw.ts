@@ -1,5 +1,7 @@
-/** The service worker: keeps the panel's own files, so that it opens at once and without a network, and shows alerts.
- * It keeps nothing that the server knows about anybody, and answers neither for the API nor for the links in texts. */
+/**
+ * The service worker: caches the app shell for fast and offline startup, and shows push notifications. Never caches
+ * user data or intercepts the API or SMS link pages.
+ */
 import { SYNC_TAG } from "../offline/database.ts";
 import { sendAll } from "./answers.ts";
 import { clicked } from "./clicked.ts";
@@ -15,11 +17,11 @@ const PAGE = "/index.html";
 const PREFIX = "deskbell-shell-";
 const CACHE = `${PREFIX}${PAGE_SHA256.slice(0, 16)}`;
 const SHELL: ReadonlySet<string> = new Set(SHELL_FILES);
-/** How long the network may think before a kept page is shown. */
+/** How long to wait for the network before serving the cached page. */
 const PAGE_PATIENCE_MS = 1_500;
 
 worker.addEventListener("install", (event) => event.waitUntil(keepShell()));
-// The page that installed the worker, too, must get the chat's program when the network is gone.
+// Claim open pages, so the one that installed the worker can also load chunks offline.
 worker.addEventListener("activate", (event) =>
   event.waitUntil(dropOthers().then(() => worker.clients.claim())),
 );
@@ -39,7 +41,7 @@ worker.addEventListener("fetch", (event) => {
   if (answer === "file") event.respondWith(file(event.request));
 });
 
-/** While a new release is rolled out, an old server may answer with its page: then nothing is kept. */
+/** During a rollout, an old server may return its own page. If so, cache nothing. */
 async function keepShell(): Promise<void> {
   const cache = await caches.open(CACHE);
   const answer = await fetch(PAGE, { cache: "no-cache" });
@@ -56,7 +58,7 @@ async function dropOthers(): Promise<void> {
   );
 }
 
-/** The server's page if it answers soon, so that whoever is online has what is current. */
+/** Network first, so online users get the latest release. */
 async function page(request: Request): Promise<Response> {
   const kept = caches.match(PAGE, { cacheName: CACHE });
   const fresh = fetch(request);

@@ -1,7 +1,7 @@
-/** What stands in an alert's place after "Claim". Pure. */
+/** Builds the notification that replaces the original after the user taps Claim. */
 import { type Alert, fieldsOf, ICON, type Target, tagOf } from "./push.ts";
 
-/** Null: the server was not reached. */
+/** Null if the server was unreachable. */
 export type Claimed = { status: number; body: unknown } | null;
 
 export function afterTake(title: string, chat: string, claimed: Claimed): Alert {

@@ -25,7 +25,7 @@ async function save(): Promise<void> {
   await expectSaved();
 }
 
-test("a day can be copied, opened all day or closed", async ({ desk }) => {
+test("days can be copied, opened all day, or closed", async ({ desk }) => {
   await open("/business");
   await chooseFromMenu("More actions for Tuesday", "Copy to all weekdays");
   await chooseFromMenu("More actions for Sunday", /all day/i);
@@ -71,7 +71,7 @@ test("toggling a switch twice keeps the hours", async ({ desk }) => {
   expect(officeOf(desk).settings.opening_hours ?? null).toBeNull();
 });
 
-test("an invalid holiday is rejected at its field", async () => {
+test("invalid holiday shows a field error", async () => {
   await open("/business");
   for (const [first, last, label, message] of [
     ["", "", /^Start date/, /Choose a date/],
@@ -104,7 +104,7 @@ test.for([
     "Europe/Berlin",
   ],
   ["Always open, Time zone", { country: "DE" }, () => click("switch", "Always open"), "America/New_York"],
-] as const)("an inferred time zone still applies after saving %s", async ([changed, stored, edit, zone], {
+] as const)("inferred time zone still applies after saving %s", async ([changed, stored, edit, zone], {
   desk,
 }) => {
   Object.assign(officeOf(desk).settings, { time_zone: undefined }, stored);
@@ -118,7 +118,7 @@ test.for([
   expect(officeOf(desk).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
 });
 
-test("an invalid business name is rejected at its field", async ({ server }) => {
+test("invalid business name shows a field error", async ({ server }) => {
   await open("/business");
   await fill("Business name", " ");
   await pressEnter();
@@ -129,7 +129,7 @@ test("an invalid business name is rejected at its field", async ({ server }) => 
   await expectFieldError("Business name", /Must be 1 to 60 characters\./);
 });
 
-test("a teammate's concurrent change to another setting is kept", async ({ desk }) => {
+test("keeps a teammate's concurrent change to another setting", async ({ desk }) => {
   const office = officeOf(desk);
   await open("/business");
   await rename();

@@ -11,7 +11,7 @@ async function openLog() {
   return { log, rows: () => [...log.querySelectorAll("li > button")].map((row) => row.textContent) };
 }
 
-test("a scheduled text shows when it will be sent", async ({ desk }) => {
+test("scheduled text shows its send time", async ({ desk }) => {
   const notices = noticesOf(desk);
   const dana = notices.recipient("Dana Whitfield", "+14155552671");
   const queued = { state: "ready" as const, step: "queued" as const, attempts: [] };
@@ -28,7 +28,7 @@ test("a scheduled text shows when it will be sent", async ({ desk }) => {
   await expectText("Scheduled for", within(log).getByRole("definition"));
 });
 
-test("a text with an unknown status can be acknowledged", async ({ desk }) => {
+test("text with an unknown status can be acknowledged", async ({ desk }) => {
   const dana = noticesOf(desk).recipient("Dana Whitfield", "+14155552671");
   const text = noticesOf(desk).text("new_chat", dana, 5, {
     state: "unknown",
@@ -42,7 +42,7 @@ test("a text with an unknown status can be acknowledged", async ({ desk }) => {
   expect(text.acknowledged_at).toEqual(expect.any(String));
 });
 
-test("rows load in pages, and an event that spans two pages is one row", async ({ server, desk }) => {
+test("paginates rows and merges events that span two pages", async ({ server, desk }) => {
   const notices = noticesOf(desk);
   const names = ["Dana", "Luis", "Sam"];
   const people = names.map((name, index) => notices.recipient(name, `+1415555010${index}`));
@@ -65,7 +65,7 @@ test("rows load in pages, and an event that spans two pages is one row", async (
   await expect.poll(rows).toHaveLength(30);
 });
 
-test("an agent sees masked numbers and no message text", async ({ desk }) => {
+test("agents see masked numbers and no message text", async ({ desk }) => {
   noticesOf(desk).fill();
   desk.me = { ...desk.me, role: "agent" };
   const { log } = await openLog();

@@ -11,7 +11,7 @@ async function save(): Promise<void> {
   await expectGone("group", "Unsaved changes");
 }
 
-test("the emergency phone is saved and undone together with the rest of the page", async ({ desk }) => {
+test("saves and undoes the emergency phone with the rest of the page", async ({ desk }) => {
   const office = officeOf(desk);
   const stored = () => [office.settings.business_name, office.site.emergency_phone ?? null];
   const before = stored();
@@ -24,9 +24,7 @@ test("the emergency phone is saved and undone together with the rest of the page
   await waitFor(() => expect(stored()).toEqual(before));
 });
 
-test("a teammate's number is only replaced after a warning, and their other changes stay", async ({
-  desk,
-}) => {
+test("warns before overwriting a teammate's number, and keeps their other changes", async ({ desk }) => {
   const office = officeOf(desk);
   await open("/business");
   await fill(PHONE, "415 555 0111");

@@ -18,7 +18,7 @@ test("logging in requires a password", async ({ desk }) => {
   expect(await field("Password")).toHaveFocus();
 });
 
-test("a reset link asks only for a password, then logs in", async ({ desk }) => {
+test("reset link asks only for a password, then logs in", async ({ desk }) => {
   const path = await open(`/invite#${officeOf(desk).invite(SAM, "reset").token}`);
   await find("heading", "Set a new password");
   await expectNoText("Your name");
@@ -28,7 +28,7 @@ test("a reset link asks only for a password, then logs in", async ({ desk }) => 
   expect(desk.me.name).toBe(SAM.name);
 });
 
-test("a short or weak password is rejected at its field", async ({ server, desk }) => {
+test("short or weak password shows a field error", async ({ server, desk }) => {
   await open(`/invite#${officeOf(desk).invite(SAM).token}`);
   await fill("Password", "short");
   await press(/^Join/);
@@ -49,7 +49,7 @@ test.for([
   await expectText("Ask the sender for a new link.");
 });
 
-test("an invitation that is revoked while its form is open says so", async ({ desk }) => {
+test("shows an error if the invitation is revoked while its form is open", async ({ desk }) => {
   await open(`/invite#${officeOf(desk).invite(SAM).token}`);
   await fill("Password", "long enough");
   officeOf(desk).invitations = [];

@@ -17,13 +17,13 @@ test.for([
   ["/numbers", "/reports", "Reports"],
   ["/quick-replies", "/replies", "Quick replies"],
   ["/website#install", "/widget", "Installation"],
-] as const)("the old URL %s opens %s", async ([old, path, heading]) => {
+] as const)("legacy URL %s opens %s", async ([old, path, heading]) => {
   const currentPath = await open(old);
   await find("heading", heading);
   expect(currentPath()).toBe(path);
 });
 
-test("a bookmarked delivery log search keeps its filter", async () => {
+test("bookmarked delivery log search keeps its filter", async () => {
   const currentPath = await open("/notifications?q=Ada");
   await screen.findByDisplayValue("Ada");
   expect(currentPath()).toBe("/notifications/log");

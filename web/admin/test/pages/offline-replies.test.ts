@@ -14,7 +14,7 @@ import {
   unfold,
 } from "./user.ts";
 
-test("where terms are required, a warning stays until both URLs are saved", async ({ desk }) => {
+test("warns about required terms until both URLs are saved", async ({ desk }) => {
   officeOf(desk).settings.needs_text_terms = true;
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
@@ -29,7 +29,7 @@ test("where terms are required, a warning stays until both URLs are saved", asyn
   await expectNoText("Customers won't get texts until", card);
 });
 
-test("countries, the daily limit and the switches are saved", async ({ desk }) => {
+test("saves countries, the daily limit, and switches", async ({ desk }) => {
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
   await unfold("Terms, privacy, and other countries");

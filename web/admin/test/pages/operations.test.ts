@@ -3,7 +3,7 @@ import { officeOf } from "../../../e2e/fake/admin/office.ts";
 import { open, test } from "./panel.tsx";
 import { expectGone, expectText, find, press } from "./user.ts";
 
-test("an audit entry names the customer and links to the chat, if it still exists", async ({ desk }) => {
+test("audit entry names the customer and links to the chat if it exists", async ({ desk }) => {
   const { id } = desk.begins("Ada Whitcombe", "The tap drips.");
   officeOf(desk).noted(
     "conversation.close",
@@ -20,13 +20,13 @@ test("an audit entry names the customer and links to the chat, if it still exist
   await expectGone("link", /reopened/);
 });
 
-test("the audit log is for administrators", async ({ desk }) => {
+test("audit log requires an administrator", async ({ desk }) => {
   desk.me = { ...desk.me, role: "agent" };
   await open("/audit");
   expect(await find("heading", "Administrator access required")).toBeVisible();
 });
 
-test("a failed event can be dismissed", async ({ desk }) => {
+test("failed events can be dismissed", async ({ desk }) => {
   officeOf(desk).setAside("party_time", "unknown event");
   await open("/health");
   await press(/^Dismiss Event/, await find("region", "Failed events"));

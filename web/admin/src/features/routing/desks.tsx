@@ -1,4 +1,4 @@
-/** Whether waiting chats are offered to one person at a time. */
+/** Auto-assignment settings: offer each waiting chat to one teammate at a time. */
 import { Switch } from "../../ui/switch.tsx";
 import { WholeField } from "../notifications/settings/whole-field.tsx";
 import type { Part } from "./form.tsx";
@@ -26,7 +26,7 @@ export function Desks({ stored, value: { share, groups }, set, faults, readOnly 
         hint="Of the teammates with the admin panel open, the one with the fewest chats gets the offer. Anyone who's away or on time off is skipped. Texts and reminders are sent as usual."
         checked={share.on}
         disabled={readOnly}
-        // Numbers that are hidden go back to what is saved: a wrong one could not be corrected.
+        // Reset the limits to their saved values, since a hidden invalid field couldn't be fixed.
         onChange={(on) => set({ share: { ...stored.routing.share, on } })}
       />
       {groups.length > 1 && (

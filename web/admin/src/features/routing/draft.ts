@@ -1,4 +1,4 @@
-/** What is changed and not saved. All else follows the server. */
+/** Tracks unsaved routing edits. Unedited fields follow the server. */
 import { useState } from "react";
 import { same } from "../notifications/settings/merge.ts";
 import { type Edit, type Field, fieldsOf, rebased } from "./merge.ts";
@@ -23,7 +23,7 @@ export function useDraft(stored: Routing) {
         base: { ...before.base, ...only(stored, fieldsOf(change)), ...differing(before).base },
         change: { ...before.change, ...change },
       })),
-    /** What was edited further while it was saved stays. */
+    /** Keeps edits made while the save was in flight. */
     saved: (sent: Partial<Routing>, now: Routing) =>
       setTyped(({ base, change }) => {
         const left = fieldsOf(change).filter((field) => !same(change[field], sent[field]));

@@ -1,4 +1,4 @@
-/** Who else is told of an emergency, and from when phones are called. */
+/** Escalation settings: when to notify more people about an urgent chat, and when to call. */
 import { Link } from "@tanstack/react-router";
 import { SelectField } from "../../ui/field.tsx";
 import { ForTheServer } from "../../ui/fold.tsx";
@@ -7,12 +7,12 @@ import type { Part } from "./form.tsx";
 import styles from "./page.module.css";
 import type { Routing } from "./types.ts";
 
-/** Those at which an emergency rings anyway. */
+/** Matches the notification schedule for urgent chats. */
 const MINUTES = [0, 3, 10, 30];
 
 export function Emergency({ stored: { can_call, hears_keys }, value, set, readOnly }: Part) {
   const { urgent, groups } = value;
-  // What cannot be done can still be switched off.
+  // An unavailable option can still be turned off.
   const choice = (label: string, field: keyof Routing["urgent"], isPossible = true) => (
     <SelectField
       label={label}

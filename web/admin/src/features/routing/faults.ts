@@ -1,4 +1,4 @@
-/** What is wrong with the routing, by the path that the server would name. */
+/** Routing validation errors, keyed by the server's field paths. */
 import { Problem } from "../../api/problem.ts";
 import type { Routing } from "./types.ts";
 
@@ -25,7 +25,7 @@ export function faultsOf({ groups, share }: Routing): Faults {
   return faults;
 }
 
-/** What is wrong with one entry of a list stands under the list. */
+/** An error on a list item is reported on the list. */
 export function refusedBy(error: Error | null): Faults {
   const fields = Object.entries(Problem.is(error) ? error.fields : {});
   return Object.fromEntries(fields.map(([path, words]) => [path.replace(/^routing\/|\/\d+$/g, ""), words]));

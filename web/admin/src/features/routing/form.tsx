@@ -1,4 +1,4 @@
-/** The routing as one draft, with one bar that saves it. */
+/** The routing form: one draft and one save bar for all sections. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { Button } from "../../ui/button.tsx";
@@ -16,10 +16,9 @@ import { type Edit, type Field, fieldsOf, rebased, type Side } from "./merge.ts"
 import { Clash, save } from "./save.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 
-/** What each section of the form gets. */
 export interface Part {
   stored: StoredRouting;
-  /** The routing as it would be. */
+  /** The routing with unsaved edits applied. */
   value: Routing;
   set: (change: Partial<Routing>) => void;
   faults: Faults;
@@ -33,7 +32,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
   const took = (now: StoredRouting) => {
     queries.setQueryData(routingQuery.queryKey, now);
     void queries.invalidateQueries({ queryKey: dutyQuery.queryKey });
-    // Its version has moved on too.
+    // Notification settings share the routing's version.
     void queries.invalidateQueries({ queryKey: settingsQuery.queryKey });
   };
   const saving = useMutation({
@@ -55,7 +54,7 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     field === "groups" && draft.value.groups.length > 1 ? "Groups" : LABELS[field];
 
   const submit = (event: FormEvent<HTMLElement>) => {
-    // React hands on what the forms of dialogs submit.
+    // Ignore submit events that React bubbles up from dialogs.
     if (event.target !== event.currentTarget) return;
     event.preventDefault();
     const form = event.currentTarget;

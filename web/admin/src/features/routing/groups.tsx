@@ -1,4 +1,4 @@
-/** Further groups, each for some pages or words. */
+/** Routing groups, matched by page or keyword. */
 import { useRef, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -28,7 +28,7 @@ export function Groups(part: Part) {
     const [first] = left;
     if (!first || left.length > 1) return set({ groups: left });
     const isEverybody = !first.turns && recipients.every(({ id }) => first.members.includes(id));
-    // The fields of an only group are not shown, so nothing may be wrong in them.
+    // A sole group's fields are hidden, so they must be valid.
     set({
       groups: isEverybody ? [] : [{ ...first, name: first.name.trim() || "General", pages: [], words: [] }],
     });

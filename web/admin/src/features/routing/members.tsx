@@ -1,4 +1,4 @@
-/** The people of a group, in the order of their turns. */
+/** A group's members, in rotation order. */
 import { useId, useRef } from "react";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -15,7 +15,7 @@ export interface Editing {
   group: Group;
   recipients: readonly Recipient[];
   readOnly: boolean;
-  /** A reading of the wall clock. */
+  /** A wall-clock timestamp. */
   now: number;
   onChange: (group: Group) => void;
 }
@@ -35,7 +35,7 @@ export function Members({
   const errorId = useId();
   const frame = useRef<HTMLDivElement>(null);
   const set = (next: string[]) => onChange(changed(group, { members: next }, now));
-  // The button that is pressed goes away.
+  // The clicked button unmounts, so move focus first.
   const setByButton = (next: string[]) => {
     frame.current?.focus({ preventScroll: true });
     set(next);

@@ -1,4 +1,4 @@
-/** Puts an edit onto what somebody else has saved meanwhile. Of groups, only the same field of the same one clashes. */
+/** Three-way merge of concurrent routing edits. Groups conflict only on the same field of the same group. */
 import { same } from "../notifications/settings/merge.ts";
 import type { Group, Routing } from "./types.ts";
 
@@ -6,14 +6,14 @@ export type Field = keyof Routing;
 export type Side = "mine" | "theirs";
 
 export interface Edit {
-  /** What the person saw when they began to change it. */
+  /** The values when the user started editing. */
   base: Partial<Routing>;
   change: Partial<Routing>;
 }
 
 export const fieldsOf = (change: Partial<Routing>) => Object.keys(change) as Field[];
 
-/** The same edit as if it had begun with `theirs`. `wins` says whose holds where both changed the same. */
+/** Reapplies the edit on top of `theirs`. `winner` resolves conflicts. */
 export function rebased({ base, change }: Edit, theirs: Routing, wins: Side): Edit {
   const merged = fieldsOf(change).map((field) => [
     field,
@@ -35,7 +35,7 @@ function oneOf<Value>(base: Value, mine: Value, theirs: Value, wins: Side): Valu
 }
 
 function groupsOf(base: Group[], mine: Group[], theirs: Group[], wins: Side): Group[] {
-  // No groups means that everybody is told, which goes together with no other list.
+  // An empty list means "notify everyone", which can't be merged with another list.
   if ([base, mine, theirs].some(({ length }) => length === 0)) return oneOf(base, mine, theirs, wins);
   return [...new Set([...base, ...theirs, ...mine].map(({ id }) => id))].flatMap((id) => {
     const [was, my, their] = [base, mine, theirs].map((groups) => groups.find((one) => one.id === id));

@@ -1,4 +1,4 @@
-/** Three ready questions for the rehearsal, and a free one. */
+/** Preset and custom scenarios for the routing preview. */
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { zoneLabel } from "../business/time-zones.ts";
 import styles from "./page.module.css";
@@ -11,7 +11,7 @@ const READY = [
 ] as const;
 
 export interface Question {
-  /** Which of the ready ones it is; null for the free one. */
+  /** The preset's name, or null for a custom scenario. */
   ready: string | null;
   date: string;
   time: string;

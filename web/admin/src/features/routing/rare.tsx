@@ -1,4 +1,4 @@
-/** What a small company never needs: folded, unless a link leads to it. */
+/** Settings a small business rarely needs. Collapsed unless the URL links to them. */
 import { useLocation } from "@tanstack/react-router";
 import { type ReactNode, useEffect, useRef } from "react";
 import { Fold } from "../../ui/fold.tsx";

@@ -1,4 +1,4 @@
-/** Asks the rules who would be told, also with what is not saved yet. */
+/** Previews who would be notified, including unsaved changes. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -37,7 +37,7 @@ export function Rehearsal({ stored, value, faults, recipients, isDirty }: Part &
   const wanted = canAsk ? JSON.stringify(body) : "";
   const asked = useSettled(wanted, ASKED_AFTER_MS);
   const { data, error, refetch, isPlaceholderData } = useQuery({
-    // Whatever changes who is on duty changes the answer.
+    // Nested under the on-call key, so on-call changes invalidate the preview.
     queryKey: [...dutyQuery.queryKey, "rehearsal", stored.version, asked],
     queryFn: ({ signal }) =>
       the<Rehearsed>(api.POST("/api/v1/routing/rehearse", { body: JSON.parse(asked), signal })),

@@ -1,10 +1,10 @@
-/** Whose turn it is in a group that is being edited, absences aside. `now` is a reading of the wall clock. */
+/** Shift calculations for a group being edited, ignoring time off. `now` is a wall-clock timestamp. */
 import type { Group, Turns } from "./types.ts";
 import { DAY_MS, dateOf, reading, weekdayOf } from "./wall-clock.ts";
 
 const lengthOf = ({ every }: Turns) => (every === "week" ? 7 : 1) * DAY_MS;
 
-/** The member's place in the order, and when their turn ends. */
+/** Returns the on-call member's index and when their shift ends. */
 export function turnAt(turns: Turns, count: number, now: number): { place: number; until: number } {
   // The time is empty while it is being typed.
   const first = reading(turns.since, turns.at || "00:00");
@@ -12,7 +12,6 @@ export function turnAt(turns: Turns, count: number, now: number): { place: numbe
   return { place: ((turn % count) + count) % count, until: first + (turn + 1) * lengthOf(turns) };
 }
 
-/** Makes it this member's turn now. */
 export function givenTo(group: Group, member: string | undefined, now: number): Group {
   const { turns, members } = group;
   const wanted = members.indexOf(member ?? "");
@@ -22,7 +21,7 @@ export function givenTo(group: Group, member: string | undefined, now: number): 
   return { ...group, turns: { ...turns, since } };
 }
 
-/** No change takes the turn from whoever has it. If they leave the group, it goes to the next. */
+/** Keeps the current member on call. If they're removed, the next member takes over. */
 export function changed(group: Group, change: Partial<Group>, now: number): Group {
   const next = { ...group, ...change };
   const place = group.turns ? turnAt(group.turns, group.members.length, now).place : 0;
@@ -39,7 +38,7 @@ export function onWeekday(turns: Turns, weekday: number): Turns {
   return { ...turns, since: dateOf(since + (weekday - weekdayOf(since)) * DAY_MS) };
 }
 
-/** Weeks from Monday 08:00, and it is the first member's turn. */
+/** Weekly shifts from Monday at 8:00 AM, starting with the first member. */
 export function takingTurns(group: Group, now: number): Group {
   return changed(group, { turns: onWeekday({ every: "week", since: dateOf(now), at: "08:00" }, 0) }, now);
 }
@@ -48,7 +47,7 @@ export function newGroup(name: string, members: string[]): Group {
   return { id: crypto.randomUUID(), name, members, turns: null, pages: [], words: [] };
 }
 
-/** The name of the first group is seen only once there is a second. */
+/** The group's name stays hidden until a second group is added. */
 export const firstGroup = (people: readonly { id: string }[]) =>
   newGroup(
     "General",

@@ -1,4 +1,4 @@
-/** The routing has the version of all notification settings, so most refusals for an old version concern something else. */
+/** Saves routing, retrying on 409. All notification settings share one version, so most 409s are unrelated edits. */
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { clashes, type Edit, type Field, rebased } from "./merge.ts";
@@ -6,7 +6,7 @@ import type { StoredRouting } from "./types.ts";
 
 const TRIES_MAX = 4;
 
-/** Somebody else has changed the very same thing. */
+/** Someone else changed the same field. */
 export class Clash extends Error {
   constructor(
     readonly theirs: StoredRouting,

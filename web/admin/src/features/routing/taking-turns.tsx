@@ -1,4 +1,4 @@
-/** Who is told first. With several groups, this is the first one. */
+/** The on-call rotation of the first group. */
 import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -44,7 +44,7 @@ export function TakingTurns(part: Part) {
   );
 }
 
-/** The people of one group and their turns. Without groups, everybody. */
+/** A group's members and rotation. With no groups, everyone is notified. */
 export function GroupTurns({
   stored,
   value,
@@ -76,7 +76,7 @@ export function GroupTurns({
           {group &&
             (turns ? "The person on call is notified first." : "These people are notified at the same time.")}
         </p>
-        {/* One button for both ways, so that it keeps the focus. */}
+        {/* One button for both states, so it keeps focus. */}
         {!readOnly && (group || recipients.length > 1) && (
           <Button small onClick={toggle}>
             {turns ? `Notify ${isOnly ? "everyone" : "all members"} instead` : "Set up rotation"}

@@ -1,16 +1,15 @@
-/** The steps of a rehearsal in few lines: people who fare alike stand together, and a step that repeats is said once. */
+/** Condenses routing preview steps: groups recipients by outcome and collapses repeats. */
 import { same } from "../notifications/settings/merge.ts";
 import type { RehearsedStep } from "./types.ts";
 
-/** A reminder waits a moment to be bundled, which is not worth a word. */
+/** Shorter delays, such as for bundling reminders, aren't shown. */
 const AT_ONCE_MS = 60_000;
 
 export interface Moment {
   at: string;
-  /** `waitsUntil`: for quiet hours, or to keep its distance from the one before. */
+  /** `waitsUntil`: delayed by quiet hours or the minimum gap between notifications. */
   told: { by: "sms" | "call"; waitsUntil: string | null; warning?: string; names: string[] }[];
   notTold: { why: string; names: string[] }[];
-  /** When the same happens again. */
   again: string[];
 }
 

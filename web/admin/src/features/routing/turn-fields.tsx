@@ -1,4 +1,4 @@
-/** When turns change, and whose turn that makes it. */
+/** Fields for the shift schedule and the current shift. */
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { zoneLabel } from "../business/time-zones.ts";
 import { type Editing, nameOf } from "./members.tsx";
@@ -10,7 +10,7 @@ import { dayWords, reading, timeWords, WEEKDAYS, weekdayOf } from "./wall-clock.
 interface Props extends Editing {
   turns: Turns;
   zone: string | null | undefined;
-  /** Of saved turns the list below tells, which knows who is away. */
+  /** Only unsaved rotations are summarized here. The schedule below shows saved ones, with time off. */
   isChanged: boolean;
   timeError: string | undefined;
 }

@@ -1,4 +1,3 @@
-/** The words of "Who is told". */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type StoredRouting = Schemas["StoredRouting"];

@@ -1,4 +1,4 @@
-/** The company's wall clock. A reading of it is a number: the instant at which a clock in UTC would show the same. */
+/** The business's local time. A wall-clock timestamp is the instant at which a UTC clock would show that time. */
 import { locale } from "../../ui/locale.ts";
 
 export const DAY_MS = 86_400_000;
@@ -13,7 +13,7 @@ export const WEEKDAYS = [
 ] as const;
 
 export function wallClock(instant: number, timeZone: string): number {
-  // Swedish writes "2026-12-27 03:00:00".
+  // The Swedish locale formats as "2026-12-27 03:00:00".
   return Date.parse(`${new Date(instant).toLocaleString("sv", { timeZone }).replace(" ", "T")}Z`);
 }
 
@@ -23,7 +23,7 @@ export const dateOf = (wall: number) => new Date(wall).toISOString().slice(0, 10
 /** Monday is 0. */
 export const weekdayOf = (wall: number) => (new Date(wall).getUTCDay() + 6) % 7;
 
-/** The first such day after today. */
+/** The next date after today that falls on `weekday`. */
 export function nextDate(weekday: number, now: number): string {
   return dateOf(now + (((weekday - weekdayOf(now) + 6) % 7) + 1) * DAY_MS);
 }

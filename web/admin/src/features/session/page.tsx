@@ -1,4 +1,4 @@
-/** Logging in: with a password and, where it is switched on, a code; or with a passkey. */
+/** Login with a password (plus a two-factor code, if enabled) or a passkey. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useRouter, useSearch } from "@tanstack/react-router";
@@ -118,7 +118,7 @@ export function LoginPage() {
   );
 }
 
-/** Goes where the visitor was headed, if that is a page of ours. */
+/** Redirects to `next` if it's a local path. */
 function useEnter(): () => Promise<void> {
   const navigate = useNavigate();
   const router = useRouter();

@@ -1,4 +1,4 @@
-/** Logging in with a passkey: the server asks, the device answers. */
+/** Passkey login: the device signs a challenge from the server. */
 import { api, the } from "../../api/client.ts";
 import { askPasskey } from "../../webauthn/passkeys.ts";
 

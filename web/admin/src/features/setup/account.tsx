@@ -1,4 +1,4 @@
-/** The first account and the name of the business; whoever started the server knows the code. */
+/** Creates the first account and names the business. Requires the setup code from the server log. */
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
@@ -19,7 +19,7 @@ import { setupQuery } from "./entry.ts";
 import styles from "./page.module.css";
 import { codeIn } from "./steps.ts";
 
-/** What the server calls a business that nobody has named. */
+/** Must match the server's default. */
 const UNNAMED = "Deskbell";
 
 interface Form {
@@ -29,7 +29,6 @@ interface Form {
   password: string;
 }
 
-/** Where the browser says that the company is. */
 function here(): { time_zone: string; country: string | null } {
   const time_zone = ownTimeZone();
   return { time_zone, country: countryOf(time_zone, navigator.languages) };
@@ -63,7 +62,7 @@ export function Account({ onDone }: { onDone: () => void }) {
       onDone();
     },
   });
-  // The address from the log can be opened where this page stands already: then nothing is loaded anew.
+  // Opening the setup link from this page only changes the hash, without a reload.
   const { reset } = begin;
   useEffect(() => {
     if (codeInAddress === "") return;

@@ -1,4 +1,4 @@
-/** Who may see the first run: whoever makes the first account, and administrators afterwards. */
+/** Setup is open until the first account exists, then limited to administrators. */
 import { redirect } from "@tanstack/react-router";
 import { api, the } from "../../api/client.ts";
 import { queries } from "../../app/queries.ts";
@@ -23,7 +23,7 @@ export async function enterSetup(): Promise<void> {
   if (!needed) throw redirect({ to: "/login", search: { next: "/setup" }, replace: true });
 }
 
-/** Nobody can log in where nobody has an account. */
+/** No one can log in until the first account exists. */
 export async function setUpFirst(): Promise<void> {
   const setup = await queries.fetchQuery({ ...setupQuery, retry: false, staleTime: 0 }).catch(() => null);
   if (setup?.needed) throw redirect({ to: "/setup", replace: true });

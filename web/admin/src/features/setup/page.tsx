@@ -1,4 +1,4 @@
-/** The first run: an account, a phone, a test, the website. Whoever leaves it goes on where they were. */
+/** The setup wizard: account, phone, test, and website. Resumes where the user left off. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** The owner's own number. */
+/** Collects the owner's phone number. */
 
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../api/problem.ts";
@@ -18,7 +18,7 @@ import styles from "./page.module.css";
 interface Props {
   me: Me;
   recipients: readonly Recipient[];
-  /** Whether they have come back to correct their number. */
+  /** Whether the user came back to correct their number. */
   isChanging: boolean;
   onDone: () => void;
 }
@@ -43,10 +43,10 @@ export function Phone({ me, recipients, isChanging, onDone }: Props) {
     setPressed(true);
     if (phone.trim() === "") return showFault(event.currentTarget);
     const role = isKnown ? "manager" : "owner";
-    // Whoever types in their own number need not confirm that it is theirs.
+    // Users don't need to verify their own number.
     const number = { phone: phone.trim(), verified: true };
     const onSuccess = () => {
-      // It was that of another number.
+      // The last test went to a different number.
       test.forget();
       onDone();
     };

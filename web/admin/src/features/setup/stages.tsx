@@ -1,4 +1,4 @@
-/** How far the first run has come; what can be gone back to can be clicked. */
+/** Shows setup progress. Available steps are clickable. */
 import { Icon } from "../../ui/icon.tsx";
 import styles from "./page.module.css";
 import { STEP_TITLES, STEPS, type Step } from "./steps.ts";

@@ -1,4 +1,4 @@
-/** The steps of the first run, and where somebody stands who comes back to it. */
+/** The setup steps, and where a returning user resumes. */
 
 export const STEPS = ["account", "phone", "test", "website"] as const;
 export type Step = (typeof STEPS)[number];
@@ -15,7 +15,7 @@ export interface Known {
   recipients: number;
 }
 
-/** The step that is shown: the one that was asked for, if it can be, or else the first that is still to be done. */
+/** Returns the requested step if it's available, or else the first incomplete one. */
 export function stepFor(asked: Step | undefined, { loggedIn, recipients }: Known): Step {
   if (!loggedIn) return "account";
   if (asked === "test" && recipients === 0) return "website";
@@ -27,7 +27,7 @@ export function after(step: Step): Step | null {
   return STEPS[STEPS.indexOf(step) + 1] ?? null;
 }
 
-/** A setup code as it stands behind `/setup#`, also when the whole address was pasted. */
+/** Accepts a bare code or a full `/setup#code` URL. */
 export function codeIn(text: string): string {
   return text.trim().split("#").at(-1)?.trim() ?? "";
 }

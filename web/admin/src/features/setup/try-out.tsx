@@ -1,4 +1,4 @@
-/** The first text to the owner's phone. */
+/** Sends a test text to the owner's phone. */
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Progress } from "../notifications/test/progress.tsx";

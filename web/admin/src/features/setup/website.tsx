@@ -1,4 +1,4 @@
-/** The snippet, and whether it was seen to work. */
+/** Shows the widget snippet and installation status. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** Asks for a new colleague's name and role, and shows the link that makes them one. */
+/** Asks for a new teammate's details, then shows their invitation link. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** A link for one person. Nobody can read it again later, so it is shown until it was taken. */
+/** An invitation or reset link. It can't be retrieved later, so it stays until dismissed. */
 import type { PersonalLink } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/copy.tsx";
@@ -8,7 +8,7 @@ import { Until } from "../../ui/time.tsx";
 interface Props {
   link: PersonalLink;
   name: string;
-  /** Grammatically "Whoever opens it …". */
+  /** Completes the sentence "Anyone who has it …". */
   purpose: string;
   onDone: () => void;
 }

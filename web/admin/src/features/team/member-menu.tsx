@@ -1,4 +1,4 @@
-/** What an administrator can do with somebody of the team. */
+/** Administrator actions for a team member. */
 import { useState } from "react";
 import type { Member } from "../../api/types.ts";
 import buttonStyles from "../../ui/button.module.css";

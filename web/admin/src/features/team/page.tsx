@@ -1,4 +1,4 @@
-/** Who works here. Administrators invite, change and disable; agents see whom they work with. */
+/** The Team page. Administrators can invite, edit, and disable members; agents can only view. */
 import { useQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";

@@ -1,4 +1,3 @@
-/** Who was invited and has not come yet. */
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";

@@ -1,4 +1,3 @@
-/** Who works here, and who is asked to. */
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 

@@ -1,4 +1,4 @@
-/** Makes a link with which somebody sets a new password. */
+/** Creates a password reset link for a teammate. */
 import { useMutation } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import type { Member } from "../../api/types.ts";

@@ -1,4 +1,4 @@
-/** Changes somebody's name and role. The server keeps the last administrator. */
+/** Edits a teammate's name and role. The server won't demote the last administrator. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,4 +1,3 @@
-/** What the team page calls things. */
 import type { Member } from "../../api/types.ts";
 
 export const ROLES = {
@@ -6,7 +5,6 @@ export const ROLES = {
   agent: { name: "Agent", hint: "Can reply to chats and view settings, but can't change them." },
 } as const;
 
-/** How somebody proves who they are. */
 export function loginOf({ totp, passkeys }: Pick<Member, "totp" | "passkeys">): string {
   const ways = [totp ? "Password with two-factor" : "Password"];
   if (passkeys) ways.push(passkeys === 1 ? "passkey" : `${passkeys} passkeys`);

@@ -1,8 +1,7 @@
-/** Where the line goes in the programs that websites are made with. Their menus are named as they are in English. */
+/** Installation steps for each site builder, using its English menu names. */
 export interface Builder {
   name: string;
   steps: readonly string[];
-  /** What people stumble over. */
   mind: string;
 }
 

@@ -1,10 +1,10 @@
-/** What was changed of the chat's settings, and what is wrong with it, in the page's words. */
+/** Change detection and validation for the widget settings form. */
 import type { Site } from "../../api/types.ts";
 import { isColour, longForm } from "./colours.ts";
 
 const LABEL_CHARS_MAX = 40;
 
-/** By the server's name for each field: its label, and its value. */
+/** Each field's label and getter, keyed by the server's field path. */
 const FIELDS: Readonly<Record<string, [string, (site: Site) => unknown]>> = {
   "widget/colour": ["Color", ({ widget }) => widget.colour],
   "widget/position": ["Position", ({ widget }) => widget.position],
@@ -28,14 +28,13 @@ export function changedLabels(before: Site, now: Site): string[] {
   return Object.values(FIELDS).flatMap(([label, of]) => (text(of(before)) === text(of(now)) ? [] : [label]));
 }
 
-/** As it is sent. */
 export function tidied(site: Site): Site {
   const { colour, label } = site.widget;
   const tidy = { colour: longForm(colour), label: label?.trim() || null, hidden_on: pagesOf(site) };
   return { ...site, widget: { ...site.widget, ...tidy } };
 }
 
-/** What is known to be wrong without asking the server, by field. */
+/** Client-side errors, keyed by field path. */
 export function faults({ widget: { colour, label } }: Site): Record<string, string> {
   const isLong = [...(label ?? "").trim()].length > LABEL_CHARS_MAX;
   return {
@@ -44,7 +43,7 @@ export function faults({ widget: { colour, label } }: Site): Record<string, stri
   };
 }
 
-/** The first error that belongs to a field of the page, after that field's label. */
+/** The first error on one of the form's fields, prefixed with its label. */
 export function firstFault(errors: Readonly<Record<string, string>>): string | undefined {
   for (const [field, [label]] of Object.entries(FIELDS)) {
     const found = Object.keys(errors).find((name) => name === field || name.startsWith(`${field}/`));

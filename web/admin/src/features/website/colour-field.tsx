@@ -1,4 +1,4 @@
-/** A colour: one of a few, from the browser's picker, or written down. */
+/** Color input with presets, the native picker, and a hex field. */
 import { useId } from "react";
 import { TextField } from "../../ui/field.tsx";
 import styles from "./colour-field.module.css";

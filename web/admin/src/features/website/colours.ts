@@ -1,6 +1,6 @@
-/** The accent of the chat. */
+/** The widget's accent color. */
 
-/** Ones that go with most websites; the first is what is set at the beginning. */
+/** Colors that suit most websites. The first is the default. */
 export const PRESETS = [
   { colour: "#0f6b66", name: "Teal" },
   { colour: "#0b5c8a", name: "Blue" },
@@ -15,7 +15,7 @@ export function isColour(text: string): boolean {
   return /^#([\da-f]{3}){1,2}$/i.test(text);
 }
 
-/** `<input type="color">` knows the long form only. */
+/** `<input type="color">` only accepts six-digit hex. */
 export function longForm(colour: string): string {
   if (!isColour(colour)) return PRESETS[0].colour;
   const digits = colour.slice(1).toLowerCase();

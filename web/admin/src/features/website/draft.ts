@@ -1,4 +1,4 @@
-/** The site's settings while they are edited. */
+/** Draft state for the widget settings. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -11,19 +11,19 @@ import { siteQuery } from "./queries.ts";
 export interface Edited {
   draft: Site;
   set: (draft: Site) => void;
-  /** What differs from what is stored, by its labels on the page. */
+  /** Labels of the fields with unsaved changes. */
   changed: readonly string[];
-  /** Gives up what was edited for this. */
+  /** Discards edits and starts over from these settings. */
   start: (from: Site) => void;
-  /** Writes it over what is stored now. */
+  /** Saves the draft, overwriting `current` if given. */
   save: (over?: Site) => void;
-  /** Allows a website at once, whatever else is being edited. */
+  /** Allows a website immediately, without saving other edits. */
   allow: (origin: string) => void;
   isSaving: boolean;
   error: Error | null;
 }
 
-/** A newer version is taken over while nothing is edited, and not before. */
+/** Adopts a newer server version only when there are no unsaved edits. */
 export function useDraft(site: Site): Edited {
   const [base, setBase] = useState(site);
   const [draft, set] = useState(site);
@@ -35,7 +35,7 @@ export function useDraft(site: Site): Edited {
   };
   const edit = (next: Site) => {
     set(next);
-    // What the server has refused was said of other values, and of other places in the lists.
+    // Server errors refer to the old values and list indexes.
     if (saving.isError) saving.reset();
   };
   const save = (over = base) => {
@@ -51,7 +51,7 @@ export function useDraft(site: Site): Edited {
       {
         onSuccess: (saved) => {
           setBase(saved);
-          // What was edited while it was being saved stays.
+          // Keep edits made while the save was in flight.
           set((latest) => (latest === sent ? saved : { ...latest, version: saved.version }));
           toastSaved(() => {
             store({ ...over, version: saved.version }).catch((error) => toastError("Couldn't undo", error));
@@ -68,7 +68,7 @@ export function useDraft(site: Site): Edited {
     },
     onSuccess: (saved, origin) => {
       const isNewest = base.version === saved.version - 1;
-      // What somebody else has changed meanwhile is still asked about when this is saved.
+      // If someone else saved in between, keep the old base so the next save reports the conflict.
       if (isNewest) setBase(saved);
       set((latest) => ({
         ...latest,

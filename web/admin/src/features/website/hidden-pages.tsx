@@ -1,4 +1,4 @@
-/** The pages of the website on which the chat does not show. The server makes a path of what is typed. */
+/** Edits the pages where the widget is hidden. The server normalizes each entry to a path. */
 import { useRef } from "react";
 import { flushSync } from "react-dom";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -10,7 +10,7 @@ const PAGES_MAX = 50;
 
 interface Props {
   pages: readonly string[];
-  /** What the server said, by the field's name: `widget/hidden_on/0`. */
+  /** Server errors by field path, such as `widget/hidden_on/0`. */
   errors: Readonly<Record<string, string>>;
   onChange: (pages: string[]) => void;
 }

@@ -1,4 +1,4 @@
-/** The line that brings the chat to a website, and where to paste it. */
+/** The widget snippet and where to paste it on each platform. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { CopyBox } from "../../ui/copy.tsx";

@@ -1,4 +1,4 @@
-/** Where the chat was seen, and how long ago. */
+/** Shows where and when the widget was last detected. */
 
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
@@ -22,7 +22,7 @@ function useSeen(site: Site) {
   const { data, error } = useQuery(installationsQuery);
   const now = useNow();
   const seen = data?.installations.map(({ origin, allowed, last_seen_at: at }) => {
-    // How it stood when it was last seen; it may have been allowed since.
+    // `allowed` is as of the last visit. The origin may have been allowed since.
     const isAllowed = allowed || site.allowed_origins.includes(origin);
     const isQuiet = now - Date.parse(at) > QUIET_AFTER_MS;
     const state: keyof typeof HOW = !isAllowed ? "refused" : isQuiet ? "quiet" : "works";
@@ -31,7 +31,7 @@ function useSeen(site: Site) {
   return { seen, error };
 }
 
-/** In one sentence, for the head of the page. */
+/** One-line status for the page header. */
 export function InstalledLine({ site }: { site: Site }) {
   const { seen } = useSeen(site);
   if (!seen) return "Set up chat on your website.";

@@ -1,10 +1,9 @@
-/** Said beside what is meant for others and works on this computer only. */
+/** Warnings for public-facing URLs that point to localhost. */
 
 import { ForTheServer } from "../../ui/fold.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { isLocal } from "./origins.ts";
 
-/** Beside a snippet that no customer's browser can load. */
 export function SnippetIsLocal() {
   return <LocalOnly what="This snippet works" setting="PUBLIC_CHAT_URL" who="your customers" />;
 }
@@ -13,7 +12,7 @@ export function PageIsLocal() {
   return <LocalOnly what="The link and QR code work" setting="PUBLIC_CHAT_URL" who="your customers" />;
 }
 
-/** Texts link to the panel, under the address that it is open at. */
+/** Assumes links in texts use the admin panel's current host. */
 export function LinksAreLocal() {
   if (!isLocal(window.location.hostname)) return null;
   return <LocalOnly what="Links in texts work" setting="PUBLIC_ADMIN_URL" who="your phone" />;

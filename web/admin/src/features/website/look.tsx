@@ -1,4 +1,4 @@
-/** How the chat looks, how it begins, and what customers may send. */
+/** The appearance, pre-chat form, and attachment settings. */
 import type { Position, Site } from "../../api/types.ts";
 import { Choice, type Option } from "../../ui/choice.tsx";
 import { TextField } from "../../ui/field.tsx";

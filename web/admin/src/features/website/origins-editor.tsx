@@ -1,4 +1,4 @@
-/** Which websites may use the chat. */
+/** Edits the websites allowed to embed the widget. */
 import { type KeyboardEvent, useState } from "react";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
@@ -10,7 +10,7 @@ import styles from "./page.module.css";
 
 interface Props {
   origins: readonly string[];
-  /** What the server said, by the field's name: `allowed_origins/0`. */
+  /** Server errors by field path, such as `allowed_origins/0`. */
   errors: Readonly<Record<string, string>>;
   onChange: (origins: string[]) => void;
 }
@@ -26,7 +26,7 @@ export function Origins({ origins, errors, onChange }: Props) {
     setTyped("");
     setWrong(undefined);
   };
-  // Enter adds the website; saving is another step.
+  // Enter adds the website instead of submitting the form.
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== "Enter") return;
     event.preventDefault();

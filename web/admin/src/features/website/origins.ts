@@ -1,14 +1,12 @@
-/** Origins as people write them: a website's address in some form. */
-
 export type Read = { origin: string } | { wrong: string };
 
-/** The origin of an address as it may be typed or pasted: "www.shop.example/contact" is `https://www.shop.example`. */
+/** Parses user input: "www.shop.example/contact" becomes `https://www.shop.example`. */
 export function readOrigin(typed: string): Read {
   const text = typed.trim();
   if (text === "") return { wrong: "Enter a website URL, such as https://www.shop.example." };
   if (text === "*") return { wrong: "You can't allow all websites. Add each one separately." };
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
-  // `*.shop.example` stands for all names below; the rest is an address like any other.
+  // `*.shop.example` matches all subdomains. Parse the rest as usual.
   const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
   if (parent) {
     const below = readOrigin(`${scheme}${parent}`);
@@ -30,12 +28,11 @@ function parse(text: string): URL | null {
   return URL.canParse(text) ? new URL(text) : null;
 }
 
-/** Whether texts on the way could be read and changed by others. */
+/** Whether traffic would cross the network unencrypted. */
 export function isUnsafe(origin: string): boolean {
   return origin.startsWith("http:") && !isLocal(new URL(origin.replace("*.", "")).hostname);
 }
 
-/** Whether a host is the computer that asks for it. */
 export function isLocal(hostname: string): boolean {
   return hostname === "localhost" || hostname.endsWith(".localhost") || /^(127\.|\[)/.test(hostname);
 }

@@ -1,4 +1,4 @@
-/** For websites that have a button of their own for the chat. */
+/** Snippets for opening the widget from a website's own button. */
 import { useQuery } from "@tanstack/react-query";
 import { CopyBox } from "../../ui/copy.tsx";
 import { Fold } from "../../ui/fold.tsx";

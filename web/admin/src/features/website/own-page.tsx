@@ -1,4 +1,4 @@
-/** The chat as a page of its own: a link, its HTML and a QR code. Another code begins a text to the company. */
+/** The standalone chat page's link, HTML, and QR code, plus a QR code for texting the business. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { Button } from "../../ui/button.tsx";

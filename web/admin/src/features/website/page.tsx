@@ -1,4 +1,4 @@
-/** The chat on the company's website: how it looks, where it may be, how it gets there, and whether it is there. */
+/** The Chat widget page: installation, appearance, and allowed websites. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
 import { type FormEvent, useEffect, useRef } from "react";

@@ -1,4 +1,4 @@
-/** What a visitor will see, as far as it depends on the settings. A picture: nothing in it can be used. */
+/** A non-interactive mockup of the widget with the draft settings. */
 import { useEffect, useRef } from "react";
 import { paint } from "../../../../widget/src/loader/colour.ts";
 import { words } from "../../../../widget/src/window/words/en.ts";

@@ -1,4 +1,3 @@
-/** How the chat looks on the website, and where it was seen. */
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 
@@ -14,7 +13,7 @@ export const snippetQuery = queryOptions({
 
 const LOOK_AGAIN_MS = 10_000;
 
-/** Read again and again, so that whoever has just pasted the snippet sees it work. */
+/** Polled, so a new installation shows up without a reload. */
 export const installationsQuery = queryOptions({
   queryKey: ["site", "installations"],
   queryFn: ({ signal }) => the(api.GET("/api/v1/site/installations", { signal })),

@@ -1,4 +1,4 @@
-/** Why the settings were not saved, and what to do when somebody else was faster. */
+/** Shows why saving failed, and offers to resolve version conflicts. */
 import { Problem } from "../../api/problem.ts";
 import type { Site } from "../../api/types.ts";
 import { queries } from "../../app/queries.ts";
