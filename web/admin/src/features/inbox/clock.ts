@@ -1,4 +1,4 @@
-/** One tick a second for everything on the screen that counts. */
+/** A shared one-second clock for all on-screen timers. */
 import { useSyncExternalStore } from "react";
 
 const TICK_MS = 1_000;
@@ -21,7 +21,7 @@ function subscribe(listener: () => void): () => void {
   };
 }
 
-/** With `select`, the component is drawn anew only when what that gives changes. */
+/** With `select`, the component re-renders only when the selected value changes. */
 export function useNow(select = (now: number) => now): number {
   return useSyncExternalStore(subscribe, () => select(now));
 }

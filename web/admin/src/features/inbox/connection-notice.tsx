@@ -1,4 +1,4 @@
-/** Says over everything else in Live Chat that it stands still: a dead list looks like a quiet day. */
+/** Banner shown while Live Chat is disconnected, so a stale list isn't mistaken for a quiet day. */
 import { Link } from "@tanstack/react-router";
 import { useIsOffline } from "../../app/network.ts";
 import { useLive } from "../../live/provider.tsx";
@@ -8,7 +8,7 @@ const TROUBLE_FROM_FAILURE = 2;
 
 export function ConnectionNotice() {
   const cut = useLive(({ link, failures }) => link !== "live" && failures >= TROUBLE_FROM_FAILURE);
-  // Where the network is gone, a socket may take minutes to find out.
+  // A socket can take minutes to detect that the network is down.
   const offline = useIsOffline();
   const asOf = useLive((state) => state.asOf);
   return (

@@ -1,4 +1,4 @@
-/** What was begun and not sent, a text for each chat and kind; kept in the browser until it is sent. */
+/** Reply and note drafts for each chat, stored in the browser until sent. */
 import { useState, useSyncExternalStore } from "react";
 import { Kept } from "../../app/kept.ts";
 import { useMe } from "../../app/session.ts";
@@ -8,7 +8,7 @@ export type Kind = "reply" | "note";
 
 export interface Draft {
   text: string;
-  /** Another one whenever the text changes: what is saved under it is known by it. */
+  /** Idempotency key, regenerated whenever the text changes. */
   id: string;
   writtenAt: number;
 }
@@ -64,7 +64,7 @@ function useStore(): DraftStore {
 interface Writing {
   draft: Draft;
   write: (text: string) => void;
-  /** Empties it, unless it has been written on. */
+  /** Clears the draft unless it has been edited since. */
   done: (draft: Draft) => void;
 }
 
@@ -83,7 +83,7 @@ export function useDraft(conversationId: string, kind: Kind): Writing {
 
 const leftAs = new Map<string, Kind>();
 
-/** What is being written in a chat. Whoever comes back to a note goes on with it: the rest must not go to the customer. */
+/** The composer mode. An unfinished note reopens in note mode so the rest of it isn't sent to the customer. */
 export function useKind(conversationId: string): [Kind, (kind: Kind) => void] {
   const note = useDraft(conversationId, "note").draft;
   const [kind, setKind] = useState(note.text.trim() ? (leftAs.get(conversationId) ?? "note") : "reply");

@@ -1,4 +1,4 @@
-/** Whether the focus went with what had it: that was taken away, or is not shown any more. */
+/** Whether the focused element was removed or hidden. */
 export function isFocusLost(): boolean {
   const holder = document.activeElement;
   return !holder || holder === document.body || holder.getClientRects().length === 0;

@@ -6,7 +6,7 @@ import { toastError } from "../../ui/toast.tsx";
 
 export interface Reminding {
   dueAt: string | undefined;
-  /** `null` removes it. */
+  /** Pass `null` to clear the reminder. */
   set: (dueAt: string | null) => void;
 }
 

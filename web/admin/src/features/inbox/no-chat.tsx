@@ -1,4 +1,4 @@
-/** The place of a chat while none is open; there is none on a phone. */
+/** Placeholder for the chat pane. Not shown on phones. */
 import { singleKeys } from "../../app/single-keys.ts";
 import { Empty } from "../../ui/empty.tsx";
 

@@ -1,4 +1,4 @@
-/** Live Chat: the list of chats and, beside it or on a phone instead of it, one chat. */
+/** Live Chat page: the chat list and the open chat. Phones show one at a time. */
 import { Outlet, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, type RefObject, useEffect, useRef, useState } from "react";
 import { InsideMain } from "../../app/failures.tsx";
@@ -76,7 +76,7 @@ export function InboxPage() {
   );
 }
 
-/** On a phone a chat takes the place of the list, and of the row that had the focus. */
+/** On phones, opening a chat hides the focused row, so focus moves to the chat. */
 function useFocusMoved(chat: RefObject<HTMLElement | null>, openId: string | null): void {
   const before = useRef(openId);
   useEffect(() => {

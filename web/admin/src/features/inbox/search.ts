@@ -1,4 +1,4 @@
-/** What the inbox's address says beyond its path. */
+/** URL search parameters for the inbox. */
 import { isView, type View } from "../../conversations/lists.ts";
 
 export interface InboxSearch {

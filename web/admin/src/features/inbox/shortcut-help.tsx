@@ -1,4 +1,4 @@
-/** The keys, told. */
+/** Keyboard shortcuts dialog. */
 import { Link } from "@tanstack/react-router";
 import { Dialog } from "../../ui/dialog.tsx";
 import styles from "./shortcut-help.module.css";

@@ -1,4 +1,4 @@
-/** Instants and durations for people. */
+/** Date and duration formatting. */
 import { locale } from "../../ui/locale.ts";
 
 const MINUTE_MS = 60_000;
@@ -16,7 +16,7 @@ export function inHours(hours: number): string {
   return new Date(Date.now() + hours * 60 * MINUTE_MS).toISOString();
 }
 
-/** At two in the night, people still call the coming morning "tomorrow". */
+/** Before 5 AM, "tomorrow" means the coming morning. */
 export function tomorrowMorning(): string {
   const date = new Date();
   if (date.getHours() >= 5) date.setDate(date.getDate() + 1);
@@ -24,7 +24,7 @@ export function tomorrowMorning(): string {
   return date.toISOString();
 }
 
-/** How long somebody has been waiting: `1 min`, `2 h 5 min`, `3 days`. */
+/** For example, `1 min`, `2 hr 5 min`, or `3 days`. */
 export function waited(since: string, now: number): string {
   const minutes = Math.max(1, Math.floor((now - Date.parse(since)) / MINUTE_MS));
   if (minutes < 60) return `${minutes} min`;
@@ -34,7 +34,7 @@ export function waited(since: string, now: number): string {
   return days === 1 ? "1 day" : `${days} days`;
 }
 
-/** When something was, as short as it can be: the time today, the day this week, else the date. */
+/** Formats a past timestamp: the time if today, the day if this week, otherwise the date. */
 export function when(at: string, now: number): string {
   const days = daysBetween(at, now);
   if (days <= 0) return time(at);
@@ -43,7 +43,6 @@ export function when(at: string, now: number): string {
   return date(at, now);
 }
 
-/** A day as a heading. */
 export function day(at: string, now: number): string {
   const days = daysBetween(at, now);
   if (days <= 0) return "Today";
@@ -52,7 +51,7 @@ export function day(at: string, now: number): string {
   return date(at, now);
 }
 
-/** When something will be, after "back": the time today, else the day. */
+/** Formats a future timestamp to follow "back": the time if today, otherwise the day. */
 export function coming(at: string, now: number): string {
   const days = -daysBetween(at, now);
   if (days <= 0) return `at ${time(at)}`;
@@ -60,13 +59,13 @@ export function coming(at: string, now: number): string {
   return `on ${days < 7 ? weekday(at) : date(at, now)}`;
 }
 
-/** "Away until Monday", if that is still to come, and later than `beyond`. */
+/** "Away until Monday", or null unless `at` is after `beyond` (default: now). */
 export function awayUntil(at: string | null | undefined, now: number, beyond?: string | null): string | null {
   if (!at || Date.parse(at) <= (beyond ? Date.parse(beyond) : now)) return null;
   return `Away until ${coming(at, now).replace(/^(at|on) /, "")}`;
 }
 
-/** When something is due: "14:30", "Tomorrow 08:00", "3 Nov 08:00". */
+/** For example, "2:30 PM", "Tomorrow 8:00 AM", or "Nov 3 8:00 AM". */
 export function due(at: string, now: number): string {
   const days = -daysBetween(at, now);
   if (days === 0) return time(at);
@@ -83,12 +82,12 @@ function date(at: string, now: number): string {
   return new Date(at).toLocaleDateString(locale(), { day: "numeric", month: "short", year });
 }
 
-/** A word like "Yesterday", so in the panel's language. */
+/** Always in English, to match "Today" and "Yesterday". */
 function weekday(at: string): string {
   return new Date(at).toLocaleDateString("en", { weekday: "long" });
 }
 
-/** How many days ago by the calendar, whose days may be an hour longer or shorter. */
+/** Calendar days since `at`, rounded to allow for daylight saving time. */
 function daysBetween(at: string, now: number): number {
   const midnight = (date: Date) => date.setHours(0, 0, 0, 0);
   return Math.round((midnight(new Date(now)) - midnight(new Date(at))) / DAY_MS);

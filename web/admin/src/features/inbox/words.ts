@@ -1,31 +1,31 @@
-/** What happened, in plain words. */
+/** Labels for chat state. */
 import type { ChatFile, Conversation } from "../../api/types.ts";
 import { time } from "./time.ts";
 
-/** Who looks after a chat: a colleague, or whoever took it by the link in a text. */
+/** The assigned teammate, or the person who claimed the chat from a text link. */
 export function keeperOf({ assignee, taker }: Conversation): string | null {
   return assignee?.name ?? taker ?? null;
 }
 
-/** The handing over of a chat to this user, until they have looked at it. */
+/** The chat's assignment to this user, until they view it. */
 export function handedTo(userId: string, { assignee, hand_over }: Conversation): Conversation["hand_over"] {
   return assignee?.id === userId ? hand_over : undefined;
 }
 
-/** What is said of an answer that never got to the customer, until somebody has seen to it. On the website it still may. */
+/** Warning for an unresolved undelivered reply. A customer who is online may still see the reply. */
 export function notReached({ reach, waiting_since, phone_uri, visitor_online }: Conversation): string | null {
   if (reach.state !== "not_reached" || !waiting_since) return null;
   if (visitor_online) return "Reply not seen";
   return phone_uri ? "Not delivered: call them" : "Not delivered";
 }
 
-/** That stands in place of the answer, never of what the customer has written since. */
+/** Replaces the preview of an undelivered reply, but never a newer customer message. */
 export const insteadOfPreview = (chat: Conversation) =>
   chat.preview?.author === "visitor" ? null : notReached(chat);
 
 export const CHANNEL_NAMES = { text: "text", mail: "email" } as const;
 
-/** How the next answer goes if it is not read. `by` alone may tell of the last one. */
+/** The channel used if the next reply goes unread. `reach.by` may refer to the previous reply. */
 export function nextWay({ reach }: Conversation): "text" | "mail" | null {
   if (reach.next) return reach.next.by ?? null;
   // A chat that an earlier release cached for offline use.
@@ -33,7 +33,7 @@ export function nextWay({ reach }: Conversation): "text" | "mail" | null {
   return reach.by === "mail" && !reach.why ? "mail" : null;
 }
 
-/** How far the latest answer has come, while the customer has not seen it. */
+/** Delivery status of the latest reply, until the customer sees it. */
 export function progressOf({ reach, visitor_left_at, visitor_online }: Conversation): string {
   const at = (reach.at ? ` ${time(reach.at)}` : "") + (reach.shortened ? " (shortened)" : "");
   const way = CHANNEL_NAMES[reach.by ?? "text"];
@@ -61,14 +61,14 @@ export function progressOf({ reach, visitor_left_at, visitor_online }: Conversat
   }
 }
 
-/** An address that can be followed, from what a stranger gave: nothing that runs, nothing relative. */
+/** Sanitizes an untrusted URL, allowing only absolute HTTP and HTTPS. */
 export function webAddress(text: string | null | undefined): string | null {
   if (!text || !URL.canParse(text)) return null;
   const { protocol, href } = new URL(text);
   return protocol === "http:" || protocol === "https:" ? href : null;
 }
 
-/** A page in a few words: "/services/water-heaters" is "Water heaters". Without a path it is the website's name. */
+/** Turns "/services/water-heaters" into "Water heaters". Falls back to the hostname. */
 export function pageName(address: string): string {
   const { hostname, pathname, searchParams } = new URL(address);
   const last = pathname.split("/").findLast((part) => /\p{L}/u.test(part) && !part.startsWith("index."));
@@ -84,7 +84,7 @@ export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
   voice: "voice message",
 };
 
-/** What a change was about: "a photo". */
+/** Names the file in a change entry, such as "a photo". */
 export function fileIn(detail: unknown): string {
   return `a ${FILE_NOUNS[(detail as ChatFile | null)?.kind as ChatFile["kind"]] ?? "file"}`;
 }

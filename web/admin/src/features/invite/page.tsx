@@ -1,5 +1,7 @@
-/** Where a personal link leads: somebody joins the team, or sets a new password. The token stays in the fragment, which
- * no server and no log ever sees. */
+/**
+ * Landing page for invitation and password reset links. The token is in the URL fragment, which keeps it out of server
+ * logs.
+ */
 
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate } from "@tanstack/react-router";
@@ -52,7 +54,7 @@ export function InvitePage() {
   );
 }
 
-/** Why a link does not work any more, by what the server says. */
+/** Keyed by API error code. */
 const GONE: Readonly<Record<string, string>> = {
   invitation_used: "This link has already been used",
   invitation_expired: "This link has expired",

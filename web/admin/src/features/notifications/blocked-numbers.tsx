@@ -1,4 +1,4 @@
-/** Numbers whose texts ring nobody. A change holds at once, and agents may make it, too. */
+/** Manages blocked numbers. Changes apply immediately, and agents can make them too. */
 import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -14,7 +14,7 @@ import styles from "./settings/form.module.css";
 const blockedQuery = queryOptions({
   queryKey: ["blocked-numbers"],
   queryFn: ({ signal }) => the(api.GET("/api/v1/silenced", { signal })),
-  // What is done in chats changes the list as well.
+  // Blocking from a chat also changes this list.
   staleTime: 0,
 });
 

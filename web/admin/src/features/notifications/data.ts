@@ -1,4 +1,4 @@
-/** What the pages about notifications read from the server. */
+/** Queries for the Mobile Notifications pages. */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
@@ -25,7 +25,7 @@ export const settingsQuery = queryOptions({
   },
 });
 
-/** The urgent words that Deskbell brings along. */
+/** The built-in urgent keywords. */
 export const defaultWordsQuery = queryOptions({
   queryKey: ["default-urgent-words"],
   queryFn: ({ signal }) =>
@@ -78,17 +78,17 @@ export const deliveriesQuery = (filter: LogFilter) =>
     getNextPageParam: ({ next_cursor }) => next_cursor ?? undefined,
   });
 
-/** The latest, whatever the log is narrowed to. */
+/** The most recent deliveries, ignoring log filters. */
 export const latestDeliveriesQuery = queryOptions({
   queryKey: ["deliveries", "latest"],
   queryFn: ({ signal }) => the<DeliveryPage>(api.GET("/api/v1/notifications/deliveries", { signal })),
   refetchInterval: LOOK_AGAIN_MS,
 });
 
-/** News come by the socket; this is for when they do not. */
+/** Polling is a fallback for WebSocket updates. */
 const TEST_AGAIN_MS = 1_000;
 const TEST_AGAIN_LATER_MS = 5_000;
-/** After this long most tests have ended; carriers that send no receipt leave them open for ever. */
+/** Most tests finish by now. If the carrier sends no receipt, a test never finishes. */
 export const TEST_SLOWS_AFTER_MS = 30_000;
 export const TEST_GIVEN_UP_AFTER_MS = 10 * 60_000;
 

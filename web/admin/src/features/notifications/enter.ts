@@ -1,7 +1,7 @@
-/** For fields that stand within the page's form and are no setting. */
+/** Key handler for inputs that are inside the settings form but aren't settings. */
 import type { KeyboardEvent } from "react";
 
-/** Enter does this instead of saving the page. */
+/** Calls `run` on Enter instead of submitting the form. */
 export function onEnter(run?: () => void) {
   return (event: KeyboardEvent) => {
     if (event.key !== "Enter" || event.nativeEvent.isComposing) return;

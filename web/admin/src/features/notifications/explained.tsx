@@ -1,4 +1,4 @@
-/** Why a text stands where it stands, and what can be done about it. */
+/** Shows the delivery reason and suggested fix. */
 import { ForTheServer } from "../../ui/fold.tsx";
 import type { Delivery } from "./types.ts";
 

@@ -1,4 +1,4 @@
-/** As the `ref` of a row that was just added. It stays clear of the bars at the bottom. */
+/** Ref callback that scrolls a new row into view, clear of the bottom bars. */
 export function intoView(row: HTMLElement | null): void {
   if (!row) return;
   row.style.scrollMarginBlockEnd = "10rem";

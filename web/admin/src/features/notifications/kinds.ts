@@ -1,22 +1,22 @@
-/** Every kind of notice, with all that differs between kinds. They are offered in the order in which they stand here. */
+/** Labels and behavior for each notification kind, in display order. */
 import type { NoticeKind, NoticeType } from "./types.ts";
 
 interface Kind {
   title: string;
-  /** Goes on after "Text" or "Mail" in a chat. */
+  /** Appended to "Text" or "Email" in the chat timeline. */
   inChat: string;
-  /** Goes to the customer, not to somebody of the company. */
+  /** Sent to the customer rather than to staff. */
   forCustomer?: true;
-  /** In a chat it is not folded into the notices before it. Neither is any that goes to the customer. */
+  /** Not merged with earlier notifications in the timeline. Implied by `forCustomer`. */
   standsAlone?: true;
 }
 
-/** A kind that the company and each recipient can switch off. */
+/** A kind that the business and each recipient can turn off. */
 interface Choice extends Kind {
-  /** In a list of several. */
+  /** Short label for lists. */
   short: string;
   meaning: string;
-  /** What is set under its switch. */
+  /** The setting shown below this kind's switch. */
   setting?: "visitor_may_mark_urgent" | "customer_reply_after_s" | "unassigned_after_s";
 }
 
@@ -89,7 +89,7 @@ export const TYPES: readonly NoticeType[] = KIND_NAMES.filter(
   (name): name is NoticeType => "meaning" in KINDS[name],
 );
 
-/** For a name that the server gave: a newer one may know more kinds. */
+/** Returns undefined for kinds added by a newer server. */
 export function kindNamed(name: NoticeKind | undefined): Kind | undefined {
   return name && KINDS[name];
 }

@@ -1,4 +1,4 @@
-/** Phone numbers as people at home write them. */
+/** Formats phone numbers for the business's country. */
 import { useQuery } from "@tanstack/react-query";
 import { settingsQuery } from "./data.ts";
 import { written } from "./words.ts";

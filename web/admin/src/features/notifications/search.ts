@@ -1,4 +1,4 @@
-/** What the address of Mobile Notifications says: which part of the log. */
+/** URL search parameters for the delivery log. */
 import { KIND_NAMES } from "./kinds.ts";
 import type { NoticeKind, Step } from "./types.ts";
 import { STEPS } from "./words.ts";
@@ -7,9 +7,9 @@ export const SEARCH_CHARS_MAX = 100;
 
 export interface NotificationsSearch {
   q?: string;
-  /** "today", "yesterday", "week", a day such as "2026-11-23", or the first and the last: "2026-11-23..2026-12-22". */
+  /** "today", "yesterday", "week", a date ("2026-11-23"), or an inclusive range ("2026-11-23..2026-12-22"). */
   days?: string;
-  /** Only what did not arrive. */
+  /** Show undelivered notifications only. */
   missed?: true;
   step?: Step;
   kind?: NoticeKind;
@@ -35,7 +35,7 @@ export function notificationsSearch(search: Record<string, unknown>): Notificati
   };
 }
 
-/** The router takes digits for a number. */
+/** The router parses all-digit values as numbers. */
 function textOf(value: unknown): string {
   return typeof value === "string" || typeof value === "number" ? String(value) : "";
 }

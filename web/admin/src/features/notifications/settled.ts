@@ -1,4 +1,3 @@
-/** What is typed, once nobody has typed for a moment. */
 import { useEffect, useState } from "react";
 
 export function useSettled(value: string, afterMs: number): string {

@@ -1,4 +1,4 @@
-/** The words of notifications. */
+/** Aliases for the notification API schemas. */
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Recipient = Schemas["Recipient"];
@@ -7,7 +7,7 @@ export type MailWhen = Schemas["MailWhen"];
 export type Senders = Omit<Schemas["Recipients"], "recipients">;
 export type RecipientRole = Schemas["RecipientRole"];
 export type NoticeType = Schemas["NoticeType"];
-/** A type of notice, or a test. */
+/** Any `NoticeType`, plus kinds that can't be turned off, such as tests. */
 export type NoticeKind = Schemas["NoticeKind"];
 export type Delivery = Schemas["Delivery"];
 export type DeliveryPage = Schemas["DeliveryPage"];

@@ -1,23 +1,23 @@
-/** Which way a delivery goes, and to whom. */
+/** Helpers for a delivery's channel and recipient. */
 import { kindNamed } from "./kinds.ts";
 import type { Delivery, Recipient } from "./types.ts";
 
-/** A mail has an address for a number, no segments, and ends with "sent". */
+/** Emails store the address in the phone field, have no segments, and end at "sent". */
 export function isMail({ provider }: Delivery): boolean {
   return provider === "mail";
 }
 
-/** An alert in the app: "sent" once the push service has it, "delivered" once a device has shown it. */
+/** A push notification is "sent" once the push service accepts it, and "delivered" once a device displays it. */
 export function isPush({ provider }: Delivery): boolean {
   return provider === "push";
 }
 
-/** A phone call: "delivered" once 1 is pressed. */
+/** A call is "delivered" once the recipient presses 1. */
 export function isCall({ provider }: Delivery): boolean {
   return provider === "call";
 }
 
-/** A call that was made and not taken. That is no fault: the next step follows. */
+/** An unanswered call isn't an error. Escalation moves on to the next step. */
 export function isUnanswered({ reason }: Delivery): boolean {
   return reason === "no_key" || reason === "not_picked_up";
 }
@@ -30,7 +30,7 @@ export function arrivedAt(delivery: Delivery): string {
   return (isPush(delivery) && delivery.shown_at) || delivery.updated_at;
 }
 
-/** Each person's alert stands above their text. */
+/** Groups deliveries by recipient, with each push notification first. */
 export function alertsFirst(deliveries: readonly Delivery[]): Delivery[] {
   const place = ({ recipient }: Delivery) =>
     deliveries.findIndex((one) => one.recipient?.id === recipient?.id);
@@ -41,7 +41,7 @@ export function isForCustomer({ kind }: Delivery): boolean {
   return kindNamed(kind)?.forCustomer === true;
 }
 
-/** Whether their number takes more than tests. */
+/** Whether the recipient gets real texts, not just tests. */
 export function isTexted({ verified, disabled_reason }: Recipient): boolean {
   return verified && !disabled_reason;
 }

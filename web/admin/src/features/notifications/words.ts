@@ -1,4 +1,4 @@
-/** Steps, reasons and prices in words for people. */
+/** Labels and formatters for delivery statuses, prices, and phone numbers. */
 import { locale } from "../../ui/locale.ts";
 import type { Delivery, Money, Step } from "./types.ts";
 import { isCall, isForCustomer, isMail, isPush, isUnanswered } from "./way.ts";
@@ -56,13 +56,13 @@ export function price({ amount, currency }: Money): string {
   }
 }
 
-/** A sum: in cents, unless it is less than one. */
+/** Rounds to cents, unless the total is under one cent. */
 export function sum(money: Money): string {
   const number = Number(money.amount);
   return price(number >= 0.01 ? { ...money, amount: number.toFixed(2) } : money);
 }
 
-/** A price so many times, without the errors of floating point. */
+/** Uses integer math to avoid floating-point error. */
 export function times({ amount, currency }: Money, count: number): Money {
   const [whole = "0", part = ""] = amount.split(".");
   const millionths = (BigInt(whole) * 1_000_000n + BigInt(part.padEnd(6, "0").slice(0, 6))) * BigInt(count);
@@ -82,7 +82,7 @@ export function spent({ segments, cost }: { segments: number; cost?: Money | nul
   return `${counted(segments, "text")}${cost ? `, ${sum(cost)}` : ""}`;
 }
 
-/** One person may get an alert, a text, a call and a mail. Customers choose their own name, which may be that of a colleague. */
+/** Includes the channel, since one person may get several. Omits customer names, which could match a teammate's. */
 export function addressee(delivery: Delivery): string {
   const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "No recipient");
   if (isPush(delivery)) return `Push · ${name}`;
@@ -90,7 +90,7 @@ export function addressee(delivery: Delivery): string {
   return isMail(delivery) ? `${name}, by email` : name;
 }
 
-/** "+1 415 555 2671": groups as an aid for the eye; the digits are those of the E.164 number. */
+/** Adds spaces to an E.164 number: "+1 415 555 2671". */
 export function readable(phone: string): string {
   const us = /^\+1(\d{3})(\d{3})(\d{4})$/.exec(phone);
   return us ? `+1 ${us[1]} ${us[2]} ${us[3]}` : phone;
@@ -105,7 +105,7 @@ const AT_HOME: Record<string, readonly [RegExp, string]> = {
   AU: [/^\+61(4\d{2})(\d{3})(\d{3})$/, "0$1 $2 $3"],
 };
 
-/** As people at home write it; any other number keeps its country code. */
+/** Uses the national format for domestic numbers. Others keep their country code. */
 export function written(phone: string, country: string | null | undefined): string {
   const form = AT_HOME[country ?? ""];
   return form?.[0].test(phone) ? phone.replace(...form) : readable(phone);

@@ -1,4 +1,4 @@
-/** Counts that are compared: how long customers waited, how far their chats came, and where they began. */
+/** Bar charts for first response time, the notification funnel, and top pages. */
 import { Section } from "../../ui/section.tsx";
 import styles from "./bars.module.css";
 import { ToChats } from "./to-chats.tsx";
@@ -66,7 +66,7 @@ export function Pages({ numbers: { pages } }: Props) {
 interface BarProps {
   label: string;
   count: number;
-  /** What fills the whole width; above 0. */
+  /** The count that fills the full width. Must be positive. */
   most: number;
   which: Narrowing;
 }

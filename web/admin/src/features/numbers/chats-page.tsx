@@ -1,4 +1,4 @@
-/** The chats behind one number. Each leads into Live Chat. */
+/** Lists the chats behind a metric, with links to Live Chat. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
 import type { Conversation } from "../../api/types.ts";
@@ -24,7 +24,7 @@ const ROUND_UP_MS = 59_999;
 
 const route = getRouteApi("/shell/reports/chats");
 
-/** The number may have stood far down, and pages share what scrolls. */
+/** Pages share a scroll container, and the metric may have been far down the report. */
 const showTop = (page: HTMLElement | null) => void page?.scrollIntoView();
 
 export function ChatsPage() {
@@ -59,14 +59,14 @@ export function ChatsPage() {
   );
 }
 
-/** Where its number stands. */
+/** The report section that contains the metric. */
 function anchorOf({ weekday, reached, stopped_at, page }: Counted): string {
   if (weekday !== undefined) return "when";
   if (page !== undefined) return "pages";
   return reached || stopped_at ? "steps" : "numbers";
 }
 
-/** The chats of a number that had no room for a link of its own. */
+/** A related filter that has no link of its own in the report. */
 function nextOf(counted: Counted): { label: string; counted: Counted } | null {
   if (counted.weekday !== undefined && !counted.waited)
     return { label: "Show only waits over 15 minutes", counted: { ...counted, waited: SLOW } };

@@ -1,4 +1,4 @@
-/** The four things that an owner asks next: who got no answer, did we help, when are we slow, what does it cost. */
+/** Four key metrics: unanswered chats, ratings, slowest hours, and text costs. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { counted, sum } from "../notifications/words.ts";

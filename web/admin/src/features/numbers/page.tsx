@@ -1,4 +1,4 @@
-/** Are we quick enough? One sentence, a few facts, and what they are made of. */
+/** Reports page: a response time headline, highlights, and charts. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useIsOffline } from "../../app/network.ts";

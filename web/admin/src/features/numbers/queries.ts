@@ -1,4 +1,4 @@
-/** The numbers, and the chats behind one of them. */
+/** Queries for the report and the chats behind each metric. */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import type { Counted } from "./types.ts";
@@ -9,13 +9,12 @@ export const numbersQuery = (days: number) =>
     queryFn: ({ signal }) => the(api.GET("/api/v1/numbers", { params: { query: { days } }, signal })),
   });
 
-/** Whether customers are asked "Did we help you?" */
 export const asksRatingQuery = queryOptions({
   queryKey: ["numbers", "asks-rating"],
   queryFn: async ({ signal }) => (await the(api.GET("/api/v1/after-chat", { signal }))).ask_rating,
 });
 
-/** Not under "conversations": the socket sorts chats into those lists. */
+/** Not keyed under "conversations", because WebSocket updates insert chats into those lists. */
 export const countedQuery = (counted: Counted) =>
   infiniteQueryOptions({
     queryKey: ["numbers", "chats", counted],

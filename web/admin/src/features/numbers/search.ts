@@ -1,4 +1,4 @@
-/** What the addresses of Numbers say: the period, and which chats of it. */
+/** URL search parameters for Reports. */
 import type { Counted, Step } from "./types.ts";
 import { RATINGS, STEPS, WAITS } from "./words.ts";
 
@@ -6,7 +6,7 @@ export interface NumbersSearch {
   days?: number;
 }
 
-/** `days` is for the way back. */
+/** `days` is kept for the back link. */
 export type ChatsSearch = NumbersSearch & Partial<Counted>;
 
 export const PERIODS = [
@@ -20,7 +20,7 @@ export function daysOf(search: NumbersSearch): number {
   return PERIODS.find(({ days }) => days === search.days)?.days ?? 30;
 }
 
-/** `null` without a period. What is not understood is left out, from the heading as from the list. */
+/** Returns `null` without a date range. Invalid parameters are dropped. */
 export function countedOf(search: Record<string, unknown>): Counted | null {
   const { from, to, waited, weekday, hour, reached, stopped_at, page, rating } = search;
   if (!isDay(from) || !isDay(to)) return null;

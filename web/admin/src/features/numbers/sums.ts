@@ -1,7 +1,7 @@
-/** What is worked out from the server's counts. Pure. */
+/** Statistics derived from the server's counts. */
 import type { Cell, Numbers, Waited } from "./types.ts";
 
-/** Of fewer chats, a share says nothing. */
+/** Proportions are meaningless with fewer chats. */
 export const ENOUGH_CHATS = 5;
 
 const FEW_CHATS = 30;
@@ -10,7 +10,7 @@ export function chatsThatWaited({ waited }: Numbers, ...classes: Waited[]): numb
   return waited.filter((one) => classes.includes(one.waited)).reduce((sum, one) => sum + one.chats, 0);
 }
 
-/** Begins a sentence: "6 were", and of many "7 in 10 were". Rounding never makes all of most, or none of few. */
+/** Starts a sentence: "6 were", or "7 in 10 were" for large totals. Never rounds to all or none. */
 export function shareOf(some: number, chats: number): string {
   const were = (count: number) => (count === 1 ? "was" : "were");
   if (some === 0) return "None were";
@@ -21,7 +21,7 @@ export function shareOf(some: number, chats: number): string {
   return tenths === 10 ? "Nearly all were" : `${tenths} in 10 ${were(tenths)}`;
 }
 
-/** Where most waited over 15 minutes, among those with enough chats; of two such, where fewer wrote. */
+/** The cell with the most waits over 15 minutes, given enough chats. Ties go to the one with fewer chats. */
 export function slowestOf(cells: readonly Cell[]): Cell | undefined {
   return cells
     .filter(({ chats, over_15_min }) => chats >= ENOUGH_CHATS && over_15_min > 0)
@@ -30,7 +30,7 @@ export function slowestOf(cells: readonly Cell[]): Cell | undefined {
 
 const SHADES = 3;
 
-/** 0 to 3. One slow chat alone is never dark. */
+/** Returns 0 to 3. A single slow chat never gets a dark shade. */
 export function shadeOf({ over_15_min }: Cell, cells: readonly Cell[]): number {
   return Math.ceil((SHADES * over_15_min) / Math.max(SHADES, ...cells.map((cell) => cell.over_15_min)));
 }

@@ -1,18 +1,18 @@
-/** A number that opens the chats that it counts. */
+/** Links a metric to the chats it counts. */
 import { Link } from "@tanstack/react-router";
 import { createContext, type ReactNode, use } from "react";
 import type { ChatsSearch } from "./search.ts";
 import type { Narrowing } from "./types.ts";
 
-/** The days that the server has counted: after midnight, "the last 7" would be others. */
+/** The report's exact dates, since "last 7 days" shifts at midnight. */
 export const Period = createContext<ChatsSearch>({});
 
 interface Props {
-  /** Where it is 0, there is nothing to open. */
+  /** Renders plain text when 0. */
   count: number;
   which?: Narrowing;
   className?: string | undefined;
-  /** Where the figure stands alone. */
+  /** Accessible name for a link that shows only a number. */
   label?: string;
   children: ReactNode;
 }

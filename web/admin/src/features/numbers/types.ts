@@ -1,25 +1,25 @@
 import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Numbers = Schemas["Numbers"];
-/** Three hours of the week. */
+/** A three-hour block of the week. */
 export type Cell = Schemas["CellCount"];
 export type Waited = Schemas["Waited"];
 export type Step = Schemas["ChatStep"];
 
-/** Which of a period's chats, in the server's words. */
+/** API query parameters that select a metric's chats. */
 export interface Narrowing {
-  /** With commas between. */
+  /** Comma-separated. */
   waited?: string;
   weekday?: number;
   hour?: number;
   reached?: Step;
   stopped_at?: Step;
   page?: string;
-  /** With commas between. */
+  /** Comma-separated. */
   rating?: string;
 }
 
-/** The chats behind one number. */
+/** A metric filter with its date range. */
 export interface Counted extends Narrowing {
   from: string;
   to: string;

@@ -1,4 +1,4 @@
-/** What stands in place of what has not been read: why, and what to do. */
+/** Offline, loading, and error states for report pages. */
 import { useIsOffline } from "../../app/network.ts";
 import { Button } from "../../ui/button.tsx";
 import { Empty } from "../../ui/empty.tsx";

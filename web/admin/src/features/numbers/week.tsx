@@ -1,4 +1,4 @@
-/** When customers wrote: the figure is their number, the shade how many of them waited. */
+/** Chat counts by day and time, shaded by how many waited over 15 minutes. */
 import { Section } from "../../ui/section.tsx";
 import { counted } from "../notifications/words.ts";
 import { shadeOf } from "./sums.ts";

@@ -1,9 +1,9 @@
-/** What numbers are called, and the chats behind them. */
+/** Labels for report metrics and their chat lists. */
 import { locale } from "../../ui/locale.ts";
 import { pageName, webAddress } from "../inbox/words.ts";
 import type { Counted, Step, Waited } from "./types.ts";
 
-/** `chats` goes on after "Chats" in a heading. */
+/** `chats` follows "Chats" in a heading. */
 export const WAITS: Record<Waited, { label: string; chats: string }> = {
   minute: { label: "Up to 1 min", chats: "with a reply within 1 minute" },
   five_minutes: { label: "1 to 5 min", chats: "with a reply in 1 to 5 minutes" },
@@ -40,7 +40,7 @@ export const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday",
 
 export const figure = (count: number) => count.toLocaleString(locale());
 
-/** "15–18", or "3 PM–6". */
+/** "15–18" or "3–6 PM". */
 export function hoursFrom(hour: number): string {
   const { hour12 } = new Intl.DateTimeFormat(locale(), { hour: "numeric" }).resolvedOptions();
   if (!hour12) return `${hour}–${hour + 3}`;
@@ -51,7 +51,7 @@ export function hoursFrom(hour: number): string {
 /** "Saturdays, 15–18". */
 export const cellName = (weekday: number, hour: number) => `${WEEKDAYS[weekday - 1]}s, ${hoursFrom(hour)}`;
 
-/** As Live Chat calls it. The address is a stranger's text, and may be none. */
+/** Matches the page name in Live Chat. `page` is untrusted and may not be a URL. */
 export function nameOfPage(page: string): string {
   const address = webAddress(page);
   if (!address) return page || "Unknown";

@@ -1,4 +1,4 @@
-/** When this person is left alone: for a while, or every night. */
+/** The user's away status and quiet hours. */
 
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
@@ -18,7 +18,7 @@ function useMeaning(): string {
     : "While you're away, you won't get push notifications or texts unless a chat is urgent or no one else can be notified.";
 }
 
-/** `hours`: null for somebody without a number. */
+/** `hours` is null if the user has no linked number. */
 export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed: boolean }) {
   const { state, choices } = useAvailability();
   const isOffline = useIsOffline();
@@ -40,7 +40,7 @@ export function LeftAlone({ hours, pressed }: { hours: OwnHours | null; pressed:
   );
 }
 
-/** For the app's shortcut. Opening an address changes nothing by itself. */
+/** Confirms the app's Away shortcut, so that opening a URL has no side effects. */
 export function AwayQuestion() {
   const isAsked = useLocation({
     select: ({ searchStr }) => new URLSearchParams(searchStr).get("away") === "2h",

@@ -1,5 +1,7 @@
-/** Above the list of chats on a phone, until it is closed: the way to the app, and in the app the way to alerts.
- * That alerts do not arrive stands there for as long as it is so. */
+/**
+ * Dismissible card above the chat list on phones. Prompts the user to install the app, then to set up push
+ * notifications. A delivery failure warning stays until it's fixed.
+ */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
@@ -15,7 +17,7 @@ import { isInstalled, platform } from "./platform.ts";
 const MONTH_MS = 30 * 86_400_000;
 const FOR_GOOD = Number.MAX_SAFE_INTEGER;
 
-/** Until when, for the browser and for the app. */
+/** Tracked separately for the browser and the installed app. */
 const closed = new Kept<number>("deskbell:app-card:", (value) => (typeof value === "number" ? value : null));
 
 export default function AppCard() {

@@ -1,4 +1,4 @@
-/** What the server knows of this person's alerts. */
+/** Queries for the user's push notification settings and devices. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions, useMutation, useQuery } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
@@ -19,10 +19,10 @@ export const readAlertsAgain = () => queries.invalidateQueries({ queryKey: alert
 
 export const thisDevice = ({ devices }: Alerts) => devices.find(({ current }) => current);
 
-/** Whether texts, and alerts with them, are switched off for the whole company. */
+/** Whether texts and push notifications are off for the whole business. */
 export const useAreTextsOff = () => useQuery(settingsQuery).data?.enabled === false;
 
-/** Whether none of this person's devices rings, however well it is set up. */
+/** Whether the user gets no push notifications, regardless of device setup. */
 export function useIsSilent({ recipient }: Alerts): boolean {
   return useAreTextsOff() || !recipient?.verified;
 }

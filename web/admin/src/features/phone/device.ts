@@ -1,4 +1,4 @@
-/** Switches this browser's alerts on and off, and keeps it one of the server's devices. */
+/** Manages this browser's push subscription and its registration with the server. */
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { isFor, subscribe } from "../../worker/subscription.ts";
@@ -8,7 +8,7 @@ import { alertsHere, amendWish, keepWish, wishOf } from "./here.ts";
 
 const WORKER_STARTS_MS = 20_000;
 
-/** To be called within the tap: browsers ask for the permission only there. */
+/** Call from a user gesture, or the browser won't show the permission prompt. */
 export async function switchOn(userId: string): Promise<void> {
   if ((await Notification.requestPermission()) !== "granted") return;
   await inTurn(async () => {
@@ -20,7 +20,7 @@ export async function switchOn(userId: string): Promise<void> {
       throw new Error(
         "This browser can only notify you while Deskbell is open. Reload the page or use another browser.",
       );
-    // The server may have given the old one up, and the browser would hand it out again.
+    // The browser would reuse the old subscription, which the server may have dropped.
     await (await pushes.getSubscription())?.unsubscribe();
     await tell(userId, pushes, public_key);
   });
@@ -39,7 +39,7 @@ export async function remove({ id }: Device): Promise<void> {
   await readAlertsAgain();
 }
 
-/** Mends what differs between the browser and the server. True: alerts were on here, and have ended. */
+/** Reconciles the browser's subscription with the server. Returns true if push was on and has now stopped. */
 export function keepUp(userId: string): Promise<boolean> {
   return inTurn(async () => {
     const wish = wishOf(userId);
@@ -59,7 +59,7 @@ export function keepUp(userId: string): Promise<boolean> {
   });
 }
 
-/** No text is to wait for a device that may show nothing. It is back once alerts are allowed again. */
+/** Unregisters a device that lost permission so texts don't wait on it. It re-registers once allowed again. */
 async function lose(userId: string, device: Device): Promise<true> {
   keepWish(userId, { on: true });
   await remove(device);
@@ -86,7 +86,7 @@ async function tell(userId: string, pushes: PushManager, publicKey: string): Pro
   await readAlertsAgain();
 }
 
-/** Not through the cache: a request that is under way there may be older than the last change. */
+/** Bypasses the query cache, where an in-flight request may predate the last change. */
 const readAlerts = () => the<Alerts>(api.GET("/api/v1/me/alerts"));
 
 async function thisLogin(): Promise<string> {
@@ -100,7 +100,7 @@ async function pushManager(): Promise<PushManager | undefined> {
   return (await Promise.race([navigator.serviceWorker.ready, late]))?.pushManager;
 }
 
-/** One at a time, over all tabs: a comparison in the middle of a change would undo it. */
+/** Serializes across tabs, because a sync in the middle of a change would undo it. */
 async function inTurn<T>(run: () => Promise<T>): Promise<T> {
   return navigator.locks ? await navigator.locks.request("deskbell:alerts", run) : run();
 }

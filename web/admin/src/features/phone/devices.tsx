@@ -1,4 +1,4 @@
-/** Where this person's alerts ring. */
+/** The user's devices registered for push notifications. */
 import { useMutation } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,19 +1,19 @@
-/** What each person has said about alerts in this browser, and what the browser allows. */
+/** Each user's push preference in this browser, combined with the browser's permission. */
 import { useSyncExternalStore } from "react";
 import { Kept } from "../../app/kept.ts";
 
 export interface Wish {
   on: boolean;
-  /** What the server was last told: under which login, and where the push service reaches this browser. */
+  /** The session ID and push endpoint last registered with the server. */
   told?: { login: string; endpoint: string };
   heard?: boolean;
-  /** They are off, but not by a choice made here. */
+  /** Push was turned off from outside this browser. */
   wasLost?: boolean;
-  /** The test alarm that is under way: when it is due by the server's clock, when it was asked for by ours. */
+  /** The pending test. `dueAt` uses the server's clock and `askedAt` the browser's. */
   test?: { dueAt: string; askedAt: number } | undefined;
 }
 
-/** Where earlier releases kept a No, for everybody in this browser. */
+/** Earlier releases stored a browser-wide opt-out here. */
 const EARLIER = "deskbell:notifications";
 
 const wishes = new Kept<Wish>("deskbell:alerts:", (value) =>
@@ -32,7 +32,7 @@ export function amendWish(userId: string, change: Partial<Wish>): void {
   keepWish(userId, { on: true, ...wishOf(userId), ...change });
 }
 
-/** `undecided`: this person was not asked. `missing`: this browser has no alerts, or not without https. */
+/** `undecided`: the user hasn't been asked. `missing`: the browser lacks support or the page isn't HTTPS. */
 export type Here = "on" | "off" | "undecided" | "blocked" | "missing";
 
 export function alertsHere(userId: string): Here {
@@ -42,7 +42,7 @@ export function alertsHere(userId: string): Here {
   const all = wishes.all();
   const own = all.get(userId);
   if (own ? !own.on : localStorage.getItem(EARLIER) === "off") return "off";
-  // What a colleague has allowed here is not this person's Yes.
+  // Permission granted by a teammate in this browser doesn't opt this user in.
   return permission === "granted" && (own || all.size === 0) ? "on" : "undecided";
 }
 
@@ -52,7 +52,7 @@ export function useHere(userId: string): { here: Here; wish: Wish | null } {
   return { here, wish: JSON.parse(wish) as Wish | null };
 }
 
-/** The permission is changed in the device's settings, so it may be another at every return. */
+/** Rechecks on focus, since the permission can change in the device's settings. */
 function follow(listener: () => void): () => void {
   const stop = wishes.follow(listener);
   listeners.add(listener);

@@ -1,4 +1,4 @@
-/** How the panel gets onto the home screen, in the words of each kind of phone. */
+/** Platform-specific help for adding the admin panel to the home screen. */
 import { useEffect, useState } from "react";
 import { installing } from "../../app/install.ts";
 import { CopyButton } from "../../ui/copy.tsx";
@@ -9,7 +9,7 @@ import styles from "./steps.module.css";
 export const phoneAddress = () => `${location.origin}/phone`;
 
 export interface Install {
-  /** Shows the browser's own question, where it has offered one. */
+  /** Shows the browser's install prompt. Null if it isn't available. */
   ask: (() => void) | null;
   isAccepted: boolean;
 }
@@ -75,7 +75,6 @@ function InSafari() {
   );
 }
 
-/** As the iPhone draws it. */
 function Sign({ path }: { path: string }) {
   return (
     <svg className={styles.sign} viewBox="0 0 20 20" aria-hidden="true">

@@ -1,4 +1,4 @@
-/** What alerts need on every page: the comparison with the server, the way from a tap to its chat, and the question. */
+/** Runs on every page to sync the push subscription, handle notification clicks, and show the opt-in prompt. */
 import { useQuery } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { useEffect } from "react";
@@ -28,22 +28,22 @@ function useComparison(userId: string): void {
         title: "Push notifications are off on this device",
         text: "Turn them back on to be notified here.",
         action: { label: "My notifications", run: () => void router.navigate({ to: "/phone" }) },
-        // On a phone, the card above the list stays.
+        // Phones have a persistent card above the chat list instead.
         ...(platform() === "computer" && { timeoutMs: 0 }),
       });
     const look = () => {
       if (document.visibilityState !== "visible") return;
-      // What fails is tried at the next return, and texts come meanwhile.
+      // Failures are retried when the page next becomes visible. Texts still go out meanwhile.
       keepUp(userId).then(
         (hasEnded) => hasEnded && sayEnded(),
         () => undefined,
       );
-      // A push may have left another number on the icon.
+      // A push may have left a stale count on the app badge.
       const counts = queries.getQueryData(countsQuery.queryKey);
       if (counts) navigator.setAppBadge?.(counts.waiting).catch(() => undefined);
     };
     look();
-    // Loaded now, while the server has this release.
+    // Preload now, before an upgrade removes this release's chunk.
     import("./notify.ts").catch(() => undefined);
     document.addEventListener("visibilitychange", look);
     addEventListener("online", look);
@@ -54,7 +54,7 @@ function useComparison(userId: string): void {
   }, [router, userId]);
 }
 
-/** On a phone, the card above the list says it. */
+/** Desktop only. Phones show this warning in the card above the chat list. */
 function useRefusal(userId: string): void {
   const router = useRouter();
   const enabled = useHere(userId).wish?.on === true && platform() === "computer";

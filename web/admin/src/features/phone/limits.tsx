@@ -1,4 +1,4 @@
-/** What an app from the stores could do and this one cannot, and what covers it. */
+/** Explains silent mode and other web app limitations, with workarounds. */
 import { Link } from "@tanstack/react-router";
 import { Fold } from "../../ui/fold.tsx";
 import { Section } from "../../ui/section.tsx";

@@ -1,4 +1,4 @@
-/** The alerts that the open panel shows itself. They have the tag of the chat's push, so that one replaces the other. */
+/** Local notifications from the open admin panel. They share a tag with the chat's push, so one replaces the other. */
 
 import type { Conversation } from "../../api/types.ts";
 import { nameOf } from "../../conversations/name.ts";
@@ -7,12 +7,12 @@ import { BUTTONS, ICON, type Target, tagOf } from "../../worker/push.ts";
 import { alertsHere, wishOf } from "./here.ts";
 import { platform } from "./platform.ts";
 
-/** A push this young tells of the same, and replacing it would cut its sound off. */
+/** A push this recent is about the same event, and replacing it would cut off its sound. */
 const SAME_NEWS_MS = 5_000;
 
 export async function notify(userId: string, chat: Conversation, body: string, open: () => void) {
   if (alertsHere(userId) !== "on") return;
-  // An iPhone replaces nothing: it would show the push beside this one.
+  // iOS doesn't replace notifications by tag, so it would show both.
   if (platform() === "iphone" && wishOf(userId)?.told) return;
   const title = `${chat.urgent_since ? "Urgent: " : ""}${nameOf(chat)}`;
   const options = { body, tag: tagOf(chat.id), icon: ICON, silent: true };
@@ -28,7 +28,7 @@ export async function notify(userId: string, chat: Conversation, body: string, o
   });
 }
 
-/** A private window may have no worker. */
+/** Private windows may have no service worker. */
 function withoutWorker(title: string, options: NotificationOptions, open: () => void): void {
   const notification = new Notification(title, options);
   notification.onclick = () => {

@@ -1,4 +1,4 @@
-/** What keeps every device of this person from ringing, and who can mend it. */
+/** Explains why the user can't get push notifications and who can fix it. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../app/session.ts";

@@ -1,4 +1,4 @@
-/** Your phone: the panel as an app that rings, the text behind its alerts, and when to be left alone. */
+/** My notifications page: push setup, backup texts, and quiet hours. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** Which kind of device this is, as far as installing and alerts differ. */
+/** Detects the platform for install and push instructions. */
 
 export type Platform =
   | "computer"
@@ -13,12 +13,12 @@ export interface Browser {
   maxTouchPoints: number;
 }
 
-/** Apps that show pages themselves, and browsers whose menus are not Safari's. */
+/** In-app browsers and third-party iOS browsers, which lack Safari's menus. */
 const NOT_SAFARI = /FBA[NV]|Instagram|WhatsApp|GSA\/|Line\/|CriOS|FxiOS|EdgiOS/;
 
 export function platformOf({ userAgent, maxTouchPoints }: Browser, isInstalled: boolean): Platform {
   if (/Android/.test(userAgent)) return /; wv\)/.test(userAgent) ? "android-in-app" : "android";
-  // An iPad calls itself a Mac.
+  // iPads report a Mac user agent.
   if (!/iPhone|iPad/.test(userAgent) && !(/Macintosh/.test(userAgent) && maxTouchPoints > 1))
     return "computer";
   const [, major, minor] = /(?: OS |Version\/)(\d+)[._](\d+)/.exec(userAgent) ?? [];

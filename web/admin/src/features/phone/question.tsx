@@ -1,4 +1,4 @@
-/** Asks whether to switch alerts on, once an answer was sent: by then it is clear what for. */
+/** Offers push notifications after the user sends a reply, when the benefit is clear. */
 import { useEffect, useRef, useState } from "react";
 import { useMe } from "../../app/session.ts";
 import { useLive } from "../../live/provider.tsx";
@@ -17,7 +17,7 @@ export function AlertQuestion() {
     if (unsent < before.current && alertsHere(id) === "undecided") ask(true);
     before.current = unsent;
   }, [unsent, id]);
-  // It lies over the page, so it gives way to whatever else is pressed. The next answer brings it back.
+  // The prompt covers the page, so an outside click dismisses it until the next reply.
   const question = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const giveWay = ({ target }: Event) => question.current?.contains(target as Node) || ask(false);

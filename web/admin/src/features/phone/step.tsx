@@ -1,4 +1,4 @@
-/** One of the steps to a phone that rings, and the place at the bottom for the button of the open one. */
+/** A push setup step, and the footer portal for the current step's buttons. */
 import { createContext, type ReactNode, use } from "react";
 import { createPortal } from "react-dom";
 import { Icon } from "../../ui/icon.tsx";
@@ -9,7 +9,7 @@ export type Standing = "done" | "open" | "ahead";
 interface Props {
   title: string;
   standing: Standing;
-  /** A quiet button beside the title. */
+  /** A secondary button next to the title. */
   beside?: ReactNode;
   children?: ReactNode;
 }

@@ -1,4 +1,4 @@
-/** From the browser to a phone that rings. One step is open at a time. */
+/** The push notification setup flow. One step is open at a time. */
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { useMe } from "../../app/session.ts";
@@ -56,7 +56,7 @@ export function Steps({ alerts }: { alerts: Alerts }) {
   );
 }
 
-/** The button of a step goes when the step is done, and the focus with it. */
+/** Completing a step unmounts its focused button. */
 function useFocusKept(progress: string) {
   const whole = useRef<HTMLDivElement>(null);
   const before = useRef(progress);

@@ -1,4 +1,4 @@
-/** The test alarm: whether it arrives, how soon, and whether it is heard. */
+/** Sends a test push, reports how quickly it arrived, and asks whether the user heard it. */
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -31,7 +31,7 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
   });
   const heard = () => {
     const done = () => amendWish(id, { heard: true, test: undefined });
-    // What they have chosen stays.
+    // Don't overwrite a delay that the user already chose.
     if (wish?.heard || own.text_after_s > 0) done();
     else edit.mutate({ text_after_s: TEXT_AFTER_S }, { onSuccess: done });
   };
@@ -77,7 +77,7 @@ export function TestAlarm({ device, own, wish }: { device: Device; own: Own; wis
   );
 }
 
-/** Time is that of the last answer: a phone that was locked has not looked meanwhile. */
+/** Uses the last response's time rather than the clock, because a locked phone stops polling. */
 function useStage(device: Device, test: Wish["test"]): Stage {
   const { dataUpdatedAt } = useQuery({
     ...alertsQuery,

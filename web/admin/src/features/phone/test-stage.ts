@@ -1,9 +1,9 @@
-/** How far a test alarm has come. Pure. */
+/** Computes the progress of a test push notification. */
 import type { Wish } from "./here.ts";
 
 export const IN_S = 5;
 const LATE_MS = (IN_S + 20) * 1_000;
-/** After this, whatever the device shows is another alert. */
+/** Anything the device displays after this is an unrelated notification. */
 const FORGOTTEN_MS = 5 * 60_000;
 
 export type Stage = { is: "none" | "waiting" | "late" } | { is: "arrived"; seconds: string };

@@ -1,4 +1,4 @@
-/** How long the text waits behind an alert. */
+/** Sets the delay between a push notification and its backup text. */
 import { SelectField } from "../../ui/field.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import { duration } from "../notifications/words.ts";
@@ -14,7 +14,7 @@ const after = (seconds: number) => (seconds === 0 ? "Immediately" : `After ${dur
 interface Props {
   own: Own | null | undefined;
   isHeard: boolean;
-  /** The test alarm is the open step. */
+  /** Whether the test step is open. */
   isTested: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** The person in front of the screen, after a change of how they log in. */
+/** Refetches the current user after an account change. */
 import { queries } from "../../app/queries.ts";
 import { meQuery } from "../../app/session.ts";
 

@@ -1,4 +1,4 @@
-/** Makes a passkey on this device and gives it a name. */
+/** Creates and names a passkey on this device. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** What holds in this browser alone. It is tried out by pressing it, so nothing here waits for Save. */
+/** Per-browser preferences. Changes apply immediately so the user can try them out. */
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";

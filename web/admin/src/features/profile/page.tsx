@@ -1,4 +1,4 @@
-/** The person's own account: what they are called, how they log in, where they are logged in, how it looks. */
+/** Profile page: name, security, sessions, and browser preferences. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../api/client.ts";
@@ -77,7 +77,7 @@ function useName(saved: string) {
   const save = useMutation({
     mutationFn: ({ to }: { from: string; to: string }) => rename(to),
     onSuccess: (_, { from, to }) => {
-      // What was typed meanwhile stays.
+      // Keep anything typed while the save was in flight.
       setTyped((now) => (now === to ? null : now));
       toastSaved(() => void rename(from).catch((error) => toastError("Couldn't undo the change", error)));
     },

@@ -1,4 +1,4 @@
-/** Passkeys: logging in with the fingerprint, face or PIN of a device. */
+/** Lists, adds, and removes the user's passkeys. */
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";

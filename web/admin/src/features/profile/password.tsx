@@ -1,4 +1,4 @@
-/** A new password. It ends every session, this one too. */
+/** Changes the password, which ends every session, including this one. */
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** A text as a QR code: one path, no markup from strings. */
+/** Renders a QR code as a single SVG path, without injecting markup. */
 import { encode } from "uqr";
 import { pathOf } from "./qr-path.ts";
 
@@ -8,7 +8,7 @@ interface Props {
   className?: string | undefined;
 }
 
-/** Modules of quiet around it, as ISO/IEC 18004 asks for. */
+/** Border width in modules, per ISO/IEC 18004. */
 const QUIET = 4;
 /** Large enough for print. */
 const SAVED_MODULE_PX = 48;
@@ -28,7 +28,7 @@ export function QrCode({ text, label, className }: Props) {
   );
 }
 
-/** Hands the code to the browser as a PNG file. */
+/** Downloads the QR code as a PNG. */
 export function saveQrCode(text: string, fileName: string): void {
   const { size, data } = encode(text, { ecc: "M", border: QUIET });
   const canvas = document.createElement("canvas");

@@ -1,6 +1,6 @@
 /** A QR code as one SVG path. */
 
-/** The dark modules, each run of a row as one rectangle. */
+/** Draws one rectangle for each horizontal run of dark modules. */
 export function pathOf(rows: readonly (readonly boolean[])[]): string {
   const runs = rows.flatMap((row, y) => {
     const parts: string[] = [];

@@ -1,4 +1,4 @@
-/** How the person logs in, and where they are logged in. */
+/** Queries for the user's passkeys and sessions. */
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 

@@ -1,4 +1,4 @@
-/** The codes that stand in for a lost phone. */
+/** Shows two-factor recovery codes to copy or print. */
 import type { Me } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/copy.tsx";

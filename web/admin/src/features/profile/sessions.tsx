@@ -1,4 +1,4 @@
-/** Where the person is logged in. */
+/** Lists the user's active sessions. */
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";

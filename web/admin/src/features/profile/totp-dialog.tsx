@@ -1,4 +1,4 @@
-/** Setting up the code: the app learns the secret, proves it, and the recovery codes are shown, once. */
+/** TOTP setup: shows the secret, verifies a code, then shows the recovery codes once. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
@@ -120,7 +120,7 @@ function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret 
   );
 }
 
-/** Four letters at a time are easier to type off. */
+/** Groups of four are easier to type. */
 function grouped(secret: string): string {
   return secret.match(/.{1,4}/g)?.join(" ") ?? secret;
 }

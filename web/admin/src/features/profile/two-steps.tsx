@@ -1,4 +1,4 @@
-/** The second step of logging in: a code from an app. */
+/** Turns two-factor authentication on or off. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";

@@ -1,4 +1,4 @@
-/** Changes to the list, each fit to be made to any state of it. */
+/** Quick reply list updates that can be reapplied to any version of the list. */
 import type { QuickReply } from "../../api/types.ts";
 import { locale } from "../../ui/locale.ts";
 import { reordered } from "../../ui/sorting.ts";
@@ -9,7 +9,6 @@ export const REPLIES_MAX = 50;
 export const TITLE_CHARS_MAX = 40;
 export const BODY_CHARS_MAX = 1_000;
 
-/** Adds it, or replaces the one with its id. */
 export function put(reply: QuickReply): Change {
   return (replies) =>
     replies.some(({ id }) => id === reply.id)
@@ -21,7 +20,7 @@ export function without(id: string): Change {
   return (replies) => replies.filter((known) => known.id !== id);
 }
 
-/** Puts one back where it was. */
+/** Reinserts a removed reply at its old index. */
 export function restore(reply: QuickReply, at: number): Change {
   return (replies) =>
     replies.some(({ id }) => id === reply.id)
@@ -36,7 +35,6 @@ export function moved(id: string, to: number): Change {
   };
 }
 
-/** What is wrong with it, by field. */
 export function faults({ title, body }: Pick<QuickReply, "title" | "body">): {
   title?: string;
   body?: string;
@@ -51,7 +49,7 @@ export function faults({ title, body }: Pick<QuickReply, "title" | "body">): {
   };
 }
 
-/** As the server counts them: by character, not by half of one. */
+/** Counts code points rather than UTF-16 units, to match the server. */
 export function chars(text: string): number {
   return [...text.trim()].length;
 }

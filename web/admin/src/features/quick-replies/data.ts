@@ -1,4 +1,4 @@
-/** Changing the texts that agents answer with at one tap. */
+/** Saves quick reply changes. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
@@ -8,7 +8,7 @@ import type { Change } from "./changes.ts";
 
 const TRIES_MAX = 4;
 
-/** Makes one change; when somebody else was faster it is made to what they have stored. */
+/** Applies an update optimistically. On a version conflict, refetches and reapplies it. */
 export function useChange() {
   const queries = useQueryClient();
   const { queryKey } = quickRepliesQuery;

@@ -1,4 +1,4 @@
-/** One quick reply while it is written. */
+/** Dialog for adding or editing a quick reply. */
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { Problem } from "../../api/problem.ts";
@@ -13,19 +13,19 @@ import { BODY_CHARS_MAX, chars, faults, put, TITLE_CHARS_MAX } from "./changes.t
 import { useChange } from "./data.ts";
 import styles from "./page.module.css";
 
-/** The chat puts the customer's first name in its place. */
+/** Replaced with the customer's first name when the reply is used. */
 const NAME = "{name}";
 
 interface FormProps {
-  /** Null is a new one. */
+  /** Null when adding a reply. */
   reply: QuickReply | null;
   onClose: () => void;
   onAdded: (id: string) => void;
-  /** Gets the reply as it was before. */
+  /** Receives the previous version, for undo. */
   onEdited: (before: QuickReply) => void;
 }
 
-/** What was typed is gone with it when it closes. */
+/** Closing the dialog discards its input. */
 export function ReplyDialog({ open, ...rest }: FormProps & { open: boolean }) {
   return (
     <Dialog
@@ -112,7 +112,7 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
   );
 }
 
-/** The server names a field with its place in the list, `replies/3/title`; here there is only one. */
+/** Strips the list prefix from API field paths such as `replies/3/title`. */
 function fieldsOf({ fields }: Problem): { title?: string; body?: string } {
   return Object.fromEntries(Object.entries(fields).map(([name, words]) => [name.split("/").at(-1), words]));
 }

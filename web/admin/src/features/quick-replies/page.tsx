@@ -1,4 +1,4 @@
-/** Quick replies: what agents can answer at one tap, as the owner has worded it. */
+/** The tab for managing quick replies. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { QuickReply } from "../../api/types.ts";
@@ -17,14 +17,14 @@ import { useChange } from "./data.ts";
 import { ReplyDialog } from "./dialog.tsx";
 import styles from "./page.module.css";
 
-/** Whoever holds a wrench in the other hand needs a while to see what they did. */
+/** Generous, because users on a job may not notice a mistake right away. */
 const UNDO_MS = 20_000;
 
 export function QuickRepliesTab() {
   const { replies } = useSuspenseQuery(quickRepliesQuery).data;
   const readOnly = useMe().role !== "admin";
   const change = useChange();
-  // A dialog that closes still shows what it was about.
+  // Separate from `open` so the dialog keeps its content while closing.
   const [asked, setAsked] = useState<QuickReply | null>(null);
   const [open, setOpen] = useState(false);
   const [addedId, setAddedId] = useState<string>();

@@ -1,4 +1,4 @@
-/** What the rehearsal has worked out, minute by minute. */
+/** Shows the routing preview as a timeline. */
 import { Fragment } from "react";
 import { Fold } from "../../ui/fold.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -14,7 +14,7 @@ interface Props {
   rehearsed: Rehearsed;
   stored: StoredRouting;
   hasGroups: boolean;
-  /** It answers the question before this one. */
+  /** The result is for the previous input. */
   isOld: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** What is done with a chat now and then, behind ⋯. */
+/** Overflow menu for less common chat actions. */
 import { useOnlineEntry } from "../../../app/network.ts";
 import { useIsPhone, useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
@@ -37,7 +37,7 @@ export function More({
             run: closeOrReopen,
             ...online,
           },
-          // While the customer waits, closing asks first and offers this there.
+          // If the customer is waiting, the close dialog offers this option instead.
           wouldAsk &&
             !chat.waiting_since && {
               icon: "check",

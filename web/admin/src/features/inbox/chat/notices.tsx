@@ -1,4 +1,4 @@
-/** Who was told of the chat: one line, which unfolds. What the customer wrote matters more. */
+/** Shows who was notified, collapsed to one line so the customer's messages stand out. */
 import type { Delivery } from "../../../api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { alertsFirst, isForCustomer } from "../../notifications/way.ts";
@@ -29,7 +29,7 @@ export function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
   );
 }
 
-/** A chat that stands at its end stays there when a line grows, which would push the pressed line out at the top. */
+/** A chat pinned to the bottom stays pinned when a row expands, which would push the summary out of view. */
 function keepInSight(details: HTMLDetailsElement): void {
   const show = () => details.firstElementChild?.scrollIntoView({ block: "nearest" });
   requestAnimationFrame(() => requestAnimationFrame(show));

@@ -1,4 +1,4 @@
-/** A button for what only the server can do. Without a network it is dimmed and does nothing. */
+/** A button for actions that need the server. Dimmed and inactive while offline. */
 import type { ComponentProps } from "react";
 import { useIsOffline } from "../../../app/network.ts";
 import { Button } from "../../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** What became of an alert, a text, a call or a mail, as a chat says it. */
+/** Describes delivery outcomes for the chat timeline. */
 import type { Delivery } from "../../../api/types.ts";
 import { kindNamed } from "../../notifications/kinds.ts";
 import { goesOutAt } from "../../notifications/waiting.ts";
@@ -14,7 +14,7 @@ import {
 import { addressee, stepTitle } from "../../notifications/words.ts";
 import { exactTime } from "../time.ts";
 
-/** The heading over deliveries of one kind. */
+/** Heading for a group of deliveries of the same kind. */
 export function kindOf(...deliveries: readonly Delivery[]): string {
   const ways = [
     deliveries.some(isPush) && "push notification",
@@ -29,19 +29,19 @@ export function kindOf(...deliveries: readonly Delivery[]): string {
 export interface Outcome {
   who: string;
   text: string;
-  /** What to do about it. */
+  /** Suggested fix. */
   remedy: string | null;
   tone: "good" | "plain" | "bad";
 }
 
-/** Who was told, and how it ended: "Owner: delivered 14:02:07". */
+/** Returns the recipient and result, such as "Owner: delivered 2:02:07 PM". */
 export function outcomeOf(delivery: Delivery): Outcome {
   const { recipient, step, explanation, code } = delivery;
   const byMail = isMail(delivery);
   const who = isForCustomer(delivery) ? (recipient?.phone ?? "Customer") : addressee(delivery);
   const at = exactTime(arrivedAt(delivery));
   const why = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
-  // What to do about a phone that fails is written for recipients. Of a customer, "Not reached" says it.
+  // Suggested fixes are written for staff phones. A failed customer delivery has its own "Not delivered" warning.
   const remedy =
     explanation?.is_routine || (isForCustomer(delivery) && step === "failed")
       ? null

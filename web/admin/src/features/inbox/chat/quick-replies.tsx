@@ -1,10 +1,10 @@
-/** Answers that are used again and again: one tap or Enter puts one into the field. Administrators edit them. */
+/** Quick reply pickers. Tapping a reply or pressing Enter inserts it into the composer. */
 import { Link } from "@tanstack/react-router";
 import { useMe } from "../../../app/session.ts";
 import styles from "./quick-replies.module.css";
 import { LIST_ID, type QuickReplies } from "./use-quick-replies.ts";
 
-/** Under the thumb, on a phone. */
+/** A row of quick reply buttons for phones. */
 export function QuickReplyRow({ replies: { all, found, take } }: { replies: QuickReplies }) {
   if (all.length === 0 || found) return null;
   return (
@@ -12,7 +12,7 @@ export function QuickReplyRow({ replies: { all, found, take } }: { replies: Quic
       className={styles.row}
       role="group"
       aria-label="Quick replies"
-      // Not every browser scrolls a row of its own accord to what the keyboard reaches.
+      // Some browsers don't scroll the focused button into view.
       onFocus={({ target }) => target.scrollIntoView({ block: "nearest", inline: "nearest" })}
     >
       {all.map(({ id, title, body }) => (

@@ -1,4 +1,4 @@
-/** All that is shown of a chat in the order of time: messages, notes, who was told, who did what. Pure. */
+/** Merges a chat's messages, notes, notifications, and changes into one chronological list. */
 import type { Conversation, Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { Pending } from "../../../live/state.ts";
 import type { Outgoing } from "../../connections/outgoing.ts";
@@ -10,7 +10,7 @@ type Rating = NonNullable<Conversation["rating"]>;
 
 export type Item =
   | { kind: "day"; key: string; at: string }
-  /** `follows` another of the same author, so that name and time stand once for both. */
+  /** `follows` is true when the message shares the previous message's author and time label. */
   | { kind: "message"; key: string; message: Message; follows: boolean }
   | { kind: "pending"; key: string; pending: Pending }
   | { kind: "note"; key: string; note: Note }
@@ -21,7 +21,7 @@ export type Item =
 
 interface Parts {
   messages: readonly Message[];
-  /** Whether there are earlier messages than these. */
+  /** Whether older messages remain to be loaded. */
   hasOlder: boolean;
   entries: readonly TimelineEntry[];
   transcripts?: readonly Outgoing[];
@@ -41,9 +41,9 @@ export function streamOf(parts: Parts): readonly Item[] {
     ...afterwards(transcripts, rating).filter(isShown),
   ].sort((one, other) => Date.parse(one.at) - Date.parse(other.at));
   let next = 0;
-  // What is first now will not be when earlier messages are here: it keeps its place and gets no day of its own.
+  // Skip the first date divider while older messages remain, so the first item doesn't shift when they load.
   let last = from ? { at: from } : null;
-  /** Notices to the company since the last message or note: an emergency that waits rings again and again. */
+  /** Staff notifications since the last message or note, merged because unanswered urgent chats notify repeatedly. */
   let told: { deliveries: readonly Delivery[] } | null = null;
   const put = (at: string, item: Item) => {
     if ((item.kind === "message" && !item.message.automatic) || item.kind === "note") told = null;
@@ -90,7 +90,7 @@ function follows(before: Item | undefined, { author, agent, by_link, created_at 
   return close && message.author === author && same;
 }
 
-/** Nine corrections of a name are one line. */
+/** Consecutive contact edits by the same person collapse into one row. */
 function repeats(before: Item | undefined, item: Item): boolean {
   if (before?.kind !== "change" || item.kind !== "change") return false;
   return (
@@ -109,7 +109,7 @@ interface Placed {
   item: Item;
 }
 
-/** Notices of one event stand together; a text to the customer stands alone. */
+/** Groups staff notifications by event. Each customer delivery gets its own item. */
 function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
   const placed: Placed[] = [];
   const byEvent = new Map<string, Delivery[]>();
@@ -135,7 +135,7 @@ function grouped(entries: readonly TimelineEntry[]): readonly Placed[] {
   return placed;
 }
 
-/** A mail's own line says more than the change, but is kept for only 30 days. Both have the same time. */
+/** A transcript row has more detail than its change entry but is kept only 30 days. They share a timestamp. */
 function hasTranscript(entry: TimelineEntry, transcripts: readonly Outgoing[]): boolean {
   if (entry.type !== "change" || entry.action !== "conversation.mail") return false;
   return transcripts.some(({ created_at }) => Date.parse(created_at) === Date.parse(entry.at));

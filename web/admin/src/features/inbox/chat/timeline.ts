@@ -1,4 +1,4 @@
-/** What is shown of a chat besides its messages. */
+/** Fetches a chat's timeline, excluding messages. */
 import { queryOptions } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";
 import type { TimelineEntry } from "../../../api/types.ts";

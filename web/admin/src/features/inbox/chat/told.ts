@@ -1,11 +1,11 @@
-/** Notices in a few words: "Texted Sam and Ana in 3 sec · 3 people not notified". Pure. */
+/** Summarizes notifications: "Texted Sam and Ana in 3 sec · 3 people not notified". */
 import type { Delivery } from "../../../api/types.ts";
 import { isCall, isMail, isPush, isText, isUnanswered } from "../../notifications/way.ts";
 
 const NAMES_MAX = 3;
 const hasLeft = ({ step }: Delivery) => step === "sending" || step === "sent" || step === "delivered";
 
-/** Each person stands once, under the first of these that is true of one of their notices. */
+/** Each person is listed once, under the first label that matches any of their deliveries. */
 const WAYS: readonly [words: string, applies: (delivery: Delivery) => boolean][] = [
   ["Texted", (delivery) => hasLeft(delivery) && isText(delivery)],
   ["Push delivered to", (delivery) => delivery.step === "delivered" && isPush(delivery)],
@@ -46,7 +46,7 @@ export function whoWasTold(deliveries: readonly Delivery[]): {
   };
 }
 
-/** How soon the first text was on a phone, unless it waited for the morning or some of these people were told only later. */
+/** Time until the first text was delivered. Empty if it was delayed or some recipients were notified later. */
 function took(deliveries: readonly Delivery[], people: number): string {
   const texts = deliveries.filter((one) => hasLeft(one) && isText(one));
   if (texts.some(({ text_after_s }) => text_after_s > 0)) return "";

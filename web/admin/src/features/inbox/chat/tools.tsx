@@ -1,4 +1,4 @@
-/** What else an answer can be made of. On a phone it is behind +, beside the field. */
+/** Attachment, quick reply, and note buttons for the composer. On phones they collapse into a + menu. */
 import { canRecord } from "../../../../../files/record.js";
 import { useIsPhone } from "../../../app/screen.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";

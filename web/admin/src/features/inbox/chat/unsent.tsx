@@ -1,4 +1,4 @@
-/** An answer on its way, one that waits, or one that did not get there. */
+/** A reply that is sending, queued, or failed. */
 import { useMe } from "../../../app/session.ts";
 import { filesOf } from "../../../live/kept-files.ts";
 import { waitingIn } from "../../../live/outbox.ts";
@@ -55,7 +55,7 @@ function Progress({ pending }: { pending: Pending }) {
   );
 }
 
-/** The first answer of a chat holds up the others. */
+/** A chat's first pending reply blocks the rest. */
 function progressIn(state: LiveState, chat: string): string {
   const [first] = waitingIn(state, chat);
   if (!first) return "Sending…";
@@ -112,7 +112,7 @@ function useChoices({ clientId, conversationId, body, files = [] }: Pending) {
   const engine = useEngine();
   const kept = filesOf(useMe().id);
   const { draft, write } = useDraft(conversationId, "reply");
-  /** The button that was pressed goes away. */
+  /** Moves focus because the clicked button is about to unmount. */
   const choose = (type: "retried" | "insisted" | "discarded", focus = "[role=log]") => {
     engine.dispatch({ type, clientId });
     document.querySelector<HTMLElement>(focus)?.focus();
@@ -120,7 +120,9 @@ function useChoices({ clientId, conversationId, body, files = [] }: Pending) {
   return {
     retry: () => choose("retried"),
     insist: () => choose("insisted"),
-    /** Its files are among the chosen ones again. The answers that it holds up come along, or they would overtake it. */
+    /**
+     * Moves the reply and its files back to the composer, along with any replies queued behind it to preserve order.
+     */
     edit() {
       const waiting = waitingIn(engine.state, conversationId);
       const behind = waiting[0]?.clientId === clientId ? waiting.slice(1) : [];

@@ -1,4 +1,4 @@
-/** What the company's settings offer for the end of this chat. Closing never waits for them. */
+/** Post-chat options available for this chat. Closing a chat never waits for them to load. */
 import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
 import { afterChatQuery } from "../../connections/after-chat.ts";
@@ -7,7 +7,7 @@ export function useAfterChat({ status, first_reply_at, was_asked }: Conversation
   const { data } = useQuery(afterChatQuery);
   return {
     hasMail: !!data?.has_mail,
-    /** Whether closing it now asks "Did we help you?" */
+    /** Whether closing the chat now would ask the customer for a rating. */
     wouldAsk: !!data?.ask_rating && status !== "closed" && !!first_reply_at && !was_asked,
   };
 }

@@ -1,17 +1,17 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef } from "react";
 
 interface Options {
-  /** How many lines there are. Notices are read after the messages, and come to stand among them. */
+  /** Also changes when notifications load, which are inserted between the messages. */
   lines: number;
-  /** This far from the end still counts as there. */
+  /** Maximum distance that still counts as being at the bottom. */
   nearPx: number;
   toEnd: () => void;
 }
 
-/** Who stands at the end stays there when lines or the room for them change, as when a keyboard opens. */
+/** Keeps a list pinned to the bottom when its rows or height change, such as when the keyboard opens. */
 export function useEndKept(scroller: RefObject<HTMLElement | null>, { lines, nearPx, toEnd }: Options): void {
   const go = useRef(toEnd);
-  // Only scrolling says where somebody wants to be: a smaller room by itself looks as if they had scrolled up.
+  // Updated only on scroll, because a shrinking viewport would look like the user had scrolled up.
   const atEnd = useRef(true);
   useEffect(() => {
     go.current = toEnd;

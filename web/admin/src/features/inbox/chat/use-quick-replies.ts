@@ -1,4 +1,4 @@
-/** Quick replies for one chat, with the customer's name in them. A `/` at the beginning of the answer searches them. */
+/** Quick replies for a chat, with the customer's name filled in. A leading `/` in the composer searches them. */
 import { useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
@@ -10,13 +10,13 @@ export const LIST_ID = "quick-replies";
 
 export type QuickReplies = ReturnType<typeof useQuickReplies>;
 
-/** `text` is the answer so far; `null` while a note is written. */
+/** `text` is the current reply draft, or `null` while writing a note. */
 export function useQuickReplies({ name }: Conversation, text: string | null, write: (text: string) => void) {
   const { data } = useQuery(quickRepliesQuery);
   const all = (data?.replies ?? []).map((reply) => ({ ...reply, body: withName(reply.body, name) }));
-  /** By the button: they are added to what is written. */
+  /** Opened with the button, so the selected reply is appended to the draft. */
   const [isOpened, setOpened] = useState(false);
-  /** By Escape: this answer really begins with a slash. */
+  /** Dismissed with Escape, so the leading slash is literal text. */
   const [isDismissed, setDismissed] = useState(false);
   const [chosen, choose] = useState({ text, place: 0 });
   const hasSlash = text?.startsWith("/") === true;
@@ -48,7 +48,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
       choose({ text, place: next });
       document.getElementById(`${LIST_ID}-${next}`)?.scrollIntoView({ block: "nearest" });
     } else if (key === "Enter") {
-      // A search that found nothing is not for the customer's eyes.
+      // Swallow Enter even with no match, so the search isn't sent to the customer.
       if (found[place]) take(found[place].body);
     } else if (key === "Escape") {
       setOpened(false);
@@ -66,7 +66,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     take,
     takesKey,
     open: () => setOpened(!isOpened),
-    /** Attributes of the answer's field. */
+    /** ARIA attributes for the composer input. */
     field:
       isListed && place >= 0
         ? { "aria-controls": LIST_ID, "aria-activedescendant": `${LIST_ID}-${place}` }

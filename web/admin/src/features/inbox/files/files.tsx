@@ -21,7 +21,7 @@ import { failureOf, sizeOf, titleOf } from "./words.ts";
 
 interface Origin {
   from: string;
-  /** Absent while the server does not have the message. */
+  /** Undefined until the server has stored the message. */
   stored?: Stored;
 }
 
@@ -62,7 +62,7 @@ export function Files({ files, ours, ...origin }: Origin & { files: readonly Cha
   );
 }
 
-/** From the server, or from this browser's memory until the server has it. */
+/** Renders the server's copy, or the local copy until the upload finishes. */
 function Present({ file, from, stored }: Origin & { file: ChatFile }) {
   const kept = useKeptFiles();
   const open = use(OpenOverChat);
@@ -145,6 +145,6 @@ function Progress({ upload: { draft, state, code, chat } }: { upload: Upload }) 
       </p>
     );
   if (isOffline) return <p className={styles.progress}>We'll send the {noun} when you're back online.</p>;
-  // Until then its message says how things stand.
+  // Before the upload starts, the pending message shows the status.
   return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
 }

@@ -1,4 +1,4 @@
-/** The ways in for a file: chosen, dropped on the chat, or pasted. */
+/** Accepts files from the file picker, drag and drop, or paste. */
 import { type RefObject, useEffect, useEffectEvent, useState } from "react";
 import { ACCEPT } from "../../../../../files/prepare.js";
 import { isTypingHeld } from "../../../app/shortcuts.ts";
@@ -18,7 +18,7 @@ export function Intake({ picker, onFiles }: Props) {
     const drag = (event: DragEvent) => {
       const { type, target, dataTransfer } = event;
       if (!dataTransfer?.types.includes("Files")) return;
-      // Beside the chat too, where the browser would leave the panel for the file.
+      // Also applies outside the chat, where the browser would navigate to the dropped file.
       event.preventDefault();
       dataTransfer.dropEffect = isOnChat(target) ? "copy" : "none";
       setOver(type === "dragover" && isOnChat(target));
@@ -59,10 +59,10 @@ export function Intake({ picker, onFiles }: Props) {
 }
 
 function pasted({ clipboardData, target }: ClipboardEvent): readonly File[] {
-  // A chat that has opened by itself may not be the one that is meant.
+  // A chat that just opened automatically may not be the intended target.
   if (!clipboardData || isTypingHeld()) return [];
   if (target instanceof Element && target.closest("dialog, [role=dialog]")) return [];
-  // Word and Excel put a picture of the text beside the text.
+  // Word and Excel put an image on the clipboard along with copied text.
   const isText = ["text/plain", "text/html"].every((type) => clipboardData.types.includes(type));
   return isText ? [] : [...clipboardData.files];
 }

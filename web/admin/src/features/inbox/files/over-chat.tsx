@@ -1,4 +1,4 @@
-/** What a file opens over its chat. It stands here since lines of the chat are only drawn while they are on the screen. */
+/** Hosts the photo viewer and remove dialog outside the virtualized list, whose rows unmount off screen. */
 import { createContext, lazy, type ReactNode, useState } from "react";
 import type { ChatFile } from "../../../api/types.ts";
 import { Late, part } from "../../../ui/part.tsx";
@@ -8,7 +8,7 @@ const Viewer = lazy(part(() => import("./viewer.tsx")));
 const RemoveDialog = lazy(part(() => import("./remove-dialog.tsx")));
 
 export interface Opened {
-  /** The id of a photo. */
+  /** ID of the photo being viewed. */
   viewing?: string;
   removing?: ChatFile;
 }

@@ -1,4 +1,4 @@
-/** A picture that mends its address when that has run out. */
+/** An image that refreshes its URL when it expires. */
 import { useEffect, useState } from "react";
 import { useLive } from "../../../live/provider.tsx";
 import type { Renew } from "./use-renew.ts";
@@ -23,10 +23,10 @@ export function Picture({ address, alt, renew }: Props) {
   }, [isCut]);
   const mend = async () => {
     await renew().catch(() => undefined);
-    // If a new address has come, this one is not shown any more.
+    // Has no effect if the refresh produced a new URL.
     setFailed(address);
   };
-  // On a network that hangs it would neither come nor fail.
+  // On a stalled network, the image would neither load nor fail.
   if (isCut && loaded !== address) return <span>Reconnect to view this photo.</span>;
   if (failed === address) return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
   return <img src={address} alt={alt} draggable={false} onLoad={() => setLoaded(address)} onError={mend} />;

@@ -1,4 +1,4 @@
-/** A voice message while it is spoken. However that ends, what was said waits above the field of its own chat. */
+/** Records a voice message. Even an interrupted recording is kept in its chat's attachment tray. */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import type { Draft } from "../../../../../files/prepare.js";
 import {
@@ -54,7 +54,7 @@ export default function Recorder({ chosen, onEnd }: { chosen: Chosen; onEnd: () 
   );
 }
 
-/** Gives what is to be called when the chat is left. */
+/** Returns a cleanup function to call when the user leaves the chat. */
 function start(
   chosen: Chosen,
   tick: (ms: number) => void,

@@ -1,4 +1,4 @@
-/** Asks before a file is removed from a chat: a bank card, something indecent. */
+/** Confirms removing a file from a chat, such as a credit card photo or an offensive image. */
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { api } from "../../../api/client.ts";
@@ -21,7 +21,7 @@ export default function RemoveDialog({ chat, file, onClose }: Props) {
   const engine = useEngine();
   const queries = useQueryClient();
   const storage = useFileStorage();
-  // What had the focus goes with the file.
+  // The previously focused element is removed along with the file.
   const isRemoved = useRef(false);
   useEffect(() => () => void (isRemoved.current && setTimeout(focusMessages)), []);
   const remove = async () => {

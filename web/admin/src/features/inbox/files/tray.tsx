@@ -1,4 +1,4 @@
-/** What was chosen or recorded, above the field. */
+/** Shows draft attachments above the composer. */
 import { type Draft, FILES_MAX } from "../../../../../files/prepare.js";
 import { HAS_KEYBOARD } from "../../../app/shortcuts.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -10,7 +10,7 @@ import { useKeptFiles } from "./use-kept-files.ts";
 import { Voice } from "./voice.tsx";
 import { TOO_MANY } from "./words.ts";
 
-/** On a touch screen a keyboard would come up. */
+/** Skipped on touch screens, where focusing would open the keyboard. */
 const backToField = () => HAS_KEYBOARD.matches && document.getElementById("composer")?.focus();
 
 export function Tray({ chosen, isReply }: { chosen: Chosen; isReply: boolean }) {

@@ -1,4 +1,4 @@
-/** The files that were chosen for a chat's next answer. Work on them goes on for that chat when another one is opened. */
+/** Attachments for a chat's next reply. Processing continues when the user switches chats. */
 import { useSyncExternalStore } from "react";
 import { announce, type Draft, FILES_MAX, prepare } from "../../../../../files/prepare.js";
 import { useLive } from "../../../live/provider.tsx";
@@ -9,16 +9,16 @@ import { useKeptFiles } from "./use-kept-files.ts";
 import { NO_PLACE, REFUSALS, TOO_MANY } from "./words.ts";
 
 interface Work {
-  /** How many files are being made ready. */
+  /** Number of files being processed. */
   preparing: number;
-  /** What there is to say about the last choice or recording. */
+  /** Warnings about the last selection or recording. */
   said: readonly string[];
 }
 
 const IDLE: Work = { preparing: 0, said: [] };
 const works = new Map<string, Work>();
 const listeners = new Set<() => void>();
-/** One at a time: each takes much memory. */
+/** Files are processed one at a time to limit memory use. */
 let queue = Promise.resolve();
 
 function subscribe(listener: () => void): () => void {
@@ -32,7 +32,7 @@ function change(chat: string, next: (work: Work) => Partial<Work>): void {
   for (const listener of listeners) listener();
 }
 
-/** `make` gives a sentence if there is something to say. */
+/** `task` may resolve to a warning for the user. */
 function enqueue(chat: string, name: string, make: () => Promise<string | undefined>): void {
   change(chat, ({ preparing }) => ({ preparing: preparing + 1 }));
   queue = queue.then(async () => {
@@ -53,7 +53,7 @@ export function useChosen(chat: string, isReply: boolean) {
   const storage = useFileStorage();
   const outbox = useLive((state) => state.outbox);
   const work = useSyncExternalStore(subscribe, () => works.get(chat) ?? IDLE);
-  // Those of an unsent answer are back here when it is taken back to be edited.
+  // Files in the outbox are hidden, and reappear if their reply is canceled for editing.
   const written = outbox.flatMap(({ files = [] }) => files.map(({ id }) => id));
   const at = (...stages: string[]) =>
     [...kept.places]
@@ -80,7 +80,7 @@ export function useChosen(chat: string, isReply: boolean) {
           await kept.add(chat, draft, isReply ? "chosen" : "aside");
         });
     },
-    /** Whether one more fits; if not, that is said. */
+    /** Returns whether another file fits, and warns if not. */
     makeRoom(): boolean {
       say(...(room > 0 ? [] : [TOO_MANY]));
       return room > 0;
@@ -94,7 +94,7 @@ export function useChosen(chat: string, isReply: boolean) {
     },
     setAside: () => kept.move(ids(forAnswer), "aside"),
     takeUp: () => kept.move(ids(aside), "chosen"),
-    /** What the answer that is sent now says of them. */
+    /** Returns the attachment metadata for the outgoing reply. */
     take() {
       say();
       return forAnswer.map(announce);

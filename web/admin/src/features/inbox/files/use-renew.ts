@@ -1,4 +1,4 @@
-/** The address of a file runs out after an hour or two. Reading its message again brings a new one. */
+/** File URLs expire after an hour or two. Refetching the message returns a new URL. */
 import type { ChatFile } from "../../../api/types.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { toast, toastError } from "../../../ui/toast.tsx";
@@ -10,7 +10,7 @@ export interface Stored {
   at: string;
 }
 
-/** Gives the file as it is now. Rejects without a connection. */
+/** Returns the file with a fresh URL. Rejects when offline. */
 export type Renew = () => Promise<ChatFile | undefined>;
 
 export function useRenew(stored: Stored | undefined, id: string): Renew {
@@ -24,7 +24,7 @@ export function useRenew(stored: Stored | undefined, id: string): Renew {
   };
 }
 
-/** From a new address always: one that has run out would put an error in the panel's place. */
+/** Always refreshes the URL first, since an expired one would navigate to an error page. */
 export async function save(renew: Renew): Promise<void> {
   try {
     const address = (await renew())?.url;

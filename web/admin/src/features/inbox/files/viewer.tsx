@@ -1,4 +1,4 @@
-/** A photo over the panel, and the way to the chat's other photos. */
+/** Lightbox for browsing a chat's photos. */
 
 import { Dialog } from "@base-ui/react/dialog";
 import { type KeyboardEvent, useEffect, useRef } from "react";
@@ -32,7 +32,7 @@ export default function Viewer({ chat, id, open }: Props) {
   const isAdmin = useMe().role === "admin";
   const isOffline = useIsOffline();
   const popup = useRef<HTMLDivElement>(null);
-  // Somebody else has removed it.
+  // Close if someone else removed the photo.
   useEffect(() => {
     if (index < 0) open({});
   }, [index, open]);

@@ -1,4 +1,4 @@
-/** Plays a voice message. Its length comes with it: a browser's own recording does not know it. */
+/** Plays a voice message. The duration is passed in because browser recordings don't include it. */
 import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } from "react";
 import { minutes } from "../../../../../files/record.js";
 import { Button } from "../../../ui/button.tsx";
@@ -9,7 +9,7 @@ import styles from "./voice.module.css";
 interface Props {
   address: string | undefined;
   durationMs: number | undefined;
-  /** For one that is on the server. */
+  /** Set only for uploaded files. */
   renew?: Renew | undefined;
 }
 
@@ -18,10 +18,10 @@ const TROUBLES = {
   network: "Couldn't load this voice message. Check your connection and try again.",
 };
 
-/** By itself Chromium moves a hundredth of the length. */
+/** Chromium's default step is 1% of the duration. */
 const SKIPS: Partial<Record<string, number>> = { ArrowLeft: -2, ArrowDown: -2, ArrowRight: 2, ArrowUp: 2 };
 
-/** One speaks at a time. */
+/** Only one voice message plays at a time. */
 let speaking: HTMLAudioElement | undefined;
 
 export function Voice({ address, durationMs = 0, renew }: Props) {
@@ -83,7 +83,7 @@ export function Voice({ address, durationMs = 0, renew }: Props) {
   );
 }
 
-/** Nothing is fetched before the first press, and a new address does not break into what is playing. */
+/** Loads audio on first play. A URL change doesn't interrupt playback. */
 function usePlayer(address: string | undefined, renew: Renew | undefined) {
   const [audio] = useState(() => new Audio());
   const [isPlaying, setPlaying] = useState(false);
@@ -95,7 +95,7 @@ function usePlayer(address: string | undefined, renew: Renew | undefined) {
     if (from) audio.currentTime = at;
     if (speaking !== audio) speaking?.pause();
     speaking = audio;
-    // Why it fails is told by `error`.
+    // The `error` event reports the cause.
     audio.play().catch(() => setPlaying(!audio.paused && !audio.error));
   };
   const mend = async () => {

@@ -1,4 +1,4 @@
-/** What is said of photos, PDFs and voice messages. */
+/** Strings for attachments. */
 import type { ChatFile, Message } from "../../../api/types.ts";
 import { locale } from "../../../ui/locale.ts";
 import { FILE_NOUNS } from "../words.ts";
@@ -8,7 +8,7 @@ export const NO_PLACE = "File storage isn't set up. Contact your server administ
 const NOT_A_FILE = "This file type isn't supported. Choose a photo or PDF.";
 const HEIC = "This photo's format (HEIC) isn't supported. Send a screenshot of it instead.";
 
-/** Why the browser does not take a file. */
+/** Client-side validation errors. */
 export const REFUSALS = {
   not_a_file: NOT_A_FILE,
   too_large: "This file is over 25 MB. Choose a smaller one.",
@@ -26,7 +26,6 @@ const FAILURES: Readonly<Record<string, string>> = {
   file_not_found: "This upload is no longer valid. Remove the file and send it again.",
 };
 
-/** Why the server has not taken a file. */
 export const failureOf = (code = "") => FAILURES[code] ?? "The server rejected the file.";
 
 /** "Photo", "PDF", "Voice message". */

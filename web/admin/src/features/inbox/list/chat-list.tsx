@@ -1,4 +1,4 @@
-/** The chats of a view. Only what is on the screen is drawn; pages are read as their end comes near. */
+/** Virtualized chat list with infinite scrolling. */
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { lazy, useEffect, useRef } from "react";
@@ -130,7 +130,7 @@ function NoChats() {
   );
 }
 
-/** What is said when there is no chat to show. */
+/** Loading, error, and empty states. */
 function Instead({ inbox }: { inbox: Inbox }) {
   if (inbox.conversations.length > 0) return null;
   if (inbox.state === "loading")

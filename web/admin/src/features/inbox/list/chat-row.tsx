@@ -1,4 +1,4 @@
-/** A chat in the list: who, since when they wait, what was said last, who has it. */
+/** A chat list row: customer, wait time, last message, and assignee. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { memo } from "react";

@@ -1,4 +1,4 @@
-/** The lists behind the view that the address names. */
+/** Loads the chat lists for the view selected in the URL. */
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { useSearch } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../../../api/types.ts";
@@ -19,9 +19,9 @@ export interface Inbox {
   view: View;
   q: string;
   parts: readonly Part[];
-  /** All that is shown, in order. */
+  /** All displayed chats, in order. */
   conversations: readonly Conversation[];
-  /** How many customers wait for an answer, where all of them are shown. */
+  /** Number of customers waiting for a reply. Set only in the unfiltered view. */
   waiting: number | undefined;
   state: "loading" | "failed" | "ready";
   error: Error | null;
@@ -39,7 +39,7 @@ export function useInbox(): Inbox {
   const { data: counts } = useQuery(countsQuery);
   const isDesk = !q && (view === "all" || view === "mine");
   const offered = useOffered(isDesk || (!q && view === "nobodys"));
-  // Whoever is answered between two answers of the server stands in both for a moment.
+  // Deduplicate: a chat that gets a reply between two fetches briefly appears in both lists.
   const seen = new Set(offered.map(({ id }) => id));
   const read = sections.map((section, index): Part => {
     const list = lists[index];
@@ -61,7 +61,7 @@ export function useInbox(): Inbox {
     hasMore: false,
     loadMore: () => {},
   });
-  // Where there are offers, the first list is that of the emergencies.
+  // In views with offers, the first list contains the urgent chats.
   const parts = useFollowUpsAmong([offers(true), ...read.toSpliced(1, 0, offers(false))], isDesk);
   const shown = lists.slice(0, sections.length);
   const loading = shown.some((list) => list.isPending);
@@ -77,14 +77,14 @@ export function useInbox(): Inbox {
   };
 }
 
-/** What is offered to oneself stands above its like, also under "Mine", though it is nobody's yet. */
+/** Chats offered to the current user. They lead their section and appear under "Mine" while still unassigned. */
 function useOffered(isWanted: boolean): Conversation[] {
   const me = useMe();
   const waiting = flat(useInfiniteQuery(waitingQuery).data);
   return waiting.filter(({ offer }) => isWanted && offer?.to.id === me.id);
 }
 
-/** What is due stands above the answered chats, the rest below. A customer who waits is never put off. */
+/** Puts due reminders above answered chats and later ones below. Waiting customers are never moved down. */
 function useFollowUpsAmong(parts: readonly Part[], isWanted: boolean): readonly Part[] {
   const { data = [] } = useQuery(followUpsQuery);
   const dueCount = useNow((now) => data.filter(({ due_at }) => Date.parse(due_at) <= now).length);

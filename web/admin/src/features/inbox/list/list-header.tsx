@@ -1,4 +1,4 @@
-/** What stands above the chats: the search, and which of them are shown. */
+/** Search, filters, and view tabs above the chat list. */
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { openGoTo } from "../../../app/go-to/go-to.tsx";

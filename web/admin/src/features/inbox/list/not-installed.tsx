@@ -1,4 +1,4 @@
-/** Until the chat is on a website there will be no chats. */
+/** Empty state shown until the widget is installed on a website. */
 import { CopyBox } from "../../../ui/copy.tsx";
 import { Empty } from "../../../ui/empty.tsx";
 import { SnippetIsLocal } from "../../website/local-only.tsx";

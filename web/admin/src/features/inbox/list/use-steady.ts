@@ -1,9 +1,9 @@
 import { type RefObject, useEffect, useRef, useState } from "react";
 
-/** A mouse that rests on the list must not keep an emergency out of it. */
+/** Unfreeze after this long, so an idle mouse can't hide a new urgent chat. */
 const AIMING_MS = 1_000;
 
-/** Keeps the lines in their places while a mouse moves over them, so that a click hits the chat that it was aimed at. */
+/** Freezes row order while the mouse moves over the list, so clicks land on the intended chat. */
 export function useSteady<Line extends { key: string }>(
   list: RefObject<HTMLElement | null>,
   lines: readonly Line[],

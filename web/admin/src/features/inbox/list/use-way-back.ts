@@ -3,7 +3,7 @@ import { isFocusLost } from "../focus.ts";
 
 export const rowOf = (id: string) => `chat-${id}`;
 
-/** Whoever comes back from a chat stands on its row again. `reveal` draws the row and says whether there is one. */
+/** Returns focus to a chat's row on leaving it. `reveal` scrolls to the row and returns whether it exists. */
 export function useWayBack(
   list: RefObject<HTMLElement | null>,
   openId: string | null,
@@ -15,7 +15,7 @@ export function useWayBack(
     wanted.current = openId === null && isFocusLost() ? last.current : null;
     last.current = openId;
   }, [openId]);
-  // The row may be drawn a moment later than the list.
+  // The row may render after the list does.
   useEffect(() => {
     if (wanted.current === null) return;
     const row = document.getElementById(rowOf(wanted.current));

@@ -1,8 +1,8 @@
-/** Days to choose from. They begin at midnight on this device, whose clock the log's times follow too. */
+/** Date filters for the delivery log. Days use the device's time zone, like the log's timestamps. */
 import { locale } from "../../../ui/locale.ts";
 import { day } from "../../../ui/when.ts";
 
-/** `from` and `until`: in days from today. */
+/** `from` and `until` are day offsets from today. */
 export const SPANS: Record<string, { label: string; from: number; until?: number }> = {
   today: { label: "Today", from: 0 },
   yesterday: { label: "Yesterday", from: -1, until: 0 },
@@ -35,7 +35,7 @@ export function instantsOf(days: string | undefined, now: number): { from?: stri
   return { from: midnight(today, from), ...(until !== undefined && { until: midnight(today, until) }) };
 }
 
-/** "2026-11-23", as a field for dates has it. */
+/** For example, "2026-11-23". */
 export function dateOf(now: number): string {
   return new Date(now - new Date(now).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }

@@ -1,4 +1,4 @@
-/** All that is known of one alert, text or mail: where it went, exactly when, and each request to the provider. */
+/** Full details of a delivery: recipient, timestamps, and each provider request. */
 import { exactly } from "../../../ui/when.ts";
 import { useWritten } from "../number.ts";
 import type { Attempt, Delivery } from "../types.ts";
@@ -8,7 +8,7 @@ import { addressee, counted, stepTitle } from "../words.ts";
 import styles from "./details.module.css";
 import { resent } from "./when.ts";
 
-/** How a request to the provider ended, as long as the provider itself has said nothing of the text. */
+/** Shown until the provider reports a status of its own. */
 const ATTEMPT_WORDS: Record<NonNullable<Attempt["outcome"]>, string> = {
   accepted: "accepted",
   not_sent: "couldn't connect to the provider",

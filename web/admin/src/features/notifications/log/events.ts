@@ -1,4 +1,4 @@
-/** The alerts, texts, calls and mails of one event together, and what came of them in a few words. */
+/** Groups deliveries by event and summarizes each event's outcome. */
 import { KINDS } from "../kinds.ts";
 import type { Delivery, Step } from "../types.ts";
 import { goesOutAt } from "../waiting.ts";
@@ -8,7 +8,7 @@ import { took, when } from "./when.ts";
 
 export type LogEvent = readonly [Delivery, ...Delivery[]];
 
-/** In the order in which each first appears. */
+/** Preserves the order of first appearance. */
 export function eventsOf(deliveries: readonly Delivery[]): LogEvent[] {
   const events = new Map<string, LogEvent>();
   for (const one of deliveries) {
@@ -18,7 +18,7 @@ export function eventsOf(deliveries: readonly Delivery[]): LogEvent[] {
   return [...events.values()];
 }
 
-/** Nobody needed the text, or the company wants none. */
+/** The delivery was unnecessary or turned off in settings. */
 const NOT_WANTED: readonly Delivery["reason"][] = [
   "answered",
   "away",
@@ -43,17 +43,17 @@ const isSamePerson = (one: Delivery, other: Delivery) => one.recipient?.id === o
 
 const goesOut = ({ step }: Delivery) => !["failed", "unknown", "not_sent"].includes(step);
 
-/** An alert that no device has shown has told nobody, nor has a call without the key. */
+/** A push notification counts only once displayed, and a call only once confirmed by keypress. */
 const tells = (one: Delivery) => (isPush(one) || isCall(one) ? one.step === "delivered" : goesOut(one));
 
-/** Where an alert did not arrive, the person's text says how it ended. */
+/** Ignores an undelivered push notification if the recipient also has a text or email. */
 function decisive(event: LogEvent): Delivery[] {
   const hasOtherWay = ({ recipient }: Delivery) =>
     event.some((one) => !isPush(one) && !isCall(one) && one.recipient?.id === recipient?.id);
   return event.filter((one) => !isPush(one) || tells(one) || !hasOtherWay(one));
 }
 
-/** A number that takes no texts would mark every event: it counts only where nobody else was told. */
+/** Unsent deliveries count only if no one was notified. Otherwise one bad number would flag every event. */
 export function missedOf(event: LogEvent): Delivery[] {
   const isAnybodyTold = event.some(tells);
   return decisive(event).filter((one) => {
@@ -63,7 +63,7 @@ export function missedOf(event: LogEvent): Delivery[] {
   });
 }
 
-/** Without a chat, the kind stands in the customer's place. */
+/** The customer's name, or the notification kind if there's no chat. */
 export function titleOf(event: LogEvent): string {
   return customerOf(event) ?? KINDS[event[0].kind].title;
 }
@@ -73,7 +73,7 @@ function customerOf(event: LogEvent): string | undefined {
   return customer === "" ? "Customer" : customer;
 }
 
-/** "Urgent chat · delivered to Lena in 3 s", "New chat · didn't reach Ben · sent to Lena". */
+/** "Urgent chat · delivered to Lena in 3 sec", "New chat · didn't reach Ben · sent to Lena". */
 export function outcomeOf(event: LogEvent, now: number): string {
   const [missed, ...more] = missedOf(event);
   const words = missed ? missedWords([missed, ...more], event) : toldWords(event, now);
@@ -105,7 +105,7 @@ function namesOf([first, ...more]: LogEvent): string {
   return `${nameOf(first)} and ${more.length > 1 ? `${more.length} more` : nameOf(second)}`;
 }
 
-/** For each person what got furthest, the furthest first. */
+/** Each recipient's most successful delivery, best first. */
 function furthestOf(event: LogEvent): Delivery[] {
   const rank = (one: Delivery) => (goesOut(one) ? 0 : STEPS.length) + STEPS.indexOf(one.step);
   return decisive(event)
@@ -149,7 +149,7 @@ function furthestWords(event: LogEvent, now: number): string {
   ].join(" · ");
 }
 
-/** With the time until the first person was told. A text that waited behind an alert has taken that time too. */
+/** Includes the time to first delivery, counting any time a text waited on a push notification. */
 function deliveredWords(some: LogEvent, event: LogEvent): string {
   const [first] = some;
   const { due_at } = event.find((one) => isPush(one) && isSamePerson(one, first)) ?? first;

@@ -1,4 +1,4 @@
-/** Which part of the log: by days, by words, by outcome, kind and person. */
+/** Delivery log filters: date, search text, status, type, and recipient. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
 import { buttonClass } from "../../../ui/button.tsx";
@@ -14,7 +14,7 @@ import { STEP_WORDS, STEPS } from "../words.ts";
 import { dateOf, daysLabel, isOneDay, SPANS } from "./days.ts";
 import styles from "./log.module.css";
 
-/** An empty value takes that filter away. */
+/** An empty value clears that filter. */
 export type Narrow = (change: { [Key in keyof NotificationsSearch]?: string | boolean }) => void;
 
 interface Props {
@@ -57,7 +57,7 @@ export function DaysMenu({ search: { days, missed }, narrow }: Props) {
 }
 
 export function DayField({ search: { days }, narrow }: Props) {
-  // A date that is being typed is no day yet.
+  // A partly typed date isn't a valid filter yet.
   const [unfinished, setUnfinished] = useState<string | null>(null);
   if (!isOneDay(days)) return null;
   return (

@@ -1,4 +1,4 @@
-/** What was sent: one row for each event. */
+/** The delivery log, with one row per event. */
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -14,7 +14,7 @@ import { useRows } from "./rows.ts";
 const route = getRouteApi("/shell/notifications/log");
 
 export function Log() {
-  // The router hands it on unchecked.
+  // The router passes search parameters through unvalidated.
   const search = notificationsSearch({ ...route.useSearch() });
   const navigate = route.useNavigate();
   const narrow: Narrow = (change) =>
@@ -55,7 +55,7 @@ export function Log() {
           }}
         />
       )}
-      {/* Another filter is another list: it begins with a few rows. */}
+      {/* The key resets pagination when the filters change. */}
       <Rows
         key={JSON.stringify(search)}
         search={search}

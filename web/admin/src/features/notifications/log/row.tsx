@@ -1,4 +1,4 @@
-/** One event of the log. It unfolds to each person who was told, or was not. */
+/** A delivery log event that expands to show each recipient's status. */
 import { Link } from "@tanstack/react-router";
 import { Fragment, useState } from "react";
 import { Fold } from "../../../ui/fold.tsx";

@@ -1,4 +1,4 @@
-/** Reads as many pages of the log as the rows on the screen need. */
+/** Fetches enough log pages to fill the visible rows. */
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useNow } from "../../../ui/time.tsx";
@@ -9,9 +9,9 @@ import { eventsOf, missedOf } from "./events.ts";
 
 const ROWS_AT_FIRST = 6;
 const ROWS_MORE = 20;
-/** What did not arrive is picked out here, from the largest pages that there are. */
+/** The undelivered filter runs on the client, so it requests the largest page size. */
 const PAGE_MAX = 200;
-/** A log without failures is not read to its end unasked. */
+/** Avoids fetching the entire log when nothing matches. */
 const PAGES_AT_A_TIME = 5;
 
 export function useRows({ days, missed, ...filter }: NotificationsSearch) {
@@ -23,7 +23,7 @@ export function useRows({ days, missed, ...filter }: NotificationsSearch) {
   const { data, error, hasNextPage, isFetching, fetchNextPage } = log;
   const pages = data?.pages ?? [];
   const read = eventsOf(pages.flatMap((page) => page.deliveries));
-  // The last one may go on on the next page.
+  // The last event may continue on the next page.
   const whole = hasNextPage ? read.slice(0, -1) : read;
   const events = missed ? whole.filter((event) => missedOf(event).length > 0) : whole;
   const lacksRows = hasNextPage && events.length < wanted.rows && pages.length < wanted.pages && !error;

@@ -1,4 +1,4 @@
-/** Ends the warning about a text of which nobody knows whether it arrived. */
+/** Dismisses the warning for a text whose delivery status is unknown. */
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../../api/client.ts";
 import { queries } from "../../../app/queries.ts";
@@ -9,7 +9,7 @@ import { healthQuery } from "../../health/queries.ts";
 import type { Delivery } from "../types.ts";
 import { isCall, isForCustomer } from "../way.ts";
 
-/** With any other reason nobody needs the text any more. */
+/** Any other reason means the text is no longer needed. */
 const TO_SEE_TO = ["never_found", "provider_silent"];
 
 export function Settle({ delivery }: { delivery: Delivery }) {

@@ -1,4 +1,4 @@
-/** Times and reasons as the log says them. */
+/** Formats times and reasons for the delivery log. */
 import { locale } from "../../../ui/locale.ts";
 import type { Delivery } from "../types.ts";
 import { arrivedAt } from "../way.ts";
@@ -6,7 +6,7 @@ import { counted } from "../words.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
-/** "14:02" today, "Mon 14:02" within a week, "3 Nov 14:02" before. */
+/** "2:02 PM" today, "Mon 2:02 PM" within a week, otherwise "Nov 3 2:02 PM". */
 export function when(at: string, now: number): string {
   const then = new Date(at);
   const today = new Date(now);
@@ -18,14 +18,14 @@ export function when(at: string, now: number): string {
   return `${then.toLocaleDateString(locale(), { day: "numeric", month: "short", ...year })} ${time}`;
 }
 
-/** What quiet hours held back was under way only afterwards. */
+/** Excludes time spent waiting for quiet hours to end. */
 export function secondsTaken(delivery: Delivery): number {
   const { created_at, due_at } = delivery;
   const begun = Math.max(Date.parse(created_at), Date.parse(due_at));
   return Math.max(1, Math.round((Date.parse(arrivedAt(delivery)) - begun) / 1_000));
 }
 
-/** "3 s" or "3 seconds". */
+/** "3 sec" or "3 seconds". */
 export function took(delivery: Delivery, length: "short" | "long"): string {
   const seconds = secondsTaken(delivery);
   if (seconds < 120) return length === "short" ? `${seconds} sec` : counted(seconds, "second");
@@ -33,7 +33,6 @@ export function took(delivery: Delivery, length: "short" | "long"): string {
   return length === "short" ? `${minutes} min` : counted(minutes, "minute");
 }
 
-/** Why a text was sent once more. */
 export function resent(reason: string): string {
   if (reason === "possible_duplicate") return "The first attempt wasn't confirmed, so it may arrive twice";
   if (reason === "after_carrier_failure") return "The carrier couldn't deliver the first attempt";

@@ -1,4 +1,4 @@
-/** Changing who is texted. Lists change at once and back again if the server does not agree. */
+/** Recipient mutations. Reordering is optimistic and reverts if the request fails. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";

@@ -1,4 +1,4 @@
-/** Somebody more to text, or a change to somebody. */
+/** Dialog for adding or editing a recipient. */
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
@@ -22,14 +22,14 @@ import { OwnHoursField, useOwnHours } from "./own-hours.tsx";
 import { PhoneField } from "./phone-field.tsx";
 
 interface FormProps {
-  /** Null: somebody new. */
+  /** Null when adding a recipient. */
   recipient: Recipient | null;
   suggestOwner: boolean;
   onAdded: (id: string) => void;
   onClose: () => void;
 }
 
-/** What was typed is gone with it when it closes. */
+/** Closing the dialog discards its input. */
 export function RecipientDialog({ open, ...rest }: FormProps & { open: boolean }) {
   return (
     <Dialog
@@ -56,7 +56,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
   const [chosenUser, setUserId] = useState(recipient?.user_id);
   const team = useQuery(teamQuery).data?.users ?? [];
   const others = useQuery(recipientsQuery).data ?? [];
-  // Otherwise one person would stand twice wherever a chat is given to somebody.
+  // Default to the account with the same name, so the person isn't listed twice when assigning chats.
   const namesake = team.find(
     (user) =>
       !recipient &&

@@ -1,4 +1,4 @@
-/** Everybody who may be texted, in their order. */
+/** Sortable list of recipients. */
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";
@@ -35,7 +35,7 @@ interface Asked {
 export function Recipients({ settings, recipients, readOnly, onTest, onCall }: Props) {
   const queries = useQueryClient();
   const order = useOrder();
-  // A dialog that closes still shows what it was about.
+  // Separate from `open` so the dialog keeps its content while closing.
   const [asked, setAsked] = useState<Asked>({ what: "edit", recipient: null });
   const [open, setOpen] = useState(false);
   const [addedId, setAddedId] = useState<string>();

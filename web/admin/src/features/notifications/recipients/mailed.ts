@@ -1,7 +1,7 @@
-/** Who gets mails. */
+/** Whether and when a recipient gets email. */
 import type { Recipient, Senders } from "../types.ts";
 
-/** STOP and a bad number end texts only. Whether they are confirmed is not asked here. */
+/** Opt-outs and bad numbers only stop texts. Doesn't check that the recipient is confirmed. */
 export function takesMail({ email_when }: Recipient, senders: Senders | undefined): boolean {
   return senders?.can_mail === true && email_when !== "never";
 }

@@ -1,4 +1,4 @@
-/** Why somebody gets no texts, and what changes that. */
+/** Explains why a recipient isn't getting texts and how to fix it. */
 import { Link } from "@tanstack/react-router";
 import type { Tone } from "../../../ui/badge.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -7,7 +7,6 @@ import type { DisabledReason, Recipient } from "../types.ts";
 import { useEdit } from "./changes.ts";
 import styles from "./row.module.css";
 
-/** Why somebody is not texted any more, and what would change that. */
 const DISABLED_WORDS: Record<DisabledReason, { title: string; remedy: string; done: string }> = {
   opted_out: {
     title: "Opted out",

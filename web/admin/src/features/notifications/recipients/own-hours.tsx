@@ -1,4 +1,4 @@
-/** When somebody is left alone: whenever the company is, or at hours of their own. */
+/** A recipient's quiet hours: the business default or a custom schedule. */
 import { useState } from "react";
 import { Choice } from "../../../ui/choice.tsx";
 import { ownTimeZone } from "../../business/time-zones.ts";
@@ -8,7 +8,7 @@ import type { QuietHours } from "../types.ts";
 
 export interface OwnHours {
   value: QuietHours | null;
-  /** What stands in the form; null where the hours differ from day to day, which is not for this form. */
+  /** The form values. Null if the hours vary by day, which this form can't edit. */
   nights: Nights | null;
   faults: ReturnType<typeof wrong>;
   set: (value: QuietHours | null, nights: Nights | null) => void;

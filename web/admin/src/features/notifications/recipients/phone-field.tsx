@@ -1,4 +1,4 @@
-/** A number, looked at by the server while it is typed. */
+/** Phone number input, validated by the server as the user types. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Problem } from "../../../api/problem.ts";
@@ -10,9 +10,9 @@ import { parsePhone } from "./changes.ts";
 interface Props {
   value: string;
   onChange: (value: string) => void;
-  /** What the server said when it was to be stored. */
+  /** Error from the last save attempt. */
   error?: string | undefined;
-  /** Whether a number that is not finished may be complained about. */
+  /** After submit, incomplete numbers show an error too. */
   pressed: boolean;
   label?: string;
   autoFocus?: boolean;
@@ -32,7 +32,7 @@ export function PhoneField({ value, onChange, error, pressed, label = "Mobile nu
     retry: false,
   });
   const isCurrent = looked === value.trim();
-  // Nobody wants to hear after three digits that three digits are no number.
+  // Don't show an error while the user is typing the first few digits.
   const mayComplain = pressed || left || value.replace(/\D/g, "").length > FEW_DIGITS;
   const wrong =
     isCurrent && mayComplain && Problem.is(refusal) && refusal.status === 422 ? wordsOf(refusal) : undefined;

@@ -1,4 +1,4 @@
-/** One person: who, which number, and what is not as usual. */
+/** A recipient's name, number, warnings, and custom preferences. */
 import { useQuery } from "@tanstack/react-query";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Away } from "../../../ui/away.tsx";

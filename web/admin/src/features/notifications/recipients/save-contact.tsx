@@ -1,4 +1,4 @@
-/** The numbers that text and call as one contact, and how it gets through to a silenced phone. */
+/** Offers Deskbell's numbers as a contact card, with steps for bypassing silent mode. */
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../../ui/button.tsx";
 import { routingQuery } from "../../duty/data.ts";

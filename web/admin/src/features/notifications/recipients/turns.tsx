@@ -1,4 +1,4 @@
-/** What turns and groups mean for the list of people. */
+/** Notes on how rotations and groups affect recipients. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useNow } from "../../../ui/time.tsx";
@@ -22,7 +22,7 @@ export function ToldFirst({ groups }: { groups: readonly Group[] }) {
   );
 }
 
-/** What somebody leaves behind who is removed. */
+/** Describes the on-call coverage affected by removing a recipient. */
 export function TurnsLeft({ recipient: { id, name } }: { recipient: Recipient }) {
   const groups = useQuery(routingQuery).data?.routing.groups ?? [];
   const { data, dataUpdatedAt } = useQuery({ ...dutyQuery, staleTime: 0 });

@@ -1,8 +1,8 @@
-/** Which kinds of text somebody wants. */
+/** Summarizes the notification types a recipient gets. */
 import { KINDS, TYPES } from "../kinds.ts";
 import type { NoticeType } from "../types.ts";
 
-/** `null` stands for every type. */
+/** `null` means all types. */
 export function wishes(types: readonly NoticeType[] | null | undefined): string {
   if (!types || types.length === TYPES.length) return "All types";
   if (types.length === 0) return "Tests only";

@@ -1,4 +1,4 @@
-/** Two people have changed the same thing: who of them is right is a person's decision. */
+/** Asks which version to keep when two people edit the same setting. */
 import { Button } from "../../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
 import styles from "./clash-dialog.module.css";

@@ -1,4 +1,4 @@
-/** Whether answers are texted or mailed to customers who have not read them, and to which countries. */
+/** Settings for texting or emailing unread replies to customers, including allowed countries. */
 import { useQuery } from "@tanstack/react-query";
 import { TextField } from "../../../ui/field.tsx";
 import { Fold, ForTheServer } from "../../../ui/fold.tsx";

@@ -1,18 +1,18 @@
-/** Settings that are being edited: they follow what is stored until they are touched. */
+/** Unsaved settings edits. Untouched fields track the stored values. */
 import { useState } from "react";
 import type { Settings } from "../types.ts";
 import { type Change, differences, isEmpty, without } from "./merge.ts";
 
 export interface Draft {
-  /** The settings as they would be. */
+  /** The stored settings with edits applied. */
   value: Settings;
-  /** What was stored when the first change was made. */
+  /** The stored settings at the time of the first edit. */
   base: Settings;
   change: Change;
   dirty: boolean;
   set: (change: Change) => void;
   discard: () => void;
-  /** What was written is no change any more; what was edited since is one to what is stored now. */
+  /** Drops the saved changes and rebases any later edits onto the latest settings. */
   saved: (written: Change, now: Settings) => void;
 }
 

@@ -1,4 +1,4 @@
-/** What is wrong with settings before the server is asked, by the names that it gives the fields. */
+/** Client-side settings validation. Errors are keyed by the API's field names. */
 import { locale } from "../../../ui/locale.ts";
 import type { Settings } from "../types.ts";
 import { WORDS_MAX } from "./languages.ts";
@@ -37,7 +37,7 @@ export function faultsOf(settings: Settings): Faults {
   };
 }
 
-/** What is wrong with a field, or with a part of it. */
+/** Returns the error for a field or any of its subfields. */
 export function faultIn(faults: Faults, field: string): string | undefined {
   return Object.entries(faults).find(([name]) => name === field || name.startsWith(`${field}/`))?.[1];
 }

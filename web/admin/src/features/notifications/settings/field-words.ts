@@ -1,4 +1,4 @@
-/** A setting in words, for whoever has to choose between two. */
+/** Setting names and formatted values for the conflict dialog. */
 
 import { KINDS } from "../kinds.ts";
 import type { CustomerTexts } from "../types.ts";

@@ -1,4 +1,4 @@
-/** All settings of the page as one draft, with one bar that saves it. */
+/** Holds a page's settings in one draft with one save bar. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useMe } from "../../../app/session.ts";
@@ -17,20 +17,19 @@ import { type Nights, wrong } from "./nights.ts";
 import { useSave } from "./save.ts";
 import { useSaving } from "./saving.tsx";
 
-/** What each section of the form gets. */
 export interface Part {
   stored: Settings;
-  /** The settings as they would be. */
+  /** The stored settings with edits applied. */
   value: Settings;
   set: (change: Change) => void;
   faults: Faults;
   readOnly: boolean;
-  /** Quiet hours while they are no week: a day or a time is still missing. */
+  /** Quiet hours input that isn't valid yet, such as with a missing day or time. */
   unfinished: Nights | null;
   setUnfinished: (nights: Nights | null) => void;
 }
 
-/** Where the page calls a setting otherwise than a list of changes does. */
+/** Fields whose label on the page differs from `fieldLabel`. */
 const LABELS: Record<string, string> = {
   customer_reply_after_s: "Customer reply",
   unassigned_after_s: "Unanswered chat",
@@ -47,7 +46,7 @@ export function SettingsForm({ children }: { children: (part: Part) => ReactNode
   const readOnly = useMe().role !== "admin";
   const draft = useDraft(stored);
   const [unfinished, setUnfinished] = useState<Nights | null>(null);
-  // What the server said is about the form as it was sent.
+  // Server errors apply only until the form is edited again.
   const [isAsSent, setAsSent] = useState(false);
   const saving = useSavingWithUndo(draft.saved);
   const [nightsFault] = Object.values(unfinished ? wrong(unfinished) : {});
@@ -61,7 +60,7 @@ export function SettingsForm({ children }: { children: (part: Part) => ReactNode
   }, [isRefused]);
 
   const submit = (event: FormEvent<HTMLElement>) => {
-    // React hands on what the forms of dialogs submit.
+    // React bubbles submit events from forms inside dialogs.
     if (event.target !== event.currentTarget) return;
     event.preventDefault();
     form.current = event.currentTarget;

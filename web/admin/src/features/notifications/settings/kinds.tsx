@@ -1,4 +1,4 @@
-/** The kinds of text, each with what it means. */
+/** A switch and description for each notification type. */
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
 import { KINDS, TYPES } from "../kinds.ts";

@@ -1,9 +1,9 @@
-/** Languages by their tags. */
+/** Languages and limits for urgent keywords. */
 
 export const WORDS_MAX = 1_000;
 export const WORD_CHARS_MAX = 60;
 
-/** Offered to be added; others that are stored are shown all the same. */
+/** Offered in the picker. Other saved languages are still shown. */
 export const MORE_LANGUAGES = [
   "en",
   "es",

@@ -1,4 +1,4 @@
-/** How much may be spent, what was, and what a text costs. */
+/** Daily text limits, usage, and price per text. */
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { Fold } from "../../../ui/fold.tsx";
 import { Section } from "../../../ui/section.tsx";
@@ -8,7 +8,6 @@ import styles from "./form.module.css";
 import type { Part } from "./form.tsx";
 import { WholeField } from "./whole-field.tsx";
 
-/** What a price without a currency means. */
 const USD = "USD";
 const CURRENCIES = ["USD", "EUR", "GBP", "CAD", "AUD", "NZD", "CHF", "MXN", "BRL", "INR", "JPY"];
 

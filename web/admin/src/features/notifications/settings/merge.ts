@@ -1,28 +1,27 @@
-/** Two people change the settings at once: what goes together is put together, and only the rest is asked about. */
+/** Three-way merge for concurrent settings edits. */
 import type { Settings } from "../types.ts";
 
-/** The local time zone and the need for terms follow from others. */
+/** Excludes the version and derived fields. */
 export type Change = Partial<Omit<Settings, "version" | "local_time_zone" | "needs_text_terms">>;
 export type Field = keyof Change;
 
-/** What somebody else has changed since `base` was read, and we want otherwise. */
+/** Fields that someone else changed since `base` to a value different from ours. */
 export function clashes(base: Settings, theirs: Settings, change: Change): Field[] {
   return fieldsOf(change).filter(
     (field) => !same(theirs[field], base[field]) && !same(theirs[field], change[field]),
   );
 }
 
-/** Their settings with our change. */
 export function merged(theirs: Settings, change: Change): Settings {
   return { ...theirs, ...change };
 }
 
-/** What takes a change back. What was not there is named, so that it is taken away. */
+/** Returns the patch that undoes `change`. Previously absent fields become null so they're cleared. */
 export function reverse(before: Settings, change: Change): Change {
   return Object.fromEntries(fieldsOf(change).map((field) => [field, before[field] ?? null]));
 }
 
-/** What differs, so that only it is written. */
+/** Keeps only the fields that differ from `base`. */
 export function differences(base: Settings, draft: Change): Change {
   return only(
     draft,
@@ -30,7 +29,7 @@ export function differences(base: Settings, draft: Change): Change {
   );
 }
 
-/** What is left of a change when a part of it is done: fields that are not in there, or have got another value since. */
+/** Keeps the fields that aren't in `done` or have changed again since. */
 export function without(change: Change, done: Change): Change {
   const fields = fieldsOf(change).filter((field) => !(field in done) || !same(done[field], change[field]));
   return only(change, fields);
@@ -48,7 +47,7 @@ function fieldsOf(change: Change): Field[] {
   return Object.keys(change) as Field[];
 }
 
-/** Absent, `undefined` and `null` all mean that there is nothing. The order of keys and of types means nothing. */
+/** Deep equality that ignores key order and treats missing, `undefined`, and `null` alike. */
 export function same(a: unknown, b: unknown): boolean {
   return JSON.stringify(canonical(a)) === JSON.stringify(canonical(b));
 }

@@ -1,4 +1,4 @@
-/** The same quiet hours in all nights, or some. */
+/** Edits quiet hours as one time range on selected days. */
 import { Checkbox, Checkboxes } from "../../../ui/checkbox.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { isOvernight, unlikelyHours } from "../../business/hours.ts";

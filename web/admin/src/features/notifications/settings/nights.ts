@@ -1,4 +1,4 @@
-/** Quiet hours as most people have them: the same hours, in all nights or some. */
+/** Simple quiet hours: one time range on selected days. */
 import { fieldClock, isAllDay, slotFromWire, slotToWire } from "../../business/hours.ts";
 import type { QuietHours, Slot, Weekly } from "../types.ts";
 
@@ -14,13 +14,13 @@ export const DAYS = [
 export type Day = (typeof DAYS)[number];
 
 export interface Nights extends Slot {
-  /** The days on which they begin. */
+  /** The days on which quiet hours start. */
   days: readonly Day[];
 }
 
 export const USUAL: Nights = { from: "22:00", to: "07:00", days: DAYS };
 
-/** Null if the days differ or are quiet from end to end: such a week is not for a simple form. */
+/** Returns null if the hours vary by day or last all day, which the form can't represent. */
 export function nightsOf(weekly: Weekly): Nights | null {
   const days = DAYS.filter((day) => slotsOf(weekly, day).length > 0);
   const first = days[0] && slotsOf(weekly, days[0])[0];
@@ -67,7 +67,6 @@ export function summary({ time_zone, weekly }: QuietHours): string {
   return `${range(nights)}, ${days}, ${zone}`;
 }
 
-/** What is wrong with the form, by field. */
 export function wrong({ from, to, days }: Nights): { time?: string; days?: string } {
   if (!from || !to) return { time: "Enter a start and end time." };
   if (from === to) return { time: "Start and end times must be different. Quiet hours can't last all day." };

@@ -1,4 +1,4 @@
-/** The countries, beside the company's own, in which customers are texted. */
+/** Additional countries where customers can be texted. */
 import { useMemo, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { SelectField } from "../../../ui/field.tsx";
@@ -18,7 +18,7 @@ interface Props {
 
 export function OtherCountries({ own, chosen, readOnly, error, onChange }: Props) {
   const offered = useMemo(countries, []).filter(({ id }) => id !== own && !chosen.includes(id));
-  // Added by a button: the arrow keys pick every country that they pass.
+  // Adding needs a button because arrow keys fire a change for every option they pass.
   const [picked, pick] = useState("");
   const add = () => {
     onChange([...chosen, picked]);

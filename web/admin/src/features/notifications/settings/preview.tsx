@@ -1,4 +1,4 @@
-/** What a text says, on a phone, with what it costs; made by the code that writes the real ones. */
+/** Previews a text and its cost, using the same server code as real texts. */
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, the } from "../../../api/client.ts";

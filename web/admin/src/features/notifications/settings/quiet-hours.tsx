@@ -1,4 +1,4 @@
-/** When only urgent texts go out. */
+/** Hours during which only urgent texts are sent. */
 import { Button } from "../../../ui/button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";

@@ -1,4 +1,4 @@
-/** Saving a part of the settings, also when somebody else saves another part at the same time. */
+/** Saves a settings patch, merging it with concurrent edits to other fields. */
 import { type QueryClient, useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";
 import { Problem } from "../../../api/problem.ts";
@@ -10,7 +10,7 @@ import { type Change, clashes, type Field, merged, reverse } from "./merge.ts";
 
 const TRIES_MAX = 4;
 
-/** Somebody else has changed the very same thing. */
+/** Thrown when someone else changed the same field. */
 export class Clash extends Error {
   constructor(
     readonly theirs: Settings,
@@ -24,13 +24,13 @@ export class Clash extends Error {
 
 interface Saved {
   settings: Settings;
-  /** Somebody else's change came in between and is kept. */
+  /** Whether someone else's concurrent change was merged in. */
   together: boolean;
-  /** The change that takes this one back. */
+  /** The patch that reverts this save. */
   earlier: Change;
 }
 
-/** Writes the change onto the settings as this window knows them; `base` is what the person saw when they made it. */
+/** Applies the change to the latest known settings. `base` is the version the user edited. */
 export async function save(base: Settings, change: Change, known = base): Promise<Saved> {
   let onto = known.version > base.version ? known : base;
   for (let tries = 1; ; tries += 1) {
@@ -61,7 +61,7 @@ export function took(queries: QueryClient, settings: Settings): void {
 export function useSave() {
   const queries = useQueryClient();
   return useMutation({
-    // One after the other: two quick switches must not take each other for somebody else.
+    // Serialized so that two quick toggles don't conflict with each other.
     scope: { id: "notification-settings" },
     mutationFn: ({ change, base }: { change: Change; base?: Settings }) => {
       const known = queries.getQueryData(settingsQuery.queryKey);

@@ -1,4 +1,4 @@
-/** Saves, says what is wrong, and asks when two people changed the same. */
+/** Saves settings, reports errors, and prompts on conflicts. */
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
@@ -9,17 +9,16 @@ import { Clash, took, useSave } from "./save.ts";
 
 export interface Saving {
   save: (change: Change, base?: Settings) => void;
-  /** What is being written. */
+  /** The patch being saved. */
   pending: Change | null;
-  /** What is wrong with which field. */
   problems: Readonly<Record<string, string>>;
-  /** What went wrong otherwise. */
+  /** An error that isn't specific to a field. */
   trouble: string | null;
-  /** To be put on the page. */
+  /** The conflict dialog, for the caller to render. */
   dialog: ReactNode;
 }
 
-/** `onSaved` gets what is settled by it, the settings as they are stored now, and what would undo it if anything was written. */
+/** `onSaved` receives the resolved changes, the latest settings, and an undo patch if anything was written. */
 export function useSaving(onSaved?: (settled: Change, now: Settings, earlier?: Change) => void): Saving {
   const queries = useQueryClient();
   const saving = useSave();
@@ -55,7 +54,7 @@ export function useSaving(onSaved?: (settled: Change, now: Settings, earlier?: C
           if (!clash) return;
           const { theirs, change, fields } = clash;
           took(queries, theirs);
-          // Nobody else has changed the rest of it.
+          // Still save the fields that don't conflict.
           const rest = without(change, only(change, fields));
           if (isEmpty(rest)) onSaved?.(change, theirs);
           else save(rest, theirs, change);

@@ -1,4 +1,4 @@
-/** The words that make a message urgent, in every language that customers write. */
+/** Edits the urgent keywords for each language. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";

@@ -1,4 +1,4 @@
-/** A field for a whole number. A browser's own would read "1.000" as 1. */
+/** Integer input. A native number input would parse "1.000" as 1. */
 import { useState } from "react";
 import { TextField } from "../../../ui/field.tsx";
 import { wholeNumber } from "./whole-number.ts";
@@ -6,7 +6,7 @@ import { wholeNumber } from "./whole-number.ts";
 interface Props {
   label: string;
   hint?: string;
-  /** `NaN` while what was typed is no whole number. */
+  /** `NaN` while the input isn't a valid integer. */
   value: number;
   error: string | undefined;
   readOnly: boolean;
@@ -15,7 +15,7 @@ interface Props {
 
 export function WholeField({ value, onChange, ...rest }: Props) {
   const [typed, setTyped] = useState("");
-  // Undo, or somebody else, may have put another number in its place.
+  // Undo or another user may have changed the value.
   const isAsTyped = Object.is(wholeNumber(typed), value);
   return (
     <TextField

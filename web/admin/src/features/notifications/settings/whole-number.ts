@@ -1,11 +1,11 @@
-/** Whole numbers as people of any country type them. */
+/** Parses integers with any locale's digit grouping. */
 
 const PLAIN = /^\d+$/;
 const THOUSANDS = /^[1-9]\d{0,2}([.,'’\s])\d{3}(\1\d{3})*$/;
-/** 1,00,000, as India writes it. */
+/** Indian grouping: 1,00,000. */
 const LAKHS = /^[1-9]\d?(,\d\d)+,\d{3}$/;
 
-/** `NaN` for anything else, such as "1.5". */
+/** Returns `NaN` for non-integers, such as "1.5". */
 export function wholeNumber(typed: string): number {
   const text = typed.trim();
   const isWhole = [PLAIN, THOUSANDS, LAKHS].some((form) => form.test(text));

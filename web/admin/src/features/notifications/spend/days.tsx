@@ -1,4 +1,4 @@
-/** What was sent on each of the last days: to look at, and to read. */
+/** Recent daily usage as a chart and a list. */
 import { useState } from "react";
 import { Fold } from "../../../ui/fold.tsx";
 import { locale } from "../../../ui/locale.ts";

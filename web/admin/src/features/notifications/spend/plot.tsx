@@ -1,18 +1,17 @@
-/** The bars of some days, side by side. Who cannot see them has the list below. */
+/** Bar chart of daily usage. Screen readers use the list below it instead. */
 import { locale } from "../../../ui/locale.ts";
 import type { Spend } from "../types.ts";
 import styles from "./plot.module.css";
 
 const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000];
 const LINES_MAX = 5;
-/** An axis for less would make one text look like many. */
+/** A shorter axis would exaggerate a single text. */
 const MOST_MIN = 4;
 
 const DATE = { day: "numeric", month: "short", timeZone: "UTC" } as const;
 
 interface Props {
   days: readonly Spend["days"][number][];
-  /** Is told which day is pointed at. */
   onPoint: (index: number | null) => void;
 }
 

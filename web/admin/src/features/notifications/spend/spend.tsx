@@ -1,4 +1,4 @@
-/** What was spent, against what may be. */
+/** Text usage and cost compared with the daily limits. */
 import { useQuery } from "@tanstack/react-query";
 import { locale } from "../../../ui/locale.ts";
 import { Meter } from "../../../ui/meter.tsx";

@@ -1,4 +1,4 @@
-/** All texts on or off. It is an action, and does not wait for the save bar. */
+/** Turns all notifications on or off. Saves immediately, without the save bar. */
 import { Switch } from "../../../ui/switch.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { useSave } from "../settings/save.ts";

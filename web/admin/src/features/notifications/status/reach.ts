@@ -1,4 +1,4 @@
-/** Whether anybody would get a text, by the settings and the list of people. */
+/** Determines from the settings and recipients whether anyone would be notified. */
 import { takesMail } from "../recipients/mailed.ts";
 import type { NoticeType, Recipient, Senders, Settings } from "../types.ts";
 import { isTexted } from "../way.ts";
@@ -9,7 +9,7 @@ export interface Reach {
   words: string;
 }
 
-/** Whoever a text of one of these kinds would go to now. */
+/** Recipients who would currently be texted for any of these types. */
 export function reached(recipients: readonly Recipient[], kinds: readonly NoticeType[]): Recipient[] {
   return recipients.filter((one) => isTexted(one) && kinds.some((kind) => one.types?.includes(kind) ?? true));
 }

@@ -1,4 +1,4 @@
-/** Whether texts arrive, in one sentence; else what is wrong and what to do. */
+/** One-line text delivery status, with a suggested fix if delivery is failing. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
@@ -14,7 +14,7 @@ import styles from "./status.module.css";
 
 interface Status {
   line: ReactNode;
-  /** What is too long for the line, and is not on Health. */
+  /** Extra help that doesn't fit on the line and isn't on the Health page. */
   remedy?: ReactNode;
 }
 
@@ -29,7 +29,7 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
     return {
       line: (
         <Wrong what={findingOf(trouble.part, trouble).title}>
-          {/* Health would only send them back here. */}
+          {/* The Health page would only link back here. */}
           {trouble.code === "recipient_unreachable" ? (
             <Link to="/notifications" hash="people">
               How to fix
@@ -49,7 +49,7 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
 
 function lastText(deliveries: readonly Delivery[]): Status {
   if (deliveries.length === 0) return resting("No texts sent yet. Send a test to check delivery.");
-  // A customer's landline says nothing about whether the company is alerted.
+  // A failed text to a customer's landline doesn't mean staff texts are failing.
   const texts = deliveries.filter((one) => !isForCustomer(one) && isText(one));
   const last = texts.find(({ step }) => step === "delivered" || step === "failed");
   if (!last) return resting("No recent texts are confirmed as delivered. Send a test to check delivery.");

@@ -1,4 +1,4 @@
-/** Asks whether a text has arrived, where the carrier does not say it. */
+/** Asks whether a test arrived when the carrier sends no receipt. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Button } from "../../../ui/button.tsx";
@@ -7,7 +7,7 @@ import { recipientsQuery } from "../data.ts";
 import { useEdit } from "../recipients/changes.ts";
 import styles from "./progress.module.css";
 
-/** `recipientId`: whose number is confirmed by a Yes. */
+/** Answering Yes confirms the recipient's number. */
 export function Arrival({ recipientId }: { recipientId: string | null }) {
   const [arrived, setArrived] = useState<boolean | null>(null);
   const edit = useEdit();
@@ -38,7 +38,7 @@ export function Arrival({ recipientId }: { recipientId: string | null }) {
   );
 }
 
-/** A test that has arrived would look as if all was done. */
+/** Without this prompt, a delivered test would suggest that setup is complete. */
 export function Unconfirmed({ recipientId }: { recipientId: string | null | undefined }) {
   const edit = useEdit();
   const person = useQuery(recipientsQuery).data?.find(({ id }) => id === recipientId);

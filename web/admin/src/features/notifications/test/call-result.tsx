@@ -1,4 +1,4 @@
-/** How a test call has ended. */
+/** The outcome of a test call. */
 import { useQuery } from "@tanstack/react-query";
 import { routingQuery } from "../../duty/data.ts";
 import { Explained } from "../explained.tsx";

@@ -1,4 +1,4 @@
-/** A test's way to each phone, as it happens. */
+/** Live delivery progress of a test for each recipient. */
 import { useQuery } from "@tanstack/react-query";
 import { Notice } from "../../../ui/notice.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
@@ -14,7 +14,7 @@ import type { Test } from "./run.ts";
 
 const LONG_MS = 15_000;
 
-/** The owner first; it stays like this while they move on at different times. */
+/** Owner first, then by name, so rows don't move as statuses change. */
 function inOrder(deliveries: readonly Delivery[]): Delivery[] {
   const rank = (one: Delivery) =>
     `${one.recipient?.role === "owner" ? 0 : 1}${one.recipient?.name} ${addressee(one)}`;

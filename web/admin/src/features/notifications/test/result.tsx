@@ -1,4 +1,4 @@
-/** How far one recipient's alert, text or mail has come. */
+/** Status of one test text, email, or push notification. */
 import { useQuery } from "@tanstack/react-query";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";

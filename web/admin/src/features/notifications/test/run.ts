@@ -1,13 +1,13 @@
-/** The test that is under way; it goes on while another page is looked at. */
+/** Tracks the current test notification across page navigation. */
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, the } from "../../../api/client.ts";
 
 export interface Test {
   eventId: string;
   startedAt: number;
-  /** Of whom it asks; null: everybody. */
+  /** Null means all recipients. */
   recipientId: string | null;
-  /** A call in place of a text. */
+  /** Places a call instead of sending a text. */
   isCall?: boolean;
 }
 
@@ -42,7 +42,7 @@ export function useTest() {
     start: (recipientId: string | null) => start.mutate({ recipientId }),
     call: (recipientId: string) => start.mutate({ recipientId, isCall: true }),
     isCall: (start.variables ?? last)?.isCall === true,
-    /** Changes whenever one is asked for. */
+    /** Changes each time a test is requested. */
     starts: start.submittedAt,
     forget: () => {
       start.reset();

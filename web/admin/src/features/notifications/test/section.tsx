@@ -1,4 +1,4 @@
-/** A test text: the button that sends it, and its way to the phone as it happens. */
+/** The Send test button and its live results. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";

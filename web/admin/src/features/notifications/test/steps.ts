@@ -1,4 +1,4 @@
-/** A test's way in three stages. Each says in words how it stands, so that nothing sounds done before it is. */
+/** The three stages of a test delivery. Titles vary by status so a pending stage never sounds complete. */
 import type { Delivery, Step } from "../types.ts";
 
 export type Mark = "done" | "now" | "ahead" | "failed" | "unknown";
@@ -33,9 +33,9 @@ const REFUSED: readonly Stage[] = [
   { title: "Not delivered", mark: "ahead" },
 ];
 
-/** Null where a text has no such way: it was not to be sent, or there is no provider. */
+/** Returns null if the text was skipped or only simulated. */
 export function stagesOf({ step, attempts }: Pick<Delivery, "step" | "attempts">): readonly Stage[] | null {
-  // What the provider takes gets an id there.
+  // The provider assigns a SID to each message it accepts.
   const wasTaken = attempts.some(({ sid }) => sid);
   return step === "failed" && !wasTaken ? REFUSED : STAGES[step];
 }
