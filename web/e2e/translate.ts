@@ -1,7 +1,7 @@
-/** Does to a page what Chrome's translator does: `<font>` takes the place of text, now and whenever text comes. */
+/** Simulates Chrome's translator, which replaces current and future text nodes with `<font>` elements. */
 import type { Page } from "@playwright/test";
 
-/** Every text gets a "»" before it. The translator has a world of its own, in which the page's scripts change nothing. */
+/** Prefixes all text with "»". Like the real translator, runs in an isolated world that page scripts can't patch. */
 export async function translate(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const { frameTree } = await session.send("Page.getFrameTree");

@@ -1,10 +1,10 @@
-/** Pages of other people's websites, with the libraries that they really use. */
+/** Builds third-party pages that embed the widget alongside real libraries. */
 import { readFileSync } from "node:fs";
 import type { FakeServer } from "./fake/server.ts";
 
 export const PHONE = { viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true };
 
-/** A page without the chat. */
+/** A page without the widget. */
 export const plain = (body: string, head = "") =>
   `<!doctype html><html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
   <title>Shop</title><link rel="icon" href="data:,">${head}</head><body><main>${body}</main></body></html>`;
@@ -12,13 +12,13 @@ export const plain = (body: string, head = "") =>
 export const withChat = (chat: FakeServer, body = "<h1>Shop</h1>", head = "") =>
   plain(body, `${head}<script src="${chat.url}/widget.js" async></script>`);
 
-/** As a website hands it to `identify`. The fake server checks no signature. */
+/** Builds a token for `identify`. The fake server doesn't check the signature. */
 export const tokenOf = (claims: object) =>
   [{ alg: "HS256" }, claims, "signed"]
     .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
     .join(".");
 
-/** Serves a file of an installed package, and gives the tag that loads it. */
+/** Serves a file from node_modules and returns the tag that loads it. */
 export function library(site: FakeServer, file: string): string {
   const isStyle = file.endsWith(".css");
   const text = readFileSync(new URL(`../node_modules/${file}`, import.meta.url), "utf8");

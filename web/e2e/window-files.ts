@@ -1,4 +1,4 @@
-/** Files for the window's tests, made on the spot, and what a visitor does with them. */
+/** Generated files and helpers for the widget's attachment tests. */
 import type { Locator, Page } from "@playwright/test";
 import type { FakeServer } from "./fake/server.ts";
 import { expect, type Visitor } from "./fixtures.ts";
@@ -23,7 +23,7 @@ export async function photo(page: Page, width = 400, height = 300): Promise<Buff
   return Buffer.from(address.split(",")[1] ?? "", "base64");
 }
 
-/** As a phone held upright writes it: to be turned to the right, and with a place whose name is `place`. */
+/** Adds EXIF data like a phone in portrait mode: rotate 90° clockwise, with `place` as the GPS area name. */
 export function withExif(jpeg: Buffer, place: string): Buffer {
   const orientation = "011200030000000100060000";
   const toGps = "882500040000000100000026";
@@ -33,13 +33,13 @@ export function withExif(jpeg: Buffer, place: string): Buffer {
   return Buffer.concat([Buffer.from([0xff, 0xd8, 0xff, 0xe1, 0, exif.length + 2]), exif, jpeg.subarray(2)]);
 }
 
-/** Half a minute of silence. */
+/** 30 seconds of silence. */
 export function sound(): Buffer {
   const head = "52494646a4a9030057415645666d74201000000001000100401f0000401f0000010008006461746180a90300";
   return Buffer.concat([Buffer.from(head, "hex"), Buffer.alloc(240_000, 128)]);
 }
 
-/** Opens the window on a website of another origin. */
+/** Opens the widget on a cross-origin site. */
 export async function arrive(
   { server, site, visitor }: { server: FakeServer; site: FakeServer; visitor: Visitor },
   headers: Record<string, string> = {},
@@ -65,7 +65,7 @@ export async function expectDrawn(picture: Locator): Promise<void> {
   await expect.poll(() => picture.locator("canvas").evaluate(red)).toBeGreaterThan(200);
 }
 
-/** How many files the browser keeps. */
+/** Counts the files in IndexedDB. */
 export const kept = (page: Page) =>
   page.evaluate(async () => {
     if (!(await indexedDB.databases()).some(({ name }) => name === "deskbell:")) return 0;

@@ -1,14 +1,17 @@
-/** Makes what somebody has chosen ready to be sent. A photo is drawn anew: small, upright, and without the place where it was taken. */
+/**
+ * Prepares a selected file for upload. Photos are re-encoded: downscaled, rotated upright, and stripped of location
+ * data.
+ */
 
 /** @typedef {{ id: string, kind: "photo" | "document" | "voice", name?: string, duration_ms?: number }} Announced */
-/** @typedef {Announced & { blob: Blob }} Draft A file that is not sent yet. */
+/** @typedef {Announced & { blob: Blob }} Draft An unsent file. */
 /** @typedef {"not_a_file" | "too_large" | "heic"} Refusal */
 
 export const FILES_MAX = 10;
-/** Without HEIC in it, Safari converts such photos itself. */
+/** Omitting HEIC makes Safari convert those photos itself. */
 export const ACCEPT = "image/jpeg,image/png,application/pdf";
 const BYTES_MAX = 25_000_000;
-/** nginx refuses more than 1 MB unless it is told otherwise. */
+/** nginx rejects bodies over 1 MB by default. */
 const PHOTO_BYTES_MAX = 900_000;
 /** Longest side and JPEG quality, tried in turn until the photo is small enough. */
 const STEPS = /** @type {const} */ ([
@@ -18,27 +21,28 @@ const STEPS = /** @type {const} */ ([
   [1024, 0.6],
 ]);
 
-/** `crypto.randomUUID` is missing on websites without https. */
+/** `crypto.randomUUID` is only available over HTTPS. */
 export function newId() {
   const digit = () => ((crypto.getRandomValues(new Uint8Array(1))[0] ?? 0) & 15).toString(16);
   return "xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx".replace(/x/g, digit);
 }
 
-/** What a message says of its file. @type {(draft: Draft) => Announced} */
+/** Returns the file metadata sent with a message. @type {(draft: Draft) => Announced} */
 export const announce = ({ blob: _, ...announced }) => announced;
 
 /**
- * Goes by the content, since names and types of files are often wrong. Call it for one file at a time: each takes up to 200 MB.
+ * Detects the type from the content, since names and MIME types are often wrong. Prepare one file at a time: each can
+ * use 200 MB of memory.
  * @type {(file: File, serverReadsHeic?: boolean) => Promise<Draft | Refusal>}
  */
 export async function prepare(file, serverReadsHeic = false) {
   /** @type {(kind: Draft["kind"], more?: { name: string }) => Promise<Draft | Refusal>} */
   const unchanged = async (kind, more) =>
-    // A copy, because a chosen file can be moved or changed before it is sent.
+    // Copy the bytes, since the file could be moved or edited before the upload.
     file.size > BYTES_MAX
       ? "too_large"
       : { id: newId(), kind, blob: new Blob([await file.arrayBuffer()]), ...more };
-  // A folder that was dropped cannot be read.
+  // Reading fails if the user dropped a folder.
   const head = await file.slice(0, 1024).text().catch(String);
   const picture = await createImageBitmap(file).catch(() => undefined);
   if (picture) {
@@ -50,7 +54,10 @@ export async function prepare(file, serverReadsHeic = false) {
   return "not_a_file";
 }
 
-/** Nothing where the browser keeps canvases from being read. @type {(picture: ImageBitmap) => Promise<Blob | undefined>} */
+/**
+ * Returns undefined if the browser blocks canvas reads.
+ * @type {(bitmap: ImageBitmap) => Promise<Blob | undefined>}
+ */
 async function shrink(picture) {
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d");
@@ -61,7 +68,7 @@ async function shrink(picture) {
     canvas.height = Math.ceil(picture.height * scale);
     context.fillStyle = "#fff";
     context.fillRect(0, 0, canvas.width, canvas.height);
-    // Against fingerprinting, some browsers hand out stripes in place of what was drawn.
+    // Some browsers return a striped pattern instead of the real pixels to prevent fingerprinting.
     if (context.getImageData(0, 0, 1, 1).data.some((value) => value < 250)) return;
     context.imageSmoothingQuality = "high";
     context.drawImage(picture, 0, 0, canvas.width, canvas.height);

@@ -1,8 +1,8 @@
-/** Records a voice message. However a recording ends, what was said until then is kept. */
+/** Records a voice message. An interrupted recording keeps the audio captured so far. */
 
 import { newId } from "./prepare.js";
 
-/** @typedef {"stopped" | "full" | "interrupted"} Ending By the speaker, at the limit, or by a call or a dark screen. */
+/** @typedef {"stopped" | "full" | "interrupted"} Ending User action, time limit, or a call or screen lock. */
 /** @typedef {{ stop(): void, cancel(): void }} Recording */
 
 export const RECORDING_MAX_MS = 120_000;
@@ -11,7 +11,7 @@ const TYPES = ["audio/mp4;codecs=mp4a.40.2", "audio/webm;codecs=opus"];
 
 const type = () => TYPES.filter((type) => globalThis.MediaRecorder?.isTypeSupported(type))[0];
 
-/** False without https, and where the website forbids the microphone. */
+/** False without HTTPS, or if the site's permissions policy blocks the microphone. */
 export function canRecord() {
   const { featurePolicy } = /** @type {{ featurePolicy?: { allowsFeature(name: string): boolean } }} */ (
     document
@@ -19,19 +19,20 @@ export function canRecord() {
   return Boolean(navigator.mediaDevices && type()) && featurePolicy?.allowsFeature("microphone") !== false;
 }
 
-/** `0:07` @type {(ms: number) => string} */
+/** Formats a duration like `0:07`. @type {(ms: number) => string} */
 export function minutes(ms) {
   const seconds = Math.round(ms / 1000);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
 /**
- * Asks for the microphone, and rejects without it. `ended` is not called after `cancel`, and gets no draft if nothing was recorded.
- * `sofar` gets what there is each second, under the same id: a page that is left has no time for `ended`.
+ * Starts recording, or rejects without microphone access. `onEnd` isn't called after `cancel`, and gets no draft if
+ * nothing was recorded. `onProgress` gets the partial draft every second under the same ID, since `onEnd` doesn't run
+ * on page unload.
  * @type {(
- *   tick: (ms: number) => void,
- *   ended: (draft: import("./prepare.js").Draft | undefined, why: Ending) => void,
- *   sofar?: (draft: import("./prepare.js").Draft) => void,
+ *   onTick: (ms: number) => void,
+ *   onEnd: (draft: import("./prepare.js").Draft | undefined, reason: Ending) => void,
+ *   onProgress?: (draft: import("./prepare.js").Draft) => void,
  * ) => Promise<Recording>}
  */
 export async function record(tick, ended, sofar) {

@@ -1,24 +1,27 @@
-/** Keeps files in the browser until the server has them, over reloads too, and sends them one after another. */
+/** Sequential upload queue. Files persist across reloads until the server has them. */
 
 /** @typedef {import("./prepare.js").Draft} Draft */
 /**
  * @typedef {object} Upload
  * @property {Draft} draft
- * @property {number} at When it was kept.
+ * @property {number} at When it was queued.
  * @property {"waiting" | "sending" | "failed" | "sent"} state
- * @property {string | undefined} [chat] Known once the server has its message.
- * @property {string | undefined} [code] Why it failed: the server's code, also `body_too_large` from a proxy.
+ * @property {string | undefined} [chat] Set once the server has stored the file's message.
+ * @property {string | undefined} [code] The server's error code, or `body_too_large` for a proxy's 413.
  */
 /** @typedef {(chat: string, draft: Draft, signal: AbortSignal) => Promise<Response>} Put */
 
 const KEPT_MS = 7 * 86_400_000;
 const RETRY_MIN_MS = 1_000;
 const RETRY_MAX_MS = 30_000;
-/** A request may take a minute, and as long as its bytes need at 16 kbit/s. */
+/** One minute plus the transfer time at 16 kbit/s. */
 const timeout = (/** @type {Blob} */ blob) => 60_000 + blob.size / 2;
 
 export class Uploads {
-  /** By the file's id. Sent ones stay until the page is left, so that they need not be fetched. @type {Map<string, Upload>} */
+  /**
+   * Keyed by file ID. Sent files stay until page unload to avoid downloading them.
+   * @type {Map<string, Upload>}
+   */
   all = new Map();
   /** @type {AbortController | undefined} */
   #request;
@@ -34,17 +37,17 @@ export class Uploads {
     this.#database = name;
     this.#put = put;
     this.#changed = changed;
-    /** Resolves once `all` has what earlier pages left. */
+    /** Resolves once `all` includes uploads saved by earlier page loads. */
     this.loaded = this.#load();
     addEventListener("online", () => {
-      // A request of the network before may hang for minutes.
+      // A request made on the previous network can hang for minutes.
       this.#request?.abort();
       this.#retryMs = RETRY_MIN_MS;
       void this.#send();
     });
   }
 
-  /** Call it before their message is sent. @param {Draft[]} drafts */
+  /** Saves the drafts. Call before sending their message. @param {Draft[]} drafts */
   async keep(drafts) {
     /** @type {Upload[]} */
     const uploads = drafts.map((draft) => ({ draft, at: Date.now(), state: "waiting" }));
@@ -52,7 +55,10 @@ export class Uploads {
     for (const upload of uploads) await this.#store(upload);
   }
 
-  /** The server has the file's message, so the file can follow. Does nothing the second time. @param {string} id @param {string} chat */
+  /**
+   * Starts the upload once the server has stored the file's message. Idempotent.
+   * @param {string} id @param {string} chat
+   */
   release(id, chat) {
     const upload = this.all.get(id);
     if (!upload || upload.chat) return;
@@ -109,7 +115,7 @@ export class Uploads {
     this.#changed();
   }
 
-  /** As bytes: Safari's private windows keep no blobs. @param {Upload} upload */
+  /** Stores raw bytes, since Safari can't store blobs in private mode. @param {Upload} upload */
   async #store(upload) {
     const { blob, ...draft } = upload.draft;
     const row = { draft, bytes: await blob.arrayBuffer(), type: blob.type, at: upload.at, chat: upload.chat };
@@ -118,7 +124,7 @@ export class Uploads {
   }
 
   /**
-   * Nothing where the browser keeps no data: files then last as long as the page.
+   * Runs a transaction. Resolves to undefined if storage is unavailable, leaving files in memory only.
    * @template T @param {(files: IDBObjectStore) => IDBRequest<T>} work @returns {Promise<T | undefined>}
    */
   #use(work) {

@@ -1,12 +1,14 @@
-/** The list of the chats that links have opened on a phone, kept up to date. It is made by the server, and works without this. */
+/**
+ * Refreshes the list of chats opened by link on this phone. The list is server-rendered and works without JavaScript.
+ */
 
-/** How often it is read again while somebody looks at it. */
+/** Refresh interval while the page is visible. */
 const LOOK_MS = 10_000;
 const OK = 200;
-/** Every link was withdrawn, or is too old. */
+/** All links are revoked or expired. */
 const NOT_OPEN_HERE = 401;
 
-/** As the server sent it: a browser that translates the page changes what is shown. */
+/** The server's original HTML, since browser translation modifies the DOM. */
 let served = document.querySelector("main")?.outerHTML;
 
 function refresh() {
@@ -16,7 +18,7 @@ function refresh() {
   request.responseType = "document";
   request.timeout = LOOK_MS;
   request.onload = () => {
-    // Whatever else it says, the list stays as it is.
+    // Keep the current list on any other status.
     if ([OK, NOT_OPEN_HERE].includes(request.status) && request.response) show(request.response);
   };
   request.send();

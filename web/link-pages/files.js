@@ -1,4 +1,4 @@
-/** Photos, PDFs and voice messages on a chat's page: choosing, recording, and how their sending stands. */
+/** Attachments on the chat link page: file selection, voice recording, and upload status. */
 
 import { announce, FILES_MAX, prepare } from "../files/prepare.js";
 import { canRecord, minutes, RECORDING_MAX_MS, record } from "../files/record.js";
@@ -9,7 +9,7 @@ import { Uploads } from "../files/uploads.js";
 const SCREENSHOT = "Send a screenshot of it instead.";
 const RED_AFTER_MS = RECORDING_MAX_MS - 10_000;
 const THINGS = { photo: "photo", document: "PDF", voice: "voice message" };
-/** By the browser's or the server's code. @type {Record<string, string>} */
+/** Keyed by client or server error code. @type {Record<string, string>} */
 const REASONS = {
   not_a_file: "This file type isn't supported. Choose a photo or PDF.",
   unreadable_file: "The file may be damaged. Attach or record it again.",
@@ -29,12 +29,12 @@ function make(tag, fields, ...children) {
   return element;
 }
 
-/** @type {(words: string, onclick: () => void, ariaLabel?: string) => HTMLButtonElement} */
+/** @type {(label: string, onclick: () => void, ariaLabel?: string) => HTMLButtonElement} */
 const button = (words, onclick, ariaLabel = words) =>
   make("button", { type: "button", className: "quiet", onclick, ariaLabel }, words);
 
 export class Files {
-  /** Those that go with the next answer, each with how it is shown. @type {Map<Draft, HTMLElement>} */
+  /** Files attached to the next reply, with their previews. @type {Map<Draft, HTMLElement>} */
   #chosen = new Map();
   #tray = make("div", { className: "chosen" });
   /** @type {Promise<unknown>} */
@@ -62,13 +62,13 @@ export class Files {
     document.getElementById("upload")?.remove();
   }
 
-  /** Waits for photos that are still being made small. */
+  /** Waits for photos that are still being resized. */
   async announced() {
     await this.#preparing;
     return [...this.#chosen.keys()].map(announce);
   }
 
-  /** Call it whenever the messages were read: a file that stands among them can follow its message. */
+  /** Starts uploads whose message is stored and shows their status. Call after each refresh. */
   show() {
     for (const place of document.querySelectorAll("p[data-coming]")) {
       const id = place.getAttribute("data-coming") ?? "";
@@ -193,7 +193,7 @@ export class Files {
     this.#note();
   }
 
-  /** A phone may drop the page while its camera is open. Browsers may keep nothing for this site. */
+  /** Phones may discard the page while the camera is open. Storage may be blocked. */
   #note() {
     const ids = [...this.#chosen.keys()].map(({ id }) => id).join();
     try {

@@ -1,17 +1,17 @@
 /**
- * The chat that the link in an SMS opens, kept up to date. The page is made by the server and works without this; whatever
- * is new is read from the same page again, so there is one place that says how a chat looks.
+ * Live updates for the chat page opened from an SMS link. The page is server-rendered and works without JavaScript.
+ * Updates refetch the same page, so the markup is defined in one place.
  */
 
 const RECONNECT_MIN_MS = 1_000;
 const RECONNECT_MAX_MS = 30_000;
-/** How often the page is read again in case nothing was said of a change. */
+/** Fallback refresh interval, in case a socket event is missed. */
 const LOOK_MS = 30_000;
-/** The same while an answer is on its way to the customer; and how often one that was not sent is tried. */
+/** Refresh interval while a reply is being delivered, and retry interval for an unsent reply. */
 const FOLLOW_MS = 5_000;
-/** The link was withdrawn, or is too old. */
+/** The link is revoked or expired. */
 const NOT_OPEN_HERE = 4401;
-/** Somebody who has touched the page within this time is looking at it. */
+/** The user counts as viewing the page for this long after any input. */
 const WATCHED_MS = 20_000;
 const TYPING_EVERY_MS = 3_000;
 const TYPING_LASTS_MS = 5_000;
@@ -31,7 +31,7 @@ const field = find("#body", HTMLTextAreaElement);
 const messageId = find("#answer [name=client_message_id]", HTMLInputElement);
 const notice = find("#notice", HTMLParagraphElement);
 const thread = find("#thread", HTMLDivElement);
-/** Where this chat is; a page that answers a form stands elsewhere. */
+/** The chat's path. `location` differs after a form post. */
 const chat = new URL(form.action).pathname.replace(/\/\w+$/, "");
 const draftKey = `answer ${chat.split("/").at(-1)}`;
 const unsentKey = `unsent ${draftKey}`;
@@ -43,9 +43,9 @@ let isStale = false;
 let isSending = false;
 let typedAt = 0;
 let usedAt = Date.now();
-/** Whether what stands in the field waits for a connection. */
+/** Whether the reply in the field is waiting for a connection. */
 let unsent = false;
-/** The live parts as the server sent them: a browser that translates the page changes what is shown. */
+/** The server's original HTML for each live section, since browser translation modifies the DOM. */
 const served = new Map(
   [...document.querySelectorAll("[data-live]")].map((part) => [part.id, part.outerHTML]),
 );
@@ -55,8 +55,8 @@ let typingEnds;
 let files;
 
 /**
- * Reads a page of ours; browsers run no script of such a document.
- * @type {(method: string, address: string, body?: URLSearchParams) => Promise<Document>}
+ * Fetches a page as an inert document, so its scripts don't run.
+ * @type {(method: string, url: string, body?: URLSearchParams) => Promise<Document>}
  */
 function read(method, address, body) {
   return new Promise((resolve, reject) => {
@@ -73,7 +73,7 @@ function read(method, address, body) {
 }
 
 /**
- * Shows what another page of the chat says. False when it is no page of the chat.
+ * Updates the live sections from a fetched page. Returns false if it isn't a chat page.
  * @type {(page: Document) => boolean}
  */
 function show(page) {
@@ -95,16 +95,16 @@ function show(page) {
     document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
   for (const { id } of unfolded) document.getElementById(id)?.setAttribute("open", "");
-  // What is being played goes on.
+  // Preserve audio playback.
   for (const player of heard)
     if (!player.isConnected) document.getElementById(player.id)?.replaceWith(player);
   files?.show();
-  // It counts from below: who reads further up goes on reading there.
+  // `scrollTop` is measured from the bottom. Keep the position if the user has scrolled up.
   if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;
   return true;
 }
 
-/** @type {(text: string, isProblem?: boolean) => void} */
+/** @type {(text: string, isError?: boolean) => void} */
 function say(text, isProblem = false) {
   clearTimeout(typingEnds);
   notice.textContent = text;
@@ -112,7 +112,7 @@ function say(text, isProblem = false) {
 }
 
 async function refresh() {
-  // What is read counts as seen, so it waits until somebody looks.
+  // Fetching marks messages as seen, so wait until the page is visible.
   isStale = document.hidden || isSending;
   if (document.hidden && !document.title.startsWith("• ")) document.title = `• ${document.title}`;
   if (isStale) return;
@@ -123,7 +123,7 @@ function isWatched() {
   return Date.now() - usedAt < WATCHED_MS;
 }
 
-/** Whoever comes back sees what is there. */
+/** Refreshes when the user returns from idle, marking messages as seen. */
 function use() {
   const wasWatched = isWatched();
   usedAt = Date.now();
@@ -150,7 +150,7 @@ function connect() {
     }
   };
   socket.onclose = ({ code }) => {
-    // The page says why, and coming back does not help.
+    // Reconnecting won't help. Refresh to show the reason.
     if (code === NOT_OPEN_HERE) return void refresh();
     setTimeout(connect, reconnectMs * (0.5 + Math.random()));
     reconnectMs = Math.min(reconnectMs * 2, RECONNECT_MAX_MS);
@@ -158,7 +158,7 @@ function connect() {
 }
 
 async function send() {
-  // An answer from before a reload may have files.
+  // A reply restored after a reload may have attachments.
   if (unsent) await filesLoaded;
   const announced = (await files?.announced()) ?? [];
   if (isSending || !(field.value.trim() || announced.length)) return;
@@ -179,7 +179,7 @@ async function send() {
     if (field.value === text) field.value = "";
     thread.scrollTop = 0;
   } catch {
-    // With the same id: should it have arrived after all, it is not sent twice.
+    // Retry with the same ID, so the reply isn't duplicated if it did arrive.
     unsent = field.value === text;
     say(unsent ? UNSENT : CHANGED, true);
   } finally {
@@ -199,7 +199,7 @@ async function loadFiles() {
 }
 
 function keepDraft() {
-  // Browsers may keep nothing for this site.
+  // Storage may be blocked.
   try {
     if (field.value) localStorage.setItem(draftKey, field.value);
     else localStorage.removeItem(draftKey);
@@ -208,7 +208,7 @@ function keepDraft() {
   } catch {}
 }
 
-/** A phone may have dropped the page while it waited in a pocket. */
+/** Phones may discard a page that's in the background. */
 function takeUpDraft() {
   try {
     field.value ||= localStorage.getItem(draftKey) ?? "";
@@ -229,10 +229,10 @@ function sendUnsent() {
 }
 
 form.addEventListener("submit", (event) => {
-  // The script for files has not loaded, so the browser sends them.
+  // files.js hasn't loaded, so let the browser submit the files natively.
   if (new FormData(form).getAll("file").some((file) => file instanceof File && file.size)) return;
   event.preventDefault();
-  // Not the button: a phone would close its keyboard.
+  // Keep focus in the field so the phone's keyboard stays open.
   field.focus();
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
@@ -248,13 +248,13 @@ field.addEventListener("input", () => {
   socket.send("typing");
 });
 
-// What was written goes along into a text of one's own.
+// Prefill `sms:` links with the draft.
 document.addEventListener("click", ({ target }) => {
   if (!(target instanceof HTMLAnchorElement) || target.protocol !== "sms:") return;
   target.search = field.value && `?body=${encodeURIComponent(field.value)}`;
 });
 
-// The menu lies over the chat, so whoever turns to that is done with it.
+// The menu covers the chat, so close it on an outside click.
 document.addEventListener("click", ({ target }) => {
   if (target instanceof Element && !target.closest("#more")) find("#more", HTMLDetailsElement).open = false;
 });
@@ -269,7 +269,7 @@ for (const sign of ["pointermove", "pointerdown", "keydown", "scroll"]) {
 }
 
 find("#refresh", HTMLParagraphElement).hidden = true;
-// Without it the field for photos stays, which needs no script.
+// If this fails, the plain file input still works.
 const filesLoaded = loadFiles().catch(() => undefined);
 takeUpDraft();
 sendUnsent();

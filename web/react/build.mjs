@@ -1,4 +1,4 @@
-// Builds the component as one module, and its types.
+// Bundles the component and emits its type declarations.
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";

@@ -7,7 +7,7 @@ import { expect, test } from "../fixtures.ts";
 import { Shop } from "../react/shop.ts";
 import { chatStaysThroughNavigation } from "../react/story.ts";
 
-/** React as it is while a site is written: it tells of every difference between server and browser. */
+/** Uses React's development build, which reports every hydration mismatch. */
 const script = build({
   entryPoints: [new URL("../react/browser.ts", import.meta.url).pathname],
   bundle: true,
@@ -24,7 +24,7 @@ async function serve(site: FakeServer, server: FakeServer, headers = {}): Promis
   }
 }
 
-test("the chat in a layout is nothing on the server and stays while pages come and go", {
+test("widget in a layout renders nothing on the server and survives navigation", {
   tag: "@quick",
 }, async ({ page, server, site, visitor }) => {
   await serve(site, server);
@@ -32,7 +32,7 @@ test("the chat in a layout is nothing on the server and stays while pages come a
   await expect(page.locator(".avatar")).toHaveCSS("background-color", "rgb(11, 92, 138)");
 });
 
-test("whoever comes after a logout finds no chat; a page that does not know yet, and a guest, keep theirs", async ({
+test("logout clears the chat; guests and pages with unknown login state keep it", async ({
   page,
   server,
   site,
@@ -67,7 +67,7 @@ for (const [names, loads] of [
   ["deskbell", true],
   ["another", false],
 ] as const) {
-  test(`where the page trusts "${names}" alone, the site ${loads ? "has the chat" : "works without it"}`, async ({
+  test(`with trusted-types limited to "${names}", the site ${loads ? "has the chat" : "works without it"}`, async ({
     page,
     server,
     site,

@@ -5,7 +5,7 @@ import { plain, tokenOf } from "../website.ts";
 
 const GUIDE = readFileSync(new URL("../../../docs/chat-widget.md", import.meta.url), "utf8");
 
-/** The first block of code under a heading. */
+/** Returns the first code block under a heading. */
 function example(heading: string): string {
   const section = GUIDE.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`));
   const code = /```\w+\n(.*?)```/s.exec(section ?? "")?.[1];
@@ -24,15 +24,15 @@ const test = base.extend<{ visit(html: string): Promise<void> }>({
     }),
 });
 
-test("every call has an example", async ({ page, visit }) => {
+test("every API method has an example", async ({ page, visit }) => {
   await visit(LINE);
   const calls = await page.evaluate<string[]>("Object.keys(deskbell)");
   expect(calls).toContain("open");
-  // `enter` is for the chat's own page.
+  // `enter` is only for the standalone chat page.
   for (const call of calls.filter((name) => name !== "enter")) expect(example(`\`${call}\``)).toContain(call);
 });
 
-test("a link, and close", async ({ page, visit, visitor }) => {
+test("chat link opens the widget and close() closes it", async ({ page, visit, visitor }) => {
   await visit(example("Chat links") + LINE);
   await page.getByRole("link", { name: "Chat with us" }).click();
   await expect(visitor.panel).toBeVisible();
@@ -40,12 +40,12 @@ test("a link, and close", async ({ page, visit, visitor }) => {
   await expect(visitor.panel).toBeHidden();
 });
 
-test("push", async ({ page, visit }) => {
+test("push() queues a call before the script loads", async ({ page, visit }) => {
   await visit(script("`push`") + LINE);
   await expect(page.locator("#body")).toHaveValue("Can you come today?");
 });
 
-test("open", async ({ page, visit }) => {
+test("open() prefills the message", async ({ page, visit }) => {
   await visit(example("`open`") + LINE);
   await page.getByRole("button", { name: "Ask about this service" }).click();
   await expect(page.locator("#body")).toHaveValue("How much is a furnace tune-up?");
@@ -60,7 +60,7 @@ for (const heading of ["`open`", "Custom chat button"]) {
   });
 }
 
-test("on", async ({ page, server, visit, visitor }) => {
+test("on() reports widget events", async ({ page, server, visit, visitor }) => {
   await visit(script("`on`") + LINE);
   await visitor.begin();
   await expect.poll(() => server.chat.connections).toBe(1);
@@ -70,7 +70,7 @@ test("on", async ({ page, server, visit, visitor }) => {
     .toEqual([{ event: "chat_opened" }, { event: "chat_started" }, { event: "chat_answered" }]);
 });
 
-test("removing a listener", async ({ page, visit, visitor }) => {
+test("removed listener stops firing", async ({ page, visit, visitor }) => {
   const logged: string[] = [];
   page.on("console", (message) => message.type() === "log" && logged.push(message.text()));
   await visit(LINE);
@@ -84,7 +84,12 @@ test("removing a listener", async ({ page, visit, visitor }) => {
   await expect.poll(() => logged).toEqual(["Opened for the first time", "closed", "closed"]);
 });
 
-test("custom chat button", async ({ page, server, visit, visitor }) => {
+test("custom chat button opens the widget and shows the unread count", async ({
+  page,
+  server,
+  visit,
+  visitor,
+}) => {
   await visit(example("Custom chat button"));
   server.chat.info.contact_first = false;
   const launcher = page.getByRole("button", { name: "Ask us" });
@@ -106,14 +111,14 @@ test("custom chat button", async ({ page, server, visit, visitor }) => {
   await expect(launcher).toHaveText("Ask us");
 });
 
-test("update", async ({ page, visit, visitor }) => {
+test("update() changes the label and position", async ({ page, visit, visitor }) => {
   await visit(LINE);
   await page.evaluate(example("`update`"));
   await expect(page.getByText("Questions? Ask us")).toBeVisible();
   expect((await visitor.button.boundingBox())?.x).toBe(20);
 });
 
-test("hide and show", async ({ page, visit, visitor }) => {
+test("hide() and show() toggle the button", async ({ page, visit, visitor }) => {
   await visit(LINE);
   await page.evaluate(example("`hide`"));
   await expect(visitor.button).toBeHidden();
@@ -121,7 +126,7 @@ test("hide and show", async ({ page, visit, visitor }) => {
   await expect(visitor.button).toBeVisible();
 });
 
-test("identify and reset", async ({ page, visit, visitor }) => {
+test("identify() prefills the form and reset() clears it", async ({ page, visit, visitor }) => {
   await visit(LINE);
   await page.evaluate(example("`identify`"));
   await visitor.open();
@@ -132,7 +137,7 @@ test("identify and reset", async ({ page, visit, visitor }) => {
   await expect(page.locator(".bubble")).toHaveCount(0);
 });
 
-test("identify with a token", async ({ page, server, visit, visitor }) => {
+test("identify() sends the token with the first message", async ({ page, server, visit, visitor }) => {
   const token = tokenOf({ sub: "7", name: "Maria Lopez", email: "maria@example.com" });
   await visit(`<script>var tokenFromYourServer = "${token}";</script>${LINE}`);
   await page.evaluate(example("Identity verification"));

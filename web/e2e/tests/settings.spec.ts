@@ -3,7 +3,7 @@ import { LOCALES } from "../../widget/src/contract.ts";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, test } from "../fixtures.ts";
 
-/** A page whose script has these attributes. */
+/** Opens a page whose script tag has these attributes. */
 async function visit(page: Page, server: FakeServer, attributes: string, lang = "en"): Promise<void> {
   server.page(
     "/",
@@ -12,7 +12,7 @@ async function visit(page: Page, server: FakeServer, attributes: string, lang = 
   await page.goto(server.url);
 }
 
-test("every setting may be an attribute", async ({ page, server, visitor }) => {
+test("settings can be passed as attributes", async ({ page, server, visitor }) => {
   await visit(
     page,
     server,
@@ -31,7 +31,7 @@ test("every setting may be an attribute", async ({ page, server, visitor }) => {
   await expect(page.locator("#email")).toHaveValue("maria@example.com");
 });
 
-test("every setting may be changed while the window is open", async ({ page, server, visitor }) => {
+test("settings can be updated while the widget is open", async ({ page, server, visitor }) => {
   await visit(page, server, "");
   await visitor.open();
   const { x } = (await visitor.button.boundingBox()) ?? { x: 0 };
@@ -51,7 +51,7 @@ test("every setting may be changed while the window is open", async ({ page, ser
   await expect(page.locator(".panel")).toHaveCSS("background-color", "rgb(255, 255, 255)");
 });
 
-test("what makes no sense changes nothing", async ({ page, server, visitor }) => {
+test("invalid settings and calls are ignored", async ({ page, server, visitor }) => {
   const code = "javascript:void(window.hit = 1)";
   await page.clock.install();
   await visit(
@@ -72,18 +72,14 @@ test("what makes no sense changes nothing", async ({ page, server, visitor }) =>
     await expect(link).not.toHaveAttribute("href", /script/);
 });
 
-test("the company greets in its own words", async ({ page, server, visitor }) => {
+test("custom greeting renders as plain text", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, greeting: "Moin! <b>Leaks</b> first, talk later." };
   await visit(page, server, "");
   await visitor.open();
   await expect(page.locator(".hello")).toHaveText("Moin! <b>Leaks</b> first, talk later.");
 });
 
-test("who the visitor is may be said late, and is what the form begins with", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("identify() after load prefills the form", async ({ page, server, visitor }) => {
   await visit(page, server, "");
   await expect(visitor.button).toBeVisible();
   const maria = { name: "Maria", phone: "+1 415 555 2671", email: "maria@example.com" };
@@ -93,7 +89,7 @@ test("who the visitor is may be said late, and is what the form begins with", as
   await expect.poll(() => server.chat.started).toMatchObject(maria);
 });
 
-test("pasted text with a NUL is sent without it", async ({ page, server, visitor }) => {
+test("NUL characters are stripped from pasted text", async ({ page, server, visitor }) => {
   await visit(page, server, "");
   await expect(visitor.button).toBeVisible();
   await page.evaluate("deskbell.identify({ name: 'Maria', phone: '+1 415 555 2671' }); deskbell.open()");
@@ -102,11 +98,7 @@ test("pasted text with a NUL is sent without it", async ({ page, server, visitor
   await expect.poll(() => server.chat.started).toMatchObject({ body: "Hello" });
 });
 
-test("a widget that is hidden leaves the network alone until it is shown", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("hidden widget stays disconnected until shown", async ({ page, server, visitor }) => {
   await visit(page, server, "");
   await visitor.begin();
   await expect(page.locator(".who")).toContainText("Dana");
@@ -129,7 +121,7 @@ test("a widget that is hidden leaves the network alone until it is shown", async
   await expect.poll(() => server.chat.connections).toBe(1);
 });
 
-test("words of another release that lack some are filled up in English", async ({
+test("strings missing from another release's locale file fall back to English", async ({
   page,
   server,
   visitor,
@@ -151,7 +143,7 @@ test("words of another release that lack some are filled up in English", async (
 });
 
 for (const locale of LOCALES) {
-  test(`speaks ${locale}, from the button to the conversation`, async ({ page, server, visitor }) => {
+  test(`button and chat are localized in ${locale}`, async ({ page, server, visitor }) => {
     await visit(page, server, "", `${locale}-XX`);
     await visitor.begin();
     await expect(page.locator(".who")).toContainText("Dana");

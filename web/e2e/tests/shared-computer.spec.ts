@@ -1,4 +1,4 @@
-/** Several people use one browser: a family, a library, a front desk. Nobody reads what another has written. */
+/** People who share a browser (at home, a library, a front desk) must not see each other's chats. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "../fixtures.ts";
 
@@ -7,7 +7,7 @@ const call = (page: Page, code: string) => page.evaluate(`deskbell.${code}`);
 const kept = (page: Page) =>
   page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith("deskbell:")));
 
-test("whoever ends the chat leaves nothing behind", { tag: "@quick" }, async ({ page, server, visitor }) => {
+test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My code is 4711");
   await visitor.composer.fill("and the key is");
@@ -28,7 +28,7 @@ test("whoever ends the chat leaves nothing behind", { tag: "@quick" }, async ({ 
   ).toEqual(["My code is 4711"]);
 });
 
-test("a website that logs somebody out forgets their chat, in every tab and before the window is loaded", async ({
+test("reset() clears the chat in every tab, even before the widget loads", async ({
   page,
   server,
   visitor,
@@ -53,7 +53,7 @@ test("a website that logs somebody out forgets their chat, in every tab and befo
   expect(await kept(page)).toEqual([]);
 });
 
-test("somebody else who logs in begins a chat of their own", async ({ page, server, visitor }) => {
+test("identifying a different visitor starts a new chat", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await expect(visitor.button).toBeVisible();
   await call(page, "identify({ name: 'Ann Miller', phone: '415 555 0001' })");
@@ -72,7 +72,7 @@ test("somebody else who logs in begins a chat of their own", async ({ page, serv
   await expect(page.locator("#name")).toHaveValue("");
 });
 
-test("who had only typed something is known by any of it", async ({ page, server, visitor }) => {
+test("guest is matched on any contact detail they typed", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("From José", false, "José");
   for (const same of [
@@ -95,11 +95,7 @@ test("who had only typed something is known by any of it", async ({ page, server
   for (const field of ["#phone", "#body"]) await expect(page.locator(field)).toHaveValue("");
 });
 
-test("what one person has not sent yet is sent before the next one begins", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("unsent messages go out before the next visitor's chat starts", async ({ page, server, visitor }) => {
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
   await call(page, "identify({ email: 'ann@example.com' })");
@@ -118,7 +114,7 @@ test("what one person has not sent yet is sent before the next one begins", asyn
   const stored: string[] = [];
   server.chat.store = (clientId, body) => {
     stored.push(body);
-    // Whoever comes next has a conversation of their own, with a key of its own.
+    // The next visitor gets a new conversation and token.
     if (body === "From Ann") server.chat.token = null;
     return annsChat(clientId, body);
   };
@@ -127,7 +123,7 @@ test("what one person has not sent yet is sent before the next one begins", asyn
   await expect.poll(() => stored).toEqual(["From Ann", "From Ben"]);
 });
 
-test("a tab that hears late that somebody has left spares the chat of the next one", async ({
+test("delayed reset event in a background tab keeps the next visitor's chat", async ({
   page,
   server,
   visitor,
@@ -136,7 +132,7 @@ test("a tab that hears late that somebody has left spares the chat of the next o
   await page.goto(`${server.url}/demo`);
   await visitor.begin("From Ann");
   const late = await context.newPage();
-  // As a phone does with tabs in the background.
+  // Delay the storage event, as phones do for background tabs.
   await late.addInitScript(`addEventListener("storage", (event) => {
     if (!event.isTrusted || event.key !== "deskbell:visitor" || event.newValue) return;
     event.stopImmediatePropagation();
@@ -159,7 +155,7 @@ test("a tab that hears late that somebody has left spares the chat of the next o
   await expect(page.locator(".bubble")).toHaveText(["From Ben"]);
 });
 
-test("the answer to somebody who has left does not join their chat to the next one's", async ({
+test("response that arrives after reset() does not restore the old chat", async ({
   page,
   server,
   visitor,

@@ -28,7 +28,7 @@ async function speak(page: Page): Promise<void> {
   await expect(page.getByRole("timer")).toHaveText(/^0:0[1-9] of 2:00$/);
 }
 
-test("a recording is heard, then sent without words, on the chat's own page", { tag: "@quick" }, async ({
+test("recording can be previewed and sent without text on the standalone page", { tag: "@quick" }, async ({
   page,
   server,
   visitor,
@@ -54,7 +54,7 @@ test("a recording is heard, then sent without words, on the chat's own page", { 
   ]);
 });
 
-test("Cancel and Delete turn the microphone off and keep nothing", async ({
+test("Cancel and Delete release the microphone and discard the recording", async ({
   page,
   server,
   site,
@@ -74,7 +74,7 @@ test("Cancel and Delete turn the microphone off and keep nothing", async ({
   expect(server.chat.log).toEqual([]);
 });
 
-test("a recording ends at two minutes, and says so", async ({ page, server, site, visitor }) => {
+test("recording stops at two minutes with an alert", async ({ page, server, site, visitor }) => {
   await page.clock.install();
   await arrive({ server, site, visitor });
   await speak(page);
@@ -85,12 +85,7 @@ test("a recording ends at two minutes, and says so", async ({ page, server, site
   await expect(page.getByRole("alert")).toHaveText("Recording ended at 2:00. Send it?");
 });
 
-test("what was said stays when the window is closed or the page is left", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("recording survives a reload or closing the widget", async ({ page, server, site, visitor }) => {
   await arrive({ server, site, visitor });
   await speak(page);
   await expect.poll(() => kept(page)).toBe(1);
@@ -103,17 +98,22 @@ test("what was said stays when the window is closed or the page is left", async 
   await expect(page.getByRole("slider")).toHaveCount(2);
 });
 
-test.describe("without leave to use the microphone", () => {
+test.describe("without microphone permission", () => {
   test.use({ permissions: [] });
 
-  test("the visitor is told, and can write", async ({ page, server, site, visitor }) => {
+  test("shows an error and focuses the message field", async ({ page, server, site, visitor }) => {
     await arrive({ server, site, visitor });
     await press(page, "Voice message");
     await expect(page.getByRole("alert")).toContainText("Microphone access is blocked.");
     await expect(page.locator("#body")).toBeFocused();
   });
 
-  test("a website that forbids it has only the camera", async ({ page, server, site, visitor }) => {
+  test("hides the microphone button when Permissions-Policy blocks it", async ({
+    page,
+    server,
+    site,
+    visitor,
+  }) => {
     await arrive({ server, site, visitor }, { "Permissions-Policy": "microphone=()" });
     await expect(page.locator(".box > .icon")).toHaveAccessibleName("Photo or PDF");
   });

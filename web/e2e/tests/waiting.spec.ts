@@ -1,13 +1,9 @@
-/** What a customer is told after sending, and whom they can call when it cannot wait. */
+/** Status notices and the emergency number shown while a customer waits for a reply. */
 import { expect, test } from "../fixtures.ts";
 
 const PHONE = { text: "(415) 555-0100", uri: "tel:+14155550100" };
 
-test("whoever has written knows that it arrived, and how they hear back", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("confirms receipt and says where the reply will arrive", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My sink is leaking", false, "Ada");
   const notice = page.locator(".notice");
@@ -18,11 +14,7 @@ test("whoever has written knows that it arrived, and how they hear back", async 
   await expect(notice).toHaveCount(0);
 });
 
-test("who writes while the company is away is told so, and whom to call", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("shows the away notice and emergency number after hours", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, open: false, emergency_phone: PHONE };
   server.chat.status = { ...server.chat.status, open: false, agent: null };
   await page.goto(`${server.url}/demo`);
@@ -36,7 +28,7 @@ test("who writes while the company is away is told so, and whom to call", async 
   await expect(call).toHaveCount(1);
 });
 
-test("what is urgent can be called about", async ({ page, server, visitor }) => {
+test("urgent chat shows the emergency number", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, emergency_phone: PHONE };
   await page.goto(`${server.url}/demo`);
   await visitor.open();
@@ -55,11 +47,7 @@ test("what is urgent can be called about", async ({ page, server, visitor }) => 
   await expect(call).toHaveAttribute("href", PHONE.uri);
 });
 
-test("where too many write at once, the message waits in sight and goes out by itself", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("rate-limited message stays visible and retries automatically", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, emergency_phone: PHONE };
   server.refusals.push({ status: 429, body: { code: "too_many_requests" }, retryAfterS: 30 });
   await page.clock.install();
@@ -74,11 +62,7 @@ test("where too many write at once, the message waits in sight and goes out by i
   expect(server.chat.log).toHaveLength(1);
 });
 
-test("a window that was opened while the server was away is like any other once it is back", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("widget opened during an outage recovers when the server returns", async ({ page, server, visitor }) => {
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
   await visitor.button.hover();
@@ -92,11 +76,7 @@ test("a window that was opened while the server was away is like any other once 
   await expect(page.locator("[name=urgent]")).toBeVisible();
 });
 
-test("nobody is said to be there above a message that does not get through", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("header hides availability while a message cannot be sent", async ({ page, server, visitor }) => {
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
   await visitor.open();
@@ -108,7 +88,11 @@ test("nobody is said to be there above a message that does not get through", asy
   await expect(page.locator(".who")).toContainText("Connecting…");
 });
 
-test("whoever has an emergency at night reads that phones ring", async ({ page, server, visitor }) => {
+test("urgent after-hours chat shows whether the team is being notified", async ({
+  page,
+  server,
+  visitor,
+}) => {
   server.chat.info = { ...server.chat.info, open: false, open_again_at: "2030-01-07T08:00:00Z" };
   server.chat.setStatus({ open: false, open_again_at: "2030-01-07T08:00:00Z", alerted: true, agent: null });
   await page.goto(`${server.url}/demo`);
@@ -127,7 +111,7 @@ test("whoever has an emergency at night reads that phones ring", async ({ page, 
   await expect(page.locator(".agent .bubble")).toContainText("this reply goes only to your phone");
 });
 
-test("an automatic answer says that it is one, and answers nothing", async ({ page, server, visitor }) => {
+test("auto-reply is labeled and does not count as a reply", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.begin("My sink is leaking", false, "Ada");
   const notice = page.locator(".notice");
@@ -157,7 +141,7 @@ test("safety advice stays in view until a person replies", async ({ page, server
   await expect(page.getByRole("log")).toContainText("call 911");
 });
 
-test("the message field keeps its width above a phone's keyboard", async ({ page, server, visitor }) => {
+test("message field keeps its width above a phone's keyboard", async ({ page, server, visitor }) => {
   await page.setViewportSize({ width: 360, height: 400 });
   await page.goto(`${server.url}/demo`);
   await visitor.begin("Hello");

@@ -1,4 +1,4 @@
-/** Links, launchers, the words beside the button, and pages without it. */
+/** Covers #chat links, custom launchers, the button label, and pages that hide the button. */
 import { expectAccessible } from "../accessible.ts";
 import { test as base, expect } from "../fixtures.ts";
 import { plain } from "../website.ts";
@@ -12,7 +12,7 @@ const test = base.extend<{ visit(path: string, html?: string, attributes?: strin
     }),
 });
 
-test("a link to #chat opens it again and again, and leaves the page as it is", async ({
+test("#chat link opens the widget repeatedly without scrolling or navigating", async ({
   page,
   site,
   visit,
@@ -34,7 +34,7 @@ test("a link to #chat opens it again and again, and leaves the page as it is", a
   expect(page.url()).toBe(`${site.url}/`);
 });
 
-test("arriving at #chat opens it: from another page, by a router, by hand", async ({
+test("navigating to #chat opens the widget via link, router, or hash change", async ({
   page,
   site,
   visit,
@@ -55,7 +55,7 @@ test("arriving at #chat opens it: from another page, by a router, by hand", asyn
   }
 });
 
-test("a router's link that changes only the address opens it", async ({ page, site, visit, visitor }) => {
+test("router link that changes only the URL opens the widget", async ({ page, site, visit, visitor }) => {
   const route = "event.preventDefault(); event.stopPropagation(); history.pushState(null, '', this.href)";
   await visit("/", `<a href="/quote#chat" onclick="${route}">Ask</a>`);
   await page.waitForLoadState("networkidle");
@@ -64,14 +64,14 @@ test("a router's link that changes only the address opens it", async ({ page, si
   await expect(page).toHaveURL(`${site.url}/quote`);
 });
 
-test("a link to #chat stays on a page that has a <base>", async ({ page, site, visit, visitor }) => {
+test("#chat link does not navigate on a page with <base>", async ({ page, site, visit, visitor }) => {
   await visit("/prices", '<base href="/assets/"><a href="#chat">Ask</a>');
   await page.getByRole("link", { name: "Ask", exact: true }).click();
   await expect(visitor.panel).toBeVisible();
   await expect(page).toHaveURL(`${site.url}/prices`);
 });
 
-test("a page's own #chat stays the page's", async ({ page, visit, visitor }) => {
+test("page's own #chat anchor takes precedence", async ({ page, visit, visitor }) => {
   await visit("/#chat", '<a href="#chat">Ask</a><p style="height: 3000px"></p><h2 id="chat">Ours</h2>');
   await page.waitForLoadState("networkidle");
   await page.getByRole("link", { name: "Ask", exact: true }).click();
@@ -80,7 +80,7 @@ test("a page's own #chat stays the page's", async ({ page, visit, visitor }) => 
   await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
 });
 
-test("the page's words are a draft, and give way to the visitor's", async ({
+test("prefilled message is a draft and never overwrites typed text", async ({
   page,
   server,
   visit,
@@ -107,12 +107,7 @@ test("the page's words are a draft, and give way to the visitor's", async ({
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual(["Hello"]);
 });
 
-test("without the button a visitor still hears that the chat is out of order", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("unavailable notice shows even when the button is hidden", async ({ page, server, visit, visitor }) => {
   await visit("/");
   await page.evaluate("deskbell.update({ button: 'none' })");
   server.down = true;
@@ -123,7 +118,7 @@ test("without the button a visitor still hears that the chat is out of order", a
   await expect(visitor.button).toBeVisible();
 });
 
-test("the words beside the button open the chat, and make way for an answer", async ({
+test("button label opens the widget and changes when a reply arrives", async ({
   page,
   server,
   visit,
@@ -154,12 +149,7 @@ test("the words beside the button open the chat, and make way for an answer", as
   await expect(label).toBeHidden();
 });
 
-test("a phone shows who has answered, but not the company's words", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("phones show the reply label but hide the custom label", async ({ page, server, visit, visitor }) => {
   await visit("/", "", 'data-label="Ask us"');
   await expect(page.getByText("Ask us")).toBeVisible();
   await page.setViewportSize({ width: 360, height: 640 });
@@ -174,7 +164,7 @@ for (const [where, path, attributes] of [
   ["with a hidden button", "/prices", 'data-button="none"'],
   ["on a page without the button", "/Über uns", ""],
 ] as const) {
-  test(`an answer is not missed ${where}`, async ({ page, server, visit, visitor }) => {
+  test(`reply label appears ${where}`, async ({ page, server, visit, visitor }) => {
     server.look.hiddenOn = ["/über uns"];
     await visit("/");
     await visitor.begin();
@@ -203,7 +193,7 @@ for (const [attributes, side] of [
   ['data-locale="ar"', "left"],
   ['data-locale="ar" data-position="right"', "right"],
 ]) {
-  test(`long words fit beside the button on a narrow screen: ${attributes}`, async ({ page, visit }) => {
+  test(`long label fits beside the button on a narrow screen: ${attributes}`, async ({ page, visit }) => {
     await page.setViewportSize({ width: 500, height: 640 });
     await visit("/", "", `data-label="A leak, a cold boiler or a blocked drain? Ask us now" ${attributes}`);
     const label = page.locator("deskbell-chat .label p");
@@ -213,7 +203,7 @@ for (const [attributes, side] of [
   });
 }
 
-test("on pages without the button it never shows, and the chat still opens", async ({
+test("hidden pages never show the button but can still open the widget", async ({
   page,
   server,
   visit,

@@ -1,43 +1,43 @@
 "use client";
-/** Deskbell's chat for React and Next.js. Draws nothing itself: it loads the widget once and tells it what to be. */
+/** Deskbell chat for React and Next.js. Renders nothing: it loads the widget once and forwards its props. */
 import { useEffect } from "react";
 
 export interface DeskbellChatProps {
-  /** The address of the loader, for example `https://chat.example/widget.js`. */
+  /** The loader URL, such as `https://chat.example/widget.js`. */
   src: string;
-  /** The corner; the end of the line by default. */
+  /** The button's corner. Defaults to "end", which follows the text direction. */
   position?: "left" | "right" | "end";
-  /** The accent, as #rgb or #rrggbb. */
+  /** The accent color, as #rgb or #rrggbb. */
   colour?: string;
-  /** How far the button is from the edge beside it, and from the one below, in pixels. */
+  /** The button's distance from the side and bottom edges, in pixels. */
   offsetX?: number | string;
   offsetY?: number | string;
   theme?: "light" | "dark" | "auto";
-  /** A language tag; the page's language by default. */
+  /** A language tag. Defaults to the page's language. */
   locale?: string;
-  /** Where a visitor is sent when the chat is out of order. */
+  /** Where to send visitors when chat is unavailable. */
   fallbackUrl?: string;
-  /** "none" for a page with a launcher of its own. */
+  /** Use "none" if the page has its own chat button. */
   button?: "none" | "auto";
-  /** A few words beside the button; empty for none. */
+  /** Short text beside the button. An empty string hides it. */
   label?: string;
-  /** Who the visitor is, as far as the page knows. */
+  /** The visitor's details, if known. */
   name?: string;
   email?: string;
   phone?: string;
-  /** A JWT by which your server vouches for the visitor. */
+  /** A JWT signed by your server to verify the visitor's identity. */
   token?: string;
-  /** The page knows that nobody is logged in: a chat that somebody began while they were is forgotten. */
+  /** Set when no one is logged in. Clears any chat started by a logged-in visitor. */
   loggedOut?: boolean;
   /** The nonce of the page's Content Security Policy. */
   nonce?: string;
   onOpened?: () => void;
   onClosed?: () => void;
-  /** The first message of a conversation is stored. */
+  /** Called when a conversation's first message is stored. */
   onStarted?: () => void;
-  /** Once for each new answer. */
+  /** Called once for each new reply. */
   onAnswered?: () => void;
-  /** The number of unread answers has changed. */
+  /** Called when the unread count changes. */
   onUnread?: (count: number) => void;
 }
 
@@ -53,7 +53,7 @@ type Call =
   | ["on", string, (count: number) => void];
 
 interface Page {
-  /** An element with this id goes by the same name. */
+  /** An element with the ID "deskbell" is also exposed under this name. */
   deskbell?: { push(call: Call): unknown } | Element;
   trustedTypes?: { createPolicy(name: string, rules: { createScriptURL(url: string): string }): Policy };
 }
@@ -62,13 +62,13 @@ interface Policy {
   createScriptURL(url: string): string;
 }
 
-/** Where the page demands trusted types, the address needs somebody to vouch for it. */
+/** Needed to set the script URL on pages that enforce Trusted Types. */
 let policy: Policy | undefined;
 let script: HTMLScriptElement | undefined;
 let leaving: ReturnType<typeof setTimeout> | undefined;
-/** Outlasts the component: another layout may show the chat after a logout. */
+/** Outlives the component, since a different layout may render the chat after logout. */
 let wasKnown = false;
-/** The queue takes no listener back, so each event gets one for good, which calls the handler of the moment. */
+/** The call queue can't remove listeners, so each event gets a permanent one that calls the latest handler. */
 const heard = new Set<string>();
 let handlers: Handlers = {};
 
@@ -87,7 +87,7 @@ export function DeskbellChat({
     load(src, nonce);
     call(["show"]);
     return () => {
-      // Strict mode and page changes unmount and mount again at once; only a lasting absence counts.
+      // Defer hiding, since strict mode and navigation unmount and immediately remount.
       leaving = setTimeout(() => call(["hide"]));
     };
   }, [src, nonce]);
@@ -97,13 +97,13 @@ export function DeskbellChat({
     return () => listen({});
   });
 
-  // JSON leaves the handlers out.
+  // `JSON.stringify` omits the handlers.
   const told = JSON.stringify(look);
   useEffect(() => call(["update", JSON.parse(told)]), [told]);
   useEffect(() => {
     const isKnown = Boolean(name || email || phone || token);
     if (isKnown) call(["identify", { name, email, phone, token }]);
-    // A page that does not know yet who is there says nothing of them.
+    // Missing details alone don't mean a logout: the page may still be loading the user.
     else if (wasKnown || (loggedOut && wasKnownOnEarlierPage())) call(["reset"]);
     wasKnown = isKnown;
   }, [name, email, phone, token, loggedOut]);
@@ -121,14 +121,14 @@ function listen(now: Handlers): void {
 
 function wasKnownOnEarlierPage(): boolean {
   try {
-    // `VISITOR_KEY` of the widget.
+    // The widget's `VISITOR_KEY`.
     return (localStorage.getItem("deskbell:visitor") ?? "{}") !== "{}";
   } catch {
     return false;
   }
 }
 
-/** The widget takes calls before it is there from a queue of the same name. */
+/** Calls the widget, or queues the call until it loads. */
 function call(what: Call): void {
   const page = window as Page;
   if (page.deskbell && "push" in page.deskbell) page.deskbell.push(what);
@@ -143,12 +143,12 @@ function load(src: string, nonce: string | undefined): void {
   try {
     policy ??= (window as Page).trustedTypes?.createPolicy("deskbell", { createScriptURL: (url) => url });
   } catch {
-    // The page does not know the name; it may still take the address as it is.
+    // The page doesn't allow this policy name, but may accept a plain URL.
   }
   try {
     element.src = policy ? policy.createScriptURL(src) : src;
   } catch {
-    // An error in an effect would take the whole site down.
+    // Throwing from an effect would crash the host app.
     console.error(
       'Deskbell failed to load: add "deskbell" to `trusted-types` in the Content Security Policy.',
     );

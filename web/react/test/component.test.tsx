@@ -21,7 +21,7 @@ beforeEach(async () => {
   delete page.deskbell;
   document.head.replaceChildren();
   document.body.innerHTML = "<div id=root></div>";
-  // The element is looked at, not fetched.
+  // Insert the script element without fetching it.
   vi.spyOn(document.head, "append").mockImplementation((...nodes) => {
     for (const node of nodes) {
       (node as HTMLScriptElement).type = "text/plain";
@@ -36,19 +36,19 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("loads the widget once and passes on what it is told", async () => {
+test("loads the widget once and forwards props", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} colour="#0b5c8a" locale="de" nonce="abc" />));
   expect(scripts().map(({ src, async, nonce }) => [src, async, nonce])).toEqual([[SRC, true, "abc"]]);
   expect(page.deskbell).toEqual([["show"], ["update", { colour: "#0b5c8a", locale: "de" }]]);
 });
 
-test("is not confused by an element of the same name", async () => {
+test("ignores an element with the ID deskbell", async () => {
   Object.assign(page, { deskbell: document.createElement("div") });
   await act(() => root.render(<DeskbellChat src={SRC} />));
   expect(page.deskbell).toEqual([["show"], ["update", {}]]);
 });
 
-test("passes on only what has changed", async () => {
+test("sends updates only when props change", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} position="left" />));
   await act(() => root.render(<DeskbellChat src={SRC} position="left" />));
   expect(page.deskbell).toHaveLength(2);
@@ -57,7 +57,7 @@ test("passes on only what has changed", async () => {
   expect(scripts()).toHaveLength(1);
 });
 
-test("says who is there, and nothing of whoever was there before", async () => {
+test("resets between visitors", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} name="Ann" phone="415 555 0001" />));
   await act(() => root.render(<DeskbellChat src={SRC} />));
   await act(() => root.render(<DeskbellChat src={SRC} name="Ben" />));
@@ -68,7 +68,7 @@ test("says who is there, and nothing of whoever was there before", async () => {
   ]);
 });
 
-test("a token alone says who is there, a fresh one is passed on, and without one the chat is forgotten", async () => {
+test("identifies by token, forwards refreshed tokens, and resets when the token is removed", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} token="first" />));
   await act(() => root.render(<DeskbellChat src={SRC} token="fresh" />));
   await act(() => root.render(<DeskbellChat src={SRC} />));
@@ -80,7 +80,7 @@ test("a token alone says who is there, a fresh one is passed on, and without one
   ]);
 });
 
-test("listens once, and calls the handler of the moment while it is there", async () => {
+test("subscribes once and calls the latest handler while mounted", async () => {
   const [first, second] = [vi.fn(), vi.fn()];
   await act(() => root.render(<DeskbellChat src={SRC} button="none" label="Ask us" onUnread={first} />));
   await act(() => root.render(<DeskbellChat src={SRC} button="none" label="Ask us" onUnread={second} />));
@@ -96,7 +96,7 @@ test("listens once, and calls the handler of the moment while it is there", asyn
   expect([first.mock.calls, second.mock.calls]).toEqual([[], [[2]]]);
 });
 
-test("hides when it is unmounted for good, and comes back", async () => {
+test("hides on unmount and shows on remount", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} />));
   await act(() => root.render(null));
   vi.runAllTimers();
@@ -106,7 +106,7 @@ test("hides when it is unmounted for good, and comes back", async () => {
   expect(scripts()).toHaveLength(1);
 });
 
-test("strict mode mounts twice and changes nothing", async () => {
+test("tolerates strict mode's double mount", async () => {
   await act(() =>
     root.render(
       <StrictMode>
@@ -119,7 +119,7 @@ test("strict mode mounts twice and changes nothing", async () => {
   expect(page.deskbell).not.toContainEqual(["hide"]);
 });
 
-test("is nothing on the server, and hydrates without complaint", async () => {
+test("renders nothing on the server and hydrates without errors", async () => {
   const layout = (
     <main>
       <h1>Shop</h1>
@@ -137,7 +137,7 @@ test("is nothing on the server, and hydrates without complaint", async () => {
   expect(scripts()).toHaveLength(1);
 });
 
-test("tries again after the script could not be loaded", async () => {
+test("retries after the script fails to load", async () => {
   await act(() => root.render(<DeskbellChat src={SRC} />));
   scripts()[0]?.onerror?.(new Event("error"));
   expect(scripts()).toHaveLength(0);
@@ -145,7 +145,7 @@ test("tries again after the script could not be loaded", async () => {
   expect(scripts()).toHaveLength(1);
 });
 
-test("takes what the widget takes", () => {
+test("props match the widget's settings type", () => {
   expectTypeOf<
     Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut" | `on${string}`>
   >().toEqualTypeOf<Settings>();

@@ -1,4 +1,4 @@
-// Builds the windows under hashed names, the loader that knows them, the chat's page and the demo; packs the React component.
+// Builds the hashed widget bundles, the loader, the standalone chat page, and the demo, and packs the React component.
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cp, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
@@ -24,7 +24,7 @@ const shared = {
   plugins: [inlineCss],
 };
 
-/** Every browser that has import() can read the loader, which offers a link where the window cannot be read. */
+/** The loader runs in any browser with import(), and shows a fallback link if the widget can't run. */
 const ANY_BROWSER = { target: "es2017", supported: { "dynamic-import": true } };
 
 async function bundle(entry, options) {
@@ -51,7 +51,7 @@ async function shortened(text, module) {
   return code;
 }
 
-/** Bundles twice: lists can be taken from the page's hands only when everything is in one text. */
+/** Runs two passes, since array method calls can only be rewritten once dependencies are bundled in. */
 async function bundleDrawing(entry, jsx, define = {}) {
   const whole = await build({
     ...shared,
@@ -73,12 +73,12 @@ async function bundleDrawing(entry, jsx, define = {}) {
   return shortened(outputFiles[0].text, true);
 }
 
-/** For a name that changes with the content, so that the file may be kept for ever. */
+/** Content-hashed file names can be cached forever. */
 function hashOf(code) {
   return createHash("sha256").update(code).digest("hex").slice(0, 8);
 }
 
-/** Writes a file and its compressed forms. */
+/** Writes a file with gzip and Brotli copies. */
 async function emit(name, contents) {
   const file = path(new URL(name, dist));
   const quality = { params: { [constants.BROTLI_PARAM_QUALITY]: 11 } };
@@ -92,7 +92,7 @@ await mkdir(new URL("widget/", dist), { recursive: true });
 await mkdir(new URL("demo/", dist));
 await mkdir(new URL("chat/", dist));
 
-// The server fills it in, so it has no compressed forms.
+// Not precompressed, since the server fills in the template.
 await cp(new URL("page/index.html.template", root), new URL("chat/index.html", dist));
 const pageStyle = await build({ ...shared, entryPoints: [path(new URL("page/page.css", root))] });
 await emit("chat/page.css", pageStyle.outputFiles[0].text);
@@ -104,7 +104,7 @@ for (const file of await readdir(new URL("src/window/words/", root)))
   modules.set(file.replace(".ts", ""), await bundle(`src/window/words/${file}`, { format: "esm" }));
 const wordsHash = hashOf([...modules.values()].join());
 
-/** What the window fetches when it needs it; gives the hash in its name. */
+/** Builds a lazy-loaded chunk and returns its hash. */
 async function emitPart(name, define) {
   const code = await bundleDrawing(`src/${name}/${name}.ts`, "src/part.ts", define);
   await emit(`widget/${name}-${hashOf(code)}.js`, code);
@@ -121,10 +121,10 @@ const window = await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", {
   LATER_HASH: JSON.stringify(laterHash),
 });
 const extras = await bundle("src/extras/extras.ts", { format: "esm", ...ANY_BROWSER });
-// The window has the hashes of the words and of its parts, so this stands for them, too.
+// The widget embeds the hashes of its strings and chunks, so this hash covers them too.
 const hash = hashOf(window + extras);
 await emit(`widget/extras-${hash}.js`, extras);
-// Loaders of earlier releases ask for this one.
+// Older loaders still request this file.
 await emit(`widget/near-misses-${hash}.js`, await bundle("src/extras/near-misses.ts", { format: "esm" }));
 for (const [locale, module] of modules) {
   const file = `widget/words-${locale}-${wordsHash}.js`;
@@ -140,7 +140,7 @@ const loader = await bundle("src/loader/loader.ts", {
   ...ANY_BROWSER,
   define: { PARTS_HASH: JSON.stringify(hash) },
 });
-// The server fills it in. Whoever joins scripts may put it behind one that ends without a semicolon.
+// The server fills in the settings. The leading semicolon makes the script safe to concatenate.
 await writeFile(new URL("widget.js", dist), `;${loader}`);
 
 const pack = ["pack", "--silent", "--pack-destination", path(dist), path(new URL("../react", root))];

@@ -1,4 +1,4 @@
-// `import css from "./some.css?inline"` gives the minified style sheet as a string, with short names for the tokens.
+// Resolves `import css from "./some.css?inline"` to the minified stylesheet, with design token names shortened.
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { transform } from "esbuild";

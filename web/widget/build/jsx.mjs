@@ -1,4 +1,4 @@
-// What JSX becomes. Children are passed as a property: Preact would gather them with a method of `Array.prototype`.
+// JSX factory. Passes children as one value, since Preact would collect varargs with an `Array.prototype` method.
 import { createElement, Fragment } from "preact";
 
 export { Fragment };

@@ -1,4 +1,4 @@
-// What the window does with its lists, without a method that the page may have replaced.
+// Array helpers that avoid `Array.prototype`, which the host page may have patched.
 
 export function some(list, test) {
   for (let i = 0; i < list.length; i += 1) if (test(list[i], i)) return true;
@@ -37,7 +37,7 @@ export function shift(list) {
   return first;
 }
 
-/** Insertion sort: the lists are short, and equals keep their order. */
+/** Insertion sort: stable, and fast enough for short arrays. */
 export function sort(list, order) {
   for (let i = 1; i < list.length; i += 1) {
     const one = list[i];

@@ -1,13 +1,13 @@
-// Pages replace methods of `Array.prototype`, some by ones that do something else. The window calls none of them: the
-// calls in its code, and in the libraries within, become calls of the functions in lists.mjs.
+// Some host pages patch `Array.prototype` in incompatible ways. This rewrites array method calls in the widget and its
+// dependencies to use the helpers in lists.mjs.
 import { fileURLToPath } from "node:url";
 import { parse } from "acorn";
 
 const LISTS = fileURLToPath(new URL("lists.mjs", import.meta.url));
 
-/** The methods that lists.mjs replaces, which no other kind of object in the window has. */
+/** Methods that lists.mjs replaces. No other type in the widget may have a method with these names. */
 const REPLACED = ["filter", "forEach", "map", "push", "some", "shift", "sort"];
-/** Nothing in the window may need these. Not here: `slice`, `includes` and the like, which texts have as well. */
+/** Using these fails the build. Omits methods that strings also have, such as `slice` and `includes`. */
 const REFUSED = [
   "concat",
   "every",
@@ -23,7 +23,7 @@ const REFUSED = [
   "unshift",
 ];
 
-/** The same code, with calls of functions instead of calls of methods. */
+/** Rewrites array method calls as helper function calls. */
 export function ownLists(code) {
   const edits = [];
   const textOf = ({ start, end }) => code.slice(start, end);
@@ -49,7 +49,7 @@ function nameOf(node) {
   return node.type === "MemberExpression" && !node.computed ? node.property.name : undefined;
 }
 
-/** Whether a `?.` stands anywhere before the call, which a function's argument would lose. */
+/** Whether the call chain contains `?.`, whose short-circuiting a rewrite would lose. */
 function mayBeSkipped(node) {
   const before = node.callee ?? node.object;
   return !!node.optional || (!!before && mayBeSkipped(before));
@@ -64,7 +64,7 @@ function visit(node, look) {
   }
 }
 
-/** The outer of two edits at one place was found first and stands first. */
+/** For edits at the same offset, the outer call was found first and stays first. */
 function edited(code, edits) {
   let text = "";
   let done = 0;

@@ -1,4 +1,4 @@
-// What the widget and the panel weigh on the wire; fails when one has become too heavy.
+// Reports gzipped sizes of the widget and admin panel, and fails if any is over budget.
 import { readdir, readFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { firstRoute } from "../../admin/build/size.mjs";

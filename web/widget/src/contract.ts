@@ -1,6 +1,6 @@
 /**
- * What the loader and the window agree on, and what the page may ask for. Pages stay open while the server is renewed, so
- * a loader may meet the window of a later release: what stands here may be added to, not changed.
+ * The loader-to-widget contract and the public API. Pages stay open across server upgrades, so an old loader may load a
+ * newer widget. Only make additive changes.
  */
 
 export const LOCALES = ["en", "es", "fr", "de", "pt", "ar"] as const;
@@ -12,53 +12,53 @@ export interface Identified {
   name?: string;
   email?: string;
   phone?: string;
-  /** A JWT by which the website vouches for the visitor. It is never stored. */
+  /** A JWT signed by the host site to verify the visitor's identity. Never stored. */
   token?: string;
 }
 
 export interface Options {
   locale: Locale;
-  /** Where a visitor who cannot be served here is sent; empty if nowhere. */
+  /** Where to send visitors when chat is unavailable. May be empty. */
   fallbackUrl: string;
   visitor: Identified;
-  /** The window is the whole page, and cannot be closed. */
+  /** The widget fills the page and can't be closed. */
   page?: boolean;
 }
 
-/** What opens a conversation. */
+/** Credentials for a conversation. */
 export interface Key {
   conversationId: string;
   token: string;
 }
 
-/** What the window gets from the loader. */
+/** The loader's interface to the widget. */
 export interface Launcher {
-  /** The address of the loader on its server; the API stands beside it. */
+  /** The loader's URL on the Deskbell server. API URLs are relative to it. */
   src: string;
   host: HTMLElement;
-  /** Has the place, the direction and the language; the window puts itself into it. */
+  /** The widget's parent element, which sets position, text direction, and language. */
   frame: HTMLElement;
   options: Options;
-  /** What a link was exchanged for. It is handed over because the browser may store nothing. */
+  /** Credentials from a redeemed link. Passed directly because storage may be blocked. */
   key?: Key | undefined;
-  /** `label` is added to the button's name while there is something to read. */
+  /** `label` is appended to the button's accessible name while there are unread replies. */
   setUnread(count: number, label?: string): void;
-  /** The visitor closed the window. */
+  /** Called when the visitor closes the widget. */
   closed(): void;
-  /** As a tap on the button. Loaders of earlier releases lack it. */
+  /** Opens the widget as if the button were clicked. Missing in older loaders. */
   open?(): void;
-  /** Who listens to what. Loaders of earlier releases lack it, and `extra`. */
+  /** The host page's event listeners. Missing in older loaders, as is `extra`. */
   listeners?: Set<Listening>;
-  /** Hands something to the extras, which are fetched for it. */
+  /** Loads the extras chunk and passes it a value. */
   extra?(name: string, value?: unknown): void;
 }
 
-/** What few pages need. `name` is a setting, an event or a `Chore`; what is not known is passed over. */
+/** Rarely used features. `name` is a setting, an event, or an `ExtrasTask`. Unknown names are ignored. */
 export interface ExtrasModule {
   take(launcher: Launcher, name: string, value: unknown, update: Api["update"]): void;
 }
 
-/** The address ends in `#chat`; who has written what is unread: a name, "" for nobody in particular, or `false`. */
+/** "#chat": the URL ends in `#chat`. "answerBy": the author of unread replies ("" if unnamed, `false` if none). */
 export type Chore = "#chat" | "answerBy";
 
 export type EventName = "opened" | "closed" | "started" | "answered" | "unread";
@@ -66,20 +66,20 @@ export type EventName = "opened" | "closed" | "started" | "answered" | "unread";
 export type Listening = [event: EventName, listener: (count: number) => void];
 
 export interface Opening {
-  /** Is put into the field, unless the visitor has written something there. */
+  /** Prefills the message field, unless the visitor has typed in it. */
   message?: string;
 }
 
-/** What the loader gets from the window's module. */
+/** The widget's interface to the loader. */
 export interface ChatWindow {
   open(opening?: Opening): void;
   close(): void;
-  /** Leaves the network alone while the widget is hidden. */
+  /** Stops network activity while the widget is hidden. */
   pause(): void;
   resume(): void;
-  /** The options have changed. */
+  /** Called when the options change. */
   update(): void;
-  /** Forgets the visitor. Windows of earlier releases cannot. */
+  /** Clears the visitor's data. Missing in older widgets. */
   reset?(): void;
 }
 
@@ -87,47 +87,47 @@ export interface WindowModule {
   start(launcher: Launcher): ChatWindow;
 }
 
-/** What the page may set, as `data-` attributes of the script or through `update`. */
+/** Set by the host page through the script's `data-` attributes or `update`. */
 export interface Settings extends Identified {
   locale?: string;
-  /** The accent, as #rgb or #rrggbb. */
+  /** The accent color, as #rgb or #rrggbb. */
   colour?: string;
   position?: Position;
   theme?: Theme;
-  /** How far the button is from the edge beside it, and from the one below, in pixels. */
+  /** The button's distance from the side and bottom edges, in pixels. */
   offsetX?: number | string;
   offsetY?: number | string;
   fallbackUrl?: string;
-  /** "none" for a page with a launcher of its own. */
+  /** Use "none" if the page has its own chat button. */
   button?: "none" | "auto";
-  /** A few words beside the button; empty for none. */
+  /** Short text beside the button. An empty string hides it. */
   label?: string;
 }
 
-/** What the server writes into the loader: its public address, and what the panel has set. */
+/** Injected into the loader by the server: its public URL and the settings from the admin panel. */
 export interface Served extends Settings {
   src: string;
-  /** Pages without the button, each with all below it: paths, decoded and in lower case, `*` for anything. */
+  /** Paths that hide the button, including subpaths. Decoded and lowercase, with `*` as a wildcard. */
   hiddenOn?: string[];
 }
 
-/** `window.deskbell`; before it is there, calls may be queued: `(window.deskbell ||= []).push(["open"])`. */
+/** `window.deskbell`. To queue calls before it loads: `(window.deskbell ||= []).push(["open"])`. */
 export interface Api {
   open(opening?: Opening): void;
   close(): void;
   hide(): void;
   show(): void;
-  /** Who the visitor is, as far as the page knows. Somebody else than before begins a chat of their own. */
+  /** Sets the visitor's details. Identifying a different person starts a new chat. */
   identify(visitor: Identified): void;
   update(settings: Settings): void;
-  /** Forgets the visitor and their chat on this device: for whoever logs out. */
+  /** Clears the visitor and their chat from this device. Call on logout. */
   reset(): void;
-  /** Gives what removes the listener. */
+  /** Returns a function that removes the listener. */
   on(...listening: Listening): () => void;
   push(call: Call): void;
 }
 
-/** What the chat's own page has besides. With `data-page` the loader shows and fetches nothing until `enter`. */
+/** API for the standalone chat page. With `data-page`, the loader shows and fetches nothing until `enter`. */
 export interface PageApi extends Api {
   enter(key?: Key): void;
 }
@@ -139,17 +139,16 @@ export type Call =
   | readonly ["identify", Identified]
   | readonly ["update", Settings];
 
-/** How the names of all begin that is kept in the browser. */
 export const STORED = "deskbell:";
 
-/** Where the browser keeps whom the page took the visitor for, as long as anything of them is kept. */
+/** Stores the visitor as identified by the host page. Present whenever any of their data is stored. */
 export const VISITOR_KEY = "deskbell:visitor";
 
-/** Where the browser keeps who the visitor is; its presence means that there is a conversation to come back to. */
+/** Stores the visitor's credentials. If present, there's a conversation to resume. */
 export const IDENTITY_KEY = "deskbell:identity";
 
-/** Says that there may be files that are not sent yet. They are in the IndexedDB database named `STORED`. */
+/** Set when there may be unsent files in the IndexedDB database named `STORAGE_PREFIX`. */
 export const FILES_KEY = "deskbell:files";
 
-/** In the storage of the tab, while its window is open. */
+/** Set in sessionStorage while the widget is open. */
 export const OPEN_KEY = "deskbell:open";

@@ -1,16 +1,16 @@
 /**
- * What the window hands to each part that it fetches, and what JSX becomes there. A window may meet the part of a later
- * release: add to this and to the parts' contracts, change nothing.
+ * The host interface and JSX factory for lazy-loaded chunks. An old widget may load a newer chunk, so only make
+ * additive changes here and in the chunks' contracts.
  */
 import type { VNode } from "preact";
 
 export interface Host {
-  /** A part draws with the window's Preact. */
+  /** Chunks render with the widget's copy of Preact. */
   h(type: unknown, props: object | null, ...children: unknown[]): VNode;
   api: URL;
   root: ShadowRoot;
   redraw(): void;
-  /** Adds to the window's style. */
+  /** Appends to the widget's stylesheet. */
   style(css: string): void;
 }
 

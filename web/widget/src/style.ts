@@ -1,4 +1,4 @@
-/** Gives a shadow root its style. Browsers that make no sheets by script, such as Safari before 16.4, get an element. */
+/** Styles a shadow root. Falls back to `<style>` without constructable stylesheets (Safari before 16.4). */
 export function addStyle(root: ShadowRoot, css: string): void {
   try {
     const sheet = new CSSStyleSheet();

@@ -4,7 +4,7 @@ import { backoffMs, CLOSE, waitAfter } from "../src/chat/backoff.ts";
 
 const chance = fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true });
 
-test("waits between half a second and half a minute, and longer each time", () => {
+test("backoff grows from 500 ms to 30 s", () => {
   fc.assert(
     fc.property(fc.nat(1_000), chance, (failures, random) => {
       const wait = backoffMs(failures, () => random);
@@ -15,7 +15,7 @@ test("waits between half a second and half a minute, and longer each time", () =
   );
 });
 
-test("the server's reason decides how soon to come back", () => {
+test("close code determines the reconnect delay", () => {
   fc.assert(
     fc.property(chance, (random) => {
       const first = (code: number) => waitAfter(code, 1, () => random);
@@ -27,6 +27,6 @@ test("the server's reason decides how soon to come back", () => {
   );
 });
 
-test("a server that keeps restarting or falling behind is not hammered", () => {
+test("repeated restart or too-slow closes back off", () => {
   for (const code of [CLOSE.restart, CLOSE.tooSlow]) expect(waitAfter(code, 8, () => 0)).toBe(15_000);
 });

@@ -1,4 +1,4 @@
-/** Virtual time: callbacks run in order when the test lets time pass. */
+/** Virtual time. Callbacks run in order as the test advances the clock. */
 export class Clock {
   now = 1_000_000;
   #due: { at: number; order: number; callback: () => void }[] = [];
@@ -13,7 +13,7 @@ export class Clock {
     };
   }
 
-  /** Lets time pass; promises settle between callbacks. */
+  /** Flushes promises between callbacks. */
   async pass(ms: number): Promise<void> {
     const end = this.now + ms;
     for (;;) {
@@ -29,7 +29,6 @@ export class Clock {
   }
 }
 
-/** Lets everything run that waits for a promise. */
 async function settled(): Promise<void> {
   for (let i = 0; i < 6; i += 1) await Promise.resolve();
 }

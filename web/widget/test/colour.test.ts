@@ -12,7 +12,7 @@ function painted(colour: string): { accent: string; text: string } {
   return { accent: value("--deskbell-accent"), text: value("--deskbell-on-accent") };
 }
 
-test("text on every accent reaches a contrast of 4.5 to 1", () => {
+test("text has 4.5:1 contrast on every accent", () => {
   fc.assert(
     fc.property(hex, (colour) => {
       const [dark, light] = [luminance(colour), luminance(painted(colour).text)].sort((a, b) => a - b) as [
@@ -25,18 +25,11 @@ test("text on every accent reaches a contrast of 4.5 to 1", () => {
   );
 });
 
-test("the short form means the same as the long one", () => {
+test("short and long hex have the same luminance", () => {
   expect(luminance("#f80")).toBeCloseTo(luminance("#ff8800"), 10);
   expect(luminance("#ffffff")).toBeCloseTo(1, 5);
 });
 
-test.each([
-  "red",
-  "#12345",
-  "#ggg",
-  "url(x)",
-  "#fff;}",
-  "",
-])("%s is no colour and changes nothing", (colour) => {
+test.each(["red", "#12345", "#ggg", "url(x)", "#fff;}", ""])("ignores invalid color %s", (colour) => {
   expect(painted(colour)).toEqual({ accent: "", text: "" });
 });

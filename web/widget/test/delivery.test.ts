@@ -8,7 +8,7 @@ type Mishap = (world: World) => unknown;
 const tab = fc.integer({ min: 0, max: 1 });
 const soon = fc.integer({ min: 1, max: 3 });
 
-/** Everything that can happen to a visitor, in any order. */
+/** A random user action or network fault. */
 const mishap: fc.Arbitrary<Mishap> = fc.oneof(
   {
     weight: 6,
@@ -43,7 +43,7 @@ const mishap: fc.Arbitrary<Mishap> = fc.oneof(
   tab.map((place) => (world: World) => world.tabs[place]?.dispatch({ type: "woke" })),
 );
 
-test("no message is lost, none doubled, and the order is that of the server", async () => {
+test("messages arrive exactly once, in server order", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer(),
@@ -70,7 +70,7 @@ test("no message is lost, none doubled, and the order is that of the server", as
   );
 }, 60_000);
 
-test("messages of one tab keep the order in which they were written", async () => {
+test("messages from one tab keep their order", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer(),
@@ -91,7 +91,7 @@ test("messages of one tab keep the order in which they were written", async () =
   );
 }, 60_000);
 
-test("without a socket answers come within seconds, and nothing is said to be wrong", async () => {
+test("polling delivers replies within seconds and shows no error when sockets are blocked", async () => {
   const world = new World(1);
   world.chat.takesSockets = false;
   const window = world.openTab();

@@ -1,11 +1,11 @@
-/** A chat server and the network before it, as the protocol describes them, that fail on demand. */
+/** A fake chat server and network that follow the protocol, with fault injection. */
 import type { ClientFrame, ServerFrame } from "@deskbell/api-client";
 import type { Outcome, Page, Server, Socket, SocketEvents } from "../src/chat/engine.ts";
 import type { Identity, Pending } from "../src/chat/state.ts";
 import type { Message } from "../src/chat/timeline.ts";
 import type { Clock } from "./clock.ts";
 
-/** What goes wrong next; each number counts down. */
+/** How many more times to inject each fault. */
 export interface Faults {
   loseRequests: number;
   loseAnswers: number;
@@ -21,7 +21,7 @@ interface Line {
 
 export class FakeChat {
   up = true;
-  /** Some proxies pass on everything but these. */
+  /** Set to false to simulate a proxy that blocks WebSockets. */
   takesSockets = true;
   epoch = "first";
   log: Message[] = [];
@@ -190,7 +190,7 @@ export class FakeChat {
     return 1 + Math.floor(this.#random() * 60);
   }
 
-  /** Delivers in order, with some delay, until it is cut. */
+  /** Delivers in order with random latency until closed. */
   #wire() {
     let last = 0;
     let cut = false;

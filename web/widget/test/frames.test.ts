@@ -16,15 +16,15 @@ test.each([
   [{ type: "news" }, false],
   [[], false],
   [null, false],
-])("%j is a frame: %s", (value, expected) => {
+])("%j is a valid frame: %s", (value, expected) => {
   expect(parseFrame(JSON.stringify(value)) !== null).toBe(expected);
 });
 
-test("what is no JSON and what is no text is dropped", () => {
+test("drops invalid JSON and non-string data", () => {
   for (const data of ["", "{", "{}x", new ArrayBuffer(3), undefined]) expect(parseFrame(data)).toBeNull();
 });
 
-test("no frame, however odd, stops the chat or leaves it out of order", () => {
+test("arbitrary frames never throw or break message order", () => {
   const field = fc.oneof(
     fc.string(),
     fc.integer(),

@@ -16,6 +16,6 @@ test.each([
   ],
   ["/ü/100%", ["/%C3%BC/100%", "/%C3%BC/100%25"], ["/%C3%BC/100"]],
   ["/b%c3%a4der", ["/B%C3%A4der"], ["/bader"]],
-])("%s stands for %j, not for %j", (entry, among, others) => {
+])("%s matches %j but not %j", (entry, among, others) => {
   expect([...among, ...others].filter((path) => isAmong(["/other", entry], path))).toEqual(among);
 });

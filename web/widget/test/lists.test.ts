@@ -9,7 +9,7 @@ const pair = fc.record({ rank: fc.integer({ min: 0, max: 3 }), name: fc.string()
 const low = ({ rank }: Pair, place = 0) => rank + place < 2;
 const byRank = (one: Pair, other: Pair) => one.rank - other.rank;
 
-/** The same done by hand and by the browser's own method: what comes back, and what becomes of the list. */
+/** Each helper paired with its native method, to compare return values and mutations. */
 const both: [string, (list: Pair[]) => unknown, (list: Pair[]) => unknown][] = [
   ["some", (list) => lists.some(list, low), (list) => list.some(low)],
   ["map", (list) => lists.map(list, low), (list) => list.map(low)],
@@ -30,19 +30,19 @@ test.each(both)("%s does what the browser's does", (_, ours, theirs) => {
   );
 });
 
-test("calls of methods become calls of functions, also one within another", () => {
+test("rewrites method calls as function calls, including nested ones", () => {
   const code = `a.b.filter((one) => one.c.some(d)).map(e); f.shift(); g.push(1, 2); h.push.apply(i, j); k.slice(1);`;
   expect(ownLists(code).split("\n")[1]).toBe(
     "lists.map(lists.filter(a.b, (one) => lists.some(one.c, d)), e); lists.shift(f); lists.push(g, 1, 2); lists.pushAll(i, j); k.slice(1);",
   );
 });
 
-test("what cannot be rewritten stops the build", () => {
+test("unsupported calls fail the build", () => {
   expect(() => ownLists("a?.push(1)")).toThrow("cannot be rewritten: a?.push(1)");
   expect(() => ownLists("a.concat(b)")).toThrow("unsupported array method in the widget: a.concat(b)");
 });
 
-test("a list that may be missing stops the build, however far back the question mark stands", () => {
+test("optional chaining anywhere in the receiver fails the build", () => {
   for (const code of ["a?.some(b)", "a?.b.some(c)", "a?.b().c.map(d)"])
     expect(() => ownLists(code)).toThrow("cannot be rewritten");
 });

@@ -10,7 +10,7 @@ const message = (seq: number, author: Message["author"] = "agent"): Message => (
   createdAt: "",
 });
 
-test("whatever comes in whatever order, each number stands once and in order", () => {
+test("timeline stays sorted and deduplicated for any arrival order", () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 1, max: 30 })), (numbers) => {
       const timeline = numbers.reduce((so_far, seq) => withMessage(so_far, message(seq)), EMPTY_TIMELINE);
@@ -24,7 +24,7 @@ test("whatever comes in whatever order, each number stands once and in order", (
   );
 });
 
-test("only the agent's messages are unread, and only the later ones", () => {
+test("unread count includes only unseen agent messages", () => {
   const authors = ["visitor", "agent", "agent", "visitor", "agent"] as const;
   const timeline = authors.reduce(
     (so_far, author, i) => withMessage(so_far, message(i + 1, author)),

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { World } from "./world.ts";
 
-test("who typed and stopped is no longer shown as typing", async () => {
+test("typing indicator expires after the agent stops", async () => {
   const world = new World(1);
   const tab = world.openTab();
   world.submit(0, "first");

@@ -10,7 +10,7 @@ import { words as en } from "../src/window/words/en.ts";
 
 const others = LOCALES.filter((locale) => locale !== "en");
 
-test("every language has a file", async () => {
+test("every locale has a strings file", async () => {
   const files = await readdir(new URL("../src/window/words/", import.meta.url));
   expect(files.sort()).toEqual(LOCALES.map((locale) => `${locale}.ts`).sort());
 });
@@ -29,11 +29,11 @@ test.each(others)("%s leaves the same places in the words of the parts", (locale
     expect(places(words[locale])).toEqual(places(words.en));
 });
 
-test("a language tag leads to its language, an unknown one to English", () => {
+test("language tags resolve to a locale, defaulting to English", () => {
   expect(["de-AT", "pt_BR", "AR", "zh", ""].map(localeOf)).toEqual(["de", "pt", "ar", "en", "en"]);
 });
 
-test("answer times are rounded up, and never promise less than a minute", () => {
+test("reply times round up to at least a minute", () => {
   expect([1, 60, 61, 5_000, 7_201].map((seconds) => duration(seconds, "en"))).toEqual([
     "1 min",
     "1 min",
@@ -44,7 +44,7 @@ test("answer times are rounded up, and never promise less than a minute", () => 
   expect(duration(240, "de")).toBe("4 Min.");
 });
 
-test("the hour of return names the day unless it is today", () => {
+test("reopening time includes the day unless it is today", () => {
   const now = new Date();
   const at = (days: number) =>
     new Date(now.getFullYear(), now.getMonth(), now.getDate() + days, 8).toISOString();

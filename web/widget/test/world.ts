@@ -1,4 +1,4 @@
-/** Tabs of one browser that share a memory and talk to one server. */
+/** Simulates browser tabs that share storage and talk to one server. */
 import { Engine, type Memory, type Saved } from "../src/chat/engine.ts";
 import type { Identity, Stored } from "../src/chat/state.ts";
 import { Clock } from "./clock.ts";
@@ -44,7 +44,7 @@ export class World {
 
   #kill = new Map<Engine, () => void>();
 
-  /** The tab goes away without a word and comes back. */
+  /** Kills the tab without warning and reopens it. */
   reload(tab: number): void {
     const place = tab % this.tabs.length;
     const old = this.tabs[place];
@@ -60,7 +60,7 @@ export class World {
 
   #memory(self: () => Engine): Memory {
     return {
-      // Each tab reads what is written, not what another one holds.
+      // Clone, so tabs don't share object references.
       load: (): Saved => structuredClone({ identity: this.#identity, outbox: [...this.#pending.values()] }),
       saveIdentity: (identity) => {
         this.#identity = identity;
@@ -80,7 +80,7 @@ export class World {
     };
   }
 
-  /** Everything works again, nobody is told, and time enough passes. */
+  /** Silently clears all faults and advances time until the tabs recover. */
   async heal(): Promise<void> {
     this.chat.up = true;
     this.chat.faults = { loseRequests: 0, loseAnswers: 0, loseFrames: 0, repeatFrames: 0, refuseRate: 0 };

@@ -1,4 +1,4 @@
-/** "Did we help you?" and "Send me this chat": the part that comes once a person has answered. */
+/** Entry point for ratings and transcripts, loaded after an agent first replies. */
 import type { AfterPart, LaterHost, Scene } from "../later/contract.ts";
 import { drawWith } from "../part.ts";
 import css from "./after.css?inline";
@@ -9,7 +9,7 @@ export function start(host: LaterHost): AfterPart {
   drawWith(host);
   host.style(css);
   let last: Visit | undefined;
-  /** Whoever comes next on this device finds nothing in the fields. */
+  /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
   const visitOf = ({ identity }: Scene["state"]) => {
     if (!last || last.identity?.token !== identity?.token) last = new Visit(host, identity);
     return last;

@@ -1,11 +1,11 @@
-/** What stands under the messages: kept up to date with the conversation, and in sight. */
+/** Shows the rating prompt and transcript form below the messages, and scrolls them into view. */
 import type { LaterHost, Scene } from "../later/contract.ts";
 import { rating } from "./rating.tsx";
 import { transcript } from "./transcript.tsx";
 import type { Visit } from "./visit.ts";
 import { WORDS } from "./words.ts";
 
-/** Within this distance of the last message, the reader is at the end. */
+/** Within this distance, the list counts as scrolled to the bottom. */
 const NEAR_END_PX = 48;
 
 export function Offers({ root, useLayoutEffect, useRef }: LaterHost, scene: Scene, visit: Visit) {
@@ -17,7 +17,7 @@ export function Offers({ root, useLayoutEffect, useRef }: LaterHost, scene: Scen
   const part = (selector: string) => box.current?.querySelector<HTMLElement>(selector);
 
   useLayoutEffect(() => (paused ? undefined : visit.look()), [visit, closed, paused]);
-  // Whoever reads further up, or types a number, is not pulled away.
+  // Don't scroll if the visitor has scrolled up or is entering contact details.
   useLayoutEffect(() => {
     const own = box.current as HTMLDivElement;
     const scroller = own.parentElement as HTMLElement;
@@ -27,7 +27,7 @@ export function Offers({ root, useLayoutEffect, useRef }: LaterHost, scene: Scen
       scroller.scrollTop = scroller.scrollHeight;
   }, [offers.asks, offers.rating, offers.transcript, wantsMail, visit.ratingProblem, visit.mailProblem]);
 
-  // A form that is done with goes away; the focus must not fall to the page.
+  // A submitted form is removed, so keep focus from falling back to the host page.
   const focusedForm = root.activeElement?.closest(".after form");
   useLayoutEffect(() => {
     if (!focusedForm || focusedForm.isConnected) return;

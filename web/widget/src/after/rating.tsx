@@ -1,4 +1,4 @@
-/** "Was this chat helpful?" The thumbs stay after the answer, so a slip can be corrected. */
+/** The rating prompt. The buttons stay visible so the visitor can change their rating. */
 import type { Scene } from "../later/contract.ts";
 import type { Visit } from "./visit.ts";
 import { WORDS } from "./words.ts";

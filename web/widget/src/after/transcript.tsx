@@ -1,4 +1,4 @@
-/** "Email transcript". */
+/** The "Email transcript" button and form. */
 import type { Scene } from "../later/contract.ts";
 import { around } from "../window/links.tsx";
 import type { Visit } from "./visit.ts";
@@ -11,7 +11,7 @@ export function transcript(scene: Scene, visit: Visit) {
   const address = visit.address ?? contact?.email ?? identity?.visitor.email ?? "";
 
   const toggle = ({ currentTarget }: Event) => {
-    // Safari gives no focus to a button that is tapped, and the field takes it from there.
+    // Safari doesn't focus tapped buttons, and the field only autofocuses if this button has focus.
     (currentTarget as HTMLElement).focus();
     visit.toggleMail();
   };

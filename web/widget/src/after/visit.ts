@@ -1,4 +1,4 @@
-/** What the server offers for one conversation, and what the visitor has made of it. It outlasts a window that is closed. */
+/** Rating and transcript state for one conversation. Survives closing the widget. */
 import type { AfterChat, Problem, Rate, Transcript } from "@deskbell/api-client";
 import type { Identity } from "../chat/state.ts";
 import type { Host } from "../part.ts";
@@ -19,18 +19,18 @@ const isAway = (answer: Answer | null) => refusal(answer).kind === "unreachable"
 export class Visit {
   readonly identity: Identity | null;
   offers = NOTHING;
-  /** The last thumb that is on its way. */
+  /** The latest in-flight rating. */
   sending: Rate | undefined;
   comment = "";
   ratingProblem: "notSent" | "notSaved" | undefined;
   wantsMail = false;
-  /** As typed; missing while the field has the address that is known. */
+  /** The typed email address. Undefined until the visitor edits the prefilled one. */
   address: string | undefined;
   isMailing = false;
   mailedTo: string | undefined;
   mailProblem: "notSent" | "notMailed" | "tooOften" | "emailProblem" | undefined;
   #host: Host;
-  /** One request at a time, so the last thumb holds and no answer overtakes a newer one. */
+  /** Serializes requests, so the last rating wins and responses arrive in order. */
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(host: Host, identity: Identity | null) {
@@ -46,7 +46,7 @@ export class Visit {
     return this.takesComment || (this.offers.transcript && this.wantsMail);
   }
 
-  /** Reads the offers, and again while the server is away. Gives what stops that. */
+  /** Retries while the server is unreachable. Returns a cancel function. */
   look(): () => void {
     let isWanted = true;
     const attempt = async () => {
@@ -78,7 +78,7 @@ export class Visit {
     this.#host.redraw();
     const answer = await this.#call("PUT", "rating", rate);
     if (succeeded(answer)) {
-      // The visitor may have written on meanwhile.
+      // The visitor may have sent another message in the meantime.
       const offers = answer.body as AfterChat;
       this.offers = { ...offers, asks: offers.asks && this.offers.asks };
       this.ratingProblem = undefined;

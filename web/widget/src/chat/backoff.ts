@@ -1,10 +1,10 @@
-/** How long to wait before the next connection. */
+/** Reconnect delays. */
 
 export const RECONNECT_MIN_MS = 500;
 export const RECONNECT_MAX_MS = 30_000;
 const RESTART_SPREAD_MS = 5_000;
 
-/** Close codes that ask for a certain behaviour. */
+/** WebSocket close codes that need special handling. */
 export const CLOSE = {
   policy: 1008,
   restart: 1012,
@@ -13,13 +13,13 @@ export const CLOSE = {
   tooMany: 4429,
 } as const;
 
-/** Grows from half a second to half a minute; the second half of each wait is left to chance. */
+/** Exponential backoff from 500 ms to 30 s, with up to 50% jitter. */
 export function backoffMs(failures: number, random: () => number): number {
   const ceiling = Math.min(RECONNECT_MAX_MS, RECONNECT_MIN_MS * 2 ** failures);
   return Math.max(RECONNECT_MIN_MS, Math.round(ceiling * (0.5 + random() / 2)));
 }
 
-/** The wait after the server closed with this code; `failures` counts from 1. */
+/** The delay after the server closes with `code`. `failures` starts at 1. */
 export function waitAfter(code: number, failures: number, random: () => number): number {
   if (code === CLOSE.restart && failures <= 1) return Math.round(random() * RESTART_SPREAD_MS);
   if (code === CLOSE.tooSlow && failures <= 1) return 0;

@@ -1,4 +1,4 @@
-/** Keeps the connection to the conversation: opens it, catches up, notices what is missing, comes back. */
+/** Manages the conversation's WebSocket: connecting, catching up, gap detection, and reconnecting. */
 import type { ServerFrame } from "@deskbell/api-client";
 import { CLOSE, waitAfter } from "./backoff.ts";
 import { NO_CONTACT } from "./contact.ts";
@@ -11,18 +11,17 @@ const WELCOME_TIMEOUT_MS = 10_000;
 const STABLE_AFTER_MS = 10_000;
 const GAP_TIMEOUT_MS = 5_000;
 const TYPING_SHOWN_MS = 5_000;
-/** After it alone, messages are not fetched over HTTP: mostly the server starts anew, and has enough to do. */
+/** Don't poll over HTTP after a single failure, which usually means the server is busy restarting. */
 const FIRST_FAILURE = 1;
-/** How often they are fetched while only the socket does not get through, as with a proxy that knows no WebSockets. */
+/** Used when HTTP works but the socket doesn't, such as behind a proxy without WebSocket support. */
 const POLL_EVERY_MS = 5_000;
 
-/** Instead of a number of failures: the server has answered over HTTP. */
+/** Sentinel for `failures`: the server responded over HTTP. */
 export const REACHED = -1;
 
-/** Codes of errors that another attempt can mend. */
 const PASSING = ["rate_limited", "too_many_requests", "storage_unavailable", "overloaded", "internal"];
 
-/** Closed by this side: nothing was heard for too long, or messages are missing. */
+/** Close code for a client-side timeout or sequence gap. */
 export const LOCAL_CLOSE = 4000;
 
 export function connect(step: Step): void {
@@ -44,13 +43,12 @@ export function disconnect(step: Step): void {
   interrupted(step);
 }
 
-/** Drops the connection and opens another. */
 export function again(step: Step): void {
   disconnect(step);
   closed(step, LOCAL_CLOSE);
 }
 
-/** Says hello; from here on the server sends what is missing. */
+/** Sends `hello`, which prompts the server to replay missed messages. */
 export function opened(step: Step): void {
   const { identity, timeline, epoch, connection } = step.state;
   if (!identity || connection !== "connecting") return;
@@ -79,7 +77,7 @@ export function poll(step: Step): void {
   step.effects.push({ type: "poll", conversationId, token, afterSeq: timeline.upTo, seenSeq: seenByVisitor });
 }
 
-/** The conversation is out of reach for good; what was not sent is kept for the next one. */
+/** The conversation is permanently inaccessible. Keeps unsent messages for the next one. */
 export function forget(step: Step): void {
   disconnect(step);
   const visitor = step.state.identity?.visitor ?? {};
@@ -162,7 +160,7 @@ function troubled(step: Step, frame: Extract<ServerFrame, { type: "error" }>): v
   else refused(step, clientId, { kind: "refused", fields: [] });
 }
 
-/** The server's answer came before the messages that precede it; they should follow at once. */
+/** Starts a timeout if an ack arrived ahead of earlier messages, which should follow immediately. */
 export function watchGap(step: Step): void {
   if (hasGap(step.state.timeline)) step.effects.push({ type: "timer", name: "gap", ms: GAP_TIMEOUT_MS });
 }
@@ -178,7 +176,7 @@ function typing(step: Step, types: boolean): void {
   else step.effects.push({ type: "cancel", name: "typing" });
 }
 
-/** What was on its way by the socket goes back into the queue; an HTTP request still gets its answer. */
+/** Requeues messages in flight on the socket. HTTP requests still get their response. */
 function interrupted(step: Step): void {
   step.state.agentTypes = false;
   const { identity } = step.state;

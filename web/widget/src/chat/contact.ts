@@ -1,4 +1,4 @@
-/** Tells the server how to reach the visitor, until that is stored. One request at a time, so the last correction holds. */
+/** Saves the visitor's contact details, retrying until stored. Sends one request at a time so the last edit wins. */
 import type { ContactOutcome, Given, Step } from "./state.ts";
 
 const RETRY_MS = 10_000;

@@ -1,4 +1,4 @@
-/** Runs the pure steps against the world: sockets, HTTP, storage, timers. */
+/** Drives the pure state machine and runs its effects: sockets, HTTP, storage, and timers. */
 import type { WidgetInfo } from "@deskbell/api-client";
 import { parseFrame } from "./frames.ts";
 import { holds } from "./outbox.ts";
@@ -29,12 +29,12 @@ export interface Socket {
 
 export type Outcome = { kind: "stored"; message: Message; conversationId?: string } | Refusal;
 
-/** The server over HTTP; no call ever throws. */
+/** The HTTP API. Calls never throw. */
 export interface Server {
   start(identity: Identity, pending: Pending): Promise<Outcome>;
   append(conversationId: string, token: string, pending: Pending): Promise<Outcome>;
   poll(conversationId: string, token: string, afterSeq: number, seenSeq: number): Promise<Page | null>;
-  /** Stores what the visitor has given, if anything, and reads how they are reached. */
+  /** Saves any pending contact details and returns the stored contact. */
   contact(identity: Identity): Promise<ContactOutcome>;
   info(): Promise<WidgetInfo | null>;
 }
@@ -49,13 +49,12 @@ export interface Saved {
   outbox: readonly Stored[];
 }
 
-/** What outlives the page; shared by the tabs of a browser. */
+/** State that persists across page loads and is shared between tabs. */
 export interface Memory {
   load(): Saved;
   saveIdentity(identity: Identity | null): void;
   savePending(pending: Stored): void;
   dropPending(clientId: string): void;
-  /** Tells the other tabs that something was saved. */
   announce(): void;
 }
 
@@ -63,7 +62,7 @@ export interface Ports {
   now(): number;
   random(): number;
   token(): string;
-  /** Calls back later, unless the returned function is called first. */
+  /** Schedules a callback. Returns a cancel function. */
   after(ms: number, callback: () => void): () => void;
   openSocket(conversationId: string, events: SocketEvents): Socket;
   server: Server;
@@ -82,7 +81,7 @@ export class Engine {
     this.#changed = changed;
   }
 
-  /** Goes on where the last page, or another tab, stopped. */
+  /** Loads state saved by a previous page or another tab. */
   restore(type: "restored" | "shared" = "restored"): void {
     const { identity, outbox } = this.#ports.memory.load();
     this.dispatch({ type, identity, outbox });
@@ -93,13 +92,13 @@ export class Engine {
   }
 
   dispatch(event: ChatEvent): void {
-    // Two tabs that begin at once must begin the same conversation, so each looks first.
+    // Check storage first, so two tabs sending at the same time start the same conversation.
     if (event.type === "submitted") this.restore("shared");
     const { now, random, token } = this.#ports;
     const before = this.state;
     const { state, effects } = step(before, event, { now: now(), random, token });
     this.state = state;
-    // Whoever leaves has cleared the memory, which may be the next one's by now.
+    // Leaving already cleared storage, which may now belong to the next visitor.
     if (event.type !== "left") this.#save(before, state);
     for (const effect of effects) this.#run(effect);
     this.#changed(this.state);

@@ -1,4 +1,4 @@
-/** Reads what the server sends. A frame that is not as agreed is dropped: a newer server may know more kinds. */
+/** Parses server frames. Drops invalid and unknown frames, since a newer server may add types. */
 import type { Message as ApiMessage, ServerFrame } from "@deskbell/api-client";
 import type { Message } from "./timeline.ts";
 
@@ -34,7 +34,7 @@ export function parseFrame(data: unknown): ServerFrame | null {
   }
 }
 
-/** The message as the timeline keeps it. */
+/** Converts an API message to a timeline message. */
 export function messageFrom(wire: ApiMessage): Message {
   const { id, seq, body, files, created_at, client_message_id } = wire;
   const author = wire.automatic ? "auto" : wire.author;

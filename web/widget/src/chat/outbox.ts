@@ -1,4 +1,4 @@
-/** Sends what the visitor wrote: one message at a time, in order, until each is stored exactly once. */
+/** Sends the visitor's messages one at a time, in order, retrying until each is stored exactly once. */
 import type { SendMessage } from "@deskbell/api-client";
 import type { Pending, Refusal, Step, Stored } from "./state.ts";
 import { type Message, withMessage } from "./timeline.ts";
@@ -7,16 +7,15 @@ const ATTEMPTS_MAX = 4;
 const ACK_TIMEOUT_MS = 8_000;
 const RESEND_MIN_MS = 1_000;
 const RESEND_MAX_MS = 60_000;
-/** How often a message that was given up is tried again without being asked. */
+/** Background retry interval once a message is marked unsent. */
 const RESEND_SLOW_MS = 30_000;
-/** After this time a message of another tab is sent by this one. */
+/** How long to wait before taking over another tab's pending message. */
 export const ADOPT_AFTER_MS = 15_000;
 
 export function pendingFrom(stored: Stored, foreign: boolean): Pending {
   return { ...stored, phase: "queued", attempts: 0, foreign };
 }
 
-/** The message as the server takes it. */
 export function wire({ clientId, body, urgent, files }: Pending): SendMessage {
   return { client_message_id: clientId, body, ...(urgent && { urgent }), ...(files && { files }) };
 }
@@ -25,36 +24,35 @@ export function pendingOf({ state }: Step, clientId: string | undefined): Pendin
   return state.outbox.filter((pending) => pending.clientId === clientId)[0];
 }
 
-/** Whether the message is in the list, stored or not. */
+/** Matches by client ID, so it works for both pending and stored messages. */
 export function holds(list: readonly { clientId?: string | undefined }[], { clientId }: Stored): boolean {
   return list.some((one) => one.clientId === clientId);
 }
 
-/** Puts a message in its place by time. */
+/** Inserts a message in `writtenAt` order. */
 export function enqueue(step: Step, pending: Pending): void {
   const others = step.state.outbox.filter((other) => other.clientId !== pending.clientId);
   step.state.outbox = [...others, pending].sort((one, other) => one.writtenAt - other.writtenAt);
 }
 
-/** Changes the pending messages that `which` picks. */
 export function amend(step: Step, which: (pending: Pending) => boolean, change: Partial<Pending>): void {
   step.state.outbox = step.state.outbox.map((pending) =>
     which(pending) ? { ...pending, ...change } : pending,
   );
 }
 
-/** Makes everything that failed for want of a connection ready to be sent. */
+/** Requeues messages that failed because of connection errors. */
 export function requeue(step: Step, attempts = 0): void {
   amend(step, (pending) => pending.phase === "unsent", { phase: "queued", attempts });
 }
 
-/** The time has come for the message that did not get through. */
+/** Handles the resend timer. */
 export function resend(step: Step): void {
   requeue(step, ATTEMPTS_MAX - 1);
   pump(step);
 }
 
-/** Sends the next message if none is on its way. */
+/** Does nothing while a message is in flight. */
 export function pump(step: Step): void {
   const { identity, outbox, connection } = step.state;
   if (!identity || outbox.some((pending) => pending.phase === "sending")) return;
@@ -73,7 +71,7 @@ export function pump(step: Step): void {
   }
 }
 
-/** The message is stored, however that became known. */
+/** Moves a stored message from the outbox to the timeline. */
 export function settle(step: Step, message: Message): void {
   const known = pendingOf(step, message.clientId);
   if (known) {
@@ -85,7 +83,7 @@ export function settle(step: Step, message: Message): void {
   if (known) pump(step);
 }
 
-/** The message did not get through: try again soon, or say so. */
+/** Retries with backoff, and marks the message unsent after `ATTEMPTS_MAX` failures. */
 export function delayed(step: Step, clientId: string, retryAfterMs = 0): void {
   const pending = pendingOf(step, clientId);
   if (pending?.phase !== "sending") return;
@@ -107,7 +105,7 @@ export function delayed(step: Step, clientId: string, retryAfterMs = 0): void {
   });
 }
 
-/** The server will not take the message as it is; a first one goes back to the form with all that followed it. */
+/** A rejected first message returns to the form, along with any queued behind it. */
 export function refused(step: Step, clientId: string, refusal: Extract<Refusal, { kind: "refused" }>): void {
   const pending = pendingOf(step, clientId);
   if (!pending) return;

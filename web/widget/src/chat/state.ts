@@ -1,44 +1,44 @@
-/** What one tab knows of the visitor's conversation, and the words in which it is told and in which it asks. */
+/** State, event, and effect types for one tab's chat state machine. */
 import type { AnnouncedFile, ClientFrame, Contact, ServerFrame, WidgetInfo } from "@deskbell/api-client";
 import type { Message, Timeline } from "./timeline.ts";
 
-/** What the visitor says of themselves. */
+/** Details entered by the visitor. */
 export interface Visitor {
   name?: string;
   phone?: string;
   email?: string;
 }
 
-/** What the page says of them; `sub` is the website's own id, from its token. */
+/** Details supplied by the host page. `sub` is the site's user ID, from its token. */
 export interface Person extends Visitor {
   sub?: string;
 }
 
-/** What they hand in; `agrees_to_texts` if the sentence about texts stood under the number. */
+/** Submitted contact details. `agrees_to_texts` is set if the SMS consent text was shown. */
 export interface Given extends Visitor {
   agrees_to_texts?: boolean;
 }
 
-/** Who the visitor is for the server; `conversationId` is null until the first message is stored. */
+/** The visitor's credentials. `conversationId` is null until the first message is stored. */
 export interface Identity {
   token: string;
   conversationId: string | null;
   visitor: Visitor;
-  /** Not known to be stored. */
+  /** Contact details the server hasn't confirmed yet. */
   given?: Given | undefined;
-  /** They have said how to reach them, or that they stay. */
+  /** The visitor has answered or dismissed the contact prompt. */
   asked?: boolean;
 }
 
-/** A message that is not known to be stored. */
+/** A message the server hasn't confirmed yet. */
 export interface Pending {
   clientId: string;
   body: string;
   urgent: boolean;
   files?: AnnouncedFile[] | undefined;
-  /** When it was written; the order in which messages are sent. */
+  /** Determines the send order. */
   writtenAt: number;
-  /** `unsent` could not be delivered and may be tried again, `refused` was rejected for what it says. */
+  /** `unsent` is a retryable delivery failure. `refused` means the server rejected the content. */
   phase: "queued" | "sending" | "unsent" | "refused";
   attempts: number;
   /** Another tab is about to send it. */
@@ -52,10 +52,10 @@ export interface ChatState {
   timeline: Timeline;
   outbox: readonly Pending[];
   connection: ConnectionPhase;
-  /** Failed connections in a row, or `REACHED`. */
+  /** Consecutive connection failures, or `HTTP_REACHABLE`. */
   failures: number;
   epoch: string | null;
-  /** What was there when the page first looked. Later messages are news, also those missed between two connections. */
+  /** The last `seq` at page load. Later messages count as new, even if missed while reconnecting. */
   historyUpTo: number | null;
   seenByAgent: number;
   seenByVisitor: number;
@@ -63,21 +63,21 @@ export interface ChatState {
   typingToldAt: number;
   presence: Extract<ServerFrame, { type: "status" }> | null;
   info: WidgetInfo | null;
-  /** How the server would reach the visitor. */
+  /** The contact details stored on the server. */
   contact: Contact | null;
   contactOnItsWay: boolean;
-  /** The server did not take what was given last. */
+  /** The server rejected the last contact update. */
   contactRefused: boolean;
-  /** The server has nothing to say; set while the first question for `info` fails. */
+  /** Set while the initial `info` request keeps failing. */
   unreachable: boolean;
-  /** The server takes no message for the moment, and has said when it will. */
+  /** The server deferred a message with `Retry-After`. */
   busy: boolean;
-  /** The conversation is no longer there for this visitor. */
+  /** The visitor can no longer access the conversation. */
   gone: boolean;
-  /** A first message that was refused, with the fields at fault. */
+  /** A rejected first message and its invalid fields. */
   rejected: { body: string; fields: readonly string[] } | null;
   paused: boolean;
-  /** Grows whenever a file may have arrived or been removed. */
+  /** Incremented whenever a file may have been uploaded or removed. */
   fileNews: number;
 }
 
@@ -92,7 +92,6 @@ export type TimerName =
   | "typing"
   | "contact";
 
-/** How an attempt to store a message over HTTP ended badly. */
 export type Refusal =
   | { kind: "unreachable"; retryAfterMs?: number }
   | { kind: "refused"; fields: readonly string[] }
@@ -121,7 +120,7 @@ export type ChatEvent =
   | { type: "paused" | "resumed" }
   | { type: "informed"; info: WidgetInfo | null };
 
-/** The part of a pending message that outlives the page. */
+/** The fields of a pending message that are saved across page loads. */
 export type Stored = Pick<Pending, "clientId" | "body" | "urgent" | "files" | "writtenAt">;
 
 export type Effect =
@@ -135,7 +134,7 @@ export type Effect =
   | { type: "timer"; name: TimerName; ms: number }
   | { type: "cancel"; name: TimerName };
 
-/** Time and chance, passed in. */
+/** Injected time and randomness. */
 export interface Env {
   now: number;
   random: () => number;
@@ -143,7 +142,7 @@ export interface Env {
   token: () => string;
 }
 
-/** One step in progress: a copy of the state that the handlers change, and what they ask for. */
+/** A transition in progress. Handlers mutate this copy of the state and append effects. */
 export interface Step extends Env {
   state: ChatState;
   effects: Effect[];

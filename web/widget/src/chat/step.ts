@@ -1,4 +1,7 @@
-/** What happens to the state, and what is to be done, when something happens. Pure: time and chance are passed in. */
+/**
+ * The chat state machine: maps a state and event to the next state and effects. Pure, with time and randomness
+ * injected.
+ */
 
 import {
   again,
@@ -107,7 +110,7 @@ function handle(current: Step, event: ChatEvent): void {
       return expired(current, event.name);
     case "stored":
     case "not_stored":
-      // It may be the answer to a message of somebody who has left.
+      // The response may be for a previous visitor's message.
       if (!pendingOf(current, event.clientId)) return;
       return event.type === "stored"
         ? stored(current, event)
@@ -132,7 +135,6 @@ function handle(current: Step, event: ChatEvent): void {
   }
 }
 
-/** The agent's messages that the visitor has not seen. */
 export function unread(state: ChatState): number {
   return unreadAfter(state.timeline, state.seenByVisitor);
 }
@@ -143,7 +145,7 @@ function recall(current: Step, event: Extract<ChatEvent, { type: "restored" | "s
   const { identity } = event;
   const isNews = identity?.conversationId || identity?.token !== state.identity?.token;
   if (identity && isNews && !state.identity?.conversationId) {
-    // What was cleared away with an earlier chat does not go into this one.
+    // Don't carry messages from a cleared chat into this one.
     if (identity.token !== state.identity?.token)
       state.outbox = state.outbox.filter((one) => holds(event.outbox, one));
     state.identity = identity;
@@ -177,7 +179,7 @@ function submitted(current: Step, event: Extract<ChatEvent, { type: "submitted" 
   pump(current);
 }
 
-/** The visitor has gone, and the device is somebody else's now: nothing of them stays, and nothing of theirs is sent. */
+/** Drops the visitor's state and unsent messages, since someone else may use the device next. */
 function left(current: Step): void {
   disconnect(current);
   for (const name of ["ack", "resend", "adopt", "typing", "contact"] as const)
@@ -230,7 +232,7 @@ function expired(current: Step, name: TimerName): void {
   }
 }
 
-/** The network came back or the computer woke up: the connection may be dead without knowing it. */
+/** After a network change or system sleep, the socket may be dead but still look open. */
 function woke(current: Step): void {
   if (current.state.connection === "live") disconnect(current);
   if (current.state.connection === "waiting") current.state.connection = "off";

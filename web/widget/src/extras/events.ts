@@ -1,24 +1,24 @@
-/** Tells the page's listeners what has happened. */
+/** Emits widget events to the host page's listeners. */
 import { type EventName, type Launcher, STORED } from "../contract.ts";
 
-/** The ids of the conversation and the answers that some page has been told of. */
+/** Stores the conversation and reply IDs already emitted by any tab. */
 const TOLD = `${STORED}told`;
-/** Longer than one tab needs to see what another has stored. */
+/** Long enough for a storage write to reach other tabs. */
 const LOCKED_MS = 2_000;
 
 export function tell({ listeners }: Launcher, event: EventName, count?: number): void {
   for (const listening of listeners ?? []) {
     if (listening[0] !== event) continue;
-    // Each on its own: what one throws goes to the console and stops no other.
+    // Use a separate microtask, so a listener that throws is logged and doesn't block the others.
     void Promise.resolve().then(() => listening[1](count as number));
   }
 }
 
-/** On one page of this browser, however many are open and however often they are loaded. */
+/** Emits once per browser, across all tabs and reloads. */
 export function tellOnce(launcher: Launcher, event: EventName, id: string): void {
   if (!isHeard(launcher, event)) return;
   const tellIfNew = () => isNew(id) && tell(launcher, event);
-  // Only pages with https have locks.
+  // Web Locks require HTTPS.
   if (!navigator.locks) return void tellIfNew();
   navigator.locks
     .request(STORED + id, { ifAvailable: true }, async (lock) => {
@@ -40,7 +40,7 @@ function isNew(id: string): boolean {
     if (told.includes(id)) return false;
     localStorage.setItem(TOLD, `${told} ${id}`);
   } catch {
-    // Without storage no other page has this conversation.
+    // Without storage, no other tab shares this conversation.
   }
   return true;
 }

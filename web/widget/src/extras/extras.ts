@@ -1,4 +1,4 @@
-/** What few pages need, and only those fetch. After a failed fetch a page may have it twice, so it keeps nothing that matters. */
+/** Rarely used features, loaded on demand. A retried import can load this twice, so it holds no important state. */
 import type { ExtrasModule, Settings } from "../contract.ts";
 import { openOnArrival } from "./arrival.ts";
 import { tell, tellOnce } from "./events.ts";

@@ -1,19 +1,19 @@
-/** Keeps the button off some pages. The loader has put it away until this has looked. */
+/** Hides the button on configured pages. The loader keeps it hidden until this check runs. */
 import type { Launcher } from "../contract.ts";
 
-/** An entry stands for that page and all below it; "/" only for the home page. */
+/** An entry matches its path and all subpaths, except "/", which matches only the home page. */
 export function isAmong(entries: string[], path: string): boolean {
   const readable = decoded(path).toLowerCase();
   for (const entry of entries) {
     const pattern = entry.replace(/[^\w*]/g, "\\$&").replace(/\*+/g, ".*");
     const page = new RegExp(`^${pattern}${entry === "/" ? "$" : "(/|$)"}`, "i");
-    // An entry may have been saved with its escapes.
+    // Entries may have been saved percent-encoded.
     if (page.test(readable) || page.test(path)) return true;
   }
   return false;
 }
 
-/** What is no escape of UTF-8 stays as it is. */
+/** Leaves invalid UTF-8 escapes unchanged. */
 function decoded(path: string): string {
   return path.replace(/(%[\da-f]{2})+/gi, (escapes) => {
     try {
@@ -33,7 +33,7 @@ export function keepOff({ frame }: Launcher, entries: string[]): void {
     button.style.display = isAmong(entries, path) ? "none" : "";
   };
   (window as { navigation?: EventTarget }).navigation?.addEventListener("currententrychange", look);
-  // Older browsers do not tell of `pushState`, but a router that goes elsewhere changes the page.
+  // Older browsers have no event for `pushState`, so detect route changes from DOM mutations.
   new MutationObserver(look).observe(document, { subtree: true, childList: true });
   window.addEventListener("popstate", look);
   look();

@@ -1,4 +1,4 @@
-/** A few words beside the button: the company's own, or who has answered. An answer shows without the button, too. */
+/** The label beside the button: custom text, or who replied. Reply labels show even when the button is hidden. */
 import tokens from "../../../tokens/tokens.css?inline";
 import type { Launcher, Locale } from "../contract.ts";
 import { addStyle } from "../style.ts";
@@ -49,7 +49,7 @@ function drawLabel(launcher: Launcher): Label {
     const isAlone = !!(button.hidden || button.style.display);
     const isOpen = button.getAttribute("aria-expanded") === "true";
     wasOpened ||= isOpen;
-    // A page that listens to "unread" shows the answer on a launcher of its own.
+    // A page that listens for "unread" shows replies on its own button.
     const isDue = isAnswer ? !isOpen && !(isAlone && isHeard(launcher, "unread")) : !isAlone && !wasOpened;
     text = as(isAlone ? "button" : "p", text);
     text.dir = "auto";
@@ -69,7 +69,7 @@ function drawLabel(launcher: Launcher): Label {
   });
 }
 
-/** The keyboard has the round button; without that, the words are a button themselves. */
+/** Swaps the element's tag. The label becomes a button for keyboard users when the main button is hidden. */
 function as(tag: string, element: HTMLElement): HTMLElement {
   if (element.localName === tag) return element;
   const other = document.createElement(tag);

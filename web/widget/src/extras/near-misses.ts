@@ -1,10 +1,10 @@
-/** Settings that are nearly right. Fetched only by pages that have one: it is taken, or named once in the console. */
+/** Corrects slightly malformed settings, or warns once in the console. Loaded only by pages that have one. */
 import type { Settings } from "../contract.ts";
 
-/** Gives what was meant, or nothing. */
+/** Returns the intended setting, if recognizable. */
 type Reader = (value: string, name: string) => Settings | undefined;
 
-/** Any colour of CSS, as the canvas writes it; hex digits without their sign too. */
+/** Normalizes any CSS color through a canvas. Also accepts hex without the `#`. */
 const colour: Reader = (value) => {
   const context = document.createElement("canvas").getContext("2d");
   if (!context) return undefined;

@@ -1,4 +1,4 @@
-/** What all pieces of this part share. */
+/** Shared state for the attachments chunk. */
 import type { Host } from "../part.ts";
 import type { Scene } from "./contract.ts";
 import { words as ar } from "./words/ar.ts";
@@ -10,7 +10,7 @@ import { words as pt } from "./words/pt.ts";
 
 export type Words = Record<keyof typeof en, string>;
 
-/** All in one file: a second one could be missing when the network goes. */
+/** All locales are bundled, since a second request could fail if the network drops. */
 export const WORDS: Record<Scene["locale"], Words> = { en, es, fr, de, pt, ar };
 
 export class Context {
@@ -34,7 +34,7 @@ export class Context {
     return WORDS[this.scene.locale];
   }
 
-  /** A request about the visitor's conversation. */
+  /** Makes an authenticated request under the conversation's URL. */
   async fetch(path: string, init: RequestInit & { headers?: Record<string, string> }): Promise<Response> {
     const { identity, paused } = this.scene;
     if (paused || !identity?.conversationId) throw new Error("no active chat");

@@ -1,4 +1,7 @@
-/** What the window and its part for files agree on. A window may meet the part of a later release: add to this, change nothing. */
+/**
+ * The contract between the widget and its attachments chunk. An old widget may load a newer chunk, so only make
+ * additive changes.
+ */
 import type { AnnouncedFile, WidgetInfo } from "@deskbell/api-client";
 import type { VNode } from "preact";
 import type { Locale } from "../contract.ts";
@@ -8,22 +11,22 @@ export interface FilesModule {
   start(host: Host): FilesPart;
 }
 
-/** What the part reads of the chat's state. */
+/** The subset of chat state that the chunk reads. */
 interface State {
   identity: { token: string; conversationId: string | null } | null;
   info: WidgetInfo | null;
-  /** The network is to be left alone. */
+  /** No network requests are allowed while paused. */
   paused: boolean;
   /** Changes whenever a file may have arrived or been removed. */
   fileNews: number;
   historyUpTo: number | null;
   timeline: { upTo: number };
-  /** A first message that has come back to the form. */
+  /** A rejected first message that was returned to the form. */
   rejected: { fields: readonly string[] } | null;
 }
 
 interface Shown {
-  /** Those with files. What has no `seq` is not stored yet. */
+  /** Messages with attachments. Pending messages have no `seq`. */
   messages: { seq?: number; files?: AnnouncedFile[] | undefined }[];
   open: boolean;
   locale: Locale;
@@ -33,20 +36,20 @@ interface Shown {
 export type Scene = State & Shown;
 
 export interface FilesPart {
-  /** Comes before each drawing. */
+  /** Call before each render. */
   see(state: State, shown: Shown): void;
   take(chosen: File[]): void;
   record(): void;
-  /** What stands above the field, or in its place. */
+  /** Renders the attachment tray, or the recording bar that replaces the message field. */
   tray(): VNode;
-  /** The words for the empty field, while there are files that could be sent. */
+  /** The message field's placeholder while files are attached. */
   hint(): string | undefined;
-  /** True while a photo is still being made small; "Send" is then pressed again as soon as it is. */
+  /** Returns true if a photo is still being resized, and clicks Send again when it's ready. */
   defer(): boolean;
-  /** Gives the files for the message that is sent now. */
+  /** Takes the attached files for the message being sent. */
   hand(): AnnouncedFile[] | undefined;
-  /** The files of a message; `from` is false for the visitor's own. */
+  /** Renders a message's attachments. `from` is false for the visitor's own. */
   show(files: AnnouncedFile[], at: Date, from: string | false): VNode;
-  /** The visitor is forgotten. */
+  /** Clears the visitor's files. */
   clear(): void;
 }

@@ -1,4 +1,4 @@
-/** Photos, PDFs and voice messages: the part that the window fetches at their first use. */
+/** Entry point for attachments (photos, PDFs, voice messages), loaded on first use. */
 
 import { drawWith } from "../part.ts";
 import { Context } from "./context.ts";
@@ -15,7 +15,6 @@ import { tray } from "./tray.tsx";
 export const start: FilesModule["start"] = (host) => {
   drawWith(host);
   host.style(css);
-  /** What is done once the window has drawn again. */
   let next: (() => void) | undefined;
   let deferred = false;
   const focus = (selector: string) => {
@@ -46,7 +45,7 @@ export const start: FilesModule["start"] = (host) => {
       }
       if (deferred && !outgoing.preparing) {
         deferred = false;
-        // Whoever is told of a file that was not taken may want to choose another first.
+        // Don't auto-send if a file was rejected, since the visitor may want to pick another.
         if (!outgoing.note) next = () => context.element(".box > .primary")?.click();
       }
       if (next) queueMicrotask(next);

@@ -5,7 +5,7 @@ import type { Player } from "./player.tsx";
 import type { Recorder } from "./recorder.ts";
 import type { Stored } from "./stored.ts";
 
-/** What the tray and the messages are drawn from. */
+/** Dependencies for rendering the tray and message attachments. */
 export interface Kit {
   context: Context;
   outgoing: Outgoing;
@@ -13,6 +13,6 @@ export interface Kit {
   pictures: Pictures;
   player: Player;
   recorder: Recorder;
-  /** Moves the focus after the next drawing. */
+  /** Moves focus after the next render. */
   focus(selector: string): void;
 }

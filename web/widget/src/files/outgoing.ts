@@ -1,4 +1,4 @@
-/** The visitor's files, from the moment they are chosen. What no message names yet stands above the field. */
+/** Tracks the visitor's files from selection through upload. Files not yet part of a message appear in the tray. */
 import type { AnnouncedFile } from "@deskbell/api-client";
 import { announce, type Draft, FILES_MAX, prepare } from "../../../files/prepare.js";
 import { Uploads } from "../../../files/uploads.js";
@@ -8,21 +8,21 @@ import type { Context, Words } from "./context.ts";
 
 export class Outgoing {
   readonly uploads: Uploads;
-  /** Why something was not taken. */
+  /** Why the last file was rejected. */
   note: keyof Words | undefined;
-  /** How many chosen files are not ready yet. */
+  /** The number of files still being prepared. */
   preparing = 0;
-  /** Chosen on this page. Of the others, only the whole conversation says whether they were sent. */
+  /** Files selected during this page load. For restored files, only the full history shows whether they were sent. */
   #chosen = new Set<string>();
   #named = new Set<string>();
-  /** Given up after a failure, though their message names them; kept under `FILES_KEY`. */
+  /** Failed uploads that the visitor removed but a message still references. Saved under `FILES_KEY`. */
   #givenUp: Record<string, true>;
   #queue = Promise.resolve();
   #visit = 0;
 
   constructor(readonly context: Context) {
     const kept = read(FILES_KEY) as Record<string, true> | null;
-    // Without the key, they are those of somebody who has been forgotten.
+    // Without the key, any stored files belong to a previous visitor.
     if (!kept) attempt(() => indexedDB.deleteDatabase(STORED));
     this.#givenUp = kept ?? {};
     this.uploads = new Uploads(STORED, (...what) => this.#put(...what), context.host.redraw);
@@ -41,7 +41,7 @@ export class Outgoing {
     return this.drafts.length >= FILES_MAX;
   }
 
-  /** Lets files follow their stored messages, and drops those of a chat that is gone. */
+  /** Starts uploads whose message is stored, and drops those from other conversations. */
   follow(): void {
     const { messages, identity } = this.context.scene;
     const ours = identity?.conversationId;

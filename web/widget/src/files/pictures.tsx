@@ -1,4 +1,4 @@
-/** Small pictures, on a canvas: that needs only `connect-src` of the website's policy. */
+/** Draws thumbnails on a canvas, so the host page's CSP only needs to allow `connect-src`. */
 import type { Context } from "./context.ts";
 import type { Stored } from "./stored.ts";
 
@@ -6,7 +6,7 @@ const WIDTH_PX = 400;
 
 interface Picture {
   bitmap?: ImageBitmap;
-  /** It is tried again after the next reading, which brings a new address. */
+  /** The refresh count at failure. The next refresh provides a new URL to retry with. */
   failedAt?: number;
 }
 
@@ -19,7 +19,7 @@ export class Pictures {
     readonly stored: Stored,
   ) {}
 
-  /** The word "Photo" stands in until the picture is there. */
+  /** Shows "Photo" as a placeholder until the image loads. */
   draw(id: string, source: Blob | string | undefined, label: string) {
     const { bitmap, failedAt } = this.#all.get(id) ?? {};
     const isDue = !this.#all.has(id) || (failedAt !== undefined && failedAt < this.stored.readings);

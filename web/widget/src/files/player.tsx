@@ -1,4 +1,4 @@
-/** Plays recordings, one at a time. One that cannot be played here becomes a link. */
+/** Plays one voice message at a time, falling back to a link if playback fails. */
 import type { AnnouncedFile } from "@deskbell/api-client";
 import type { TargetedEvent, VNode } from "preact";
 import { minutes } from "../../../files/record.js";
@@ -8,9 +8,9 @@ import type { Stored } from "./stored.ts";
 
 export class Player {
   #audio = new Audio();
-  /** Whose sound is in it. */
+  /** The ID of the loaded file. */
   #id = "";
-  /** Whether its address has been renewed after a failure. */
+  /** Whether the URL was already refreshed after a failure. */
   #renewed = false;
   #file: AnnouncedFile | undefined;
   #failed = new Set<string>();
@@ -25,7 +25,7 @@ export class Player {
     audio.onerror = () => void this.#mend();
   }
 
-  /** The server's copy goes first: a website's policy may allow only that. */
+  /** Prefers the server's copy, since the host page's CSP may block blob URLs. */
   draw(file: AnnouncedFile, blob: Blob | undefined, label: string, link: (text: string) => VNode) {
     const { words } = this.context;
     const audio = this.#audio;
@@ -51,7 +51,7 @@ export class Player {
       this.#play();
     };
     const seek = (event: TargetedEvent<HTMLInputElement>) => {
-      // The form around it would take it for a field.
+      // Keep the enclosing form from treating the slider as a field.
       event.stopPropagation();
       this.#choose(file, address);
       audio.currentTime = Number(event.currentTarget.value);
@@ -80,7 +80,7 @@ export class Player {
     return address;
   }
 
-  /** Of that recording, or of any. */
+  /** Pauses the given recording, or the current one by default. */
   stop(id = this.#id): void {
     if (id === this.#id) this.#audio.pause();
   }
@@ -94,11 +94,11 @@ export class Player {
   }
 
   #play(): void {
-    // A failure comes as the event `error`, too.
+    // Failures are handled by the `error` event.
     this.#audio.play().catch(() => {});
   }
 
-  /** The address may only have run out. */
+  /** Retries once with a fresh URL, in case the old one expired. */
   async #mend(): Promise<void> {
     const [audio, file, failed] = [this.#audio, this.#file, this.#audio.src];
     if (!this.#renewed && !failed.startsWith("blob:")) await this.stored.read();

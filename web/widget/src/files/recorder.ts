@@ -1,18 +1,18 @@
-/** The microphone, from the browser's question to the finished recording. */
+/** Manages voice recording, from the permission prompt to the finished draft. */
 import type { Draft } from "../../../files/prepare.js";
 import { type Ending, type Recording, record } from "../../../files/record.js";
 import type { Context } from "./context.ts";
 import type { Outgoing } from "./outgoing.ts";
 
 export class Recorder {
-  /** How long it has been recording, while it does. */
+  /** Elapsed time, or undefined when not recording. */
   ms: number | undefined;
-  /** The recordings that the visitor has ended. Of any other they are told that it has. */
+  /** Recordings the visitor stopped manually. All others get a "Recording ended" alert. */
   readonly stopped = new Set<string>();
   #recording: Recording | undefined;
   #asking = false;
   #cancelled = false;
-  /** Of what is kept so far. */
+  /** The ID of the partial draft. */
   #id = "";
 
   constructor(
@@ -32,7 +32,7 @@ export class Recorder {
     try {
       this.#recording = await record(this.#tick, this.#ended, this.#keep);
       this.ms = 0;
-      // The browser's question may have stood for long.
+      // The widget may have closed while the permission prompt was open.
       if (this.#cancelled || !context.scene.open) this.cancel();
       else this.focus(".recording .primary");
     } catch (error) {

@@ -1,4 +1,4 @@
-/** The files of a message, each with what has become of it. */
+/** Renders a message's attachments and their upload status. */
 import type { AnnouncedFile, StoredFile } from "@deskbell/api-client";
 import type { ComponentChildren } from "preact";
 import type { Upload } from "../../../files/uploads.js";
@@ -7,7 +7,7 @@ import type { Words } from "./context.ts";
 import { icon } from "./icon.tsx";
 import type { Kit } from "./kit.ts";
 
-/** What is not there by then did not arrive. */
+/** A file still missing after this long is shown as lost. */
 const AWAITED_MS = 3_600_000;
 
 const REASONS: Record<string, keyof Words> = {
@@ -67,7 +67,7 @@ function content(kit: Kit, file: StoredFile, blob: Blob | undefined, label: stri
 }
 
 function link({ stored }: Kit, file: StoredFile, look: string, children: ComponentChildren) {
-  // Browsers open a tab only within the tap, so it is opened first and gets its new address then.
+  // Browsers only open tabs during a user gesture, so open it first and set the refreshed URL later.
   const renew = async (event: Event) => {
     const tab = stored.stale && window.open();
     if (!tab) return;

@@ -1,14 +1,14 @@
-/** What the server has of the chat's files. They arrive after their message, may be removed, and their addresses run out. */
+/** Caches the server's file metadata. Files arrive after their message, can be removed, and have URLs that expire. */
 import type { AnnouncedFile, MessagePage, StoredFile } from "@deskbell/api-client";
 import type { Context } from "./context.ts";
 
 export const LOOK_EVERY_MS = 15_000;
-/** Addresses last an hour at least. */
+/** URLs are valid for at least an hour. */
 const FRESH_MS = 30 * 60_000;
 const TIMEOUT_MS = 10_000;
 
 export class Stored {
-  /** Grows with each reading that got through. */
+  /** Incremented on each successful refresh. */
   readings = 0;
   #latest = new Map<string, StoredFile>();
   #reading: Promise<void> | undefined;
@@ -19,7 +19,7 @@ export class Stored {
 
   constructor(readonly context: Context) {}
 
-  /** Whether addresses may have run out, as after a computer's sleep. */
+  /** Whether URLs may have expired, such as after system sleep. */
   get stale(): boolean {
     return Date.now() - this.#readAt > FRESH_MS;
   }
@@ -28,19 +28,18 @@ export class Stored {
     return this.#latest.get(file.id) ?? { state: "coming", ...file };
   }
 
-  /** Something that is shown is not as it should be yet. The frame that tells of a change can be lost. */
+  /** Polls for an expected change, since the frame that announces it can be lost. */
   expect(): void {
     this.#awaited = true;
   }
 
-  /** Reads again if there is a reason to. */
   follow(): void {
     const { open, fileNews: news } = this.context.scene;
     const due = (this.#awaited || this.stale) && Date.now() - this.#triedAt >= LOOK_EVERY_MS;
     if (open && this.#first() && (due || news !== this.#news)) void this.read();
   }
 
-  /** Never fails. */
+  /** Never rejects. */
   read(): Promise<void> {
     this.#reading ??= this.#readAll()
       .catch(() => this.expect())

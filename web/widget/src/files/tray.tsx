@@ -1,4 +1,4 @@
-/** Above the field: what is chosen and not sent. In its place: the recording that runs. */
+/** Renders unsent attachments above the message field, or the recording bar in its place. */
 import type { Draft } from "../../../files/prepare.js";
 import { minutes, RECORDING_MAX_MS } from "../../../files/record.js";
 import { fill } from "../window/format.ts";
@@ -82,7 +82,7 @@ function recording({ context, recorder, focus }: Kit, ms: number) {
     recorder.cancel();
     focus(".box > .icon + .icon");
   };
-  // The window keeps Tab in by its last button, which is hidden now.
+  // The widget's focus trap relies on its last button, which is hidden while recording.
   const wrap = (event: KeyboardEvent) => {
     const first = context.element("[aria-modal=true] button");
     if (!first || event.key !== "Tab" || event.shiftKey) return;

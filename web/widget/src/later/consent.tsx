@@ -1,4 +1,4 @@
-/** What one agrees to by giving a number, in the words that carriers in the US and Canada ask for. */
+/** The SMS consent disclosure, worded as US and Canadian carriers require. */
 import { fill } from "../window/format.ts";
 import type { LaterPart } from "./contract.ts";
 import { link } from "./links.tsx";

@@ -1,4 +1,6 @@
-/** What the window and this part agree on. A window may meet the part of a later release: add to this, change nothing. */
+/**
+ * The contract between the widget and this chunk. An old widget may load a newer chunk, so only make additive changes.
+ */
 import type { Contact, WidgetInfo } from "@deskbell/api-client";
 import type { ComponentChildren, RefObject, VNode } from "preact";
 import type { useLayoutEffect, useRef } from "preact/hooks";
@@ -8,18 +10,18 @@ import type { Host } from "../part.ts";
 import type { Login } from "../ports/server.ts";
 
 export interface LaterHost extends Host {
-  /** The button is in it. */
+  /** Contains the chat button. */
   frame: HTMLElement;
   useLayoutEffect: typeof useLayoutEffect;
   useRef: typeof useRef;
-  /** Takes the scene as the window gave it. `offered` stands in the field for the number while no other is known. */
+  /** Pass the widget's props through unchanged. `suggestedPhone` prefills the phone field if no number is known. */
   useFields(scene: Scene, needsName: boolean, handIn: (given: Given) => void, offered: string): Fields;
-  /** Windows of earlier releases lack it, and do not call `vouch`. */
+  /** Missing in older widgets, which don't call `vouch`. */
   login: Login;
 }
 
 interface Fields {
-  /** The properties of the form. */
+  /** Props to spread on the form. */
   form: { ref: RefObject<HTMLFormElement | null> };
   contact(besideAddress: ComponentChildren): VNode;
   otherWay: VNode;
@@ -46,24 +48,24 @@ export interface LaterPart {
   isToBeAsked(state: Scene["state"]): boolean;
   Question(props: Scene & { called: boolean; done(): void }): VNode;
   Reach(props: Scene & { change(): void }): VNode | null;
-  /** "Did we help you?" and "Send me this chat", under the messages. */
+  /** The rating prompt and transcript form below the messages. */
   After(props: Scene): VNode | null;
   consent(company: string, terms: NonNullable<WidgetInfo["text_terms"]>, locale: Locale): VNode;
-  /** For windows of earlier releases, which find addresses and long numbers themselves. */
+  /** For older widgets, which detect URLs and long numbers themselves. */
   asLink(text: string, isAddress: boolean): ComponentChildren;
-  /** A text with its numbers set apart; unless it `isPlain`, they and its addresses are links. */
+  /** Isolates numbers as left-to-right text. Unless `isPlain`, also links phone numbers and URLs. */
   linked(text: string, isPlain: boolean): ComponentChildren[];
-  /** To be called once the button's name has the count. */
+  /** Call after updating the count in the button's accessible name. */
   showCount(count: number): void;
   chime(): void;
-  /** Sees to it that the server knows who is logged in. To be called before each drawing. */
+  /** Verifies the logged-in visitor's identity with the server. Call before each render. */
   vouch(state: Scene["state"], act: Scene["act"]): void;
 }
 
-/** What this part fetches in turn where the page has a token. */
+/** Loaded by this chunk when the host page supplies a token. */
 export type LoginPart = Pick<LaterPart, "vouch">;
 
-/** What it fetches once a person has answered. */
+/** Loaded after an agent first replies. */
 export interface AfterPart {
   After(props: Scene): VNode;
   /** Whether one of its fields is shown. */

@@ -1,6 +1,6 @@
-/** How many answers are new: shown on the button, and said. */
+/** Shows the unread count on the button and announces it to screen readers. */
 
-/** Styles are set by script, which a policy against inline styles allows. */
+/** Sets styles through the CSSOM, which works even if the CSP blocks inline styles. */
 function add(parent: Element, style: string): HTMLElement {
   const element = document.createElement("b");
   element.style.cssText = `position:absolute;${style}`;

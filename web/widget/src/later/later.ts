@@ -1,4 +1,4 @@
-/** What a message can be written and sent without: the part that the window fetches when the visitor begins to write. */
+/** Optional features, loaded when typing starts. Sending a message doesn't depend on them. */
 import { drawWith } from "../part.ts";
 import { lazy } from "../window/parts.ts";
 import { consent } from "./consent.tsx";
@@ -19,7 +19,7 @@ export function start(host: LaterHost): LaterPart {
   const after = lazy<AfterPart>(`./after-${AFTER_HASH}.js`, host);
   const login = lazy<LoginPart>(`./login-${LOGIN_HASH}.js`, host);
   return {
-    // The window keeps the field for the number in sight, which would push the other away.
+    // The widget keeps the phone field in view, which would scroll a post-chat field away.
     isToBeAsked: (state) => isToBeAsked(state) && !after.part?.hasField(state),
     Question: (props) => Question(host, props),
     Reach: (props) => Reach(host, props),

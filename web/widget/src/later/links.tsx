@@ -1,12 +1,12 @@
-/** Finds addresses and telephone numbers in a text; in an answer they can be tapped. */
+/** Finds URLs and phone numbers in text, and links them in replies. */
 import type { ComponentChildren } from "preact";
 import { ltr } from "../window/links.tsx";
 
-/** An address, or a number of seven digits or more with the letters that cling to it, as in an account or a mail address. */
+/** Matches a URL, or seven or more digits plus adjacent letters (as in an account number or email address). */
 const PART =
   /(https?:\/\/[^\s<>"']+[^\s<>"'.,;:!?)\]])|[\w+(.-]{0,30}\p{N}(\)?[ ./-]?\(?\p{N}){6,}([\w@]\S*)?/gu;
 
-/** Without its signs. A date has eight digits, an account more than fifteen. */
+/** Tested without punctuation. Excludes dates (8 digits) and account numbers (over 15). */
 const DIALLED = /^\+?\d{9,15}$/;
 const DATE_AND_HOUR = /^\d+[./-]\d+[./-]\d+ /;
 
@@ -22,7 +22,7 @@ export function asLink(text: string, isAddress: boolean) {
   return DIALLED.test(digits) && !DATE_AND_HOUR.test(text) ? <a href={`tel:${digits}`}>{text}</a> : text;
 }
 
-/** Only answers get links. */
+/** Only replies get links. */
 export function linked(text: string, isPlain: boolean): ComponentChildren[] {
   const parts: ComponentChildren[] = [];
   let end = 0;

@@ -1,4 +1,4 @@
-/** Asks how to reach a visitor who leaves, and says how the answer will come. Only the server's word is promised. */
+/** Asks for contact details and shows how replies will arrive. Only promises channels the server has confirmed. */
 import type { Given } from "../chat/state.ts";
 import { around } from "../window/links.tsx";
 import { mailsOnly } from "../window/ways.ts";
@@ -7,10 +7,10 @@ import { WORDS } from "./words.ts";
 
 type State = Scene["state"];
 
-/** A number among words has nine digits or more: a date has eight. */
+/** Requires nine or more digits, since a date has eight. */
 const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
-/** Servers of earlier releases take no contact after the first message. */
+/** Older servers don't accept contact details after the first message. */
 const takesContact = ({ info }: State) => !!info?.answers_by;
 
 function addressOf({ contact, identity }: State) {
@@ -18,13 +18,13 @@ function addressOf({ contact, identity }: State) {
   return known?.phone || known?.email;
 }
 
-/** Not before the first message is stored: the question would push "Not sent" out of sight. */
+/** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */
 export function isToBeAsked(state: State): boolean {
   const isGoingOn = state.timeline.upTo > 0 && !state.presence?.closed;
   return takesContact(state) && isGoingOn && !state.identity?.asked && !addressOf(state);
 }
 
-/** The last number that the visitor wrote in a message. */
+/** Returns the last phone number the visitor typed in a message. */
 function writtenNumber({ timeline }: State): string {
   let written = "";
   for (const { author, body } of timeline.messages) {
@@ -33,7 +33,7 @@ function writtenNumber({ timeline }: State): string {
   return written;
 }
 
-/** It takes the focus only if the visitor has `called` it up. */
+/** Takes focus only if the visitor opened it (`called`). */
 export function Question(
   { useFields, useLayoutEffect }: LaterHost,
   scene: Scene & { called: boolean; done: () => void },
@@ -72,10 +72,10 @@ export function Reach({ useLayoutEffect, useRef }: LaterHost, scene: Scene & { c
   const { identity, contact, contactRefused, info } = state;
   const changeable = takesContact(state);
   const address = addressOf(state);
-  /** Screen readers tell it after the first message and after a change, not at each opening. */
+  /** Announce after the first message and after changes, not every time the widget opens. */
   const isNews = useRef(state.historyUpTo === 0 && !contact);
   isNews.current ||= !identity?.conversationId || !!identity.given;
-  // Whoever comes back to the page may have changed the number in another tab, or texted STOP.
+  // Refetch on return, since the visitor may have changed the number in another tab or texted STOP.
   useLayoutEffect(() => {
     if (changeable && !document.hidden) act.readContact();
   }, [changeable, identity?.conversationId, document.hidden]);

@@ -2,7 +2,7 @@ const PAUSE_MS = 1_000;
 
 let last = 0;
 
-/** A short tone for new answers, for those who asked for it; one for all that come at once. */
+/** Plays the opt-in tone for new replies, once per burst. */
 export function chime(): void {
   if (Date.now() - last < PAUSE_MS) return;
   last = Date.now();

@@ -1,13 +1,13 @@
-/** The button in the corner of the page, in a shadow root of its own. */
+/** The chat button, rendered in its own shadow root. */
 import { addStyle } from "../style.ts";
 import css from "./loader.css?inline";
 
 type Button = [
   host: HTMLElement,
-  /** Carries the direction and the place. */
+  /** Sets text direction and position. */
   frame: HTMLElement,
   button: HTMLElement,
-  /** Says that the chat cannot be loaded. */
+  /** The fallback link shown if the widget fails to load. */
   note: HTMLAnchorElement,
 ];
 
@@ -18,7 +18,7 @@ export function append<K extends keyof HTMLElementTagNameMap>(
   return parent.appendChild(document.createElement(tag));
 }
 
-/** Tells screen readers and the style. The properties of the same names are missing in Firefox before 119. */
+/** Uses attributes, which the CSS also reads. Firefox before 119 lacks the ARIA properties. */
 export function aria(element: Element, name: string, value: string | boolean): void {
   element.setAttribute(`aria-${name}`, value as string);
 }

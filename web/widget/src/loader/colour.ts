@@ -1,11 +1,11 @@
-/** The accent colour, and the colour of text on it: white or black, whichever is read better (WCAG 2.2, 1.4.3). */
+/** Applies the accent color and picks black or white text for contrast (WCAG 2.2, 1.4.3). */
 
-/** Sets what the styles of the widget ask for as `--deskbell-…`, as a page's own style may do, too. */
+/** Sets a `--deskbell-*` custom property. Host pages can also set these in CSS. */
 export function set(element: HTMLElement, name: string, value: string): void {
   element.style.setProperty(`--deskbell-${name}`, value);
 }
 
-/** Sets the colours of the widget; anything but #rgb and #rrggbb leaves them as they are. */
+/** Ignores anything other than #rgb and #rrggbb. */
 export function paint(element: HTMLElement, colour: string): void {
   if (!/^#([\da-fA-F]{3}){1,2}$/.test(colour)) return;
   set(element, "accent", colour);

@@ -1,4 +1,4 @@
-/** The one script of the page: draws the button, loads the window when it is wanted, answers `window.deskbell`. */
+/** The embed script. Renders the button, loads the widget on demand, and implements `window.deskbell`. */
 import {
   type Api,
   type Call,
@@ -21,18 +21,20 @@ import { paint, set } from "./colour.ts";
 import { keepOnPage } from "./place.ts";
 import { localeOf, WORDS } from "./words.ts";
 
-/** In the names of the modules that this loads; filled in by the build. */
+/** The hash in chunk file names. Filled in by the build. */
 declare const PARTS_HASH: string;
 /** Filled in by the server. */
 declare const __SERVED__: Served;
 
 const SLOW_MS = 10_000;
-/** For the extras: rare, or meant for us and not as it should be. Other attributes are left alone: plugins add their own. */
+/**
+ * Matches rare or malformed settings, which the extras chunk handles. Ignores unrelated attributes added by plugins.
+ */
 const EXTRA =
   /^(?=col|pos|off|the|lan|loc|fal|label=|hiddenOn)(?!(colour=#([\da-fA-F]{3}){1,2}|position=(left|right|end)|offset[XY]=[\d.]+|theme=(light|dark|auto))$|locale=(en|es|fr|de|pt|ar)|fallbackUrl)/;
 
 function load(served: Served): Api {
-  // A module is never the current script.
+  // `currentScript` is null in modules.
   const script = document.currentScript || document.querySelector('[type=module][src*="/widget.js"]');
   const { src = "", dataset = {} } = (script || {}) as Partial<HTMLScriptElement>;
   const [host, frame, button, note] = drawButton();
@@ -41,7 +43,7 @@ function load(served: Served): Api {
     page: isPage,
     locale: localeOf(document.documentElement.lang || navigator.language),
     get fallbackUrl() {
-      // The address may point anywhere, but it may not run code.
+      // Allow any destination, but no scheme that runs code.
       return /^(https?|mailto|tel):/.test(note.protocol) ? note.href : isPage ? "" : contactOfPage();
     },
     visitor: {},
@@ -73,16 +75,16 @@ function load(served: Served): Api {
     extra,
   };
 
-  /** The script's own address goes first: the server may have several, or not know its own. */
+  /** Tries the script's URL first, since the server may have several hostnames or not know its own. */
   const part = <Module>(name: string, from = /\/widget\.js/.test(src) ? src : served.src): Promise<Module> =>
-    // A module that failed to load stays failed under its address.
+    // Browsers cache failed imports, so a retry needs a new URL.
     import(new URL(`widget/${name}-${PARTS_HASH}.js${retry}`, from).href).then(
       (module) => {
         launcher.src = from;
         return module;
       },
       (error) => {
-        // This may be a copy, made by a speed plugin.
+        // A caching plugin may have copied this script to another location.
         if (from !== served.src) return part(name, served.src);
         retry += "?1";
         throw error;
@@ -175,7 +177,7 @@ function load(served: Served): Api {
     },
     update,
     reset() {
-      // At once and here, for the page may go away in the next moment.
+      // Clear storage synchronously, since the page may be about to unload.
       try {
         for (const key in localStorage) if (key.startsWith(STORED)) localStorage.removeItem(key);
         indexedDB.deleteDatabase(STORED);
@@ -196,15 +198,15 @@ function load(served: Served): Api {
 
   expanded(false);
   button.hidden = isPage;
-  // Until the extras know whether this is such a page.
+  // Hide the button until the extras chunk has checked the path.
   if (served.hiddenOn) button.style.display = "none";
-  // Before a focus trap of the page can stop it.
+  // Use the capture phase to run before the host page's focus traps.
   addEventListener(
     "click",
     (event) => {
       for (const target of event.composedPath() as HTMLAnchorElement[]) {
         if (target === button) wanted ? close() : open();
-        // As it is written, too: `<base>` would lead it to another page.
+        // Check the raw attribute too, since `<base>` can resolve it to another page.
         if (
           target.href &&
           (target.getAttribute("href") === "#chat" || target.href === new URL("#chat", location.href).href) &&
@@ -221,7 +223,7 @@ function load(served: Served): Api {
   update(served);
   update(dataset as Settings);
   keepOnPage(host, () => location.hash === "#chat" && extra("#chat"));
-  // Whoever has a conversation sees what is new in it; nobody else costs a request.
+  // Preload only for visitors with a conversation, so they see new replies.
   const carryOn = () => {
     try {
       if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) warm();
@@ -230,14 +232,14 @@ function load(served: Served): Api {
   carryOn();
   addEventListener("pageshow", (event) => {
     if (!event.persisted) return;
-    // The browser has kept this page for "back". Whoever it spoke of may have logged out since.
+    // Restored from the back/forward cache. The visitor may have logged out since.
     options.visitor = {};
     carryOn();
   });
   return api;
 }
 
-/** Whom the page tells its readers to call or to write to; otherwise its website, where that will stand. */
+/** Returns the page's first phone or email link, or else the home page. */
 function contactOfPage(): string {
   const link = document.querySelector<HTMLAnchorElement>("a[href^=tel],a[href^=mailto]");
   return link ? link.href : "/";
@@ -251,11 +253,11 @@ if (!("open" in queued)) {
     api = load(__SERVED__);
     page.deskbell = api;
   } catch {
-    // The browser lacks something that nothing goes without. The page must not, so it gets a plain link.
+    // The browser lacks a required feature, so fall back to a plain link.
     const link = append(document.documentElement, "a") as HTMLAnchorElement;
     link.href = contactOfPage();
     link.textContent = WORDS.en[1];
   }
-  // An element with the id "deskbell" is no list.
+  // `queued` may be an element with the ID "deskbell" rather than an array.
   if (api && queued.length) for (const call of queued) api.push(call);
 }

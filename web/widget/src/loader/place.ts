@@ -1,8 +1,8 @@
-/** Where in the page the chat stands. */
+/** Keeps the widget attached to the host page. */
 
 /**
- * Beside `<body>`, which pages replace, and whose `filter` or `transform` would take the chat off the screen. While a modal
- * dialog is open it stands in that, since nothing outside can be used. `look` is called whenever the page or its address has changed.
+ * Mounts next to `<body>`, since pages may replace it or break fixed positioning with `filter` or `transform`. Moves
+ * into any open modal dialog, since everything outside is inert. Calls `onChange` on DOM or URL changes.
  */
 export function keepOnPage(host: HTMLElement, look: () => void): void {
   let frame = 0;
@@ -10,28 +10,28 @@ export function keepOnPage(host: HTMLElement, look: () => void): void {
     frame = 0;
     look();
     let dialog: Element | null | undefined;
-    // Older browsers know neither `:modal` nor popovers.
+    // Older browsers don't support `:modal` or popovers.
     try {
-      // Of several, the one on top has the focus.
+      // If several are open, the topmost has focus.
       dialog =
         (document.activeElement as Element).closest("dialog:modal") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
     if (host.parentNode === parent || !document.body) return;
     if (host.parentNode) {
-      // Moving it loses how far the window is scrolled. After a frame without a size it goes to the last message.
+      // Moving resets the scroll position. Detaching for a frame makes the widget scroll to the last message.
       host.remove();
       changed();
       return;
     }
     parent.append(host);
-    // As a popover it is placed by the screen, whatever the dialog's style is. Elsewhere it is none, and this fails.
+    // A popover is positioned against the viewport regardless of the dialog's styles. Throws outside a dialog.
     try {
       host.popover = (dialog && "manual") as string;
       host.showPopover();
     } catch {}
   };
-  // Once a frame at most: the page may take it out again.
+  // At most once per frame, since the page may keep removing the element.
   const changed = () => (frame ||= requestAnimationFrame(place));
   new MutationObserver(changed).observe(document, {
     subtree: true,
@@ -39,7 +39,7 @@ export function keepOnPage(host: HTMLElement, look: () => void): void {
     attributeFilter: ["open"],
   });
   addEventListener("hashchange", changed);
-  // A router may change the address and nothing else.
+  // A router may change the URL without touching the DOM.
   addEventListener("click", changed, true);
   place();
 }

@@ -1,7 +1,7 @@
-/** The few words that are needed before the window is loaded. */
+/** Strings needed before the widget loads. */
 import type { Locale } from "../contract.ts";
 
-/** Label of the button; what to say when the chat cannot be loaded, which is a link where there is a contact page. */
+/** The button label, and the text of the fallback link shown if the widget fails to load. */
 export const WORDS: Record<Locale, [chat: string, sorry: string]> = {
   en: ["Chat with us", "Chat unavailable – contact us"],
   es: ["Chatea con nosotros", "Chat no disponible – contáctanos"],
@@ -11,7 +11,7 @@ export const WORDS: Record<Locale, [chat: string, sorry: string]> = {
   ar: ["تحدث معنا", "الدردشة غير متاحة – اتصل بنا"],
 };
 
-/** The language that is spoken here for a language tag. */
+/** Maps a language tag to a supported locale, defaulting to English. */
 export function localeOf(tag: string): Locale {
   const language = tag.slice(0, 2).toLowerCase() as Locale;
   return WORDS[language] ? language : "en";

@@ -1,4 +1,6 @@
-/** Hands the website's token to a chat that began without it, and tells whoever builds the website what is wrong with one. */
+/**
+ * Sends the host site's identity token for chats that started without it, and logs verification errors for developers.
+ */
 import type { ChangeContact, Contact } from "@deskbell/api-client";
 import type { Identity } from "../chat/state.ts";
 import { IDENTITY_KEY } from "../contract.ts";
@@ -6,12 +8,12 @@ import type { LaterHost, LoginPart } from "../later/contract.ts";
 import { read, write } from "../ports/memory.ts";
 import { refusal, request, succeeded } from "../ports/server.ts";
 
-/** The conversation for which the server has taken a token, so that the fresh one of each page costs no request. */
+/** Stores the verified conversation's ID, so each page's fresh token doesn't trigger a request. */
 const VOUCHED_KEY = "deskbell:vouched";
 const RETRY_MS = 10_000;
 
 export function start({ api, login, redraw }: LaterHost): LoginPart {
-  /** Each a conversation and a token. */
+  /** Conversation ID and token pairs already sent. */
   const tried = new Set<string>();
   const named = new Set<string>();
 
@@ -21,7 +23,7 @@ export function start({ api, login, redraw }: LaterHost): LoginPart {
       named.add(problem);
       return;
     }
-    // Nothing is kept of somebody who has left meanwhile.
+    // Don't store anything if the visitor was reset during the request.
     if ((read(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId)
       write(VOUCHED_KEY, JSON.stringify(conversationId));
   }
@@ -44,7 +46,7 @@ export function start({ api, login, redraw }: LaterHost): LoginPart {
       const answer = await request(contact, "PUT", identity.token, change);
       if (succeeded(answer)) {
         answered(id, (answer.body as Contact).customer_token_problem);
-        // The token may have told how to reach them.
+        // The token may have included contact details.
         act.readContact();
         return;
       }

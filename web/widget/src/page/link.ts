@@ -1,4 +1,7 @@
-/** The link in a text or a mail. Nothing is asked of the server before a tap: scanners and previews run scripts, too. */
+/**
+ * Landing screen for SMS and email links. Makes no request until a tap, since link scanners and previews run scripts
+ * too.
+ */
 import type { LinkOpened } from "@deskbell/api-client";
 import { type Choice, complain, show } from "./screen.ts";
 import type { Words } from "./words.ts";

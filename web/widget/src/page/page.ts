@@ -1,4 +1,4 @@
-/** The chat's own page: `/chat` shows the window at once, `/c/{token}` after a tap. */
+/** The standalone chat page. `/chat` opens the widget immediately, and `/c/{token}` after a tap. */
 import type { LinkOpened } from "@deskbell/api-client";
 import type { Key, PageApi } from "../contract.ts";
 import { paint } from "../loader/colour.ts";
@@ -21,13 +21,13 @@ function speak(tag: string): void {
 }
 
 function enter(key?: Key): void {
-  // The loader may be blocked, or be one of an earlier release that the browser has kept.
+  // The loader may be blocked, or cached from an older release.
   if (!deskbell?.enter) return show(LOADER_WORDS[localeOf(root.lang)][1], []);
   for (const id of ["step", "call"]) document.getElementById(id)?.remove();
   deskbell.enter(key);
 }
 
-/** What this browser has of another chat goes: it may be somebody else's, and must not be sent into this one. */
+/** Clears any other chat's data, which may be someone else's and must not be sent to this conversation. */
 function keep(opened: LinkOpened): Key {
   const key = { conversationId: opened.conversation_id, token: opened.visitor_token };
   const memory = browserMemory(() => undefined);
@@ -39,7 +39,7 @@ function keep(opened: LinkOpened): Key {
 }
 
 function leaveLink(opened?: LinkOpened): void {
-  // The history keeps the chat's language for a reload.
+  // Save the locale in history state so it survives a reload.
   history.replaceState(opened?.locale, "", new URL("chat", base));
   if (opened?.locale) speak(opened.locale);
   enter(opened && keep(opened));
@@ -48,7 +48,7 @@ function leaveLink(opened?: LinkOpened): void {
 paint(root, dataset.colour ?? "");
 speak(history.state || root.lang || navigator.language);
 
-// Messengers take the punctuation after a link for a part of it.
+// Messaging apps can include trailing punctuation in a link.
 const token = /^c\/([\w-]*)/.exec(location.pathname.slice(base.pathname.length))?.[1];
 const byMail = /[?&]by=mail\b/.test(location.search);
 const locale = localeOf(root.lang);

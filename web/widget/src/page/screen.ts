@@ -1,4 +1,4 @@
-/** One sentence and its choices, of which the first stands out. */
+/** Renders a prompt with buttons. The first is the primary action. */
 
 export type Choice = [label: string, chosen: () => void | Promise<void>];
 
@@ -17,7 +17,7 @@ export function show(sentence: string, choices: Choice[]): void {
   heading.focus();
   for (const [label, chosen] of choices) {
     add("button", label).onclick = async ({ detail }) => {
-      // The second of a double tap would land on the next screen.
+      // Ignore the second click of a double tap, which would land on the next screen.
       if (detail > 1 || step.hasAttribute("aria-busy")) return;
       step.querySelector("[role=alert]")?.remove();
       step.setAttribute("aria-busy", "true");

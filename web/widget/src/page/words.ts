@@ -1,4 +1,4 @@
-/** What the page of a link says. */
+/** Strings for the link landing screen. */
 import type { Locale } from "../contract.ts";
 
 const en = {
@@ -105,7 +105,7 @@ export const WORDS: Record<Locale, Words> = {
 
 type WayOut = "notTheirsSure" | "notTheirsDone" | "stopped" | "stoppedSure" | "stoppedDone" | "yes";
 
-/** What is said instead where the link came by mail. */
+/** Overrides for links sent by email. */
 export const MAIL_WORDS: Record<Locale, Pick<Words, WayOut>> = {
   en: {
     notTheirsSure:

@@ -1,4 +1,4 @@
-/** The browser's storage as the chat's memory. It may be missing or full: then the chat forgets, and still works. */
+/** Persists chat state in localStorage. If storage is blocked or full, the chat still works without it. */
 import type { Memory, Saved } from "../chat/engine.ts";
 import type { Identity, Person, Stored } from "../chat/state.ts";
 import { IDENTITY_KEY, STORED, VISITOR_KEY } from "../contract.ts";
@@ -12,10 +12,9 @@ export interface BrowserMemory extends Memory {
   saveDraft(text: string): void;
   sound(): boolean;
   saveSound(on: boolean): void;
-  /** Who the page said it was when all this was written. */
+  /** The visitor the host page had identified when this data was saved. */
   visitor(): Person;
   saveVisitor(visitor: Person): void;
-  /** Forgets everything. */
   clear(): void;
 }
 
@@ -27,7 +26,7 @@ export function browserMemory(changedElsewhere: () => void): BrowserMemory {
     if (channel) channel.onmessage = changedElsewhere;
   };
   listen();
-  // A message to a page that is kept for "back" makes the browser drop it.
+  // Receiving a message would evict the page from the back/forward cache.
   window.addEventListener("pagehide", () => channel?.close());
   window.addEventListener("pageshow", listen);
   return {

@@ -1,5 +1,3 @@
-/** Names that nobody guesses. */
-
 /** 32 random bytes in base64url. */
 export function visitorToken(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(32));

@@ -1,4 +1,4 @@
-/** chat-api over HTTP. Every call ends within a bounded time and never throws. */
+/** HTTP client for chat-api. Every call has a timeout and never throws. */
 import type {
   Message as ApiMessage,
   ChangeContact,
@@ -21,11 +21,11 @@ const PAGE_URL_MAX = 2_048;
 
 type Body = StartConversation | SendMessage | ChangeContact;
 
-/** The website's word for who the visitor is. */
+/** Identity verification state from the host site. */
 export interface Login {
-  /** None while the chat is still that of somebody who was here before. */
+  /** Undefined while the chat still belongs to a previous visitor. */
   token(): string | undefined;
-  /** The answer to the last first message that had a token, with that token. */
+  /** The response to the last start request that included a token, plus that token. */
   started?: ConversationStarted & { customer_token: string };
 }
 
@@ -44,7 +44,7 @@ export function httpServer(api: URL, locale: () => string, login: Login): Server
       const answer = await call("conversations", undefined, {
         ...wire(pending),
         ...visitor,
-        // Servers of earlier releases refuse the field.
+        // Older servers reject this field.
         ...(customer_token && { customer_token }),
         visitor_token: token,
         page_url: location.href.replace(/#.*/, "").slice(0, PAGE_URL_MAX),
@@ -63,7 +63,7 @@ export function httpServer(api: URL, locale: () => string, login: Login): Server
     async poll(conversationId, token, afterSeq, seenSeq) {
       const page = `conversations/${conversationId}/messages?after_seq=${afterSeq}&limit=${PAGE_SIZE}`;
       let answer = await call(`${page}&seen_seq=${seenSeq}`, token);
-      // Servers of earlier releases refuse the parameter.
+      // Older servers reject `seen_seq`.
       if (answer?.status === 400) answer = await call(page, token);
       if (!succeeded(answer)) return null;
       const { messages, has_more } = answer.body as MessagePage;
@@ -89,7 +89,7 @@ export async function request(
   const headers: Record<string, string> = {};
   if (token) headers.Authorization = `Bearer ${token}`;
   if (body) headers["Content-Type"] = "application/json";
-  // Safari 15 has no such signals, and limits of its own.
+  // Safari 15 lacks `AbortSignal.timeout`, but has its own timeouts.
   const signal = AbortSignal.timeout?.(TIMEOUT_MS);
   const init: RequestInit = { method, headers, body: JSON.stringify(body), credentials: "omit", signal };
   try {

@@ -1,4 +1,4 @@
-/** The live connection. */
+/** WebSocket adapter for the chat engine. */
 import type { Socket, SocketEvents } from "../chat/engine.ts";
 
 export function openSocket(api: URL, conversationId: string, events: SocketEvents): Socket {

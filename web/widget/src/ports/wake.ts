@@ -1,8 +1,8 @@
-/** Notices that the network or the whole computer was away: a connection may then be dead without knowing it. */
+/** Detects coming back online or waking from sleep, after which a socket may be dead but still look open. */
 
 const LOOK_EVERY_MS = 10_000;
 const SLEPT_MS = 40_000;
-/** Browsers let the timers of a page in the background run once a minute. */
+/** Browsers throttle background timers to once a minute. */
 const SLEPT_IN_BACKGROUND_MS = 90_000;
 
 export function onWake(woke: () => void): void {

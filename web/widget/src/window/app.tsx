@@ -1,4 +1,4 @@
-/** The window: a form for strangers, the conversation for those who have begun one. */
+/** The widget's root component. Shows the pre-chat form until a conversation starts. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { Conversation } from "./conversation.tsx";
 import { Form } from "./form.tsx";
@@ -14,7 +14,7 @@ export function App(view: View) {
 
   useLayoutEffect(() => trackViewport(panel.current as HTMLDivElement), []);
   useLayoutEffect(() => {
-    // Who comes to the page to read an answer needs no keyboard over it.
+    // Don't open the keyboard over a reply the visitor came to read.
     const isReading = options.page && full && state.identity?.conversationId;
     const field = panel.current?.querySelector(".box textarea") as HTMLTextAreaElement;
     field.selectionStart = field.value.length;
@@ -24,7 +24,7 @@ export function App(view: View) {
   const pressed = (event: KeyboardEvent) => {
     if (options.page) return;
     if (event.key === "Escape") {
-      // It would close a dialog of the page, too.
+      // Otherwise Escape would also close the host page's dialog.
       event.preventDefault();
       act.close();
     }
@@ -47,7 +47,7 @@ export function App(view: View) {
 
 const FOCUSABLE = "a, button, input, textarea, [tabindex]";
 
-/** On a phone the window covers the page, so Tab stays in it. */
+/** On phones the widget covers the page, so Tab must stay inside it. */
 function keepInside(event: KeyboardEvent, panel: HTMLElement | null): void {
   const all = panel?.querySelectorAll<HTMLElement>(FOCUSABLE);
   const first = all?.[0];

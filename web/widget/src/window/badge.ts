@@ -1,8 +1,8 @@
-/** What the window shows on the button: an arrow while it is open, else that there are new answers. */
+/** Updates the chat button: an arrow while the widget is open, otherwise the unread state. */
 import type { Launcher } from "../contract.ts";
 import { tell } from "./news.ts";
 
-/** Loaders of earlier releases draw their sign in another way, which is unset. */
+/** `all:unset` clears the icon styles of older loaders. */
 const ARROW = "all:unset;padding:4px;border:solid;border-width:0 2px 2px 0;rotate:45deg;margin-top:-4px";
 
 type ShowOnButton = (open: boolean, count: number, label: string, agent: string) => void;

@@ -1,4 +1,4 @@
-/** The one box in which a message is written, called urgent and sent. */
+/** Wraps the message field with the attachment buttons, urgent checkbox, and Send button. */
 
 import type { ComponentChildren, TargetedEvent } from "preact";
 import { canRecord } from "../../../files/record.js";
@@ -9,13 +9,13 @@ import { urgentStatus } from "./view.ts";
 
 const HEIGHT_MAX_PX = 140;
 
-/** Gives a field the height of its text. */
+/** Fits the field's height to its content. */
 export function grow(field: HTMLTextAreaElement): void {
   field.style.height = "auto";
   field.style.height = `${Math.min(HEIGHT_MAX_PX, field.scrollHeight)}px`;
 }
 
-/** Enter sends. With Shift, and on a touch keyboard, it begins a new line. */
+/** Enter sends. With Shift or on a touch keyboard, it inserts a newline. */
 export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) => {
   if (event.key === "Enter" && !event.shiftKey && !matchMedia("(pointer: coarse)").matches) send(event);
 };
@@ -23,16 +23,16 @@ export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) 
 interface Props extends View {
   urgent: boolean;
   setUrgent: (urgent: boolean) => void;
-  /** Whether there is nothing that could be sent. */
+  /** Disables Send when there's nothing to send. */
   idle?: boolean;
-  /** The field. */
+  /** The message field. */
   children: ComponentChildren;
 }
 
 export function Box({ state: { info }, words, files, urgent, setUrgent, idle, children }: Props) {
   const ticked = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
-    // After a tap one writes on: a phone would close its keyboard.
+    // After a tap, refocus the field so the phone's keyboard stays open.
     if (!currentTarget.matches(":focus-visible")) currentTarget.form?.querySelector("textarea")?.focus();
   };
   return (

@@ -1,4 +1,4 @@
-/** One message, from the moment it is written. */
+/** Renders a pending or stored message. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { clock } from "./format.ts";
 import type { Item } from "./items.ts";
@@ -6,7 +6,7 @@ import type { View } from "./view.ts";
 
 interface Props extends View {
   item: Item;
-  /** The last of the visitor's own; it alone says how far it got. */
+  /** Whether this is the visitor's latest message, the only one that shows a delivery status. */
   newest: boolean;
   agent: string;
   focusComposer: () => void;
@@ -16,13 +16,13 @@ export function Bubble({ item, newest, words, options, act, files, later, agent,
   const { author, body, at, phase, seen } = item;
   const troubled = useRef(false);
   const pressed = useRef(false);
-  /** Who heard that it was not sent is to hear that it was. */
+  /** If screen readers announced a failure, announce the recovery too. */
   const told = useRef(false);
   const failed = phase === "unsent" || phase === "refused";
   if (failed) troubled.current = told.current = true;
   if (phase === "stored") troubled.current = false;
 
-  // The button that was pressed goes away once the message is stored; the focus must not fall to the page.
+  // Retry disappears once the message is stored, so keep focus from falling back to the host page.
   useLayoutEffect(() => {
     if (phase !== "stored" || !pressed.current) return;
     pressed.current = false;

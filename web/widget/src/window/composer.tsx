@@ -1,4 +1,4 @@
-/** Where the visitor writes. */
+/** The message form for an ongoing conversation. */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Box, grow, onEnter } from "./box.tsx";

@@ -1,4 +1,4 @@
-/** The messages, and the way down to the latest. */
+/** The message list and its scroll behavior. */
 import { Fragment } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { unread } from "../chat/step.ts";
@@ -11,7 +11,7 @@ import { itemsOf, pinnedAdvice } from "./items.ts";
 import { Notices } from "./notices.tsx";
 import type { View } from "./view.ts";
 
-/** Within this distance of the last message, the reader is at the end. */
+/** Within this distance, the list counts as scrolled to the bottom. */
 const NEAR_END_PX = 48;
 
 export function Conversation(view: View) {
@@ -32,7 +32,7 @@ export function Conversation(view: View) {
   const asking = called || later?.isToBeAsked(state);
   const part = (selector: string) => scroller.current?.querySelector(selector);
 
-  /** Where the question fills the window, an answer or a failure goes first, then the field for the number. */
+  /** If the contact prompt fills the widget, show a new reply or failure first, otherwise the contact field. */
   const toEnd = () => {
     const element = scroller.current as HTMLDivElement;
     element.scrollTop = element.scrollHeight;
@@ -44,9 +44,9 @@ export function Conversation(view: View) {
     if (atEnd && !part("#name:focus")) toEnd();
   };
   useLayoutEffect(follow.current, [items.length, agentTypes, asking, newest?.phase]);
-  // What the visitor wrote or called up themselves is always shown.
+  // Always scroll when the visitor sends a message or opens the contact prompt.
   useLayoutEffect(toEnd, [own.length, called]);
-  // The window may shrink while the reader is at the end: the keyboard opens, the composer grows. Files may be drawn late.
+  // Stay at the bottom when the keyboard opens, the composer grows, or attachments render late.
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => follow.current());
     observer.observe(scroller.current as HTMLDivElement);
@@ -54,9 +54,9 @@ export function Conversation(view: View) {
     return () => observer.disconnect();
   }, []);
   useLayoutEffect(() => {
-    // What is drawn together with the end of the history is history, too, so the log speaks from the next drawing on.
+    // Enable announcements from the next render, so screen readers don't read out the history.
     complete.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
-    // Whoever types a number is not pulled away to an answer, so has not seen it.
+    // Replies aren't scrolled into view while the visitor enters contact details, so don't mark them seen.
     if (atEnd && waiting && !part("input:focus")) act.looked();
   });
 
@@ -93,7 +93,7 @@ export function Conversation(view: View) {
           >
             {words.end}
           </button>
-          {/* Elsewhere, so that tapping twice removes nothing. */}
+          {/* Placed away from "End chat" so a double tap can't confirm. */}
           {leaving && (
             <button type="button" class="link sure" onClick={act.end}>
               {words.endSure}

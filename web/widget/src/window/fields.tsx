@@ -1,4 +1,4 @@
-/** What the first form and the later question share: the fields for name and number, and the complaints about them. */
+/** Contact fields and validation, shared by the pre-chat form and the contact prompt. */
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Given } from "../chat/state.ts";
@@ -9,12 +9,12 @@ import { answersBy, mailsOnly } from "./ways.ts";
 
 type Field = "body" | "name" | "phone" | "email";
 
-/** Words around an address are no reason to turn somebody away. */
+/** Deliberately loose: allows extra text around the address. */
 const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 /** Some towns have numbers this short. */
 const PHONE_DIGITS_MIN = 5;
 
-/** Only the fields that are drawn are checked. */
+/** Only rendered fields are validated. */
 export function useFields(
   view: View,
   needsName: boolean,
@@ -30,15 +30,15 @@ export function useFields(
   const texted = state.contact?.answers_to;
   const hasAddress = (!texted && state.contact?.mails_to) || (!(said ?? known).phone && known.email);
   const [chosen, setByMail] = useState<boolean | null>(hasAddress ? true : null);
-  // The ways may be told late, and then take no field from somebody who types in it.
+  // Reply channels may load late. Don't swap out a field the visitor has typed in.
   const byMail = chosen ?? (mailsOnly(info) && (said?.phone ?? typed.phone) === undefined);
   const [wrong, setWrong] = useState<readonly string[]>([]);
-  /** Grows with each try, which leads to what is wrong. */
+  /** Each submit moves focus to the first invalid field. */
   const [tries, setTries] = useState(0);
-  /** The number as it was handed in before: one that seems too short is asked about once, then believed. */
+  /** The last submitted number. One that looks too short is flagged once, then accepted. */
   const [doubted, setDoubted] = useState(said?.phone);
   const reach = byMail ? "email" : "phone";
-  /** Whether answers go to what is asked for. Whoever is texted is promised no mail. */
+  /** Whether replies will go to this contact field. Visitors who get texts aren't promised email. */
   const follows = byMail ? answersBy(info, "mail") && !texted : answersBy(info, "text");
   known.phone ??= offered;
 
@@ -70,7 +70,7 @@ export function useFields(
     setTries(tries + 1);
     setDoubted(text("phone") || doubted);
     if (found.length > 0) return;
-    // The first form has one contact field. An address from `identify` is kept when that field is the phone.
+    // The pre-chat form has one contact field. Keep an email from `identify` when that field is the phone.
     const email = needsName && personOf(options.visitor).email;
     const given: Given = named({ name: text("name"), email, [reach]: text(reach) });
     if (follows && !byMail) given.agrees_to_texts = true;
@@ -80,13 +80,13 @@ export function useFields(
     const { name, value } = target as HTMLInputElement;
     if (name === "body") act.typed(value);
     else Object.assign(typed, { [name]: value });
-    // What is mended is not complained of any more; what is not yet filled in is not complained of while somebody types.
+    // While typing, clear errors that are fixed but don't add new ones.
     setWrong(wrong.filter((one) => one !== name || problems().some((field) => field === one)));
   };
 
   const isWrong = (name: Field) =>
     wrong.some((one) => one === name) && !(name === "body" && hasFiles && !draft);
-  /** What a field and its complaint have in common. */
+  /** Props that link a field to its error message. */
   const field = (name: Field) => ({
     id: name,
     name,

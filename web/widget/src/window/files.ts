@@ -1,4 +1,4 @@
-/** Fetches the part for photos, PDFs and voice messages at its first use, and keeps what is chosen until it is there. */
+/** Loads the attachments chunk on first use, and buffers selected files until it's ready. */
 
 import { ACCEPT } from "../../../files/prepare.js";
 import type { ChatState } from "../chat/state.ts";
@@ -13,11 +13,11 @@ import { troubleOf } from "./view.ts";
 declare const FILES_HASH: string;
 
 export interface Files extends Lazy<FilesPart> {
-  /** The visitor has pressed a button or handed in a file. */
+  /** The visitor has clicked an attachment button or added a file. */
   asked?: boolean;
   choose(): void;
   record(): void;
-  /** To be called before each drawing. */
+  /** Call before each render. */
   follow(state: ChatState, open: boolean): void;
   forget(): void;
 }
@@ -47,7 +47,7 @@ export function keepFiles({ frame, host, options }: Launcher, partHost: Host, us
     const data = (event as ClipboardEvent).clipboardData ?? (event as DragEvent).dataTransfer;
     if (event.target !== host || !allowed || !data) return;
     if (!data.types.some((type) => type === "Files")) return;
-    // Office programs copy a picture of their text along with it.
+    // Office apps put an image of the copied text on the clipboard too.
     if (event.type === "paste" && data.getData("text/html") && data.getData("text")) return;
     event.preventDefault();
     event.stopImmediatePropagation();
@@ -57,7 +57,7 @@ export function keepFiles({ frame, host, options }: Launcher, partHost: Host, us
 
   const files: Files = Object.assign(lazy<FilesPart>(`./files-${FILES_HASH}.js`, partHost), {
     choose() {
-      // Safari opens it only within the tap.
+      // Safari only opens the picker during a user gesture.
       input.click();
       take([]);
     },

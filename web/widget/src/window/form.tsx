@@ -1,4 +1,4 @@
-/** Asks what it is about and, where the company wants that first, who writes and how to reach them. */
+/** Collects the first message and, if the business requires them up front, contact details. */
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Box, grow, onEnter } from "./box.tsx";
 import { useFields } from "./fields.tsx";
@@ -11,9 +11,9 @@ export function Form(view: View) {
   const { state, words, draft, act, files, later } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
-  // No number is taken without the sentence that belongs under it. It is then asked for after the message.
+  // Never collect a number without the consent text. If that hasn't loaded, ask after the message.
   const mayAsk = !info?.text_terms || later;
-  // Servers of earlier releases do not say, and take no number later; one that is out of reach may be such a one.
+  // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
   const contactFirst = info ? mayAsk && info.contact_first !== false : state.unreachable;
   const { form, field, problem, contact, otherWay, known } = useFields(view, true, (given, body) => {
     if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? given : named(known));

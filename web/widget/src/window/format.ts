@@ -1,11 +1,11 @@
-/** Times, durations and other values in the visitor's language. */
+/** Locale-aware formatting. */
 import type { Words } from "./words.ts";
 
 const MINUTE_S = 60;
 const HOUR_S = 3_600;
 const DAY_MS = 86_400_000;
 
-/** "4 min"; never less than a minute, whole hours from an hour and a half on. */
+/** Formats like "4 min". Rounds up to at least a minute, and to whole hours from 90 minutes. */
 export function duration(seconds: number, locale: string): string {
   const hours = seconds >= 1.5 * HOUR_S;
   const value = Math.max(1, Math.ceil(seconds / (hours ? HOUR_S : MINUTE_S)));
@@ -24,7 +24,7 @@ export function day(at: Date, now: Date, locale: string): string {
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
 
-/** When somebody is there again: the time alone if that is today, the date from a week on. */
+/** Formats the reopening time. Omits the day if it's today, and uses the date if it's a week or more away. */
 export function backAt(iso: string, words: Words, locale: string): string {
   const at = new Date(iso);
   const now = new Date();
@@ -39,12 +39,12 @@ export function backAt(iso: string, words: Words, locale: string): string {
 
 const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);
 
-/** By the calendar. */
+/** Counts calendar days. */
 export function daysBetween(from: Date, to: Date): number {
   return Math.round((midnight(to) - midnight(from)) / DAY_MS);
 }
 
-/** Puts a value in the place that the words leave for it. */
+/** Replaces the `%` placeholder. */
 export function fill(text: string, value: string): string {
   return text.replace("%", () => value);
 }

@@ -1,4 +1,4 @@
-/** Whom the visitor talks to, and whether somebody is there. */
+/** Shows the business name and availability. */
 import { backAt, duration, fill } from "./format.ts";
 import { Icon } from "./icons.tsx";
 import { troubleOf, urgentStatus, type View } from "./view.ts";

@@ -1,4 +1,4 @@
-/** The company's greeting, with which every chat begins. */
+/** The business's greeting at the top of every chat. */
 import type { View } from "./view.ts";
 
 export function Hello({ state, words, later }: View) {

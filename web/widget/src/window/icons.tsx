@@ -1,4 +1,4 @@
-/** The drawings of the window, in the colour of the text beside them. */
+/** Widget icons, drawn in the current text color. */
 
 const PATHS = {
   camera: "M3 7h4l2-3h6l2 3h4v12H3ZM12 9a3.5 3.5 0 1 0 .01 0",

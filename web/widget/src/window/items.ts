@@ -1,4 +1,4 @@
-/** What the conversation shows: the stored messages, then those on their way. */
+/** Builds the display list: stored messages, then pending ones. */
 import type { ChatState, Pending } from "../chat/state.ts";
 import type { Message } from "../chat/timeline.ts";
 import { daysBetween } from "./format.ts";
@@ -13,9 +13,9 @@ export interface Item {
   at: Date;
   phase: Pending["phase"] | "stored";
   seen?: boolean;
-  /** The first of a day, unless the chat began today. */
+  /** The first message of a day, unless the chat started today. */
   newDay?: boolean;
-  /** The last of what one person wrote in one go. */
+  /** The last in a group of consecutive messages from one author. */
   last?: boolean;
 }
 

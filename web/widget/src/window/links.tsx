@@ -1,10 +1,10 @@
-/** Addresses and telephone numbers among words. */
+/** Helpers for embedding addresses and phone numbers in bidirectional text. */
 import type { ComponentChildren } from "preact";
 
-/** In one piece, and from left to right in Arabic, too. */
+/** Keeps content together and left-to-right, even in Arabic. */
 export const ltr = (part: ComponentChildren) => <bdi dir="ltr">{part}</bdi>;
 
-/** Puts a number or an address in the place that the words leave for it. The key makes screen readers tell a changed sentence as a whole. */
+/** Replaces `%` with a phone number or address. The key makes screen readers reread the whole sentence on change. */
 export function around(text: string, address: string | null | undefined) {
   const [before, after] = text.split("%");
   return (

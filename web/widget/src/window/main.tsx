@@ -1,4 +1,4 @@
-/** Starts the window: joins the engine with the browser and draws what it says. */
+/** Widget entry point. Connects the chat engine to the browser and renders its state. */
 import { render } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { newId } from "../../../files/prepare.js";
@@ -41,7 +41,7 @@ export function start(launcher: Launcher): ChatWindow {
   const showOnButton = drawBadge(launcher);
   const tellNews = watchNews(launcher);
   let open = false;
-  /** What had the focus when the window was opened. */
+  /** The element that had focus when the widget opened. */
   let opener: HTMLElement | null;
   let informedAt = 0;
   let drawn = 0;
@@ -73,14 +73,14 @@ export function start(launcher: Launcher): ChatWindow {
     },
   );
   let draft = memory.draft();
-  /** What the page has put into the field. It is not stored before the visitor writes on. */
+  /** Text prefilled by the host page. Not saved until the visitor edits it. */
   let offered = "";
   let typed: Contact = {};
-  /** Changes with whoever is here, so that nothing stays in a field. */
+  /** Replaced when the visitor changes, to remount the app and clear its fields. */
   let visit = {};
-  /** The chat is hidden: its customer may have logged out, or somebody else is here while it is still being sent. */
+  /** Set if the chat's owner may have logged out, or a new visitor arrived while its messages are still sending. */
   let isStranger = false;
-  /** What that somebody has written meanwhile. */
+  /** The new visitor's input, held while the previous chat is hidden. */
   let next = nobody();
   let sound = memory.sound();
 
@@ -158,11 +158,11 @@ export function start(launcher: Launcher): ChatWindow {
     },
   };
 
-  /** Draws once for everything that happened in one go. */
+  /** Batches updates into one render per frame. */
   function schedule(): void {
     if (drawn) return;
     drawn = requestAnimationFrame(show);
-    // A page in the background has no frames, but its button still counts.
+    // Background tabs get no animation frames, but the unread count must still update.
     if (document.hidden) show();
   }
 
@@ -178,10 +178,10 @@ export function start(launcher: Launcher): ChatWindow {
       draft = rejected.body;
       memory.saveDraft(draft);
     }
-    // The server was out of reach when the window was opened, and is back.
+    // The server was unreachable when the widget opened and has recovered.
     if (state.unreachable && state.connection === "live") inform();
     files.follow(state, open && !isStranger);
-    // From the first letter on, so that it is there when the message is stored, or the network goes.
+    // Load on the first keystroke, so it's ready before the message is stored or the network drops.
     if (!state.paused && (draft || state.identity || info?.text_terms || /\p{N}/u.test(`${info?.greeting}`)))
       void later.load();
     const count = isStranger ? 0 : unread(state);
@@ -217,7 +217,7 @@ export function start(launcher: Launcher): ChatWindow {
     show();
   }
 
-  /** Puts the page's words into the field, unless the visitor's are there. */
+  /** Prefills the message field, unless the visitor has typed in it. */
   function offer(message: unknown): void {
     if (typeof message !== "string" || (draft && draft !== offered)) return;
     draft = offered = message;
@@ -226,7 +226,7 @@ export function start(launcher: Launcher): ChatWindow {
     show();
   }
 
-  /** The window is as it was on the page before. */
+  /** Opens or closes the widget to match the previous page. */
   function carryOn(): void {
     if (options.page) return;
     if (wasOpen()) {
@@ -235,7 +235,7 @@ export function start(launcher: Launcher): ChatWindow {
     } else if (open) act.close();
   }
 
-  /** The browser has kept this page for "back". On the pages between, the visitor may have written on, or logged out. */
+  /** Resyncs after a back/forward cache restore. The visitor may have chatted or logged out on other pages. */
   function comeBack({ persisted }: PageTransitionEvent): void {
     if (!persisted) return;
     if (engine.state.identity?.token === memory.load().identity?.token) share();
@@ -248,13 +248,13 @@ export function start(launcher: Launcher): ChatWindow {
     carryOn();
   }
 
-  /** Whoever comes next on this device finds nothing of this visitor. */
+  /** Removes all of the visitor's data from this device. */
   function leave(): void {
     memory.clear();
     beginAnew();
   }
 
-  /** Goes on with what the next one has written in another tab, if there is something. */
+  /** Resets in-memory state, then picks up any chat the next visitor started in another tab. */
   function beginAnew(): void {
     leftToken = engine.state.identity?.token;
     draft = "";
@@ -265,13 +265,13 @@ export function start(launcher: Launcher): ChatWindow {
     share();
   }
 
-  /** Another tab's word may come before its clearing of the storage does: the chat that was left is not taken up again. */
+  /** Another tab's broadcast can arrive before its storage clear does, so don't restore the chat that just ended. */
   function share(): void {
     const { identity } = memory.load();
     if (engine.state.identity || (identity && identity.token !== leftToken)) engine.restore("shared");
   }
 
-  /** What is written here is that of whom the page speaks. */
+  /** Records the visitor identified by the host page as the owner of the stored chat. */
   function belong(): void {
     memory.saveVisitor({ ...memory.visitor(), ...personOf(options.visitor) });
   }
@@ -282,15 +282,15 @@ export function start(launcher: Launcher): ChatWindow {
     return isSomebodyElse(personOf(options.visitor), memory.visitor(), identity?.visitor ?? typed);
   }
 
-  /** Or the page has not said yet who is here. The link in a text is its own proof. */
+  /** Also true until the host page identifies the visitor. An SMS link counts as proof of identity. */
   function isLoggedOut(): boolean {
     return !launcher.key && !!memory.visitor().sub && !personOf(options.visitor).sub;
   }
 
-  /** The page may say at any time that somebody else is there. */
+  /** The host page can identify a different visitor at any time. */
   function recognise(): void {
     const { identity, outbox } = engine.state;
-    // What is on its way is sent first.
+    // Finish sending the previous visitor's messages first.
     isStranger = isOther() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
     if (isStranger) return;
     if (isOther()) {
@@ -303,7 +303,7 @@ export function start(launcher: Launcher): ChatWindow {
     } else if (identity || draft || files.part?.hint()) belong();
   }
 
-  /** Draws in the language that is wanted now, as soon as its words are there. */
+  /** Loads the current locale's strings and rerenders. */
   async function speak(): Promise<void> {
     const { locale } = options;
     const spoken = await wordsOf(locale);
@@ -314,15 +314,15 @@ export function start(launcher: Launcher): ChatWindow {
   }
 
   document.addEventListener("visibilitychange", schedule);
-  // The visitor has left in another tab.
+  // Handle a reset in another tab.
   window.addEventListener("storage", ({ key, newValue }) => {
     if (key === IDENTITY_KEY && !engine.state.identity) share();
     if (newValue || (key && key !== VISITOR_KEY)) return;
-    // Who is here now is for the page to say again.
+    // The host page must identify the visitor again.
     options.visitor = {};
     beginAnew();
   });
-  // Browsers keep no page with an open socket.
+  // An open socket keeps the page out of the back/forward cache.
   window.addEventListener("pagehide", () => engine.dispatch({ type: "paused" }));
   window.addEventListener("pageshow", comeBack);
   keepEventsIn(launcher.host);
@@ -339,7 +339,7 @@ export function start(launcher: Launcher): ChatWindow {
     });
   }
   recognise();
-  // Unless the button was pressed just now.
+  // Skip if the visitor just clicked the button.
   if (!launcher.frame.querySelector("[aria-expanded=true]")) carryOn();
   return {
     open(opening) {
@@ -373,7 +373,7 @@ interface Next {
 
 const nobody = (): Next => ({ draft: "", typed: {} });
 
-/** A shadow root of its own: neither the page's style nor the button's reaches in. */
+/** Creates a separate shadow root, isolated from both page and button styles. */
 function draw({ frame, host }: Launcher): ShadowRoot {
   const container = document.createElement("div");
   container.dataset.theme = host.dataset.theme ?? "auto";

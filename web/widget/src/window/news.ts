@@ -1,4 +1,4 @@
-/** What the page's listeners hear of the window. The extras see to it that no page hears the same again. */
+/** Emits widget events to the host page. The extras chunk deduplicates them across pages. */
 import type { ChatState } from "../chat/state.ts";
 import type { EventName, Launcher } from "../contract.ts";
 
@@ -6,7 +6,7 @@ export function tell(launcher: Launcher, event: EventName, value?: unknown): voi
   if (launcher.listeners?.size) launcher.extra?.(event, value);
 }
 
-/** To be called with every state: an open window reads an answer within a frame. */
+/** Call the result on every state change, since an open widget marks replies seen within a frame. */
 export function watchNews(launcher: Launcher): (state: ChatState) => void {
   const known = new Set<string>();
   const tellNew = (event: EventName, id: string) => {
@@ -14,7 +14,7 @@ export function watchNews(launcher: Launcher): (state: ChatState) => void {
     known.add(id);
   };
   return ({ identity, historyUpTo, timeline, seenByVisitor }) => {
-    // Only the page that began a conversation has no history.
+    // History is empty only on the page that started the conversation.
     if (historyUpTo === 0 && identity?.conversationId) tellNew("started", identity.conversationId);
     for (const { id, author, seq } of timeline.messages)
       if (author === "agent" && seq > seenByVisitor) tellNew("answered", id);

@@ -1,4 +1,4 @@
-/** What the visitor should know beside the messages. */
+/** Status notices shown with the messages. */
 import { fill } from "./format.ts";
 import { around } from "./links.tsx";
 import { troubleOf, urgentStatus, type View } from "./view.ts";
@@ -42,12 +42,12 @@ export function Notices({ state, options, words }: View) {
   );
 }
 
-/** Screen readers tell what is added to a region that they know, so what it begins with is added once more. */
+/** Screen readers only announce additions to an existing live region, so re-append the initial content. */
 const addAgain = (region: HTMLElement | null) => {
   requestAnimationFrame(() => region?.append(...region.childNodes));
 };
 
-/** Whom to call, if the company has said so. */
+/** Links to the emergency phone number, if one is set. */
 export function Emergency({ info, words }: Pick<View["state"], "info"> & Pick<View, "words">) {
   const phone = info?.emergency_phone;
   return phone ? <a href={phone.uri}>{around(words.call, phone.text)}</a> : null;

@@ -1,4 +1,6 @@
-/** That the window is open outlasts the page. Where it covers the page it is a step in the history, which "back" undoes. */
+/**
+ * Persists the open state across pages. In full-screen mode, opening adds a history entry so Back closes the widget.
+ */
 import { OPEN_KEY } from "../contract.ts";
 import { attempt } from "../ports/memory.ts";
 import { isFullScreen } from "./viewport.ts";
@@ -6,20 +8,23 @@ import { isFullScreen } from "./viewport.ts";
 interface Step {
   open: boolean;
   href: string;
-  /** The state of the page's own entry. */
+  /** The state of the host page's history entry. */
   below: unknown;
 }
 
 const ownStep = (): Step | undefined => history.state?.[OPEN_KEY];
 
-/** On a phone only after a reload: it would hide the next page. */
+/** On phones, only true after a reload, since the widget would cover a new page. */
 export function wasOpen(): boolean {
   return !!(isFullScreen() ? ownStep()?.open : attempt(() => sessionStorage.getItem(OPEN_KEY)));
 }
 
 export interface Openness {
   opened(): void;
-  /** A page that closes the window may be about to go elsewhere, which a step back would cancel. The step is used again. */
+  /**
+   * Only goes back if the visitor closed it, since that could cancel a page's navigation. Otherwise the entry is
+   * reused.
+   */
   closed(byVisitor: boolean): void;
 }
 
@@ -30,7 +35,7 @@ export function keepOpenness(wentBack: () => void): Openness {
     const own = ownStep();
     const { state } = history;
     step = { href: location.href, below: state, ...own, open };
-    // These would load their page anew on return, unless it has no state.
+    // These libraries reload the page on Back unless its entry has no state.
     if (!own && (state?.turbo || state?.turbolinks || state?.htmx)) history.replaceState(null, "");
     history[own ? "replaceState" : "pushState"]({ ...state, [OPEN_KEY]: step }, "");
   };
@@ -44,7 +49,7 @@ export function keepOpenness(wentBack: () => void): Openness {
   return {
     opened() {
       attempt(() => sessionStorage.setItem(OPEN_KEY, "1"));
-      // A link such as `href="#"` that opens the window makes its own step first.
+      // Defer, so an `href="#"` link that opens the widget adds its own entry first.
       if (isFullScreen()) stepping = setTimeout(() => attempt(() => mark(true)));
     },
     closed(byVisitor) {

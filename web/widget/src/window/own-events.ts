@@ -1,10 +1,10 @@
 /**
- * Keeps what is done in the chat from the page's shortcuts, focus traps and smooth scrolling. Some of those listen while an
- * event is on its way down, so it is stopped at `window`; what the browser does with it, such as typing, goes on.
+ * Hides widget events from the host page's shortcuts, focus traps, and smooth scrolling. Some listen in the capture
+ * phase, so events are stopped at `window`. Default actions such as typing still work.
  */
 
 const STOPPED = ["keydown", "keypress", "keyup", "focusin", "focusout", "wheel", "touchmove", "paste"];
-/** Pages may count these. Focus traps cancel them, which they cannot do here. */
+/** Pages can observe these for analytics, but their focus traps can't cancel them. */
 const SHARED = ["mousedown", "touchstart", "click"];
 const CANCELLING = ["preventDefault", "stopPropagation", "stopImmediatePropagation"];
 
@@ -12,14 +12,14 @@ export function keepEventsIn(host: HTMLElement): void {
   const stop = (event: Event) => {
     const { type, target, relatedTarget, key, keyCode, shiftKey, isComposing } = event as KeyboardEvent &
       FocusEvent;
-    // Some traps take the focus back as it leaves. Other fields of the page are to hear that it does.
+    // Some traps reclaim focus on `focusout`. Fields outside dialogs still need the event.
     const leavesTrap =
       type === "focusout" && relatedTarget === host && (target as Element).closest("[role*=dialog]");
     if (target !== host && !leavesTrap) return;
     event.stopImmediatePropagation();
-    // Safari ends the composing before the Enter that chooses a word, and gives that key the code 229.
+    // Safari ends IME composition before the confirming Enter, which has key code 229.
     if (type !== "keydown" || isComposing || keyCode === 229) return;
-    // This copy does not leave the shadow root. In Firefox a KeyboardEvent would, and would come back here.
+    // A plain Event stays in the shadow root. In Firefox, a KeyboardEvent would escape and loop back here.
     const copy = Object.assign(new Event(type, { bubbles: true, cancelable: true }), { key, shiftKey });
     if (!event.composedPath()[0]?.dispatchEvent(copy)) event.preventDefault();
   };

@@ -1,11 +1,11 @@
-/** Fetches a part of the window when it is first wanted, and again while that fails. */
+/** Loads a widget chunk on first use, retrying on failure. */
 import type { Host } from "../part.ts";
 
 const RETRY_MS = 3_000;
 
 export interface Lazy<Part> {
   part?: Part;
-  /** It could not be fetched. Soon the window is drawn again, and asks again if it still wants it. */
+  /** A rerender follows shortly, which retries if the chunk is still needed. */
   stuck?: boolean;
   load(): Promise<void>;
 }
@@ -26,7 +26,7 @@ export function lazy<Part>(file: string, host: Host): Lazy<Part> {
     }, RETRY_MS);
   };
   const it: Lazy<Part> = {
-    // A module that failed to load stays failed under its address.
+    // Browsers cache failed imports, so a retry needs a new URL.
     load: () =>
       (loading ??= import(tries ? `${file}?${tries}` : file).then(loaded, failed).then(host.redraw)),
   };

@@ -1,4 +1,4 @@
-/** The style sheets of the window, in the order in which they apply. */
+/** The widget's stylesheets, in cascade order. */
 import tokens from "../../../tokens/tokens.css?inline";
 import fields from "./style/fields.css?inline";
 import form from "./style/form.css?inline";

@@ -1,4 +1,4 @@
-/** What every part of the window is given. */
+/** Props shared by all widget components. */
 import type { ChatState, Given } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
 import type { LaterPart } from "../later/contract.ts";
@@ -10,15 +10,15 @@ export interface View {
   options: Options;
   words: Words;
   draft: string;
-  /** What was typed into the form, which may be put away and taken out again before it is sent. */
+  /** Unsubmitted form input, kept across closing and reopening the widget. */
   typed: Contact;
   sound: boolean;
-  /** Not while the window is open only because it was on the page before. */
+  /** False when the widget reopened automatically after navigation. */
   takesFocus: boolean;
   act: Actions;
-  /** Not for somebody who waits until the visitor before them is gone. */
+  /** Unset while the previous visitor's chat is hidden. */
   files?: Files;
-  /** Missing until it is fetched. */
+  /** Undefined until loaded. */
   later: LaterPart | undefined;
 }
 
@@ -30,22 +30,22 @@ export interface Contact {
 
 export interface Actions {
   send(body: string, urgent: boolean, contact?: Given): void;
-  /** Says how to reach the visitor; with nothing, that they stay. */
+  /** Submits contact details. With no argument, dismisses the prompt. */
   give(given?: Given): void;
   readContact(): void;
   retry(clientId: string): void;
   typed(text: string): void;
   looked(): void;
-  /** Forgets the chat on this device. */
+  /** Clears the chat from this device. */
   end(): void;
   close(): void;
   toggleSound(): void;
 }
 
-/** Below this number of failures nobody needs to know. */
+/** Fewer failures than this aren't shown to the visitor. */
 const QUIET_FAILURES = 3;
 
-/** Why messages do not get through, as a word to say; nothing while they do. */
+/** Returns the string key for why messages can't be sent, if any. */
 export function troubleOf({ unreachable, busy, gone, connection, failures, outbox }: ChatState) {
   if (unreachable && connection !== "live") return "down";
   if (busy) return "busy";
@@ -53,15 +53,14 @@ export function troubleOf({ unreachable, busy, gone, connection, failures, outbo
   return isStuck || (connection !== "live" && failures >= QUIET_FAILURES) ? "offline" : undefined;
 }
 
-/** Most characters of a message. */
 export const BODY_MAX_CHARS = 4_000;
 
-/** How many characters, as the server counts them, the text is too long. */
+/** Counts code points, as the server does. */
 export function excess(text: string): number {
   return Math.max(0, [...text.trim()].length - BODY_MAX_CHARS);
 }
 
-/** What a customer with an urgent message can count on. */
+/** Returns the status text for an urgent chat. */
 export function urgentStatus(
   { info, presence }: Pick<View["state"], "info" | "presence">,
   words: View["words"],

@@ -1,4 +1,4 @@
-/** On phones the window fills what the keyboard leaves of the screen. */
+/** On phones, the widget fills the area above the keyboard. */
 
 const FULL_SCREEN = "(max-width: 480px), (max-height: 420px)";
 
@@ -6,7 +6,7 @@ export function isFullScreen(): boolean {
   return matchMedia(FULL_SCREEN).matches;
 }
 
-/** Keeps the size of the visible part of the page in two properties of the element; returns how to stop. */
+/** Mirrors the visual viewport in the `--visible` and `--top` properties. Returns a cleanup function. */
 export function trackViewport(element: HTMLElement): (() => void) | undefined {
   const viewport = window.visualViewport;
   if (!viewport) return;

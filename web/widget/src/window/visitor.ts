@@ -1,4 +1,4 @@
-/** Whether the page speaks of another visitor than the one who wrote here: devices are shared. */
+/** Detects when the host page identifies someone other than the chat's owner, as on a shared device. */
 import type { Person, Visitor } from "../chat/state.ts";
 import type { Identified } from "../contract.ts";
 import { attempt } from "../ports/memory.ts";
@@ -7,7 +7,7 @@ type Claims = Partial<Record<keyof Person, unknown>>;
 
 const FIELDS = ["email", "phone", "name"] as const;
 
-/** What the page says of the visitor, as far as it is text: some pages hand over `null` and numbers. */
+/** Keeps only non-empty strings, since some pages pass `null` or numbers. */
 export function named(given: Partial<Record<keyof Visitor, unknown>>): Visitor {
   const visitor: Visitor = {};
   for (const field of FIELDS) {
@@ -17,7 +17,7 @@ export function named(given: Partial<Record<keyof Visitor, unknown>>): Visitor {
   return visitor;
 }
 
-/** What stands in the token wins over what stands beside it. Only the server checks the signature. */
+/** Token claims override the plain fields. Only the server checks the signature. */
 export function personOf(given: Identified): Person {
   const { token } = given;
   const claims: Claims = (token && attempt(() => claimsOf(token))) || {};
@@ -33,8 +33,8 @@ function claimsOf(token: string): Claims {
 }
 
 /**
- * The website's id decides, then the mail address, the telephone number, the name, of what the page says now and what it said
- * before. If it said nothing, the name does that the visitor typed, unless address or number agree.
+ * Compares the host page's current and previous details by user ID, then email, phone, and name. If none are
+ * comparable, falls back to the name the visitor typed, unless their email or phone matches.
  */
 export function isSomebodyElse(now: Person, before: Person, typed: Visitor): boolean {
   if (now.sub && before.sub) return now.sub !== before.sub;
@@ -46,7 +46,10 @@ export function isSomebodyElse(now: Person, before: Person, typed: Visitor): boo
   return !agree && !!now.name && !!typed.name;
 }
 
-/** Whether all words of one are among those of the other: "José" is "Jose Miller". Addresses and numbers are one word. */
+/**
+ * Whether one value's tokens are a subset of the other's: "José" matches "Jose Miller". Emails and phone numbers are
+ * one token.
+ */
 function isSame(one: string, other: string): boolean {
   const [few, many] = [wordsOf(one), wordsOf(other)].sort((a, b) => a.length - b.length) as [
     string[],
@@ -55,7 +58,7 @@ function isSame(one: string, other: string): boolean {
   return !few.some((word) => !many.some((known) => known === word));
 }
 
-/** A number may lack its country, so its end counts. */
+/** Phone numbers use their last seven digits, since the country code may be missing. */
 function wordsOf(text: string): string[] {
   const plain = text.toLowerCase().normalize("NFD").replace(/\p{M}/gu, "");
   const digits = plain.replace(/\D/g, "");

@@ -1,4 +1,4 @@
-/** How the company answers somebody who has left. */
+/** The channels a business uses for offline replies. */
 import type { WidgetInfo } from "@deskbell/api-client";
 
 export const answersBy = (info: WidgetInfo | null, way: WidgetInfo["answers_by"][number]) =>

@@ -1,10 +1,10 @@
-/** Everything the window says. A language that lacks a word does not compile. There is a window for each language. */
+/** Widget strings. Each locale gets its own widget bundle, and a missing key is a compile error. */
 import type { Locale } from "../contract.ts";
 import type { words as en } from "./words/en.ts";
 
 export type Words = Record<keyof typeof en, string>;
 
-/** Filled in by the build: this window's language, and what the names of all languages' modules end in. */
+/** Filled in by the build: this bundle's locale and strings, and the hash in locale file names. */
 declare const BUILT_IN: [Locale, Words];
 declare const WORDS_HASH: string;
 
@@ -14,10 +14,10 @@ export function builtIn(locale: Locale): Words | null {
   return locale === ownLocale ? own : null;
 }
 
-/** The words of a language; the window's own for what cannot be had, since the file may be that of another release. */
+/** Falls back to the built-in strings for anything missing, since the file may be from another release. */
 export async function wordsOf(locale: Locale): Promise<Words> {
   if (locale === ownLocale) return own;
-  // Apart from the import, where the bundler would look for such files.
+  // A separate variable keeps the bundler from resolving the import.
   const file = `./words-${locale}-${WORDS_HASH}.js`;
   try {
     const { words }: { words: Partial<Words> } = await import(file);
