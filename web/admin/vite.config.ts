@@ -5,7 +5,7 @@ import { serviceWorker } from "./build/service-worker.ts";
 /** The admin-api that `npm run dev` proxies to. */
 const server = process.env.DESKBELL_ADMIN_API ?? "http://127.0.0.1:8081";
 /** Rewrites Origin, because the server rejects cross-origin writes. */
-const proxied = { target: server, headers: { origin: server } };
+const proxyOptions = { target: server, headers: { origin: server } };
 
 export default defineConfig({
   plugins: [react(), serviceWorker()],
@@ -17,5 +17,5 @@ export default defineConfig({
     reportCompressedSize: false,
     manifest: "assets/manifest.json",
   },
-  server: { proxy: { "/api": { ...proxied, ws: true }, "/r/": proxied, "/docs": proxied } },
+  server: { proxy: { "/api": { ...proxyOptions, ws: true }, "/r/": proxyOptions, "/docs": proxyOptions } },
 });

@@ -5,24 +5,24 @@ import type { FakeChat } from "./fake/chat.ts";
 import { FakeServer } from "./fake/server.ts";
 import { test as base } from "./fixed-date.ts";
 
-const soon = expect.configure({ timeout: 500 });
+const quickExpect = expect.configure({ timeout: 500 });
 
 export class Visitor {
   readonly button: Locator;
   readonly panel: Locator;
   readonly log: Locator;
   readonly composer: Locator;
-  readonly question: Locator;
+  readonly contactForm: Locator;
   /** The line that says how the visitor will get a reply. */
-  readonly promise: Locator;
+  readonly replyChannelHint: Locator;
 
   constructor(readonly page: Page) {
     this.button = page.locator("deskbell-chat .at > button");
     this.panel = page.getByRole("dialog");
     this.log = page.getByRole("log");
     this.composer = page.locator(".composer textarea");
-    this.question = page.locator("form.question");
-    this.promise = page.locator(".reach p");
+    this.contactForm = page.locator("form.question");
+    this.replyChannelHint = page.locator(".reach p");
   }
 
   async open(): Promise<void> {
@@ -37,7 +37,7 @@ export class Visitor {
   }
 
   /** Fills in the form and sends the first message. */
-  async begin(
+  async startChat(
     body = "My sink is leaking, can you come today?",
     urgent = false,
     name = "Maria",
@@ -52,48 +52,48 @@ export class Visitor {
   }
 
   /** Sends the first message from an open widget with no pre-chat form. */
-  async writeFirst(body = "My sink is leaking, can you come today?"): Promise<void> {
+  async sendFirstMessage(body = "My sink is leaking, can you come today?"): Promise<void> {
     await this.page.locator("#body").fill(body);
     await this.page.locator("button.primary").click();
     await expect(this.composer).toBeVisible();
   }
 
   /** Completes the "How can we reach you?" form. */
-  async leaveNumber(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
-    await this.question.locator("#name").fill(name);
-    await this.question.locator("#phone").fill(phone);
-    await this.question.locator("button.primary").click();
-    await expect(this.question).toBeHidden();
+  async submitPhone(phone = "(415) 555-2671", name = "Maria"): Promise<void> {
+    await this.contactForm.locator("#name").fill(name);
+    await this.contactForm.locator("#phone").fill(phone);
+    await this.contactForm.locator("button.primary").click();
+    await expect(this.contactForm).toBeHidden();
   }
 
   /** The default flow: sends a message, then leaves a phone number. */
-  async ask(body: string): Promise<void> {
+  async startChatWithPhone(body: string): Promise<void> {
     await this.open();
-    await this.writeFirst(body);
-    await this.leaveNumber();
+    await this.sendFirstMessage(body);
+    await this.submitPhone();
   }
 
-  async say(body: string): Promise<void> {
+  async send(body: string): Promise<void> {
     await this.composer.fill(body);
     await this.composer.press("Enter");
   }
 
   /** Advances the clock until `target` is visible. */
-  async waitFor(there: Locator): Promise<void> {
-    await this.#passUntil(() => soon(there).toBeVisible());
+  async waitFor(target: Locator): Promise<void> {
+    await this.#advanceClockUntil(() => quickExpect(target).toBeVisible());
   }
 
   /** Advances the clock until the widget shows all of the server's messages. */
   async catchUpWith(chat: FakeChat): Promise<void> {
-    const shown = this.page.locator(".bubble");
-    await this.#passUntil(() => soon(shown).toHaveText(chat.log.map(({ body }) => body)));
+    const bubbles = this.page.locator(".bubble");
+    await this.#advanceClockUntil(() => quickExpect(bubbles).toHaveText(chat.log.map(({ body }) => body)));
   }
 
   /** Uses small steps, because requests take real time and a large jump would time them out. */
-  async #passUntil(itIsSo: () => Promise<void>): Promise<void> {
+  async #advanceClockUntil(assertion: () => Promise<void>): Promise<void> {
     await expect(async () => {
       await this.page.clock.runFor(4_000);
-      await itIsSo();
+      await assertion();
     }).toPass({ timeout: 60_000 });
   }
 

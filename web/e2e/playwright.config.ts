@@ -28,13 +28,13 @@ export default defineConfig({
     timezoneId: "UTC",
   },
   projects: [
-    { name: "widget", testDir: "tests" },
+    { name: "widget", testDir: "widget" },
     // Block the service worker, which would refill its offline cache for every test.
-    { name: "panel", testDir: "panel", use: { serviceWorkers: "block" } },
-    { name: "embedded", testDir: "stories", fullyParallel: false, metadata: { mode: "embedded" } },
+    { name: "panel", testDir: "admin", use: { serviceWorkers: "block" } },
+    { name: "embedded", testDir: "full-stack", fullyParallel: false, metadata: { mode: "embedded" } },
     {
       name: "services",
-      testDir: "stories",
+      testDir: "full-stack",
       fullyParallel: false,
       metadata: { mode: "services" },
       ...(isQuickSuite && { grep: /@services/ }),

@@ -2,17 +2,17 @@
 import type { Page } from "@playwright/test";
 
 /** Records announcements in shadow roots, starting with the next page load. The returned function drains them. */
-export async function listenTo(page: Page): Promise<() => Promise<string[]>> {
+export async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>> {
   await page.addInitScript(() => {
-    const said: string[] = [];
-    const ask = () => said.splice(0);
+    const announcements: string[] = [];
+    const ask = () => announcements.splice(0);
     Object.assign(window, { ask });
 
     const textOf = (node: Node): string => {
       if (node instanceof Element && (node.ariaHidden === "true" || !node.checkVisibility())) return "";
       return node instanceof Text ? node.data : Array.from(node.childNodes, textOf).join(" ");
     };
-    const hear = (node: Node, kind: "additions" | "text") => {
+    const record = (node: Node, kind: "additions" | "text") => {
       const region = node.parentElement?.closest("[aria-live], [role=log], [role=status], [role=alert]");
       if (
         !region ||
@@ -23,12 +23,12 @@ export async function listenTo(page: Page): Promise<() => Promise<string[]>> {
         return;
       const relevant = region.getAttribute("aria-relevant") ?? "additions text";
       const text = textOf(node).replace(/\s+/g, " ").trim();
-      if (text && relevant.includes(kind)) said.push(text);
+      if (text && relevant.includes(kind)) announcements.push(text);
     };
-    const observer = new MutationObserver((changes) => {
-      for (const { type, target, addedNodes } of changes) {
-        if (type === "characterData") hear(target, "text");
-        else for (const node of addedNodes) hear(node, "additions");
+    const observer = new MutationObserver((mutations) => {
+      for (const { type, target, addedNodes } of mutations) {
+        if (type === "characterData") record(target, "text");
+        else for (const node of addedNodes) record(node, "additions");
       }
     });
     const attach = Element.prototype.attachShadow;

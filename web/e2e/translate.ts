@@ -6,12 +6,12 @@ export async function translate(page: Page): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const { frameTree } = await session.send("Page.getFrameTree");
   const world = await session.send("Page.createIsolatedWorld", { frameId: frameTree.frame.id });
-  const expression = `(${translator})()`;
+  const expression = `(${runTranslator})()`;
   await session.send("Runtime.evaluate", { contextId: world.executionContextId, expression });
 }
 
-function translator(): void {
-  const pass = () => {
+function runTranslator(): void {
+  const wrapTextNodes = () => {
     for (const element of document.body.querySelectorAll("*:not(font, textarea, option, script, noscript)")) {
       for (const text of [...element.childNodes]) {
         if (!(text instanceof Text) || !text.parentNode || !text.data.trim()) continue;
@@ -26,9 +26,9 @@ function translator(): void {
       }
     }
   };
-  new MutationObserver(() => requestAnimationFrame(pass)).observe(document.body, {
+  new MutationObserver(() => requestAnimationFrame(wrapTextNodes)).observe(document.body, {
     childList: true,
     subtree: true,
   });
-  pass();
+  wrapTextNodes();
 }

@@ -14,7 +14,7 @@ const BYTES_MAX = 25_000_000;
 /** nginx rejects bodies over 1 MB by default. */
 const PHOTO_BYTES_MAX = 900_000;
 /** Longest side and JPEG quality, tried in turn until the photo is small enough. */
-const STEPS = /** @type {const} */ ([
+const RESIZE_STEPS = /** @type {const} */ ([
   [2048, 0.85],
   [2048, 0.7],
   [1600, 0.6],
@@ -37,20 +37,20 @@ export const announce = ({ blob: _, ...announced }) => announced;
  */
 export async function prepare(file, serverReadsHeic = false) {
   /** @type {(kind: Draft["kind"], more?: { name: string }) => Promise<Draft | Refusal>} */
-  const unchanged = async (kind, more) =>
+  const useOriginal = async (kind, more) =>
     // Copy the bytes, since the file could be moved or edited before the upload.
     file.size > BYTES_MAX
       ? "too_large"
       : { id: newId(), kind, blob: new Blob([await file.arrayBuffer()]), ...more };
   // Reading fails if the user dropped a folder.
   const head = await file.slice(0, 1024).text().catch(String);
-  const picture = await createImageBitmap(file).catch(() => undefined);
-  if (picture) {
-    const blob = await shrink(picture).finally(() => picture.close());
-    return blob ? { id: newId(), kind: "photo", blob } : unchanged("photo");
+  const bitmap = await createImageBitmap(file).catch(() => undefined);
+  if (bitmap) {
+    const blob = await shrink(bitmap).finally(() => bitmap.close());
+    return blob ? { id: newId(), kind: "photo", blob } : useOriginal("photo");
   }
-  if (head.includes("%PDF-")) return unchanged("document", { name: file.name });
-  if (/^.{0,8}ftyp(hei|mif1)/s.test(head)) return serverReadsHeic ? unchanged("photo") : "heic";
+  if (head.includes("%PDF-")) return useOriginal("document", { name: file.name });
+  if (/^.{0,8}ftyp(hei|mif1)/s.test(head)) return serverReadsHeic ? useOriginal("photo") : "heic";
   return "not_a_file";
 }
 
@@ -58,20 +58,20 @@ export async function prepare(file, serverReadsHeic = false) {
  * Returns undefined if the browser blocks canvas reads.
  * @type {(bitmap: ImageBitmap) => Promise<Blob | undefined>}
  */
-async function shrink(picture) {
+async function shrink(bitmap) {
   const canvas = document.createElement("canvas");
   const context = canvas.getContext("2d");
   if (!context) return;
-  for (const [side, quality] of STEPS) {
-    const scale = Math.min(1, side / Math.max(picture.width, picture.height));
-    canvas.width = Math.ceil(picture.width * scale);
-    canvas.height = Math.ceil(picture.height * scale);
+  for (const [side, quality] of RESIZE_STEPS) {
+    const scale = Math.min(1, side / Math.max(bitmap.width, bitmap.height));
+    canvas.width = Math.ceil(bitmap.width * scale);
+    canvas.height = Math.ceil(bitmap.height * scale);
     context.fillStyle = "#fff";
     context.fillRect(0, 0, canvas.width, canvas.height);
     // Some browsers return a striped pattern instead of the real pixels to prevent fingerprinting.
     if (context.getImageData(0, 0, 1, 1).data.some((value) => value < 250)) return;
     context.imageSmoothingQuality = "high";
-    context.drawImage(picture, 0, 0, canvas.width, canvas.height);
+    context.drawImage(bitmap, 0, 0, canvas.width, canvas.height);
     /** @type {Blob | null} */
     const blob = await new Promise((resolve) => canvas.toBlob(resolve, "image/jpeg", quality));
     if (blob && blob.size <= PHOTO_BYTES_MAX) return blob;

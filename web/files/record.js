@@ -7,9 +7,9 @@ import { newId } from "./prepare.js";
 
 export const RECORDING_MAX_MS = 120_000;
 /** AAC first: old iPhones play nothing else. */
-const TYPES = ["audio/mp4;codecs=mp4a.40.2", "audio/webm;codecs=opus"];
+const MIME_TYPES = ["audio/mp4;codecs=mp4a.40.2", "audio/webm;codecs=opus"];
 
-const type = () => TYPES.filter((type) => globalThis.MediaRecorder?.isTypeSupported(type))[0];
+const type = () => MIME_TYPES.filter((type) => globalThis.MediaRecorder?.isTypeSupported(type))[0];
 
 /** False without HTTPS, or if the site's permissions policy blocks the microphone. */
 export function canRecord() {
@@ -35,46 +35,46 @@ export function minutes(ms) {
  *   onProgress?: (draft: import("./prepare.js").Draft) => void,
  * ) => Promise<Recording>}
  */
-export async function record(tick, ended, sofar) {
+export async function record(onTick, onEnd, onProgress) {
   const microphone = await navigator.mediaDevices.getUserMedia({ audio: { channelCount: 1 } });
   const recorder = new MediaRecorder(microphone, { mimeType: type() ?? "", audioBitsPerSecond: 32_000 });
-  const awake = navigator.wakeLock?.request().catch(() => undefined);
-  const began = performance.now();
-  const length = () => Math.min(Math.round(performance.now() - began), RECORDING_MAX_MS);
+  const wakeLock = navigator.wakeLock?.request().catch(() => undefined);
+  const startedAt = performance.now();
+  const elapsedMs = () => Math.min(Math.round(performance.now() - startedAt), RECORDING_MAX_MS);
   /** @type {Ending | "cancelled"} */
-  let why = "interrupted";
-  /** @type {(reason: typeof why) => void} */
+  let endReason = "interrupted";
+  /** @type {(reason: typeof endReason) => void} */
   const end = (reason) => {
-    if (reason === "cancelled") why = reason;
+    if (reason === "cancelled") endReason = reason;
     if (recorder.state === "inactive") return;
-    why = reason;
+    endReason = reason;
     recorder.stop();
   };
-  const leave = () => end("interrupted");
-  const timer = setInterval(() => (length() < RECORDING_MAX_MS ? tick(length()) : end("full")), 250);
+  const interrupt = () => end("interrupted");
+  const timer = setInterval(() => (elapsedMs() < RECORDING_MAX_MS ? onTick(elapsedMs()) : end("full")), 250);
   /** @type {Blob[]} */
-  const pieces = [];
+  const chunks = [];
   const id = newId();
   /** @type {() => import("./prepare.js").Draft | undefined} */
   const draft = () => {
-    const [blob, duration_ms] = [new Blob(pieces, { type: recorder.mimeType || type() || "" }), length()];
+    const [blob, duration_ms] = [new Blob(chunks, { type: recorder.mimeType || type() || "" }), elapsedMs()];
     return blob.size && duration_ms >= 500 ? { id, kind: "voice", blob, duration_ms } : undefined;
   };
   recorder.ondataavailable = ({ data }) => {
-    pieces.push(data);
+    chunks.push(data);
     const part = recorder.state === "recording" && draft();
-    if (part) sofar?.(part);
+    if (part) onProgress?.(part);
   };
   recorder.onstop = () => {
     clearInterval(timer);
-    document.removeEventListener("visibilitychange", leave);
+    document.removeEventListener("visibilitychange", interrupt);
     for (const track of microphone.getTracks()) track.stop();
-    void awake?.then((lock) => lock?.release());
-    if (why !== "cancelled") ended(draft(), why);
+    void wakeLock?.then((lock) => lock?.release());
+    if (endReason !== "cancelled") onEnd(draft(), endReason);
   };
-  document.addEventListener("visibilitychange", leave);
+  document.addEventListener("visibilitychange", interrupt);
   // A phone call mutes the microphone.
-  for (const track of microphone.getTracks()) track.onmute = leave;
-  recorder.start(sofar && 1_000);
+  for (const track of microphone.getTracks()) track.onmute = interrupt;
+  recorder.start(onProgress && 1_000);
   return { stop: () => end("stopped"), cancel: () => end("cancelled") };
 }

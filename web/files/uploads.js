@@ -11,11 +11,11 @@
  */
 /** @typedef {(chat: string, draft: Draft, signal: AbortSignal) => Promise<Response>} Put */
 
-const KEPT_MS = 7 * 86_400_000;
+const RETENTION_MS = 7 * 86_400_000;
 const RETRY_MIN_MS = 1_000;
 const RETRY_MAX_MS = 30_000;
 /** One minute plus the transfer time at 16 kbit/s. */
-const timeout = (/** @type {Blob} */ blob) => 60_000 + blob.size / 2;
+const timeoutMs = (/** @type {Blob} */ blob) => 60_000 + blob.size / 2;
 
 export class Uploads {
   /**
@@ -84,9 +84,9 @@ export class Uploads {
 
   async #load() {
     const rows = (await this.#use((files) => files.getAll())) ?? [];
-    for (const { draft, bytes, type, at, chat } of rows.sort((one, other) => one.at - other.at)) {
+    for (const { draft, bytes, type, at, chat } of rows.sort((a, b) => a.at - b.at)) {
       const blob = new Blob([bytes], { type });
-      if (Date.now() - at > KEPT_MS) void this.#use((files) => files.delete(draft.id));
+      if (Date.now() - at > RETENTION_MS) void this.#use((files) => files.delete(draft.id));
       else if (!this.all.has(draft.id))
         this.all.set(draft.id, { draft: { ...draft, blob }, at, chat, state: "waiting" });
     }
@@ -100,18 +100,18 @@ export class Uploads {
     clearTimeout(this.#timer);
     const request = new AbortController();
     this.#request = request;
-    this.#timer = setTimeout(() => request.abort(), timeout(upload.draft.blob));
+    this.#timer = setTimeout(() => request.abort(), timeoutMs(upload.draft.blob));
     upload.state = "sending";
     this.#changed();
     const response = await this.#put(upload.chat, upload.draft, request.signal).catch(() => undefined);
-    Object.assign(upload, await outcome(response));
+    Object.assign(upload, await classifyResponse(response));
     clearTimeout(this.#timer);
     this.#request = undefined;
     if (response?.ok) void this.#use((files) => files.delete(upload.draft.id));
-    const goesOn = /** @type {Upload["state"]} */ (upload.state) !== "waiting";
-    const asked = Number(response?.headers.get("Retry-After")) * 1000;
-    this.#timer = setTimeout(() => void this.#send(), goesOn ? 0 : asked || this.#retryMs);
-    this.#retryMs = goesOn ? RETRY_MIN_MS : Math.min(this.#retryMs * 2, RETRY_MAX_MS);
+    const isSettled = /** @type {Upload["state"]} */ (upload.state) !== "waiting";
+    const retryAfterMs = Number(response?.headers.get("Retry-After")) * 1000;
+    this.#timer = setTimeout(() => void this.#send(), isSettled ? 0 : retryAfterMs || this.#retryMs);
+    this.#retryMs = isSettled ? RETRY_MIN_MS : Math.min(this.#retryMs * 2, RETRY_MAX_MS);
     this.#changed();
   }
 
@@ -129,30 +129,30 @@ export class Uploads {
    */
   #use(work) {
     return new Promise((resolve, reject) => {
-      const opening = indexedDB.open(this.#database);
-      opening.onupgradeneeded = () => opening.result.createObjectStore("files");
-      opening.onerror = reject;
-      opening.onsuccess = () => {
-        const transaction = opening.result.transaction("files", "readwrite");
+      const openRequest = indexedDB.open(this.#database);
+      openRequest.onupgradeneeded = () => openRequest.result.createObjectStore("files");
+      openRequest.onerror = reject;
+      openRequest.onsuccess = () => {
+        const transaction = openRequest.result.transaction("files", "readwrite");
         const request = work(transaction.objectStore("files"));
         transaction.oncomplete = () => resolve(request.result);
         transaction.onabort = reject;
-        opening.result.close();
+        openRequest.result.close();
       };
     }).catch(() => undefined);
   }
 }
 
 /** @type {(response: Response | undefined) => Promise<Pick<Upload, "state" | "code">>} */
-async function outcome(response) {
+async function classifyResponse(response) {
   if (!response) return { state: "waiting" };
   if (response.ok) return { state: "sent" };
   const { status } = response;
   const { code = status === 413 ? "body_too_large" : "" } = await response.json().catch(() => ({}));
-  const passes =
+  const isRetryable =
     (status >= 500 && !/^files_(full|off)$/.test(code)) ||
     status === 408 ||
     status === 429 ||
     code === "broken_body";
-  return passes ? { state: "waiting" } : { state: "failed", code };
+  return isRetryable ? { state: "waiting" } : { state: "failed", code };
 }

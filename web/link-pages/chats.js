@@ -3,37 +3,37 @@
  */
 
 /** Refresh interval while the page is visible. */
-const LOOK_MS = 10_000;
+const POLL_MS = 10_000;
 const OK = 200;
 /** All links are revoked or expired. */
-const NOT_OPEN_HERE = 401;
+const UNAUTHORIZED = 401;
 
 /** The server's original HTML, since browser translation modifies the DOM. */
-let served = document.querySelector("main")?.outerHTML;
+let serverHtml = document.querySelector("main")?.outerHTML;
 
 function refresh() {
   if (document.hidden) return;
   const request = new XMLHttpRequest();
   request.open("GET", "/r/chat?unwatched=true");
   request.responseType = "document";
-  request.timeout = LOOK_MS;
+  request.timeout = POLL_MS;
   request.onload = () => {
     // Keep the current list on any other status.
-    if ([OK, NOT_OPEN_HERE].includes(request.status) && request.response) show(request.response);
+    if ([OK, UNAUTHORIZED].includes(request.status) && request.response) render(request.response);
   };
   request.send();
 }
 
 /** @type {(page: Document) => void} */
-function show(page) {
-  const [known, fresh] = [document.querySelector("main"), page.querySelector("main")];
-  if (!known || !fresh || fresh.outerHTML === served) return;
-  served = fresh.outerHTML;
-  const chosen = document.activeElement?.getAttribute("href");
-  known.replaceWith(fresh);
+function render(page) {
+  const [current, fresh] = [document.querySelector("main"), page.querySelector("main")];
+  if (!current || !fresh || fresh.outerHTML === serverHtml) return;
+  serverHtml = fresh.outerHTML;
+  const focusedHref = document.activeElement?.getAttribute("href");
+  current.replaceWith(fresh);
   document.title = page.title;
-  if (chosen) [...document.links].find((link) => link.getAttribute("href") === chosen)?.focus();
+  if (focusedHref) [...document.links].find((link) => link.getAttribute("href") === focusedHref)?.focus();
 }
 
 document.addEventListener("visibilitychange", refresh);
-setInterval(refresh, LOOK_MS);
+setInterval(refresh, POLL_MS);

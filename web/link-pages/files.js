@@ -6,37 +6,37 @@ import { Uploads } from "../files/uploads.js";
 
 /** @typedef {import("../files/prepare.js").Draft} Draft */
 
-const SCREENSHOT = "Send a screenshot of it instead.";
-const RED_AFTER_MS = RECORDING_MAX_MS - 10_000;
-const THINGS = { photo: "photo", document: "PDF", voice: "voice message" };
+const SCREENSHOT_HINT = "Send a screenshot of it instead.";
+const WARN_AFTER_MS = RECORDING_MAX_MS - 10_000;
+const KIND_LABELS = { photo: "photo", document: "PDF", voice: "voice message" };
 /** Keyed by client or server error code. @type {Record<string, string>} */
-const REASONS = {
+const ERROR_MESSAGES = {
   not_a_file: "This file type isn't supported. Choose a photo or PDF.",
   unreadable_file: "The file may be damaged. Attach or record it again.",
   too_large: "This file is over 25 MB. Choose a smaller one.",
   body_too_large: "It's over the server's size limit.",
-  too_many_pixels: `The resolution is too high. ${SCREENSHOT}`,
-  heic: `This browser can't open this HEIC photo. ${SCREENSHOT}`,
-  heic_unreadable: `The server can't open this HEIC photo. ${SCREENSHOT}`,
+  too_many_pixels: `The resolution is too high. ${SCREENSHOT_HINT}`,
+  heic: `This browser can't open this HEIC photo. ${SCREENSHOT_HINT}`,
+  heic_unreadable: `The server can't open this HEIC photo. ${SCREENSHOT_HINT}`,
   files_full: "File storage is full. Log in and check Settings > Health.",
   chat_files_full: "This chat has reached its attachment limit.",
 };
 
 /** @type {<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, fields?: Partial<HTMLElementTagNameMap[Tag]>, ...children: (Node | string)[]) => HTMLElementTagNameMap[Tag]} */
-function make(tag, fields, ...children) {
+function createElement(tag, fields, ...children) {
   const element = Object.assign(document.createElement(tag), fields);
   element.append(...children);
   return element;
 }
 
 /** @type {(label: string, onclick: () => void, ariaLabel?: string) => HTMLButtonElement} */
-const button = (words, onclick, ariaLabel = words) =>
-  make("button", { type: "button", className: "quiet", onclick, ariaLabel }, words);
+const button = (label, onclick, ariaLabel = label) =>
+  createElement("button", { type: "button", className: "quiet", onclick, ariaLabel }, label);
 
 export class Files {
   /** Files attached to the next reply, with their previews. @type {Map<Draft, HTMLElement>} */
-  #chosen = new Map();
-  #tray = make("div", { className: "chosen" });
+  #selected = new Map();
+  #tray = createElement("div", { className: "chosen" });
   /** @type {Promise<unknown>} */
   #preparing;
   #uploads;
@@ -48,8 +48,8 @@ export class Files {
     /** @type {import("../files/uploads.js").Put} */
     const put = (chat, { id, blob }, signal) =>
       fetch(`/r/chat/${chat}/files/${id}`, { method: "PUT", body: blob, signal });
-    this.#uploads = new Uploads("deskbell:link", put, () => this.show());
-    this.#preparing = this.#uploads.loaded.then(() => this.#takeUp());
+    this.#uploads = new Uploads("deskbell:link", put, () => this.syncUploads());
+    this.#preparing = this.#uploads.loaded.then(() => this.#restoreSelection());
     const { chooser } = page;
     chooser.parentElement?.before(this.#tray);
     chooser.onchange = () => {
@@ -63,35 +63,35 @@ export class Files {
   }
 
   /** Waits for photos that are still being resized. */
-  async announced() {
+  async getMetadata() {
     await this.#preparing;
-    return [...this.#chosen.keys()].map(announce);
+    return [...this.#selected.keys()].map(announce);
   }
 
   /** Starts uploads whose message is stored and shows their status. Call after each refresh. */
-  show() {
-    for (const place of document.querySelectorAll("p[data-coming]")) {
-      const id = place.getAttribute("data-coming") ?? "";
+  syncUploads() {
+    for (const placeholder of document.querySelectorAll("p[data-coming]")) {
+      const id = placeholder.getAttribute("data-coming") ?? "";
       const upload = this.#uploads.all.get(id);
       if (!upload) continue;
       this.#uploads.release(id, this.#page.chat);
-      this.#drop(upload.draft);
-      const thing = THINGS[upload.draft.kind];
+      this.#deselect(upload.draft);
+      const kindLabel = KIND_LABELS[upload.draft.kind];
       if (upload.state !== "failed") {
-        place.textContent = navigator.onLine
-          ? `Sending ${thing}…`
-          : `We'll send this ${thing} when you're back online.`;
+        placeholder.textContent = navigator.onLine
+          ? `Sending ${kindLabel}…`
+          : `We'll send this ${kindLabel} when you're back online.`;
         continue;
       }
       const remove = () => {
         this.#uploads.remove(id);
-        place.textContent = `The ${thing} wasn't sent.`;
+        placeholder.textContent = `The ${kindLabel} wasn't sent.`;
       };
-      place.replaceChildren(
-        make(
+      placeholder.replaceChildren(
+        createElement(
           "span",
           { className: "urgent", role: "alert" },
-          `Couldn't send this ${thing}. ${REASONS[upload.code ?? ""] ?? ""} `,
+          `Couldn't send this ${kindLabel}. ${ERROR_MESSAGES[upload.code ?? ""] ?? ""} `,
         ),
         button("Try again", () => this.#uploads.retry(id)),
         button("Remove", remove),
@@ -105,21 +105,21 @@ export class Files {
     this.#preparing = this.#preparing.then(async () => {
       say("");
       for (const file of files) {
-        if (this.#chosen.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
+        if (this.#selected.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
         const draft = await prepare(file, "readsHeic" in chooser.dataset).catch(() => "not_a_file");
-        if (typeof draft === "string") say(REASONS[draft] ?? "", true);
-        else await this.#keep(draft).then(changed);
+        if (typeof draft === "string") say(ERROR_MESSAGES[draft] ?? "", true);
+        else await this.#attach(draft).then(changed);
       }
     });
   }
 
   async #record() {
     const { say, changed } = this.#page;
-    if (this.#chosen.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
+    if (this.#selected.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
     const form = this.#tray.closest("form");
     if (form?.querySelector(".recording")) return;
-    const time = make("span", { role: "timer" }, "● 0:00 of 2:00");
-    const bar = make("div", { className: "recording" }, time);
+    const time = createElement("span", { role: "timer" }, "● 0:00 of 2:00");
+    const bar = createElement("div", { className: "recording" }, time);
     const end = () => {
       bar.remove();
       document.getElementById("microphone")?.focus();
@@ -128,16 +128,16 @@ export class Files {
     const tick = (ms) =>
       Object.assign(time, {
         textContent: `● ${minutes(ms)} of 2:00`,
-        className: ms < RED_AFTER_MS ? "" : "urgent",
+        className: ms < WARN_AFTER_MS ? "" : "urgent",
       });
     this.#tray.after(bar);
     say("");
     try {
-      const recording = await record(tick, (draft, why) => {
+      const recording = await record(tick, (draft, reason) => {
         end();
         if (!draft) return say("Nothing was recorded. Try again or type your reply.", true);
-        if (why !== "stopped") say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
-        void this.#keep(draft).then(changed);
+        if (reason !== "stopped") say(`Recording ended at ${minutes(draft.duration_ms ?? 0)}. Send it?`);
+        void this.#attach(draft).then(changed);
       });
       const cancel = () => {
         recording.cancel();
@@ -154,7 +154,7 @@ export class Files {
   }
 
   /** @param {Draft} draft */
-  async #keep(draft) {
+  async #attach(draft) {
     this.#add(draft);
     await this.#uploads.keep([draft]);
   }
@@ -162,47 +162,47 @@ export class Files {
   /** @param {Draft} draft */
   #add(draft) {
     const src = URL.createObjectURL(draft.blob);
-    const shown = {
-      photo: () => make("img", { src, alt: "Photo" }),
-      voice: () => make("audio", { src, controls: true }),
-      document: () => make("bdi", {}, draft.name ?? "PDF"),
+    const previews = {
+      photo: () => createElement("img", { src, alt: "Photo" }),
+      voice: () => createElement("audio", { src, controls: true }),
+      document: () => createElement("bdi", {}, draft.name ?? "PDF"),
     };
     const remove = () => {
-      this.#drop(draft);
+      this.#deselect(draft);
       this.#uploads.remove(draft.id);
       this.#page.changed();
     };
-    const item = make(
+    const item = createElement(
       "div",
       { className: draft.kind },
-      shown[draft.kind](),
-      button("×", remove, `Remove ${THINGS[draft.kind]}`),
+      previews[draft.kind](),
+      button("×", remove, `Remove ${KIND_LABELS[draft.kind]}`),
     );
-    this.#chosen.set(draft, item);
+    this.#selected.set(draft, item);
     this.#tray.append(item);
-    this.#note();
+    this.#saveSelection();
   }
 
   /** @param {Draft} draft */
-  #drop(draft) {
-    const item = this.#chosen.get(draft);
+  #deselect(draft) {
+    const item = this.#selected.get(draft);
     if (!item) return;
     URL.revokeObjectURL(item.querySelector("[src]")?.getAttribute("src") ?? "");
     item.remove();
-    this.#chosen.delete(draft);
-    this.#note();
+    this.#selected.delete(draft);
+    this.#saveSelection();
   }
 
   /** Phones may discard the page while the camera is open. Storage may be blocked. */
-  #note() {
-    const ids = [...this.#chosen.keys()].map(({ id }) => id).join();
+  #saveSelection() {
+    const ids = [...this.#selected.keys()].map(({ id }) => id).join();
     try {
       if (ids) localStorage.setItem(`files ${this.#page.chat}`, ids);
       else localStorage.removeItem(`files ${this.#page.chat}`);
     } catch {}
   }
 
-  #takeUp() {
+  #restoreSelection() {
     try {
       for (const id of localStorage.getItem(`files ${this.#page.chat}`)?.split(",") ?? []) {
         const upload = this.#uploads.all.get(id);

@@ -6,18 +6,18 @@
 const RECONNECT_MIN_MS = 1_000;
 const RECONNECT_MAX_MS = 30_000;
 /** Fallback refresh interval, in case a socket event is missed. */
-const LOOK_MS = 30_000;
+const POLL_MS = 30_000;
 /** Refresh interval while a reply is being delivered, and retry interval for an unsent reply. */
-const FOLLOW_MS = 5_000;
+const FAST_POLL_MS = 5_000;
 /** The link is revoked or expired. */
-const NOT_OPEN_HERE = 4401;
+const CLOSE_UNAUTHORIZED = 4401;
 /** The user counts as viewing the page for this long after any input. */
-const WATCHED_MS = 20_000;
-const TYPING_EVERY_MS = 3_000;
-const TYPING_LASTS_MS = 5_000;
+const IDLE_AFTER_MS = 20_000;
+const TYPING_THROTTLE_MS = 3_000;
+const TYPING_TIMEOUT_MS = 5_000;
 
-const UNSENT = "Not sent yet. We'll send it when the connection is back.";
-const CHANGED = "Not sent yet. Tap Send when you're ready.";
+const OFFLINE_NOTICE = "Not sent yet. We'll send it when the connection is back.";
+const EDITED_NOTICE = "Not sent yet. Tap Send when you're ready.";
 
 /** @type {<E extends Element>(selector: string, kind: new () => E) => E} */
 function find(selector, kind) {
@@ -42,15 +42,15 @@ let reconnectMs = RECONNECT_MIN_MS;
 let isStale = false;
 let isSending = false;
 let typedAt = 0;
-let usedAt = Date.now();
+let lastActiveAt = Date.now();
 /** Whether the reply in the field is waiting for a connection. */
 let unsent = false;
 /** The server's original HTML for each live section, since browser translation modifies the DOM. */
-const served = new Map(
+const serverHtml = new Map(
   [...document.querySelectorAll("[data-live]")].map((part) => [part.id, part.outerHTML]),
 );
 /** @type {ReturnType<typeof setTimeout> | undefined} */
-let typingEnds;
+let typingTimer;
 /** @type {import("./files.js").Files | undefined} */
 let files;
 
@@ -58,12 +58,12 @@ let files;
  * Fetches a page as an inert document, so its scripts don't run.
  * @type {(method: string, url: string, body?: URLSearchParams) => Promise<Document>}
  */
-function read(method, address, body) {
+function fetchPage(method, url, body) {
   return new Promise((resolve, reject) => {
     const request = new XMLHttpRequest();
-    request.open(method, address);
+    request.open(method, url);
     request.responseType = "document";
-    request.timeout = LOOK_MS;
+    request.timeout = POLL_MS;
     request.onloadend = () =>
       request.status >= 200 && request.status < 500 && request.response
         ? resolve(request.response)
@@ -76,39 +76,41 @@ function read(method, address, body) {
  * Updates the live sections from a fetched page. Returns false if it isn't a chat page.
  * @type {(page: Document) => boolean}
  */
-function show(page) {
+function render(page) {
   const isChat = page.querySelector("#answer") !== null;
   if (!isChat) {
-    const why = [...page.querySelectorAll("main h1, main p")].slice(0, 3).map((text) => text.textContent);
-    say(why.join(". ").replaceAll("..", "."), true);
+    const errorLines = [...page.querySelectorAll("main h1, main p")]
+      .slice(0, 3)
+      .map((text) => text.textContent);
+    showNotice(errorLines.join(". ").replaceAll("..", "."), true);
     return false;
   }
   document.title = page.title;
   const height = thread.scrollHeight;
-  const unfolded = [...document.querySelectorAll("details[open]")];
-  const heard = [...thread.querySelectorAll("audio")].filter(({ played }) => played.length);
-  for (const [id, before] of served) {
+  const openDetails = [...document.querySelectorAll("details[open]")];
+  const startedPlayers = [...thread.querySelectorAll("audio")].filter(({ played }) => played.length);
+  for (const [id, before] of serverHtml) {
     const fresh = page.getElementById(id);
     if (!fresh || fresh.outerHTML === before) continue;
-    served.set(id, fresh.outerHTML);
+    serverHtml.set(id, fresh.outerHTML);
     // Chromium fails to load audio in an inert document and doesn't retry when it is moved, so insert a copy.
     document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
-  for (const { id } of unfolded) document.getElementById(id)?.setAttribute("open", "");
+  for (const { id } of openDetails) document.getElementById(id)?.setAttribute("open", "");
   // Preserve audio playback.
-  for (const player of heard)
+  for (const player of startedPlayers)
     if (!player.isConnected) document.getElementById(player.id)?.replaceWith(player);
-  files?.show();
+  files?.syncUploads();
   // `scrollTop` is measured from the bottom. Keep the position if the user has scrolled up.
   if (thread.scrollTop < 0) thread.scrollTop -= thread.scrollHeight - height;
   return true;
 }
 
 /** @type {(text: string, isError?: boolean) => void} */
-function say(text, isProblem = false) {
-  clearTimeout(typingEnds);
+function showNotice(text, isError = false) {
+  clearTimeout(typingTimer);
   notice.textContent = text;
-  notice.classList.toggle("wrong", isProblem);
+  notice.classList.toggle("wrong", isError);
 }
 
 async function refresh() {
@@ -116,24 +118,24 @@ async function refresh() {
   isStale = document.hidden || isSending;
   if (document.hidden && !document.title.startsWith("• ")) document.title = `• ${document.title}`;
   if (isStale) return;
-  await read("GET", isWatched() ? chat : `${chat}?unwatched=true`).then(show, () => undefined);
+  await fetchPage("GET", isActive() ? chat : `${chat}?unwatched=true`).then(render, () => undefined);
 }
 
-function isWatched() {
-  return Date.now() - usedAt < WATCHED_MS;
+function isActive() {
+  return Date.now() - lastActiveAt < IDLE_AFTER_MS;
 }
 
 /** Refreshes when the user returns from idle, marking messages as seen. */
-function use() {
-  const wasWatched = isWatched();
-  usedAt = Date.now();
-  if (!wasWatched) void refresh();
+function recordActivity() {
+  const wasActive = isActive();
+  lastActiveAt = Date.now();
+  if (!wasActive) void refresh();
 }
 
 function connect() {
-  const address = new URL(`${chat}/live`, location.href);
-  address.protocol = address.protocol.replace("http", "ws");
-  socket = new WebSocket(address);
+  const url = new URL(`${chat}/live`, location.href);
+  url.protocol = url.protocol.replace("http", "ws");
+  socket = new WebSocket(url);
   socket.onopen = () => {
     reconnectMs = RECONNECT_MIN_MS;
     if (unsent) void send();
@@ -143,15 +145,15 @@ function connect() {
     const { type, author } = JSON.parse(data);
     if (type !== "typing") void refresh();
     if (notice.classList.contains("wrong") || isSending) return;
-    if (type === "message") say("");
+    if (type === "message") showNotice("");
     else if (type === "typing" && author === "visitor") {
-      say(`${thread.dataset.customer} is typing…`);
-      typingEnds = setTimeout(() => say(""), TYPING_LASTS_MS);
+      showNotice(`${thread.dataset.customer} is typing…`);
+      typingTimer = setTimeout(() => showNotice(""), TYPING_TIMEOUT_MS);
     }
   };
   socket.onclose = ({ code }) => {
     // Reconnecting won't help. Refresh to show the reason.
-    if (code === NOT_OPEN_HERE) return void refresh();
+    if (code === CLOSE_UNAUTHORIZED) return void refresh();
     setTimeout(connect, reconnectMs * (0.5 + Math.random()));
     reconnectMs = Math.min(reconnectMs * 2, RECONNECT_MAX_MS);
   };
@@ -160,32 +162,32 @@ function connect() {
 async function send() {
   // A reply restored after a reload may have attachments.
   if (unsent) await filesLoaded;
-  const announced = (await files?.announced()) ?? [];
-  if (isSending || !(field.value.trim() || announced.length)) return;
+  const attachments = (await files?.getMetadata()) ?? [];
+  if (isSending || !(field.value.trim() || attachments.length)) return;
   isSending = true;
   const text = field.value;
-  if (!unsent) say("Sending…");
+  if (!unsent) showNotice("Sending…");
   unsent = false;
   form.ariaBusy = "true";
   try {
-    const answer = new URLSearchParams({ client_message_id: messageId.value, body: text });
-    if (announced.length) answer.set("files", JSON.stringify(announced));
-    const page = await read("POST", `${chat}/reply`, answer);
-    if (!show(page)) return;
-    const wrong = page.querySelector("#notice")?.textContent ?? "";
-    say(wrong, wrong !== "");
+    const params = new URLSearchParams({ client_message_id: messageId.value, body: text });
+    if (attachments.length) params.set("files", JSON.stringify(attachments));
+    const page = await fetchPage("POST", `${chat}/reply`, params);
+    if (!render(page)) return;
+    const error = page.querySelector("#notice")?.textContent ?? "";
+    showNotice(error, error !== "");
     messageId.value = page.querySelector("#answer [name=client_message_id]")?.getAttribute("value") ?? "";
-    if (wrong) return;
+    if (error) return;
     if (field.value === text) field.value = "";
     thread.scrollTop = 0;
   } catch {
     // Retry with the same ID, so the reply isn't duplicated if it did arrive.
     unsent = field.value === text;
-    say(unsent ? UNSENT : CHANGED, true);
+    showNotice(unsent ? OFFLINE_NOTICE : EDITED_NOTICE, true);
   } finally {
     isSending = false;
     form.ariaBusy = "false";
-    keepDraft();
+    saveDraft();
     if (isStale) void refresh();
   }
 }
@@ -195,10 +197,10 @@ async function loadFiles() {
   if (!(chooser instanceof HTMLInputElement)) return;
   /** @type {typeof import("./files.js")} */
   const { Files } = await import(new URL("/assets/link-pages/files.js", location.href).href);
-  files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say, changed });
+  files = new Files({ chat: chat.split("/").at(-1) ?? "", chooser, say: showNotice, changed: onDraftChange });
 }
 
-function keepDraft() {
+function saveDraft() {
   // Storage may be blocked.
   try {
     if (field.value) localStorage.setItem(draftKey, field.value);
@@ -209,7 +211,7 @@ function keepDraft() {
 }
 
 /** Phones may discard a page that's in the background. */
-function takeUpDraft() {
+function restoreDraft() {
   try {
     field.value ||= localStorage.getItem(draftKey) ?? "";
     const id = localStorage.getItem(unsentKey);
@@ -218,13 +220,13 @@ function takeUpDraft() {
   } catch {}
 }
 
-function changed() {
-  if (unsent) say(CHANGED, true);
+function onDraftChange() {
+  if (unsent) showNotice(EDITED_NOTICE, true);
   unsent = false;
-  keepDraft();
+  saveDraft();
 }
 
-function sendUnsent() {
+function retryUnsent() {
   if (unsent) void send();
 }
 
@@ -237,13 +239,13 @@ form.addEventListener("submit", (event) => {
   const button = event.submitter;
   if (button instanceof HTMLButtonElement && button.name === "quick_reply") {
     field.value = [field.value.trimEnd(), button.value].filter(Boolean).join(" ");
-    changed();
+    onDraftChange();
   } else void send();
 });
 
 field.addEventListener("input", () => {
-  changed();
-  if (Date.now() - typedAt < TYPING_EVERY_MS || socket?.readyState !== WebSocket.OPEN) return;
+  onDraftChange();
+  if (Date.now() - typedAt < TYPING_THROTTLE_MS || socket?.readyState !== WebSocket.OPEN) return;
   typedAt = Date.now();
   socket.send("typing");
 });
@@ -261,20 +263,20 @@ document.addEventListener("click", ({ target }) => {
 
 document.addEventListener("visibilitychange", () => {
   if (document.hidden) return;
-  usedAt = Date.now();
+  lastActiveAt = Date.now();
   void refresh();
 });
-for (const sign of ["pointermove", "pointerdown", "keydown", "scroll"]) {
-  document.addEventListener(sign, use, { capture: true, passive: true });
+for (const eventType of ["pointermove", "pointerdown", "keydown", "scroll"]) {
+  document.addEventListener(eventType, recordActivity, { capture: true, passive: true });
 }
 
 find("#refresh", HTMLParagraphElement).hidden = true;
 // If this fails, the plain file input still works.
 const filesLoaded = loadFiles().catch(() => undefined);
-takeUpDraft();
-sendUnsent();
-addEventListener("online", sendUnsent);
-setInterval(sendUnsent, FOLLOW_MS);
-setInterval(() => void refresh(), LOOK_MS);
-setInterval(() => !document.hidden && document.querySelector("[data-moving]") && refresh(), FOLLOW_MS);
+restoreDraft();
+retryUnsent();
+addEventListener("online", retryUnsent);
+setInterval(retryUnsent, FAST_POLL_MS);
+setInterval(() => void refresh(), POLL_MS);
+setInterval(() => !document.hidden && document.querySelector("[data-moving]") && refresh(), FAST_POLL_MS);
 connect();

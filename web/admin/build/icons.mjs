@@ -14,10 +14,10 @@ const executablePath = process.env.CHROMIUM ?? "/usr/bin/chromium";
 const browser = await chromium.launch({ executablePath, args: ["--no-sandbox"] });
 for (const { name, from, size } of ICONS) {
   const page = await browser.newPage({ viewport: { width: size, height: size } });
-  const drawing = await readFile(new URL(from, import.meta.url), "utf8");
-  await page.setContent(`<style>body{margin:0}svg{display:block}</style>${drawing}`);
-  const picture = await page.screenshot({ omitBackground: true });
-  await writeFile(new URL(`../public/${name}`, import.meta.url), picture);
+  const svg = await readFile(new URL(from, import.meta.url), "utf8");
+  await page.setContent(`<style>body{margin:0}svg{display:block}</style>${svg}`);
+  const png = await page.screenshot({ omitBackground: true });
+  await writeFile(new URL(`../public/${name}`, import.meta.url), png);
   await page.close();
 }
 await browser.close();

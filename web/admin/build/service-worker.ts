@@ -9,7 +9,7 @@ const SOURCE = fileURLToPath(new URL("../src/worker/sw.ts", import.meta.url));
 const PUBLIC = fileURLToPath(new URL("../public/", import.meta.url));
 const PAGE = "index.html";
 /** Files that aren't needed offline or are only used by the build. */
-const NOT_KEPT = /^assets\/manifest\.json$|^icon-.*\.png$/;
+const PRECACHE_EXCLUDE = /^assets\/manifest\.json$|^icon-.*\.png$/;
 
 export function serviceWorker(): Plugin {
   return {
@@ -20,7 +20,7 @@ export function serviceWorker(): Plugin {
       const page = bundle[PAGE];
       if (page?.type !== "asset") throw new Error("index.html is missing from the bundle");
       const names = [...Object.keys(bundle), ...(await readdir(PUBLIC))].filter(
-        (name) => !NOT_KEPT.test(name),
+        (name) => !PRECACHE_EXCLUDE.test(name),
       );
       const files = names.sort().map((name) => `/${name}`);
       const built = await build({

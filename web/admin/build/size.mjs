@@ -8,7 +8,7 @@ const FIRST_ROUTE = [
   "index.html",
   "src/app/shell.tsx",
   "src/features/inbox/page.tsx",
-  "src/features/inbox/no-chat.tsx",
+  "src/features/inbox/no-chat-selected.tsx",
 ];
 
 const files = new Set(["index.html"]);
@@ -22,9 +22,9 @@ function visit(key) {
 }
 for (const key of FIRST_ROUTE) visit(key);
 
-export async function firstRoute() {
-  const weights = await Promise.all(
+export async function measureFirstRoute() {
+  const sizes = await Promise.all(
     [...files].map(async (file) => gzipSync(await readFile(new URL(file, dist)), { level: 9 }).length),
   );
-  return weights.reduce((sum, weight) => sum + weight, 0);
+  return sizes.reduce((sum, size) => sum + size, 0);
 }

@@ -42,14 +42,14 @@ const USAGE =
 const TOKEN_ADVICE = "Set CHATWOOT_TOKEN to the access token from a Chatwoot administrator's profile.";
 const [INCOMING, OUTGOING, ACTIVITY] = [0, 1, 2];
 const MESSAGE_ID_MAX = 2 ** 31 - 1;
-const WAITS_MAX = 10;
-const WAIT_MAX_S = 60;
-const ANSWER_WITHIN_MS = 60_000;
+const MAX_RETRIES = 10;
+const MAX_RETRY_DELAY_S = 60;
+const REQUEST_TIMEOUT_MS = 60_000;
 const URL_NAMESPACE = Buffer.from("6ba7b8119dad11d180b400c04fd430c8", "hex");
 /** @type {Record<string, string>} */
-const MARKS = { image: "photo", audio: "voice" };
+const ATTACHMENT_LABELS = { image: "photo", audio: "voice" };
 /** The author of notes from bots, automation rules, and deleted users. */
-const NOBODY = { id: 0, name: "Chatwoot" };
+const FALLBACK_AUTHOR = { id: 0, name: "Chatwoot" };
 
 const [address = "", account = ""] = process.argv.slice(2);
 const base = address.replace(/\/+$/, "");
@@ -57,20 +57,22 @@ const token = process.env.CHATWOOT_TOKEN?.trim() ?? "";
 
 /** @param {string} path @returns {Promise<any>} */
 async function get(path) {
-  for (let waits = 0; waits <= WAITS_MAX; waits++) {
-    const answer = await fetch(`${base}/api/v1/${path}`, {
+  for (let retries = 0; retries <= MAX_RETRIES; retries++) {
+    const response = await fetch(`${base}/api/v1/${path}`, {
       // nginx drops header names with underscores, and Chatwoot also accepts hyphens.
       headers: { "api-access-token": token },
       // Following a redirect would leak the token.
       redirect: "manual",
-      signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     }).catch(() => fail(`Couldn't connect to ${base}. Check the URL and its certificate.`));
-    if (answer.ok) return answer.json().catch(() => fail(`${path} returned invalid JSON. Check the URL.`));
-    await answer.body?.cancel();
-    if (answer.status !== 429) fail(`Chatwoot returned ${answer.status} for ${path}. ${advice(answer)}`);
-    if (waits === WAITS_MAX) break;
-    const asked = Number.parseInt(answer.headers.get("retry-after") ?? "", 10);
-    const seconds = asked >= 0 ? Math.min(asked, WAIT_MAX_S) : WAIT_MAX_S;
+    if (response.ok)
+      return response.json().catch(() => fail(`${path} returned invalid JSON. Check the URL.`));
+    await response.body?.cancel();
+    if (response.status !== 429)
+      fail(`Chatwoot returned ${response.status} for ${path}. ${suggestFix(response)}`);
+    if (retries === MAX_RETRIES) break;
+    const retryAfter = Number.parseInt(response.headers.get("retry-after") ?? "", 10);
+    const seconds = retryAfter >= 0 ? Math.min(retryAfter, MAX_RETRY_DELAY_S) : MAX_RETRY_DELAY_S;
     console.error(`Rate limited by Chatwoot. Retrying in ${seconds}s.`);
     await pause(seconds * 1_000);
   }
@@ -78,7 +80,7 @@ async function get(path) {
 }
 
 /** @param {Response} response */
-function advice({ status, headers }) {
+function suggestFix({ status, headers }) {
   if (status < 400) return `Use the URL it redirects to: ${headers.get("location")}`;
   if (status === 401 || status === 403) return TOKEN_ADVICE;
   return status === 404
@@ -86,31 +88,31 @@ function advice({ status, headers }) {
     : "Check the Chatwoot logs for details.";
 }
 
-/** @param {string} why @returns {never} */
-function fail(why) {
-  throw new Error(why);
+/** @param {string} message @returns {never} */
+function fail(message) {
+  throw new Error(message);
 }
 
 /** Yields oldest first, so new activity doesn't shift the pages. */
-async function* conversations() {
+async function* fetchConversations() {
   const seen = new Set();
-  let counted = 0;
+  let total = 0;
   for (let page = 1; ; page++) {
     const query = `status=all&sort_by=created_at_asc&page=${page}`;
     /** @type {{ data: { meta: { all_count: number }, payload: Conversation[] } }} */
     const { data } = await get(`accounts/${account}/conversations?${query}`);
     const fresh = data.payload.filter(({ id }) => !seen.has(id));
     if (fresh.length === 0) break;
-    counted = Math.max(counted, data.meta.all_count);
+    total = Math.max(total, data.meta.all_count);
     for (const { id } of fresh) seen.add(id);
     yield* fresh;
   }
-  if (seen.size < counted)
-    fail(`Received only ${seen.size} of ${counted} conversations. Don't delete any during the export.`);
+  if (seen.size < total)
+    fail(`Received only ${seen.size} of ${total} conversations. Don't delete any during the export.`);
 }
 
 /** Passing both bounds raises the page size from 20 to 1,000 and makes `after` inclusive. @param {number} id */
-async function messagesOf(id) {
+async function fetchMessages(id) {
   /** @type {Message[]} */
   const all = [];
   for (let after = 0; ; ) {
@@ -127,7 +129,7 @@ async function messagesOf(id) {
 }
 
 /** @param {string} name */
-function uuid(name) {
+function uuidV5(name) {
   const bytes = createHash("sha1").update(URL_NAMESPACE).update(name).digest();
   bytes.writeUInt8((bytes.readUInt8(6) & 0x0f) | 0x50, 6);
   bytes.writeUInt8((bytes.readUInt8(8) & 0x3f) | 0x80, 8);
@@ -135,13 +137,13 @@ function uuid(name) {
 }
 
 /** @param {number} seconds */
-const time = (seconds) => new Date(seconds * 1_000).toISOString();
+const toTimestamp = (seconds) => new Date(seconds * 1_000).toISOString();
 
 /** The ID depends on the base URL. If that changes, the import matches by email. @param {Person} person */
-const userId = ({ id }) => uuid(`${base}/users/${id}`);
+const userId = ({ id }) => uuidV5(`${base}/users/${id}`);
 
 /** Chatwoot returns only the name of former users. @param {Person} person */
-const user = (person) => ({
+const toUserRecord = (person) => ({
   type: "user",
   id: userId(person),
   name: person.name,
@@ -150,31 +152,35 @@ const user = (person) => ({
 });
 
 /** @param {Message} message */
-const writer = ({ sender }) => (sender?.type === "user" ? sender : undefined);
+const sendingUser = ({ sender }) => (sender?.type === "user" ? sender : undefined);
 
 /** @param {Attachment} file */
-function mark({ file_type, coordinates_lat, coordinates_long }) {
+function describeAttachment({ file_type, coordinates_lat, coordinates_long }) {
   if (file_type === "location") return `(location ${coordinates_lat}, ${coordinates_long})`;
-  return `(${MARKS[file_type] ?? file_type})`;
+  return `(${ATTACHMENT_LABELS[file_type] ?? file_type})`;
 }
 
 /** @param {Message} message */
-function words({ content, attachments = [] }) {
-  return [content, ...attachments.map((file) => file && mark(file))].filter(Boolean).join(" ");
+function messageText({ content, attachments = [] }) {
+  return [content, ...attachments.map((file) => file && describeAttachment(file))].filter(Boolean).join(" ");
 }
 
 /** @param {Message} message */
-function isKept(message) {
+function shouldExport(message) {
   if (message.message_type === ACTIVITY || message.content_type === "input_csat") return false;
-  return !message.content_attributes?.deleted && words(message) !== "";
+  return !message.content_attributes?.deleted && messageText(message) !== "";
 }
 
 /** @param {Message} message */
-function author(message) {
+function authorFields(message) {
   if (message.message_type === INCOMING) return { author: "visitor" };
-  const [person, about] = [writer(message), message.content_attributes];
+  const [person, attributes] = [sendingUser(message), message.content_attributes];
   // An echo was sent from another app, such as WhatsApp, so it has no sender.
-  if (message.message_type === OUTGOING && !about?.automation_rule_id && (person || about?.external_echo)) {
+  if (
+    message.message_type === OUTGOING &&
+    !attributes?.automation_rule_id &&
+    (person || attributes?.external_echo)
+  ) {
     return { author: "agent", user_id: person && userId(person) };
   }
   // Deskbell has no auto-reply kind for bots. Any kind keeps this from counting as a human reply.
@@ -182,48 +188,64 @@ function author(message) {
 }
 
 /** Maps the five-point scale to good or bad, dropping neutral ratings. @param {Message[]} messages */
-function rating(messages) {
-  const surveys = messages.map((one) => one.content_attributes?.submitted_values?.csat_survey_response);
+function ratingFields(messages) {
+  const surveys = messages.map(
+    (message) => message.content_attributes?.submitted_values?.csat_survey_response,
+  );
   const last = surveys.findLast((survey) => survey?.rating);
   const thumb = ["bad", "bad", undefined, "good", "good"][Number(last?.rating) - 1];
   return { rating: thumb, rating_words: last?.feedback_message };
 }
 
 /** Returns the chat record and its users, or undefined if it's empty. @param {Conversation} conversation */
-async function chat(conversation) {
-  const { meta, additional_attributes: about, waiting_since } = conversation;
-  const all = await messagesOf(conversation.id);
-  const kept = all.filter(isKept);
-  const [said, noted] = [kept.filter((one) => !one.private), kept.filter((one) => one.private)];
-  if (said.length === 0) return undefined;
+async function exportChat(conversation) {
+  const { meta, additional_attributes: attributes, waiting_since } = conversation;
+  const all = await fetchMessages(conversation.id);
+  const kept = all.filter(shouldExport);
+  const [publicMessages, privateNotes] = [
+    kept.filter((message) => !message.private),
+    kept.filter((message) => message.private),
+  ];
+  if (publicMessages.length === 0) return undefined;
   const assignee = (meta.assignee_type ?? "User") === "User" ? meta.assignee : undefined;
   const isClosed = conversation.status === "resolved";
   const line = {
     type: "chat",
     // Omit the base URL, because one Chatwoot instance can have several.
-    id: uuid(`chatwoot:${account}/${conversation.id}/${conversation.uuid}`),
+    id: uuidV5(`chatwoot:${account}/${conversation.id}/${conversation.uuid}`),
     status: isClosed ? "closed" : waiting_since && !assignee ? "waiting" : "open",
     customer_name: meta.sender?.name,
     customer_email: meta.sender?.email,
     customer_phone: meta.sender?.phone_number,
     // Deskbell treats any customer with an ID as verified.
     customer_id: meta.hmac_verified ? meta.sender?.identifier : undefined,
-    page_url: about?.referer,
-    language: about?.browser_language,
+    page_url: attributes?.referer,
+    language: attributes?.browser_language,
     assignee_id: assignee && userId(assignee),
-    waiting_since: waiting_since && !isClosed ? time(waiting_since) : undefined,
-    ...rating(all),
-    messages: said.map((one) => ({ at: time(one.created_at), ...author(one), text: words(one) })),
-    notes: noted.map((one) => ({
-      at: time(one.created_at),
-      user_id: userId(writer(one) ?? NOBODY),
-      text: words(one),
+    waiting_since: waiting_since && !isClosed ? toTimestamp(waiting_since) : undefined,
+    ...ratingFields(all),
+    messages: publicMessages.map((message) => ({
+      at: toTimestamp(message.created_at),
+      ...authorFields(message),
+      text: messageText(message),
+    })),
+    notes: privateNotes.map((message) => ({
+      at: toTimestamp(message.created_at),
+      user_id: userId(sendingUser(message) ?? FALLBACK_AUTHOR),
+      text: messageText(message),
     })),
   };
-  return { line, people: [assignee, ...said.map(writer), ...noted.map((one) => writer(one) ?? NOBODY)] };
+  return {
+    line,
+    people: [
+      assignee,
+      ...publicMessages.map(sendingUser),
+      ...privateNotes.map((message) => sendingUser(message) ?? FALLBACK_AUTHOR),
+    ],
+  };
 }
 
-async function* lines() {
+async function* exportRecords() {
   if (!/^https?:\/\//.test(base) || !/^\d+$/.test(account) || !token) fail(USAGE);
   /** @type {{ accounts: { id: number, role: string }[] }} */
   const { accounts } = await get("profile");
@@ -237,10 +259,10 @@ async function* lines() {
   const agents = await get(`accounts/${account}/agents`);
   const known = new Set(agents.map(({ id }) => id));
   yield { type: "deskbell", format: 1 };
-  yield* agents.map(user);
+  yield* agents.map(toUserRecord);
   let [chats, empty] = [0, 0];
-  for await (const conversation of conversations()) {
-    const found = await chat(conversation);
+  for await (const conversation of fetchConversations()) {
+    const found = await exportChat(conversation);
     if (!found) {
       empty++;
       continue;
@@ -248,7 +270,7 @@ async function* lines() {
     for (const person of found.people) {
       if (!person || known.has(person.id)) continue;
       known.add(person.id);
-      yield user(person);
+      yield toUserRecord(person);
     }
     chats++;
     yield found.line;
@@ -256,16 +278,16 @@ async function* lines() {
   console.error(`Chats: ${chats}. Users: ${known.size}. Empty chats skipped: ${empty}.`);
 }
 
-async function* file() {
+async function* jsonLines() {
   let count = 0;
-  for await (const line of lines()) {
+  for await (const line of exportRecords()) {
     count++;
     yield `${JSON.stringify(line)}\n`;
   }
   yield `${JSON.stringify({ type: "end", lines: count + 1 })}\n`;
 }
 
-await pipeline(file, process.stdout).catch((error) => {
+await pipeline(jsonLines, process.stdout).catch((error) => {
   console.error(`${error.message}\nThe file is incomplete and can't be imported. Run the export again.`);
   process.exitCode = 1;
 });

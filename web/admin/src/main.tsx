@@ -4,43 +4,43 @@ import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { Problem } from "./api/problem.ts";
-import { leaveKeysToInputMethods } from "./app/composing.ts";
-import { watchExpiry } from "./app/expiry.ts";
-import { keepInstallOffer } from "./app/install.ts";
+import { patchDomForTranslation } from "./app/browser-translation.ts";
+import { ignoreKeysDuringComposition } from "./app/ime.ts";
+import { captureInstallPrompt } from "./app/install-prompt.ts";
 import { watchNetwork } from "./app/network.ts";
-import { queries } from "./app/queries.ts";
+import { queryClient } from "./app/query-client.ts";
 import { router } from "./app/router.tsx";
-import { followTheme } from "./app/theme.ts";
-import { surviveTranslation } from "./app/translation.ts";
-import { followUpdates } from "./app/updates.ts";
-import { MissingPart } from "./ui/part.tsx";
-import { Toasts } from "./ui/toast.tsx";
+import { watchSessionExpiry } from "./app/session-expiry.ts";
+import { watchTheme } from "./app/theme.ts";
+import { watchForUpdates } from "./app/updates.ts";
+import { ChunkLoadError } from "./ui/lazy-import.tsx";
+import { ToastProvider } from "./ui/toast.tsx";
 import "../../tokens/tokens.css";
 import "./ui/base.css";
 
-surviveTranslation();
-leaveKeysToInputMethods();
-followTheme();
-keepInstallOffer();
+patchDomForTranslation();
+ignoreKeysDuringComposition();
+watchTheme();
+captureInstallPrompt();
 watchNetwork();
-watchExpiry(router, queries);
-if (import.meta.env.PROD) followUpdates();
+watchSessionExpiry(router, queryClient);
+if (import.meta.env.PROD) watchForUpdates();
 
 const root = document.getElementById("root");
 if (!root) throw new Error("index.html is missing the #root element");
 
 /** API and chunk load errors are shown on the page and aren't bugs, so don't log them. */
 const onCaughtError = (error: unknown) => {
-  if (!Problem.is(error) && !(error instanceof MissingPart)) console.error(error);
+  if (!Problem.is(error) && !(error instanceof ChunkLoadError)) console.error(error);
 };
 
 createRoot(root, { onCaughtError }).render(
   <StrictMode>
     <CSPProvider disableStyleElements>
-      <QueryClientProvider client={queries}>
-        <Toasts>
+      <QueryClientProvider client={queryClient}>
+        <ToastProvider>
           <RouterProvider router={router} />
-        </Toasts>
+        </ToastProvider>
       </QueryClientProvider>
     </CSPProvider>
   </StrictMode>,

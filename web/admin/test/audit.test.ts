@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from "vitest";
-import { type Line, namesOf } from "../src/features/audit/names.ts";
-import { fits, rowsOf } from "../src/features/audit/rows.ts";
-import { textOf } from "../src/features/audit/sentence.ts";
+import { type AuditEntry, buildNameIndex } from "../src/features/audit/names.ts";
+import { buildRows, matchesFilter } from "../src/features/audit/rows.ts";
+import { toPlainText } from "../src/features/audit/sentence.ts";
 
 beforeEach(() => void vi.stubGlobal("navigator", { language: "en-GB" }));
 
@@ -10,61 +10,68 @@ const USERS = [
   { id: "2", name: "Luis", email: "luis@harbor.example" },
 ];
 
-const line = (action: string, detail: object = {}, rest: Partial<Line> = {}): Line => ({
+const entry = (action: string, detail: object = {}, rest: Partial<AuditEntry> = {}): AuditEntry => ({
   id: "1",
   at: "2026-11-23T12:00:00Z",
   actor: "old@harbor.example",
   actor_id: "1",
   action,
   target: "settings:notifications",
-  detail: detail as Line["detail"],
+  detail: detail as AuditEntry["detail"],
   ...rest,
 });
 
-function rows(...lines: Line[]) {
-  const names = namesOf(lines, USERS, [{ id: "7", name: "Lena" }]);
-  return rowsOf(lines, names, { en: ["flooding"] });
+function rows(...entries: AuditEntry[]) {
+  const names = buildNameIndex(entries, USERS, [{ id: "7", name: "Lena" }]);
+  return buildRows(entries, names, { en: ["flooding"] });
 }
-const said = (...lines: Line[]) => rows(...lines).map(({ who, did }) => `${who} ${textOf(did)}`);
+const summaries = (...entries: AuditEntry[]) =>
+  rows(...entries).map(({ actor: who, description: did }) => `${who} ${toPlainText(did)}`);
 const setting = (name: string, from: unknown, to: unknown) =>
-  said(line("settings.update", { [name]: { from, to } }));
+  summaries(entry("settings.update", { [name]: { from, to } }));
 
 test("describes a removed file by its kind, if recorded", () => {
-  const removed = (detail: object) => said(line("conversation.remove_file", detail, { customer: "Maria" }));
+  const removed = (detail: object) =>
+    summaries(entry("conversation.remove_file", detail, { customer: "Maria" }));
   expect(removed({ kind: "document" })).toEqual(["Dana removed a PDF from the chat with Maria"]);
   expect(removed({})).toEqual(["Dana removed a file from the chat with Maria"]);
 });
 
 test("resolves every actor format to a display name", () => {
   const actors = ["luis@harbor.example", "Lena (by SMS link)", "first start", "command line", "x@y.example"];
-  const told = rows(...actors.map((actor) => line("user.log_out", {}, { actor, actor_id: null })));
-  expect(told.map(({ who }) => who)).toEqual([
+  const result = rows(...actors.map((actor) => entry("user.log_out", {}, { actor, actor_id: null })));
+  expect(result.map(({ actor: who }) => who)).toEqual([
     "Luis",
     "Lena",
     "Deskbell",
     "Server administrator",
     "x@y.example",
   ]);
-  expect(told[1]?.how).toBe("Via text link");
+  expect(result[1]?.source).toBe("Via text link");
 });
 
 test("names a chat's customer and links to the chat while it exists", () => {
-  const there = line("conversation.close", {}, { target: "conversation:9", customer: "Ada" });
-  const gone = line("conversation.assign", { to: "Luis" }, { target: "conversation:8" });
-  expect(said(there, gone)).toEqual(["Dana closed the chat with Ada", "Dana assigned a chat to Luis"]);
-  expect(rows(there, gone).map(({ chat }) => chat)).toEqual(["9", undefined]);
+  const existing = entry("conversation.close", {}, { target: "conversation:9", customer: "Ada" });
+  const deleted = entry("conversation.assign", { to: "Luis" }, { target: "conversation:8" });
+  expect(summaries(existing, deleted)).toEqual([
+    "Dana closed the chat with Ada",
+    "Dana assigned a chat to Luis",
+  ]);
+  expect(rows(existing, deleted).map(({ chat }) => chat)).toEqual(["9", undefined]);
 });
 
 test("falls back to Customer for unnamed chats", () => {
-  expect(said(line("conversation.close", {}, { customer: "" }))).toEqual([
+  expect(summaries(entry("conversation.close", {}, { customer: "" }))).toEqual([
     "Dana closed the chat with Customer",
   ]);
 });
 
 test("diffs quick replies against the previous entry", () => {
   const saves = ["Hello Prices", "Hello", "Hello Bye", "Bye Hello", "Bye Hi", "Bye Hi", ""];
-  const lines = saves.map((titles) => line("quick_replies.update", { titles: titles.match(/\w+/g) ?? [] }));
-  expect(said(...lines.toReversed()).toReversed()).toEqual([
+  const entries = saves.map((titles) =>
+    entry("quick_replies.update", { titles: titles.match(/\w+/g) ?? [] }),
+  );
+  expect(summaries(...entries.toReversed()).toReversed()).toEqual([
     "Dana saved the quick replies: “Hello” and “Prices”",
     "Dana removed the quick reply “Prices”",
     "Dana added the quick reply “Bye”",
@@ -84,7 +91,7 @@ test("lists only the changed fields of a nested setting", () => {
     label: "Ask us",
     hidden_on: ["/pay"],
   };
-  expect(said(line("site.update", { widget: { from, to } }))).toEqual([
+  expect(summaries(entry("site.update", { widget: { from, to } }))).toEqual([
     "Dana changed “Color” from Green to #0b5a8a",
     "Dana cleared “Greeting” (was “Hello”)",
     "Dana set “Button label” to “Ask us”",
@@ -122,22 +129,22 @@ test("groups days with the same business hours change", () => {
 
 test("reports a time zone change once, though it's stored twice", () => {
   const [from, to] = ["Europe/London", "America/New_York"];
-  const both = line("settings.update", {
+  const both = entry("settings.update", {
     time_zone: { from, to },
     opening_hours: { from: { time_zone: from }, to: { time_zone: to } },
   });
-  expect(said(both)).toEqual(["Dana changed “Time zone” from London to New York"]);
-  expect(rows(both)[0]?.place).toBe("/business");
+  expect(summaries(both)).toEqual(["Dana changed “Time zone” from London to New York"]);
+  expect(rows(both)[0]?.category).toBe("/business");
 });
 
 test("names the affected person, even after deletion", () => {
   expect(
-    said(
-      line("user.update", { role: { from: "agent", to: "admin" } }, { target: "user:2" }),
-      line("recipient.update", { user_id: { from: null, to: "2" } }, { target: "recipient:7" }),
-      line("recipient.update", { text_after_s: { from: 0, to: 60 } }, { target: "recipient:7" }),
-      line("recipient.delete", { name: "Ben", phone: "+44…90" }, { target: "recipient:8" }),
-      line("notifications.test", { recipient_id: "8" }),
+    summaries(
+      entry("user.update", { role: { from: "agent", to: "admin" } }, { target: "user:2" }),
+      entry("recipient.update", { user_id: { from: null, to: "2" } }, { target: "recipient:7" }),
+      entry("recipient.update", { text_after_s: { from: 0, to: 60 } }, { target: "recipient:7" }),
+      entry("recipient.delete", { name: "Ben", phone: "+44…90" }, { target: "recipient:8" }),
+      entry("notifications.test", { recipient_id: "8" }),
     ),
   ).toEqual([
     "Dana changed “Role” for Luis from Agent to Administrator",
@@ -149,7 +156,7 @@ test("names the affected person, even after deletion", () => {
 });
 
 test("falls back to generic text for unknown actions and settings", () => {
-  expect(said(line("webhook.turn_on", { retry_count: 3 }))).toEqual([
+  expect(summaries(entry("webhook.turn_on", { retry_count: 3 }))).toEqual([
     "Dana performed “webhook turn on”: retry count 3",
   ]);
   expect(setting("call_back", { max_tries: 1, on: true }, { max_tries: 2, on: true })).toEqual([
@@ -158,9 +165,9 @@ test("falls back to generic text for unknown actions and settings", () => {
 });
 
 test("filters by text and page", () => {
-  const all = rows(line("settings.update", { business_name: { from: "A", to: "Harbor Plumbing" } }));
-  const found = (text: string, place: "/business" | "/team" | null = null) =>
-    all.some((row) => fits(row, { place, text }));
+  const all = rows(entry("settings.update", { business_name: { from: "A", to: "Harbor Plumbing" } }));
+  const found = (text: string, category: "/business" | "/team" | null = null) =>
+    all.some((row) => matchesFilter(row, { category: place, text }));
   expect([found(" PLUMBING dana"), found("dana", "/business")]).toEqual([true, true]);
   expect([found("dana", "/team"), found("luis")]).toEqual([false, false]);
 });
@@ -172,14 +179,20 @@ test("describes routing changes, including to and from the defaults", () => {
     urgent: { owner_after_min: 3, everybody_after_min: 10, call_after_min: 3 },
     share: { on: false, most: 4, back_after_min: 2 },
   };
-  const changed = (from: unknown, to: unknown) => said(line("routing.update", { routing: { from, to } }));
+  const changed = (from: unknown, to: unknown) =>
+    summaries(entry("routing.update", { routing: { from, to } }));
   expect(changed(null, routing)).toEqual([
     expect.stringMatching(/^Dana created a rotation for Lena, changing shifts every Monday at 0?8:00$/),
     "Dana changed “Call” from never to after 3 minutes",
   ]);
   expect(changed(routing, null)[0]).toBe("Dana reset routing to notify everyone");
-  const away = { name: "Lena", instead: "Ben", from: "2026-12-21T12:00:00Z", until: "2026-12-28T12:00:00Z" };
-  expect(said(line("absence.add", away))[0]).toMatch(
+  const timeOff = {
+    name: "Lena",
+    instead: "Ben",
+    from: "2026-12-21T12:00:00Z",
+    until: "2026-12-28T12:00:00Z",
+  };
+  expect(summaries(entry("absence.add", timeOff))[0]).toMatch(
     /^Dana added time off for Lena from .* until .*, covered by Ben$/,
   );
 });
@@ -187,7 +200,7 @@ test("describes routing changes, including to and from the defaults", () => {
 test("describes each auto-reply change", () => {
   const standard = { on: true, texts: {} };
   const saved = (change: object) =>
-    line("auto_answers.update", {
+    entry("auto_answers.update", {
       closed: standard,
       urgent: standard,
       late: standard,
@@ -195,7 +208,7 @@ test("describes each auto-reply change", () => {
       ...change,
     });
   const first = saved({ urgent: { on: true, texts: { de: "Wir kommen." } } });
-  expect(said(saved({ late: { on: false, texts: {} }, late_after_min: 20 }), first)).toEqual([
+  expect(summaries(saved({ late: { on: false, texts: {} }, late_after_min: 20 }), first)).toEqual([
     "Dana set the auto-reply “Urgent chat” in German to the default message",
     "Dana turned off the auto-reply “No reply yet”",
     "Dana set the auto-reply “No reply yet” to send after 20 minutes",
@@ -206,18 +219,18 @@ test("describes each auto-reply change", () => {
 test("describes safety advice edits when the previous entry predates that auto-reply", () => {
   const standard = { on: true, texts: {} };
   const others = { closed: standard, urgent: standard, late: standard, late_after_min: 10 };
-  const saved = (change: object) => line("auto_answers.update", { ...others, ...change });
+  const saved = (change: object) => entry("auto_answers.update", { ...others, ...change });
   const edited = saved({ safety: { on: true, texts: { en: "Leave the building." } } });
-  expect(said(saved({ safety: { on: false, texts: {} } }), edited, saved({}))).toEqual([
+  expect(summaries(saved({ safety: { on: false, texts: {} } }), edited, saved({}))).toEqual([
     "Dana turned off the auto-reply “Safety advice”",
     "Dana set the auto-reply “Safety advice” in English to the default message",
     "Dana set the auto-reply “Safety advice” in English to “Leave the building.”",
     "Dana saved auto-replies",
   ]);
-  expect(rows(edited)).toMatchObject([{ place: "/replies", path: "/replies/auto" }]);
+  expect(rows(edited)).toMatchObject([{ category: "/replies", path: "/replies/auto" }]);
 });
 
 test("attributes keypress claims to the phone call", () => {
-  const pressed = line("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
-  expect(rows(pressed)).toMatchObject([{ who: "Sam", how: "Via phone call" }]);
+  const pressed = entry("conversation.claim", {}, { actor: "Sam (by call)", actor_id: null });
+  expect(rows(pressed)).toMatchObject([{ actor: "Sam", source: "Via phone call" }]);
 });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { countries, countryOf } from "../src/features/business/countries.ts";
+import { guessCountry, listCountries } from "../src/features/business/countries.ts";
 
 test("lists each country once", () => {
-  const all = countries();
+  const all = listCountries();
   expect(all.length).toBeGreaterThan(200);
   expect(all.find(({ id }) => id === "GB")).toEqual({ id: "GB", name: "United Kingdom" });
   expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
@@ -10,7 +10,7 @@ test("lists each country once", () => {
 });
 
 test("infers the country from the time zone, regardless of language", () => {
-  expect(countryOf("Europe/Berlin", ["en-US"])).toBe("DE");
-  expect(countryOf("America/Denver", ["en-US", "en"])).toBe("US");
-  expect(countryOf("Mars/Olympus_Mons", ["en-US"])).toBeNull();
+  expect(guessCountry("Europe/Berlin", ["en-US"])).toBe("DE");
+  expect(guessCountry("America/Denver", ["en-US", "en"])).toBe("US");
+  expect(guessCountry("Mars/Olympus_Mons", ["en-US"])).toBeNull();
 });

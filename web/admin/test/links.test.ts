@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { piecesOf } from "../src/features/inbox/chat/links.ts";
+import { linkify } from "../src/features/inbox/chat/linkify.ts";
 
-const linked = (text: string) => piecesOf(text).filter(({ href }) => href);
+const linked = (text: string) => linkify(text).filter(({ href }) => href);
 
 test.each([
   ["Ring 07700 900121.", "07700 900121", "tel:07700900121"],
@@ -12,10 +12,10 @@ test.each([
   ["write to ada+home@example.co.uk!", "ada+home@example.co.uk", "mailto:ada+home@example.co.uk"],
   ["see www.example.com/a_b.", "www.example.com/a_b", "https://www.example.com/a_b"],
   ["(https://example.com/07700900121)", "https://example.com/07700900121", "https://example.com/07700900121"],
-])("%s", (text, words, href) => {
-  expect(linked(text)).toEqual([{ text: words, href }]);
+])("%s", (text, label, href) => {
+  expect(linked(text)).toEqual([{ text: label, href }]);
   expect(
-    piecesOf(text)
+    linkify(text)
       .map((piece) => piece.text)
       .join(""),
   ).toBe(text);

@@ -1,28 +1,28 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { matches, split } from "../src/app/go-to/match.ts";
-import { withName } from "../src/conversations/name.ts";
+import { matchesQuery, splitAtMatch } from "../src/app/go-to/match.ts";
+import { interpolateName } from "../src/conversations/customer-name.ts";
+import { pageName } from "../src/features/inbox/strings.ts";
 import { tomorrowMorning } from "../src/features/inbox/time.ts";
-import { pageName } from "../src/features/inbox/words.ts";
 import { locale, setCountry } from "../src/ui/locale.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
 test("quick replies insert a plain first name or omit it", () => {
-  expect(withName("Hello {name}, I come.", " Zoë-Ann O'Neil")).toBe("Hello Zoë-Ann, I come.");
+  expect(interpolateName("Hello {name}, I come.", " Zoë-Ann O'Neil")).toBe("Hello Zoë-Ann, I come.");
   for (const name of [null, "", "Mrs Jones", "Dr. Li", "evil.example", "07700 900121", "$&"])
-    expect(withName("Hello {name}, I come.", name)).toBe("Hello, I come.");
-  expect(["ADA", "mary-jane", "McKay"].map((name) => withName("{name}", name))).toEqual([
+    expect(interpolateName("Hello {name}, I come.", name)).toBe("Hello, I come.");
+  expect(["ADA", "mary-jane", "McKay"].map((name) => interpolateName("{name}", name))).toEqual([
     "Ada",
     "Mary-Jane",
     "McKay",
   ]);
-  expect(withName("Send a photo, {name}.", null)).toBe("Send a photo.");
-  expect(withName("{name}, we are late.", null)).toBe("We are late.");
+  expect(interpolateName("Send a photo, {name}.", null)).toBe("Send a photo.");
+  expect(interpolateName("{name}, we are late.", null)).toBe("We are late.");
 });
 
 test("search matches word prefixes, ignoring accents", () => {
-  expect(split("Ana-Émile Müller", "emi")).toEqual(["Ana-", "Émi", "le Müller"]);
-  expect([matches("Jürgen Müller", "mull JUR"), matches("Brad", "ad")]).toEqual([true, false]);
+  expect(splitAtMatch("Ana-Émile Müller", "emi")).toEqual(["Ana-", "Émi", "le Müller"]);
+  expect([matchesQuery("Jürgen Müller", "mull JUR"), matchesQuery("Brad", "ad")]).toEqual([true, false]);
 });
 
 test("derives a page name from its path", () => {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { readPush } from "../src/worker/push.ts";
-import { afterTake } from "../src/worker/taken.ts";
+import { claimResultNotification } from "../src/worker/claim-result.ts";
+import { parsePush } from "../src/worker/push-payload.ts";
 
 const push = (deskbell: object = {}, notification: object = {}) =>
-  readPush(
+  parsePush(
     JSON.stringify({
       app_badge: 3,
       notification: {
@@ -60,7 +60,7 @@ test.each([
   "[]",
   '{"notification":{"title":" "},"app_badge":-1}',
 ])("malformed payload %s shows the default notification", (text) =>
-  expect(readPush(text, 9)).toMatchObject({
+  expect(parsePush(text, 9)).toMatchObject({
     title: "New chat message",
     options: { tag: "deskbell", data: { path: "/inbox" } },
     badge: null,
@@ -68,13 +68,13 @@ test.each([
   }));
 
 test("any payload yields a title, a tag, and an admin panel path", () => {
-  const any = fc.jsonValue();
+  const anyJson = fc.jsonValue();
   fc.assert(
     fc.property(
-      fc.record({ chat: any, kind: any }),
-      fc.record({ title: any, tag: any, navigate: any }),
-      (own, shown) => {
-        const { title, options } = push(own, shown);
+      fc.record({ chat: anyJson, kind: anyJson }),
+      fc.record({ title: anyJson, tag: anyJson, navigate: anyJson }),
+      (metadata, notification) => {
+        const { title, options } = push(metadata, notification);
         expect(`${title.length > 0} ${options.tag.length > 0} ${options.data.path}`).toMatch(
           /^true true \/[\w-]/,
         );
@@ -94,7 +94,7 @@ test.each([
   [401, null, "Couldn't claim this chat while logged out. Tap to log in.", undefined],
   [404, null, "Couldn't claim this chat. Tap to open it.", undefined],
   [503, null, "Couldn't claim this chat due to a server error. Tap to try again.", true],
-])("claim action handles status %i", (status, body, words, again) => {
-  const { options } = afterTake("Ada", "7", { status, body });
-  expect([options.body, options.tag, options.data.takeAgain]).toEqual([words, "chat-7", again]);
+])("claim action handles status %i", (status, body, message, canRetry) => {
+  const { options } = claimResultNotification("Ada", "7", { status, body });
+  expect([options.body, options.tag, options.data.takeAgain]).toEqual([message, "chat-7", canRetry]);
 });

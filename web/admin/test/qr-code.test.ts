@@ -1,13 +1,13 @@
 import { encode } from "uqr";
 import { expect, test } from "vitest";
-import { pathOf } from "../src/features/profile/qr-path.ts";
+import { toSvgPath } from "../src/features/profile/qr-path.ts";
 
 /** Converts an SVG path back into a grid of QR modules. */
-function drawn(path: string, size: number): boolean[][] {
+function rasterize(path: string, size: number): boolean[][] {
   const rows = Array.from({ length: size }, () => Array.from({ length: size }, () => false));
   for (const [, x, y, width] of path.matchAll(/M(\d+) (\d+)h(\d+)v1H\d+z/g))
-    for (let at = Number(x); at < Number(x) + Number(width); at += 1)
-      (rows[Number(y)] as boolean[])[at] = true;
+    for (let column = Number(x); column < Number(x) + Number(width); column += 1)
+      (rows[Number(y)] as boolean[])[column] = true;
   return rows;
 }
 
@@ -17,6 +17,6 @@ test("SVG path covers exactly the dark modules", () => {
     "otpauth://totp/Deskbell:dana%40harbor.example?secret=JBSWY3DPEHPK3PXP&issuer=Deskbell",
   ]) {
     const { size, data } = encode(text, { ecc: "M", border: 4 });
-    expect(drawn(pathOf(data), size)).toEqual(data);
+    expect(rasterize(toSvgPath(data), size)).toEqual(data);
   }
 });

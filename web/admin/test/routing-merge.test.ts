@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { clashes, rebased } from "../src/features/routing/merge.ts";
+import { findConflicts, rebaseEdit } from "../src/features/routing/merge.ts";
 import type { Group, Routing } from "../src/features/routing/types.ts";
 
 const group = (id: string, rest: Partial<Group> = {}): Group => ({ id, name: id, members: ["1"], ...rest });
@@ -8,9 +8,9 @@ const [a, b] = [group("a"), group("b")];
 function merge(base: Group[], mine: Group[], groups: Group[]) {
   const [edit, theirs] = [{ base: { groups: base }, change: { groups: mine } }, { groups } as Routing];
   return {
-    asked: clashes(edit, theirs).length > 0,
-    mine: rebased(edit, theirs, "mine").change.groups,
-    theirs: rebased(edit, theirs, "theirs").change.groups,
+    asked: findConflicts(edit, theirs).length > 0,
+    mine: rebaseEdit(edit, theirs, "mine").change.groups,
+    theirs: rebaseEdit(edit, theirs, "theirs").change.groups,
   };
 }
 

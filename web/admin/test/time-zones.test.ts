@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { zoneGroups } from "../src/features/business/time-zones.ts";
+import { groupTimeZones } from "../src/features/business/time-zones.ts";
 
 test("zones are labeled by city and grouped by region", () => {
   const zones = ["Europe/Berlin", "America/Argentina/Buenos_Aires", "UTC", "America/New_York"];
-  expect(zoneGroups(zones, "UTC")).toEqual([
+  expect(groupTimeZones(zones, "UTC")).toEqual([
     {
       region: "America",
       zones: [
@@ -17,7 +17,7 @@ test("zones are labeled by city and grouped by region", () => {
 });
 
 test("cities use their current names", () => {
-  const [asia] = zoneGroups(["Asia/Saigon", "Asia/Calcutta", "Asia/Hong_Kong"], "Asia/Saigon");
+  const [asia] = groupTimeZones(["Asia/Saigon", "Asia/Calcutta", "Asia/Hong_Kong"], "Asia/Saigon");
   expect(asia?.zones.map(({ id, label }) => [id, label])).toEqual([
     ["Asia/Saigon", "Ho Chi Minh City"],
     ["Asia/Hong_Kong", "Hong Kong"],
@@ -26,6 +26,6 @@ test("cities use their current names", () => {
 });
 
 test("selected zone stays in the list even if unknown", () => {
-  const groups = zoneGroups(["Europe/Berlin"], "Mars/Olympus_Mons");
+  const groups = groupTimeZones(["Europe/Berlin"], "Mars/Olympus_Mons");
   expect(groups.flatMap(({ zones }) => zones.map(({ id }) => id))).toContain("Mars/Olympus_Mons");
 });

@@ -16,4 +16,4 @@ test.each([
   ],
   ["Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0", "Firefox on Linux"],
   ["curl/8", "Browser"],
-])("%s is named %s", (agent, name) => expect(deviceName(agent)).toBe(name));
+])("%s is named %s", (userAgent, name) => expect(deviceName(userAgent)).toBe(name));

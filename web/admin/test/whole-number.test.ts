@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { wholeNumber } from "../src/features/notifications/settings/whole-number.ts";
+import { parseInteger } from "../src/features/notifications/settings/parse-integer.ts";
 
-test.each(["1000", "1.000", "1,000", "1 000", "1'000", " 1000 "])("parses “%s” as 1000", (typed) =>
-  expect(wholeNumber(typed)).toBe(1_000));
+test.each(["1000", "1.000", "1,000", "1 000", "1'000", " 1000 "])("parses “%s” as 1000", (input) =>
+  expect(parseInteger(input)).toBe(1_000));
 
 test.each(["en-US", "en-IN", "de-DE", "de-CH", "fr-FR"])("parses numbers formatted for %s", (locale) =>
-  expect(wholeNumber((100_000).toLocaleString(locale))).toBe(100_000));
+  expect(parseInteger((100_000).toLocaleString(locale))).toBe(100_000));
 
 test.each([
   "",
@@ -18,4 +18,4 @@ test.each([
   "-1",
   "1e3",
   "ten",
-])("rejects “%s”", (typed) => expect(wholeNumber(typed)).toBeNaN());
+])("rejects “%s”", (input) => expect(parseInteger(input)).toBeNaN());

@@ -44,7 +44,7 @@ export class FakeChat {
   started: Record<string, unknown> | null = null;
   contact: Contact = { name: null, phone: null, email: null, answers_to: null, mails_to: null };
   /** Contact updates received. */
-  changes: ChangeContact[] = [];
+  contactChanges: ChangeContact[] = [];
   landlines: string[] = [];
   /** The error reported for every customer token. If null, all tokens are valid. */
   tokenProblem: string | null = null;
@@ -53,7 +53,7 @@ export class FakeChat {
   /** How many times to send each upcoming message frame: 0 drops it, 2 duplicates it. */
   copies: number[] = [];
   /** Closes WebSockets immediately, like a proxy that doesn't support them. */
-  withoutSockets = false;
+  blockSockets = false;
   #sockets = new Set<WebSocket>();
 
   #beforeHello = new Set<WebSocket>();
@@ -69,7 +69,7 @@ export class FakeChat {
     const token = request.visitor_token as string;
     if (this.token !== null && this.token !== token) return "conflict";
     this.token = token;
-    if (!this.started) this.#note(request);
+    if (!this.started) this.#applyContact(request);
     this.started ??= request;
     return this.store(
       request.client_message_id as string,
@@ -79,27 +79,28 @@ export class FakeChat {
   }
 
   store(clientId: string, body: string, announced?: AnnouncedFile[]): Message {
-    const known = this.log.find((message) => message.client_message_id === clientId);
+    const existing = this.log.find((message) => message.client_message_id === clientId);
     const files = announced?.map((file) => ({ ...file, state: "coming" as const }));
     return (
-      known ?? this.#append({ author: "visitor", body, client_message_id: clientId, ...(files && { files }) })
+      existing ??
+      this.#append({ author: "visitor", body, client_message_id: clientId, ...(files && { files }) })
     );
   }
 
   changeContact(change: ChangeContact): void {
-    this.changes.push(change);
-    this.#note(change);
+    this.contactChanges.push(change);
+    this.#applyContact(change);
     if (!change.customer_token || this.tokenProblem) return;
     const claims = JSON.parse(Buffer.from(change.customer_token.split(".")[1] ?? "", "base64url").toString());
     for (const field of ["name", "phone", "email"] as const) this.contact[field] ??= claims[field] ?? null;
   }
 
   /** Returns the response fields that report an invalid customer token. */
-  problemWith({ customer_token }: { customer_token?: unknown }): object {
+  tokenProblemFields({ customer_token }: { customer_token?: unknown }): object {
     return customer_token && this.tokenProblem ? { customer_token_problem: this.tokenProblem } : {};
   }
 
-  #note(change: ChangeContact): void {
+  #applyContact(change: ChangeContact): void {
     for (const field of ["name", "phone", "email"] as const)
       this.contact[field] = change[field] || this.contact[field];
     const { phone, email, agrees_to_texts } = change;
@@ -108,34 +109,34 @@ export class FakeChat {
   }
 
   /** An empty body represents a withheld message. */
-  visitorTexts(body: string): void {
+  addVisitorSms(body: string): void {
     this.#append({ author: "visitor", body, via: "text" });
   }
 
-  agentSays(body: string, files?: StoredFile[]): void {
+  addAgentReply(body: string, files?: StoredFile[]): void {
     this.#append({ author: "agent", body, ...(files && { files }) });
   }
 
-  machineSays(body: string): void {
+  addAutoReply(body: string): void {
     this.#append({ author: "agent", automatic: true, body });
   }
 
   fileChanged(seq: number): void {
-    this.#tell({ type: "file", seq });
+    this.#broadcast({ type: "file", seq });
   }
 
-  agentTypes(): void {
-    this.#tell({ type: "typing", author: "agent" });
+  sendAgentTyping(): void {
+    this.#broadcast({ type: "typing", author: "agent" });
   }
 
-  agentSees(): void {
+  markSeenByAgent(): void {
     this.#seen.agent = this.log.length;
-    this.#tell({ type: "seen", author: "agent", seq: this.log.length });
+    this.#broadcast({ type: "seen", author: "agent", seq: this.log.length });
   }
 
   setStatus(change: Partial<FakeChat["status"]>): void {
     this.status = { ...this.status, ...change };
-    this.#tell(this.status);
+    this.#broadcast(this.status);
   }
 
   /** Buffers outgoing frames until `release`, like a stalled connection. */
@@ -150,7 +151,7 @@ export class FakeChat {
   }
 
   /** Drops all traffic on open sockets without closing them. */
-  loseSockets(): void {
+  blackholeSockets(): void {
     for (const socket of this.#sockets) this.#lost.add(socket);
     this.#sockets.clear();
   }
@@ -160,13 +161,13 @@ export class FakeChat {
     this.#sockets.clear();
   }
 
-  cutSockets(): void {
+  terminateSockets(): void {
     for (const socket of [...this.#sockets, ...this.#beforeHello]) socket.terminate();
     this.#sockets.clear();
   }
 
   connect(socket: WebSocket): void {
-    if (this.withoutSockets) return socket.terminate();
+    if (this.blockSockets) return socket.terminate();
 
     this.#beforeHello.add(socket);
     socket.on("close", () => this.#sockets.delete(socket));
@@ -179,15 +180,21 @@ export class FakeChat {
   }
 
   #handle(socket: WebSocket, frame: ClientFrame): void {
-    const say = (answer: ServerFrame) => this.#say(socket, answer);
+    const respond = (response: ServerFrame) => this.#send(socket, response);
     switch (frame.type) {
       case "hello": {
         if (frame.token !== this.token) return socket.close(4401);
         const { agent, visitor } = this.#seen;
         const last_seq = this.log.length;
-        say({ type: "welcome", last_seq, epoch: this.epoch, seen_by_agent: agent, seen_by_visitor: visitor });
-        say(this.status);
-        for (const message of this.log.slice(frame.after_seq)) say({ type: "message", ...message });
+        respond({
+          type: "welcome",
+          last_seq,
+          epoch: this.epoch,
+          seen_by_agent: agent,
+          seen_by_visitor: visitor,
+        });
+        respond(this.status);
+        for (const message of this.log.slice(frame.after_seq)) respond({ type: "message", ...message });
         this.#beforeHello.delete(socket);
 
         this.#sockets.add(socket);
@@ -196,32 +203,32 @@ export class FakeChat {
       case "send": {
         const { client_message_id } = frame;
         const { id, seq, created_at } = this.store(client_message_id, frame.body, frame.files);
-        return say({ type: "ack", client_message_id, id, seq, created_at });
+        return respond({ type: "ack", client_message_id, id, seq, created_at });
       }
       case "seen":
         this.#seen.visitor = Math.max(this.#seen.visitor, frame.seq);
-        return this.#tell({ type: "seen", author: "visitor", seq: frame.seq });
+        return this.#broadcast({ type: "seen", author: "visitor", seq: frame.seq });
     }
   }
 
-  #append(part: Omit<Message, "id" | "seq" | "created_at">): Message {
+  #append(fields: Omit<Message, "id" | "seq" | "created_at">): Message {
     const message = {
       id: randomUUID(),
       seq: this.log.length + 1,
       created_at: new Date().toISOString(),
-      ...part,
+      ...fields,
     };
     this.log.push(message);
     const copies = this.copies.shift() ?? 1;
-    for (let i = 0; i < copies; i += 1) this.#tell({ type: "message", ...message });
+    for (let i = 0; i < copies; i += 1) this.#broadcast({ type: "message", ...message });
     return message;
   }
 
-  #tell(frame: ServerFrame): void {
-    for (const socket of this.#sockets) this.#say(socket, frame);
+  #broadcast(frame: ServerFrame): void {
+    for (const socket of this.#sockets) this.#send(socket, frame);
   }
 
-  #say(socket: WebSocket, frame: ServerFrame): void {
+  #send(socket: WebSocket, frame: ServerFrame): void {
     const send = () => socket.send(JSON.stringify(frame));
     if (this.#held) this.#held.push(send);
     else send();

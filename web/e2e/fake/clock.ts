@@ -8,11 +8,12 @@ let offsetMs = 0;
 /** Also runs in the browser, so it uses nothing from this module. Unlike `page.clock`, it leaves timers alone. */
 function shiftDate(byMs: number): void {
   const Real = Date;
-  const own = { now: () => Real.now() + byMs };
+  const overrides = { now: () => Real.now() + byMs };
   globalThis.Date = new Proxy(Real, {
-    construct: (target, given, type) => Reflect.construct(target, given.length ? given : [own.now()], type),
-    get: (target, key) => Reflect.get(key === "now" ? own : target, key),
-    set: (target, key, value) => Reflect.set(key === "now" ? own : target, key, value),
+    construct: (target, args, type) =>
+      Reflect.construct(target, args.length ? args : [overrides.now()], type),
+    get: (target, key) => Reflect.get(key === "now" ? overrides : target, key),
+    set: (target, key, value) => Reflect.set(key === "now" ? overrides : target, key, value),
   });
 }
 

@@ -4,13 +4,13 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { StoredFile } from "@deskbell/api-client";
 import type { FakeChat } from "./chat.ts";
 
-const TYPES = { photo: "image/jpeg", document: "application/pdf", voice: "audio/wav" };
+const CONTENT_TYPES = { photo: "image/jpeg", document: "application/pdf", voice: "audio/wav" };
 
 export class FakeFiles {
   /** Accepted uploads. */
   received: Buffer[] = [];
   /** Queued errors for the next uploads. */
-  refusals: { status: number; code: string }[] = [];
+  rejections: { status: number; code: string }[] = [];
   /** Uploads wait for this promise. */
   gate: Promise<void> = Promise.resolve();
   #bytes = new Map<string, Buffer>();
@@ -19,14 +19,14 @@ export class FakeFiles {
   constructor(readonly server: { chat: FakeChat; url: string }) {}
 
   /** Creates a file for an agent's reply. Without bytes, it's still uploading. */
-  make(kind: StoredFile["kind"], bytes?: Buffer, more: Partial<StoredFile> = {}): StoredFile {
-    const file: StoredFile = { id: randomUUID(), kind, state: "coming", ...more };
-    if (bytes) this.arrive(file, bytes);
+  create(kind: StoredFile["kind"], bytes?: Buffer, overrides: Partial<StoredFile> = {}): StoredFile {
+    const file: StoredFile = { id: randomUUID(), kind, state: "coming", ...overrides };
+    if (bytes) this.completeUpload(file, bytes);
     return file;
   }
 
   /** Doesn't notify clients. */
-  arrive(file: StoredFile, bytes: Buffer): void {
+  completeUpload(file: StoredFile, bytes: Buffer): void {
     this.#bytes.set(file.id, bytes);
     file.state = "here";
     file.url = `${this.server.url}/files/${file.id}/${this.#hour}`;
@@ -34,15 +34,15 @@ export class FakeFiles {
   }
 
   /** Expires all URLs issued so far. */
-  expire(): void {
+  expireUrls(): void {
     this.#hour += 1;
     for (const { file } of this.#all()) {
       const bytes = this.#bytes.get(file.id);
-      if (bytes) this.arrive(file, bytes);
+      if (bytes) this.completeUpload(file, bytes);
     }
   }
 
-  async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
+  async respond(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
     const [id = "", hour] = path.split("/files/")[1]?.split("/") ?? [];
     const found = this.#all().find(({ file }) => file.id === id);
     const json = (status: number, body: object) => void response.writeHead(status).end(JSON.stringify(body));
@@ -50,7 +50,9 @@ export class FakeFiles {
     const { file, seq } = found;
     if (request.method === "GET") {
       if (Number(hour) !== this.#hour) return json(410, {});
-      return void response.writeHead(200, { "Content-Type": TYPES[file.kind] }).end(this.#bytes.get(id));
+      return void response
+        .writeHead(200, { "Content-Type": CONTENT_TYPES[file.kind] })
+        .end(this.#bytes.get(id));
     }
     const chunks: Buffer[] = [];
     request.on("data", (chunk) => chunks.push(chunk));
@@ -58,11 +60,11 @@ export class FakeFiles {
     await this.gate;
     if (request.headers.authorization !== `Bearer ${this.server.chat.token}`)
       return json(404, { code: "conversation_not_found" });
-    const refusal = this.refusals.shift();
-    if (refusal) return json(refusal.status, refusal);
+    const rejection = this.rejections.shift();
+    if (rejection) return json(rejection.status, rejection);
     const bytes = Buffer.concat(chunks);
     this.received.push(bytes);
-    this.arrive(file, bytes);
+    this.completeUpload(file, bytes);
     this.server.chat.fileChanged(seq);
     json(201, file);
   }

@@ -5,52 +5,52 @@ import type { AddressInfo, Socket } from "node:net";
 import { extname } from "node:path";
 import type { SendMessage } from "@deskbell/api-client";
 import { WebSocketServer } from "ws";
-import type { Served } from "../../widget/src/contract.ts";
-import { FakeAfterChat } from "./after-chat.ts";
+import type { ServerSettings } from "../../widget/src/contract.ts";
 import { FakeChat } from "./chat.ts";
 import { FakeFiles } from "./files.ts";
+import { FakePostChat } from "./post-chat.ts";
 
 const DIST = new URL("../../widget/dist/", import.meta.url);
-const TYPES: Record<string, string> = {
+const CONTENT_TYPES: Record<string, string> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",
   ".svg": "image/svg+xml",
 };
 
-const CHAT_POLICY =
+const CHAT_CSP =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; media-src 'self' blob:; connect-src 'self'; " +
   "require-trusted-types-for 'script'; trusted-types 'none'";
 
-type Json = (status: number, body: object) => void;
+type SendJson = (status: number, body: object) => void;
 
-interface Page {
+interface SitePage {
   html: string;
   headers: Record<string, string>;
 }
 
 export class FakeServer {
   chat = new FakeChat();
-  readonly after = new FakeAfterChat();
+  readonly postChat = new FakePostChat();
   readonly files = new FakeFiles(this);
   /** When true, connections are dropped without a response. */
   down = false;
   /** API responses wait for this promise. */
   gate: Promise<void> = Promise.resolve();
   /** Queued errors for the next write requests. */
-  refusals: { status: number; body: object; retryAfterS?: number }[] = [];
+  rejections: { status: number; body: object; retryAfterS?: number }[] = [];
   /** How many upcoming messages to store and then drop the connection without responding. */
-  lostAnswers = 0;
+  responsesToDrop = 0;
   requests: string[] = [];
   /** Simulates a release without contact details, links, or `seen_seq`. */
-  earlier = false;
+  isOldRelease = false;
   /** The `seen_seq` of each successful poll. */
   polls: (string | null)[] = [];
   /** The only valid chat link token. */
-  link = "Ab3_dEf-Gh1jKlMn0pQrSw";
+  linkToken = "Ab3_dEf-Gh1jKlMn0pQrSw";
   linkLocale: string | null = null;
   /** The reason given each time the link was revoked. */
-  withdrawals: (string | null)[] = [];
+  revocations: (string | null)[] = [];
   /** Template values for the standalone chat page. */
   chatPage: Record<string, string> = {
     name: "Harbor Plumbing",
@@ -59,9 +59,9 @@ export class FakeServer {
     phone_uri: "tel:+14155550100",
   };
   /** Widget settings, as configured in the admin panel. */
-  look: Omit<Served, "src"> = { colour: "#0b5c8a" };
-  #pages = new Map<string, Page>();
-  #server = createServer((request, response) => void this.#answer(request, response));
+  appearance: Omit<ServerSettings, "src"> = { colour: "#0b5c8a" };
+  #pages = new Map<string, SitePage>();
+  #server = createServer((request, response) => void this.#respond(request, response));
   #connections = new Set<Socket>();
 
   static async listen(): Promise<FakeServer> {
@@ -87,19 +87,19 @@ export class FakeServer {
   }
 
   /** Registers an HTML page of the host website. */
-  page(path: string, html: string, headers: Record<string, string> = {}): void {
+  addPage(path: string, html: string, headers: Record<string, string> = {}): void {
     this.#pages.set(path, { html, headers });
   }
 
   async loader(): Promise<string> {
-    const served: Served = { src: `${this.url}/widget.js`, ...this.look };
+    const served: ServerSettings = { src: `${this.url}/widget.js`, ...this.appearance };
     return (await readFile(new URL("widget.js", DIST), "utf8")).replace("__SERVED__", JSON.stringify(served));
   }
 
   /** Simulates `kill -9`: drops sockets without a close frame and stops responding. */
-  die(): void {
+  crash(): void {
     this.down = true;
-    this.chat.cutSockets();
+    this.chat.terminateSockets();
   }
 
   async close(): Promise<void> {
@@ -107,7 +107,7 @@ export class FakeServer {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname } = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${pathname}`);
     if (this.down) return void request.socket.destroy();
@@ -116,63 +116,68 @@ export class FakeServer {
     response.setHeader("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE");
     response.setHeader("Access-Control-Expose-Headers", "Retry-After");
     if (request.method === "OPTIONS") return void response.writeHead(204).end();
-    if (pathname.includes("/files/")) return this.files.answer(request, response, pathname);
-    if (pathname.startsWith("/api/")) return this.#api(request, response, pathname);
-    if (pathname === "/chat" || pathname.startsWith("/c/")) return this.#chatPage(response);
+    if (pathname.includes("/files/")) return this.files.respond(request, response, pathname);
+    if (pathname.startsWith("/api/")) return this.#handleApi(request, response, pathname);
+    if (pathname === "/chat" || pathname.startsWith("/c/")) return this.#serveChatPage(response);
     const page = this.#pages.get(pathname);
     if (page)
-      return void response.writeHead(200, { "Content-Type": TYPES[".html"], ...page.headers }).end(page.html);
+      return void response
+        .writeHead(200, { "Content-Type": CONTENT_TYPES[".html"], ...page.headers })
+        .end(page.html);
     if (pathname === "/widget.js")
-      return void response.writeHead(200, { "Content-Type": TYPES[".js"] }).end(await this.loader());
-    await this.#file(response, pathname === "/demo" ? "/demo/index.html" : pathname);
+      return void response.writeHead(200, { "Content-Type": CONTENT_TYPES[".js"] }).end(await this.loader());
+    await this.#serveFile(response, pathname === "/demo" ? "/demo/index.html" : pathname);
   }
 
-  async #file(response: ServerResponse, path: string): Promise<void> {
+  async #serveFile(response: ServerResponse, path: string): Promise<void> {
     try {
-      const coded = await readFile(new URL(`.${path}.br`, DIST));
-      const headers = { "Content-Type": TYPES[extname(path)] ?? "text/plain", "Content-Encoding": "br" };
-      response.writeHead(200, headers).end(coded);
+      const compressed = await readFile(new URL(`.${path}.br`, DIST));
+      const headers = {
+        "Content-Type": CONTENT_TYPES[extname(path)] ?? "text/plain",
+        "Content-Encoding": "br",
+      };
+      response.writeHead(200, headers).end(compressed);
     } catch {
       response.writeHead(404).end();
     }
   }
 
-  async #chatPage(response: ServerResponse): Promise<void> {
+  async #serveChatPage(response: ServerResponse): Promise<void> {
     const html = await readFile(new URL("chat/index.html", DIST), "utf8");
-    response.writeHead(200, { "Content-Type": TYPES[".html"], "Content-Security-Policy": CHAT_POLICY });
+    response.writeHead(200, { "Content-Type": CONTENT_TYPES[".html"], "Content-Security-Policy": CHAT_CSP });
     response.end(html.replace(/{{(\w+)}}/g, (_, name) => this.chatPage[name] ?? ""));
   }
 
   #info(): object {
-    const { answers_by, text_terms, contact_first, files_allowed, reads_heic, ...earlier } = this.chat.info;
-    return this.earlier ? earlier : this.chat.info;
+    const { answers_by, text_terms, contact_first, files_allowed, reads_heic, ...oldInfo } = this.chat.info;
+    return this.isOldRelease ? oldInfo : this.chat.info;
   }
 
-  #page(request: IncomingMessage, json: Json): void {
+  #listMessages(request: IncomingMessage, json: SendJson): void {
     const query = new URL(request.url ?? "/", this.url).searchParams;
-    if (this.earlier && query.has("seen_seq")) return json(400, { code: "invalid_query" });
+    if (this.isOldRelease && query.has("seen_seq")) return json(400, { code: "invalid_query" });
     this.polls.push(query.get("seen_seq"));
     json(200, { messages: this.chat.log.slice(Number(query.get("after_seq"))), has_more: false });
   }
 
-  #contact(request: IncomingMessage, json: Json, change?: string): void {
-    if (this.earlier || request.headers.authorization !== `Bearer ${this.chat.token}`)
+  #handleContact(request: IncomingMessage, json: SendJson, change?: string): void {
+    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`)
       return json(404, { code: "conversation_not_found" });
     if (change) this.chat.changeContact(JSON.parse(change));
-    json(200, { ...this.chat.contact, ...this.chat.problemWith(JSON.parse(change || "{}")) });
+    json(200, { ...this.chat.contact, ...this.chat.tokenProblemFields(JSON.parse(change || "{}")) });
   }
 
-  #afterChat(request: IncomingMessage, json: Json, what: string, text = ""): void {
-    if (this.earlier || request.headers.authorization !== `Bearer ${this.chat.token}`)
+  #handlePostChat(request: IncomingMessage, json: SendJson, action: string, text = ""): void {
+    if (this.isOldRelease || request.headers.authorization !== `Bearer ${this.chat.token}`)
       return json(404, { code: "conversation_not_found" });
-    json(...this.after.answer(this.chat, what, text));
+    json(...this.postChat.respond(this.chat, action, text));
   }
 
-  #link(request: IncomingMessage, json: Json): void {
+  #handleLink(request: IncomingMessage, json: SendJson): void {
     const { pathname, searchParams } = new URL(request.url ?? "/", this.url);
-    if (pathname !== `/api/v1/links/${this.link}`) return json(404, { code: "link_not_found" });
+    if (pathname !== `/api/v1/links/${this.linkToken}`) return json(404, { code: "link_not_found" });
     if (request.method === "DELETE") {
-      this.withdrawals.push(searchParams.get("reason"));
+      this.revocations.push(searchParams.get("reason"));
       return json(204, {});
     }
     json(201, {
@@ -182,30 +187,31 @@ export class FakeServer {
     });
   }
 
-  async #api(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
+  async #handleApi(request: IncomingMessage, response: ServerResponse, path: string): Promise<void> {
     await this.gate;
     const json = (status: number, body: object) =>
       void response.writeHead(status, { "Content-Type": "application/json" }).end(JSON.stringify(body));
     if (path === "/api/v1/widget") return json(200, this.#info());
-    if (path.endsWith("/after-chat")) return this.#afterChat(request, json, "after-chat");
+    if (path.endsWith("/after-chat")) return this.#handlePostChat(request, json, "after-chat");
     const isContact = path.endsWith("/contact");
-    if (request.method === "GET") return isContact ? this.#contact(request, json) : this.#page(request, json);
+    if (request.method === "GET")
+      return isContact ? this.#handleContact(request, json) : this.#listMessages(request, json);
     let text = "";
     for await (const chunk of request) text += chunk;
-    const refusal = this.refusals.shift();
-    if (refusal) {
-      if (refusal.retryAfterS) response.setHeader("Retry-After", refusal.retryAfterS);
-      return json(refusal.status, refusal.body);
+    const rejection = this.rejections.shift();
+    if (rejection) {
+      if (rejection.retryAfterS) response.setHeader("Retry-After", rejection.retryAfterS);
+      return json(rejection.status, rejection.body);
     }
-    if (isContact) return this.#contact(request, json, text);
-    for (const what of ["rating", "transcript"])
-      if (path.endsWith(`/${what}`)) return this.#afterChat(request, json, what, text);
-    if (path.startsWith("/api/v1/links/")) return this.#link(request, json);
+    if (isContact) return this.#handleContact(request, json, text);
+    for (const action of ["rating", "transcript"])
+      if (path.endsWith(`/${action}`)) return this.#handlePostChat(request, json, action, text);
+    if (path.startsWith("/api/v1/links/")) return this.#handleLink(request, json);
     const body = JSON.parse(text) as Record<string, unknown>;
-    const { client_message_id, body: words, files } = body as SendMessage;
-    const store = () => this.chat.store(client_message_id, words, files);
-    if (this.lostAnswers > 0) {
-      this.lostAnswers -= 1;
+    const { client_message_id, body: messageBody, files } = body as SendMessage;
+    const store = () => this.chat.store(client_message_id, messageBody, files);
+    if (this.responsesToDrop > 0) {
+      this.responsesToDrop -= 1;
       store();
       return void request.socket.destroy();
     }
@@ -216,7 +222,7 @@ export class FakeServer {
         conversation_id: this.chat.conversationId,
         visitor_token: this.chat.token,
         message,
-        ...this.chat.problemWith(body),
+        ...this.chat.tokenProblemFields(body),
       });
     }
     if (request.headers.authorization !== `Bearer ${this.chat.token}`)

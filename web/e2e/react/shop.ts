@@ -9,20 +9,20 @@ export interface ShopProps {
 }
 
 export function Shop({ path, chat }: ShopProps) {
-  const [at, setAt] = useState(path);
+  const [currentPath, setCurrentPath] = useState(path);
   useEffect(() => {
-    const arrived = () => setAt(location.pathname);
-    window.addEventListener("popstate", arrived);
-    return () => window.removeEventListener("popstate", arrived);
+    const onPopState = () => setCurrentPath(location.pathname);
+    window.addEventListener("popstate", onPopState);
+    return () => window.removeEventListener("popstate", onPopState);
   }, []);
-  const go = (event: MouseEvent<HTMLAnchorElement>) => {
+  const navigate = (event: MouseEvent<HTMLAnchorElement>) => {
     event.preventDefault();
     history.pushState(null, "", event.currentTarget.href);
-    setAt(location.pathname);
+    setCurrentPath(location.pathname);
   };
   // Supports testing logout both with and without a page load.
   const [user, setUser] = useState(path === "/account" ? "Ann" : undefined);
-  const [title, href, label] = at === "/" ? ["Shop", "/about", "About"] : ["About", "/", "Shop"];
+  const [title, href, label] = currentPath === "/" ? ["Shop", "/about", "About"] : ["About", "/", "Shop"];
   return h(
     "html",
     { lang: "en", "data-chat": chat },
@@ -30,7 +30,7 @@ export function Shop({ path, chat }: ShopProps) {
     h(
       "body",
       null,
-      h("main", { key: at }, h("h1", null, title), h("a", { href, onClick: go }, label)),
+      h("main", { key: currentPath }, h("h1", null, title), h("a", { href, onClick: navigate }, label)),
       user && h("button", { type: "button", onClick: () => setUser(undefined) }, "Log out"),
       h(DeskbellChat, {
         src: chat,

@@ -45,14 +45,14 @@ const EVENTS = ["Opened", "Closed", "Started", "Answered", "Unread"] as const;
 type Handlers = Pick<DeskbellChatProps, `on${(typeof EVENTS)[number]}`>;
 
 type Person = Record<"name" | "email" | "phone" | "token", string | undefined>;
-type Look = Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut" | keyof Person | keyof Handlers>;
+type Appearance = Omit<DeskbellChatProps, "src" | "nonce" | "loggedOut" | keyof Person | keyof Handlers>;
 type Call =
   | ["hide" | "show" | "reset"]
-  | ["update", Look]
+  | ["update", Appearance]
   | ["identify", Person]
   | ["on", string, (count: number) => void];
 
-interface Page {
+interface HostWindow {
   /** An element with the ID "deskbell" is also exposed under this name. */
   deskbell?: { push(call: Call): unknown } | Element;
   trustedTypes?: { createPolicy(name: string, rules: { createScriptURL(url: string): string }): Policy };
@@ -65,11 +65,11 @@ interface Policy {
 /** Needed to set the script URL on pages that enforce Trusted Types. */
 let policy: Policy | undefined;
 let script: HTMLScriptElement | undefined;
-let leaving: ReturnType<typeof setTimeout> | undefined;
+let hideTimer: ReturnType<typeof setTimeout> | undefined;
 /** Outlives the component, since a different layout may render the chat after logout. */
-let wasKnown = false;
+let wasIdentified = false;
 /** The call queue can't remove listeners, so each event gets a permanent one that calls the latest handler. */
-const heard = new Set<string>();
+const subscribed = new Set<string>();
 let handlers: Handlers = {};
 
 export function DeskbellChat({
@@ -80,46 +80,46 @@ export function DeskbellChat({
   email,
   phone,
   token,
-  ...look
+  ...appearance
 }: DeskbellChatProps): null {
   useEffect(() => {
-    clearTimeout(leaving);
-    load(src, nonce);
+    clearTimeout(hideTimer);
+    loadScript(src, nonce);
     call(["show"]);
     return () => {
       // Defer hiding, since strict mode and navigation unmount and immediately remount.
-      leaving = setTimeout(() => call(["hide"]));
+      hideTimer = setTimeout(() => call(["hide"]));
     };
   }, [src, nonce]);
 
   useEffect(() => {
-    listen(look);
+    listen(appearance);
     return () => listen({});
   });
 
   // `JSON.stringify` omits the handlers.
-  const told = JSON.stringify(look);
-  useEffect(() => call(["update", JSON.parse(told)]), [told]);
+  const appearanceJson = JSON.stringify(appearance);
+  useEffect(() => call(["update", JSON.parse(appearanceJson)]), [appearanceJson]);
   useEffect(() => {
-    const isKnown = Boolean(name || email || phone || token);
-    if (isKnown) call(["identify", { name, email, phone, token }]);
+    const isIdentified = Boolean(name || email || phone || token);
+    if (isIdentified) call(["identify", { name, email, phone, token }]);
     // Missing details alone don't mean a logout: the page may still be loading the user.
-    else if (wasKnown || (loggedOut && wasKnownOnEarlierPage())) call(["reset"]);
-    wasKnown = isKnown;
+    else if (wasIdentified || (loggedOut && hasStoredVisitor())) call(["reset"]);
+    wasIdentified = isIdentified;
   }, [name, email, phone, token, loggedOut]);
   return null;
 }
 
-function listen(now: Handlers): void {
-  handlers = now;
+function listen(latest: Handlers): void {
+  handlers = latest;
   for (const event of EVENTS) {
-    if (!now[`on${event}`] || heard.has(event)) continue;
-    heard.add(event);
+    if (!latest[`on${event}`] || subscribed.has(event)) continue;
+    subscribed.add(event);
     call(["on", event.toLowerCase(), (count) => handlers[`on${event}`]?.(count)]);
   }
 }
 
-function wasKnownOnEarlierPage(): boolean {
+function hasStoredVisitor(): boolean {
   try {
     // The widget's `VISITOR_KEY`.
     return (localStorage.getItem("deskbell:visitor") ?? "{}") !== "{}";
@@ -129,19 +129,21 @@ function wasKnownOnEarlierPage(): boolean {
 }
 
 /** Calls the widget, or queues the call until it loads. */
-function call(what: Call): void {
-  const page = window as Page;
-  if (page.deskbell && "push" in page.deskbell) page.deskbell.push(what);
-  else page.deskbell = [what];
+function call(command: Call): void {
+  const page = window as HostWindow;
+  if (page.deskbell && "push" in page.deskbell) page.deskbell.push(command);
+  else page.deskbell = [command];
 }
 
-function load(src: string, nonce: string | undefined): void {
+function loadScript(src: string, nonce: string | undefined): void {
   if (script) return;
   const element = document.createElement("script");
   element.async = true;
   if (nonce) element.nonce = nonce;
   try {
-    policy ??= (window as Page).trustedTypes?.createPolicy("deskbell", { createScriptURL: (url) => url });
+    policy ??= (window as HostWindow).trustedTypes?.createPolicy("deskbell", {
+      createScriptURL: (url) => url,
+    });
   } catch {
     // The page doesn't allow this policy name, but may accept a plain URL.
   }

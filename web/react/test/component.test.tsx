@@ -129,11 +129,11 @@ test("renders nothing on the server and hydrates without errors", async () => {
   const html = renderToString(layout);
   expect(html).toBe("<main><h1>Shop</h1></main>");
   expect(page.deskbell).toBeUndefined();
-  const complaints = vi.spyOn(console, "error").mockImplementation(() => undefined);
+  const consoleError = vi.spyOn(console, "error").mockImplementation(() => undefined);
   const container = document.createElement("div");
   container.innerHTML = html;
   await act(() => hydrateRoot(container, layout));
-  expect(complaints).not.toHaveBeenCalled();
+  expect(consoleError).not.toHaveBeenCalled();
   expect(scripts()).toHaveLength(1);
 });
 

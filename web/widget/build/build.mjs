@@ -14,7 +14,7 @@ const root = new URL("..", import.meta.url);
 const dist = new URL("dist/", root);
 const path = (url) => fileURLToPath(url);
 
-const shared = {
+const baseOptions = {
   bundle: true,
   minify: true,
   write: false,
@@ -25,14 +25,18 @@ const shared = {
 };
 
 /** The loader runs in any browser with import(), and shows a fallback link if the widget can't run. */
-const ANY_BROWSER = { target: "es2017", supported: { "dynamic-import": true } };
+const LEGACY_TARGET = { target: "es2017", supported: { "dynamic-import": true } };
 
 async function bundle(entry, options) {
-  const { outputFiles } = await build({ ...shared, entryPoints: [path(new URL(entry, root))], ...options });
-  return shortened(outputFiles[0].text, options.format === "esm");
+  const { outputFiles } = await build({
+    ...baseOptions,
+    entryPoints: [path(new URL(entry, root))],
+    ...options,
+  });
+  return minifyJs(outputFiles[0].text, options.format === "esm");
 }
 
-async function shortened(text, module) {
+async function minifyJs(text, module) {
   const compress = {
     passes: 5,
     reduce_funcs: module,
@@ -52,9 +56,9 @@ async function shortened(text, module) {
 }
 
 /** Runs two passes, since array method calls can only be rewritten once dependencies are bundled in. */
-async function bundleDrawing(entry, jsx, define = {}) {
-  const whole = await build({
-    ...shared,
+async function bundleJsx(entry, jsx, define = {}) {
+  const bundled = await build({
+    ...baseOptions,
     entryPoints: [path(new URL(entry, root))],
     format: "esm",
     minify: false,
@@ -66,15 +70,15 @@ async function bundleDrawing(entry, jsx, define = {}) {
     define,
   });
   const { outputFiles } = await build({
-    ...shared,
-    stdin: { contents: ownLists(whole.outputFiles[0].text), resolveDir: path(root) },
+    ...baseOptions,
+    stdin: { contents: ownLists(bundled.outputFiles[0].text), resolveDir: path(root) },
     format: "esm",
   });
-  return shortened(outputFiles[0].text, true);
+  return minifyJs(outputFiles[0].text, true);
 }
 
 /** Content-hashed file names can be cached forever. */
-function hashOf(code) {
+function contentHash(code) {
   return createHash("sha256").update(code).digest("hex").slice(0, 8);
 }
 
@@ -94,50 +98,50 @@ await mkdir(new URL("chat/", dist));
 
 // Not precompressed, since the server fills in the template.
 await cp(new URL("page/index.html.template", root), new URL("chat/index.html", dist));
-const pageStyle = await build({ ...shared, entryPoints: [path(new URL("page/page.css", root))] });
+const pageStyle = await build({ ...baseOptions, entryPoints: [path(new URL("page/page.css", root))] });
 await emit("chat/page.css", pageStyle.outputFiles[0].text);
-await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...ANY_BROWSER }));
+await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ...LEGACY_TARGET }));
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
 const modules = new Map();
-for (const file of await readdir(new URL("src/window/words/", root)))
-  modules.set(file.replace(".ts", ""), await bundle(`src/window/words/${file}`, { format: "esm" }));
-const wordsHash = hashOf([...modules.values()].join());
+for (const file of await readdir(new URL("src/window/strings/", root)))
+  modules.set(file.replace(".ts", ""), await bundle(`src/window/strings/${file}`, { format: "esm" }));
+const stringsHash = contentHash([...modules.values()].join());
 
 /** Builds a lazy-loaded chunk and returns its hash. */
-async function emitPart(name, define) {
-  const code = await bundleDrawing(`src/${name}/${name}.ts`, "src/part.ts", define);
-  await emit(`widget/${name}-${hashOf(code)}.js`, code);
-  return hashOf(code);
+async function emitChunk(name, define, source = name) {
+  const code = await bundleJsx(`src/${source}/${source}.ts`, "src/part.ts", define);
+  await emit(`widget/${name}-${contentHash(code)}.js`, code);
+  return contentHash(code);
 }
 
-const laterHash = await emitPart("later", {
-  AFTER_HASH: JSON.stringify(await emitPart("after")),
-  LOGIN_HASH: JSON.stringify(await emitPart("login")),
+const laterHash = await emitChunk("later", {
+  AFTER_HASH: JSON.stringify(await emitChunk("after", {}, "post-chat")),
+  LOGIN_HASH: JSON.stringify(await emitChunk("login")),
 });
-const window = await bundleDrawing("src/window/main.tsx", "build/jsx.mjs", {
-  WORDS_HASH: JSON.stringify(wordsHash),
-  FILES_HASH: JSON.stringify(await emitPart("files")),
+const widgetCode = await bundleJsx("src/window/main.tsx", "build/jsx.mjs", {
+  WORDS_HASH: JSON.stringify(stringsHash),
+  FILES_HASH: JSON.stringify(await emitChunk("files")),
   LATER_HASH: JSON.stringify(laterHash),
 });
-const extras = await bundle("src/extras/extras.ts", { format: "esm", ...ANY_BROWSER });
+const extras = await bundle("src/extras/extras.ts", { format: "esm", ...LEGACY_TARGET });
 // The widget embeds the hashes of its strings and chunks, so this hash covers them too.
-const hash = hashOf(window + extras);
+const hash = contentHash(widgetCode + extras);
 await emit(`widget/extras-${hash}.js`, extras);
 // Older loaders still request this file.
 await emit(`widget/near-misses-${hash}.js`, await bundle("src/extras/near-misses.ts", { format: "esm" }));
 for (const [locale, module] of modules) {
-  const file = `widget/words-${locale}-${wordsHash}.js`;
+  const file = `widget/words-${locale}-${stringsHash}.js`;
   await emit(file, module);
   const { words } = await import(new URL(file, dist));
-  const builtIn = await shortened(`BUILT_IN=${JSON.stringify([locale, words])}`);
-  const code = window.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
+  const builtIn = await minifyJs(`BUILT_IN=${JSON.stringify([locale, words])}`);
+  const code = widgetCode.replace("BUILT_IN", () => builtIn.slice("BUILT_IN=".length, -1));
   await emit(`widget/window${locale === "en" ? "" : `-${locale}`}-${hash}.js`, code);
 }
 const loader = await bundle("src/loader/loader.ts", {
   format: "iife",
   tsconfigRaw: {},
-  ...ANY_BROWSER,
+  ...LEGACY_TARGET,
   define: { PARTS_HASH: JSON.stringify(hash) },
 });
 // The server fills in the settings. The leading semicolon makes the script safe to concatenate.

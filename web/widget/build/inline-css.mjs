@@ -5,7 +5,7 @@ import { transform } from "esbuild";
 
 const tokens = await readFile(new URL("../../tokens/tokens.css", import.meta.url), "utf8");
 const names = new Set([...tokens.matchAll(/^\s*--([\w-]+):/gm)].map(([, name]) => name));
-const shortNames = new Map([...names].map((name, place) => [name, place.toString(36)]));
+const shortNames = new Map([...names].map((name, index) => [name, index.toString(36)]));
 
 export const inlineCss = {
   name: "inline-css",
@@ -20,7 +20,7 @@ export const inlineCss = {
         .trim()
         // esbuild leaves these spaces in custom properties.
         .replace(/([,:]) (?![;}])/g, "$1")
-        .replace(/--([\w-]+)/g, (whole, name) => `--${shortNames.get(name) ?? whole.slice(2)}`);
+        .replace(/--([\w-]+)/g, (match, name) => `--${shortNames.get(name) ?? match.slice(2)}`);
       return { contents, loader: "text" };
     });
   },

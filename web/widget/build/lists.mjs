@@ -9,25 +9,25 @@ export function forEach(list, action) {
   for (let i = 0; i < list.length; i += 1) action(list[i], i);
 }
 
-export function pushAll(list, more) {
-  for (let i = 0; i < more.length; i += 1) list[list.length] = more[i];
+export function pushAll(list, items) {
+  for (let i = 0; i < items.length; i += 1) list[list.length] = items[i];
   return list.length;
 }
 
-export function push(list, ...more) {
-  return pushAll(list, more);
+export function push(list, ...items) {
+  return pushAll(list, items);
 }
 
-export function map(list, change) {
-  const changed = [];
-  forEach(list, (one, i) => push(changed, change(one, i)));
-  return changed;
+export function map(list, transform) {
+  const result = [];
+  forEach(list, (item, i) => push(result, transform(item, i)));
+  return result;
 }
 
 export function filter(list, test) {
-  const left = [];
-  forEach(list, (one, i) => test(one, i) && push(left, one));
-  return left;
+  const result = [];
+  forEach(list, (item, i) => test(item, i) && push(result, item));
+  return result;
 }
 
 export function shift(list) {
@@ -38,12 +38,12 @@ export function shift(list) {
 }
 
 /** Insertion sort: stable, and fast enough for short arrays. */
-export function sort(list, order) {
+export function sort(list, compare) {
   for (let i = 1; i < list.length; i += 1) {
-    const one = list[i];
-    let place = i;
-    for (; place && order(list[place - 1], one) > 0; place -= 1) list[place] = list[place - 1];
-    list[place] = one;
+    const item = list[i];
+    let index = i;
+    for (; index && compare(list[index - 1], item) > 0; index -= 1) list[index] = list[index - 1];
+    list[index] = item;
   }
   return list;
 }

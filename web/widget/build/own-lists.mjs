@@ -8,7 +8,7 @@ const LISTS = fileURLToPath(new URL("lists.mjs", import.meta.url));
 /** Methods that lists.mjs replaces. No other type in the widget may have a method with these names. */
 const REPLACED = ["filter", "forEach", "map", "push", "some", "shift", "sort"];
 /** Using these fails the build. Omits methods that strings also have, such as `slice` and `includes`. */
-const REFUSED = [
+const FORBIDDEN = [
   "concat",
   "every",
   "find",
@@ -29,48 +29,49 @@ export function ownLists(code) {
   const textOf = ({ start, end }) => code.slice(start, end);
   visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), (node) => {
     if (node.type !== "CallExpression") return;
-    const { callee, arguments: given } = node;
-    const method = nameOf(callee);
-    if (REFUSED.includes(method)) throw new Error(`unsupported array method in the widget: ${textOf(node)}`);
+    const { callee, arguments: args } = node;
+    const method = propertyName(callee);
+    if (FORBIDDEN.includes(method))
+      throw new Error(`unsupported array method in the widget: ${textOf(node)}`);
     const list = callee.object;
-    const first = given[0];
-    if (method === "apply" && nameOf(list) === "push") {
+    const first = args[0];
+    if (method === "apply" && propertyName(list) === "push") {
       edits.push({ from: node.start, to: first.start, text: "lists.pushAll(" });
     } else if (REPLACED.includes(method)) {
-      if (mayBeSkipped(node)) throw new Error(`cannot be rewritten: ${textOf(node)}`);
+      if (hasOptionalChain(node)) throw new Error(`cannot be rewritten: ${textOf(node)}`);
       edits.push({ from: node.start, to: node.start, text: `lists.${method}(` });
       edits.push({ from: list.end, to: first?.start ?? node.end, text: first ? ", " : ")" });
     }
   });
-  return `import * as lists from ${JSON.stringify(LISTS)};\n${edited(code, edits)}`;
+  return `import * as lists from ${JSON.stringify(LISTS)};\n${applyEdits(code, edits)}`;
 }
 
-function nameOf(node) {
+function propertyName(node) {
   return node.type === "MemberExpression" && !node.computed ? node.property.name : undefined;
 }
 
 /** Whether the call chain contains `?.`, whose short-circuiting a rewrite would lose. */
-function mayBeSkipped(node) {
+function hasOptionalChain(node) {
   const before = node.callee ?? node.object;
-  return !!node.optional || (!!before && mayBeSkipped(before));
+  return !!node.optional || (!!before && hasOptionalChain(before));
 }
 
-function visit(node, look) {
-  look(node);
+function visit(node, callback) {
+  callback(node);
   for (const part of Object.values(node)) {
     for (const child of Array.isArray(part) ? part : [part]) {
-      if (typeof child?.type === "string") visit(child, look);
+      if (typeof child?.type === "string") visit(child, callback);
     }
   }
 }
 
 /** For edits at the same offset, the outer call was found first and stays first. */
-function edited(code, edits) {
+function applyEdits(code, edits) {
   let text = "";
-  let done = 0;
+  let offset = 0;
   for (const edit of edits.sort((a, b) => a.from - b.from)) {
-    text += code.slice(done, edit.from) + edit.text;
-    done = edit.to;
+    text += code.slice(offset, edit.from) + edit.text;
+    offset = edit.to;
   }
-  return text + code.slice(done);
+  return text + code.slice(offset);
 }

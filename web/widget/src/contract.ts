@@ -8,7 +8,7 @@ export type Locale = (typeof LOCALES)[number];
 export type Position = "left" | "right" | "end";
 export type Theme = "light" | "dark" | "auto";
 
-export interface Identified {
+export interface VisitorDetails {
   name?: string;
   email?: string;
   phone?: string;
@@ -20,13 +20,13 @@ export interface Options {
   locale: Locale;
   /** Where to send visitors when chat is unavailable. May be empty. */
   fallbackUrl: string;
-  visitor: Identified;
+  visitor: VisitorDetails;
   /** The widget fills the page and can't be closed. */
   page?: boolean;
 }
 
 /** Credentials for a conversation. */
-export interface Key {
+export interface ConversationKey {
   conversationId: string;
   token: string;
 }
@@ -40,7 +40,7 @@ export interface Launcher {
   frame: HTMLElement;
   options: Options;
   /** Credentials from a redeemed link. Passed directly because storage may be blocked. */
-  key?: Key | undefined;
+  key?: ConversationKey | undefined;
   /** `label` is appended to the button's accessible name while there are unread replies. */
   setUnread(count: number, label?: string): void;
   /** Called when the visitor closes the widget. */
@@ -48,7 +48,7 @@ export interface Launcher {
   /** Opens the widget as if the button were clicked. Missing in older loaders. */
   open?(): void;
   /** The host page's event listeners. Missing in older loaders, as is `extra`. */
-  listeners?: Set<Listening>;
+  listeners?: Set<Subscription>;
   /** Loads the extras chunk and passes it a value. */
   extra?(name: string, value?: unknown): void;
 }
@@ -59,20 +59,20 @@ export interface ExtrasModule {
 }
 
 /** "#chat": the URL ends in `#chat`. "answerBy": the author of unread replies ("" if unnamed, `false` if none). */
-export type Chore = "#chat" | "answerBy";
+export type ExtrasTask = "#chat" | "answerBy";
 
 export type EventName = "opened" | "closed" | "started" | "answered" | "unread";
 /** Only "unread" has a count. */
-export type Listening = [event: EventName, listener: (count: number) => void];
+export type Subscription = [event: EventName, listener: (count: number) => void];
 
-export interface Opening {
+export interface OpenOptions {
   /** Prefills the message field, unless the visitor has typed in it. */
   message?: string;
 }
 
 /** The widget's interface to the loader. */
-export interface ChatWindow {
-  open(opening?: Opening): void;
+export interface ChatWidget {
+  open(options?: OpenOptions): void;
   close(): void;
   /** Stops network activity while the widget is hidden. */
   pause(): void;
@@ -83,12 +83,12 @@ export interface ChatWindow {
   reset?(): void;
 }
 
-export interface WindowModule {
-  start(launcher: Launcher): ChatWindow;
+export interface WidgetModule {
+  start(launcher: Launcher): ChatWidget;
 }
 
 /** Set by the host page through the script's `data-` attributes or `update`. */
-export interface Settings extends Identified {
+export interface Settings extends VisitorDetails {
   locale?: string;
   /** The accent color, as #rgb or #rrggbb. */
   colour?: string;
@@ -105,7 +105,7 @@ export interface Settings extends Identified {
 }
 
 /** Injected into the loader by the server: its public URL and the settings from the admin panel. */
-export interface Served extends Settings {
+export interface ServerSettings extends Settings {
   src: string;
   /** Paths that hide the button, including subpaths. Decoded and lowercase, with `*` as a wildcard. */
   hiddenOn?: string[];
@@ -113,33 +113,33 @@ export interface Served extends Settings {
 
 /** `window.deskbell`. To queue calls before it loads: `(window.deskbell ||= []).push(["open"])`. */
 export interface Api {
-  open(opening?: Opening): void;
+  open(options?: OpenOptions): void;
   close(): void;
   hide(): void;
   show(): void;
   /** Sets the visitor's details. Identifying a different person starts a new chat. */
-  identify(visitor: Identified): void;
+  identify(visitor: VisitorDetails): void;
   update(settings: Settings): void;
   /** Clears the visitor and their chat from this device. Call on logout. */
   reset(): void;
   /** Returns a function that removes the listener. */
-  on(...listening: Listening): () => void;
+  on(...subscription: Subscription): () => void;
   push(call: Call): void;
 }
 
 /** API for the standalone chat page. With `data-page`, the loader shows and fetches nothing until `enter`. */
 export interface PageApi extends Api {
-  enter(key?: Key): void;
+  enter(key?: ConversationKey): void;
 }
 
 export type Call =
   | readonly ["open" | "close" | "hide" | "show" | "reset"]
-  | readonly ["open", Opening]
-  | readonly ["on", ...Listening]
-  | readonly ["identify", Identified]
+  | readonly ["open", OpenOptions]
+  | readonly ["on", ...Subscription]
+  | readonly ["identify", VisitorDetails]
   | readonly ["update", Settings];
 
-export const STORED = "deskbell:";
+export const STORAGE_PREFIX = "deskbell:";
 
 /** Stores the visitor as identified by the host page. Present whenever any of their data is stored. */
 export const VISITOR_KEY = "deskbell:visitor";

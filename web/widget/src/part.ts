@@ -4,7 +4,7 @@
  */
 import type { VNode } from "preact";
 
-export interface Host {
+export interface ChunkHost {
   /** Chunks render with the widget's copy of Preact. */
   h(type: unknown, props: object | null, ...children: unknown[]): VNode;
   api: URL;
@@ -14,10 +14,10 @@ export interface Host {
   style(css: string): void;
 }
 
-export let h: Host["h"];
+export let h: ChunkHost["h"];
 
 export const Fragment = ({ children }: { children: unknown }) => children;
 
-export function drawWith(host: Host): void {
+export function setJsxFactory(host: ChunkHost): void {
   h = host.h;
 }

@@ -1,64 +1,70 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { troubleOf } from "../src/window/view.ts";
-import { World } from "./world.ts";
+import { getConnectionError } from "../src/window/view-props.ts";
+import { Harness } from "./harness.ts";
 
-type Mishap = (world: World) => unknown;
+type Action = (harness: Harness) => unknown;
 
 const tab = fc.integer({ min: 0, max: 1 });
-const soon = fc.integer({ min: 1, max: 3 });
+const faultCount = fc.integer({ min: 1, max: 3 });
 
 /** A random user action or network fault. */
-const mishap: fc.Arbitrary<Mishap> = fc.oneof(
+const action: fc.Arbitrary<Action> = fc.oneof(
   {
     weight: 6,
-    arbitrary: tab.map((place) => (world: World) => world.submit(place, `text ${world.submitted.length}`)),
+    arbitrary: tab.map(
+      (index) => (harness: Harness) => harness.submit(index, `text ${harness.submitted.length}`),
+    ),
   },
   {
     weight: 4,
-    arbitrary: fc.constant((world: World) => world.chat.agentSays(`answer ${world.chat.log.length}`)),
+    arbitrary: fc.constant((harness: Harness) =>
+      harness.chat.sendAgentMessage(`answer ${harness.chat.log.length}`),
+    ),
   },
   {
     weight: 8,
-    arbitrary: fc.integer({ min: 1, max: 40_000 }).map((ms) => (world: World) => world.clock.pass(ms)),
+    arbitrary: fc
+      .integer({ min: 1, max: 40_000 })
+      .map((ms) => (harness: Harness) => harness.clock.advance(ms)),
   },
-  fc.constant((world: World) => world.clock.pass(3_600_000)),
-  fc.constant((world: World) => {
-    world.chat.up = false;
-    world.chat.closeAll(1006);
+  fc.constant((harness: Harness) => harness.clock.advance(3_600_000)),
+  fc.constant((harness: Harness) => {
+    harness.chat.up = false;
+    harness.chat.closeAll(1006);
   }),
-  fc.constant((world: World) => {
-    world.chat.up = true;
+  fc.constant((harness: Harness) => {
+    harness.chat.up = true;
   }),
-  fc.constantFrom(1006, 1012, 4408, 4429).map((code) => (world: World) => world.chat.closeAll(code)),
+  fc.constantFrom(1006, 1012, 4408, 4429).map((code) => (harness: Harness) => harness.chat.closeAll(code)),
   fc
     .tuple(
       fc.constantFrom("loseRequests", "loseAnswers", "loseFrames", "repeatFrames", "refuseRate" as const),
-      soon,
+      faultCount,
     )
-    .map(([fault, count]) => (world: World) => {
-      world.chat.faults[fault] += count;
+    .map(([fault, count]) => (harness: Harness) => {
+      harness.chat.faults[fault] += count;
     }),
-  tab.map((place) => (world: World) => world.reload(place)),
-  tab.map((place) => (world: World) => world.tabs[place]?.dispatch({ type: "woke" })),
+  tab.map((index) => (harness: Harness) => harness.reload(index)),
+  tab.map((index) => (harness: Harness) => harness.tabs[index]?.dispatch({ type: "woke" })),
 );
 
 test("messages arrive exactly once, in server order", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer(),
-      fc.array(mishap, { maxLength: 40, size: "max" }),
-      async (seed, mishaps) => {
-        const world = new World(seed);
-        world.openTab();
-        world.openTab();
-        for (const happens of mishaps) await happens(world);
-        await world.heal();
+      fc.array(action, { maxLength: 40, size: "max" }),
+      async (seed, actions) => {
+        const harness = new Harness(seed);
+        harness.openTab();
+        harness.openTab();
+        for (const run of actions) await run(harness);
+        await harness.heal();
 
-        const { log } = world.chat;
+        const { log } = harness.chat;
         const stored = log.filter((message) => message.author === "visitor").map((message) => message.body);
-        expect([...stored].sort()).toEqual([...world.submitted].sort());
-        for (const engine of world.tabs) {
+        expect([...stored].sort()).toEqual([...harness.submitted].sort());
+        for (const engine of harness.tabs) {
           expect(engine.state.outbox).toEqual([]);
           expect(engine.state.timeline.messages.map((message) => message.id)).toEqual(
             log.map((message) => message.id),
@@ -74,17 +80,17 @@ test("messages from one tab keep their order", async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer(),
-      fc.array(mishap, { maxLength: 25, size: "max" }),
-      async (seed, mishaps) => {
-        const world = new World(seed);
-        world.openTab();
-        for (const happens of mishaps) await happens(world);
-        await world.heal();
+      fc.array(action, { maxLength: 25, size: "max" }),
+      async (seed, actions) => {
+        const harness = new Harness(seed);
+        harness.openTab();
+        for (const run of actions) await run(harness);
+        await harness.heal();
 
-        const stored = world.chat.log
+        const stored = harness.chat.log
           .filter((message) => message.author === "visitor")
           .map((message) => message.body);
-        expect(stored).toEqual(world.submitted);
+        expect(stored).toEqual(harness.submitted);
       },
     ),
     { numRuns: 200 },
@@ -92,22 +98,22 @@ test("messages from one tab keep their order", async () => {
 }, 60_000);
 
 test("polling delivers replies within seconds and shows no error when sockets are blocked", async () => {
-  const world = new World(1);
-  world.chat.takesSockets = false;
-  const window = world.openTab();
-  world.submit(0, "Hello");
-  await world.clock.pass(60_000);
-  const { connections } = world.chat;
+  const harness = new Harness(1);
+  harness.chat.acceptsSockets = false;
+  const engine = harness.openTab();
+  harness.submit(0, "Hello");
+  await harness.clock.advance(60_000);
+  const { connections } = harness.chat;
   for (let second = 0; second < 60; second += 1) {
-    await world.clock.pass(1_000);
-    expect(troubleOf(window.state)).toBeUndefined();
+    await harness.clock.advance(1_000);
+    expect(getConnectionError(engine.state)).toBeUndefined();
   }
-  expect(world.chat.connections - connections).toBeLessThan(30);
-  world.chat.agentSays("On my way");
-  await world.clock.pass(7_000);
-  expect(window.state.timeline.messages.map(({ body }) => body)).toEqual(["Hello", "On my way"]);
+  expect(harness.chat.connections - connections).toBeLessThan(30);
+  harness.chat.sendAgentMessage("On my way");
+  await harness.clock.advance(7_000);
+  expect(engine.state.timeline.messages.map(({ body }) => body)).toEqual(["Hello", "On my way"]);
 
-  world.chat.up = false;
-  await world.clock.pass(15_000);
-  expect(troubleOf(window.state)).toBe("offline");
+  harness.chat.up = false;
+  await harness.clock.advance(15_000);
+  expect(getConnectionError(engine.state)).toBe("offline");
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseFrame } from "../src/chat/frames.ts";
-import { INITIAL, step } from "../src/chat/step.ts";
+import { INITIAL_STATE, step } from "../src/chat/state-machine.ts";
 
 const TYPES = ["welcome", "message", "ack", "typing", "seen", "status", "error", "toString", "news"];
 
@@ -55,14 +55,14 @@ test("arbitrary frames never throw or break message order", () => {
   const env = { now: 0, random: () => 0.5, token: () => "t" };
   fc.assert(
     fc.property(fc.array(frame, { maxLength: 60, size: "max" }), (frames) => {
-      let { state } = step(INITIAL, { type: "restored", identity, outbox: [] }, env);
+      let { state } = step(INITIAL_STATE, { type: "restored", identity, outbox: [] }, env);
       for (const value of frames) {
         const parsed = parseFrame(JSON.stringify(value));
         if (parsed) ({ state } = step(state, { type: "frame", frame: parsed }, env));
         if (state.connection !== "live")
           ({ state } = step({ ...state, connection: "connecting" }, { type: "socket_opened" }, env));
-        const numbers = state.timeline.messages.map(({ seq }) => seq);
-        expect(numbers).toEqual([...new Set(numbers)].sort((a, b) => a - b));
+        const seqs = state.timeline.messages.map(({ seq }) => seq);
+        expect(seqs).toEqual([...new Set(seqs)].sort((a, b) => a - b));
       }
     }),
   );

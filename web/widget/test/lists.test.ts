@@ -6,26 +6,26 @@ import { ownLists } from "../build/own-lists.mjs";
 type Pair = { rank: number; name: string };
 
 const pair = fc.record({ rank: fc.integer({ min: 0, max: 3 }), name: fc.string() });
-const low = ({ rank }: Pair, place = 0) => rank + place < 2;
-const byRank = (one: Pair, other: Pair) => one.rank - other.rank;
+const low = ({ rank }: Pair, index = 0) => rank + index < 2;
+const byRank = (item: Pair, other: Pair) => item.rank - other.rank;
 
 /** Each helper paired with its native method, to compare return values and mutations. */
-const both: [string, (list: Pair[]) => unknown, (list: Pair[]) => unknown][] = [
+const cases: [string, (list: Pair[]) => unknown, (list: Pair[]) => unknown][] = [
   ["some", (list) => lists.some(list, low), (list) => list.some(low)],
   ["map", (list) => lists.map(list, low), (list) => list.map(low)],
-  ["filter", (list) => lists.filter(list, (one) => low(one)), (list) => list.filter((one) => low(one))],
+  ["filter", (list) => lists.filter(list, (item) => low(item)), (list) => list.filter((item) => low(item))],
   ["shift", (list) => lists.shift(list), (list) => list.shift()],
   ["sort", (list) => lists.sort(list, byRank), (list) => list.sort(byRank)],
   ["push", (list) => lists.push(list, ...list.slice(1)), (list) => list.push(...list.slice(1))],
   ["push.apply", (list) => lists.pushAll(list, list.slice(1)), (list) => list.push(...list.slice(1))],
 ];
 
-test.each(both)("%s does what the browser's does", (_, ours, theirs) => {
+test.each(cases)("%s does what the browser's does", (_, ours, native) => {
   fc.assert(
     fc.property(fc.array(pair), (list) => {
-      const [mine, its] = [[...list], [...list]];
-      expect(ours(mine)).toEqual(theirs(its));
-      expect(mine).toEqual(its);
+      const [actual, expected] = [[...list], [...list]];
+      expect(ours(actual)).toEqual(native(expected));
+      expect(actual).toEqual(expected);
     }),
   );
 });

@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import { World } from "./world.ts";
+import { Harness } from "./harness.ts";
 
 test("typing indicator expires after the agent stops", async () => {
-  const world = new World(1);
-  const tab = world.openTab();
-  world.submit(0, "first");
-  await world.clock.pass(1_000);
-  const typed = async (ms: number) => {
-    await world.clock.pass(ms);
-    return tab.state.agentTypes;
+  const harness = new Harness(1);
+  const tab = harness.openTab();
+  harness.submit(0, "first");
+  await harness.clock.advance(1_000);
+  const isTypingAfter = async (ms: number) => {
+    await harness.clock.advance(ms);
+    return tab.state.agentTyping;
   };
-  world.chat.tell({ type: "typing", author: "agent" });
-  expect(await typed(4_000)).toBe(true);
-  world.chat.tell({ type: "typing", author: "agent" });
-  expect(await typed(4_000)).toBe(true);
-  expect(await typed(2_000)).toBe(false);
+  harness.chat.broadcast({ type: "typing", author: "agent" });
+  expect(await isTypingAfter(4_000)).toBe(true);
+  harness.chat.broadcast({ type: "typing", author: "agent" });
+  expect(await isTypingAfter(4_000)).toBe(true);
+  expect(await isTypingAfter(2_000)).toBe(false);
 });

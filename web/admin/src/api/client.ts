@@ -1,12 +1,12 @@
 /** Typed admin-api client. Error responses are thrown as a `Problem`. */
 import type { paths } from "@deskbell/api-client/admin";
 import createClient, { type Middleware } from "openapi-fetch";
-import { askWhoIsThere } from "./presence.ts";
 import { Problem } from "./problem.ts";
+import { requestReauth } from "./reauth.ts";
 
-const problems: Middleware = {
+const errorMiddleware: Middleware = {
   async onResponse({ response }) {
-    if (!response.ok) throw await read(response);
+    if (!response.ok) throw await parseProblem(response);
   },
   onError({ error }) {
     if (error instanceof DOMException && error.name === "AbortError") return error;
@@ -15,18 +15,18 @@ const problems: Middleware = {
 };
 
 /** Copies of write requests for retrying, because a request body can be read only once. */
-const sent = new WeakMap<Request, Request>();
+const requestClones = new WeakMap<Request, Request>();
 
-const presence: Middleware = {
+const reauthMiddleware: Middleware = {
   onRequest({ request }) {
-    if (request.method !== "GET") sent.set(request, request.clone());
+    if (request.method !== "GET") requestClones.set(request, request.clone());
   },
   async onResponse({ request, response }) {
-    const again = response.status === 403 ? sent.get(request) : undefined;
-    if (!again) return;
-    const { code } = await read(response.clone());
-    if (code !== "confirm_first" || !(await askWhoIsThere())) return;
-    return fetch(again).catch(() => {
+    const retry = response.status === 403 ? requestClones.get(request) : undefined;
+    if (!retry) return;
+    const { code } = await parseProblem(response.clone());
+    if (code !== "confirm_first" || !(await requestReauth())) return;
+    return fetch(retry).catch(() => {
       throw Problem.unreachable();
     });
   },
@@ -37,15 +37,15 @@ export const api = createClient<paths>({
   credentials: "same-origin",
 });
 // Response middleware runs in reverse order.
-api.use(problems, presence);
+api.use(errorMiddleware, reauthMiddleware);
 
 /** Returns the response data, or throws a `Problem` if the request failed. */
-export async function the<T>(answer: Promise<{ data?: T }>): Promise<T> {
-  const { data } = await answer;
+export async function unwrap<T>(response: Promise<{ data?: T }>): Promise<T> {
+  const { data } = await response;
   return data as T;
 }
 
-async function read(response: Response): Promise<Problem> {
+async function parseProblem(response: Response): Promise<Problem> {
   const retryAfter = Number(response.headers.get("Retry-After"));
   const seconds = Number.isFinite(retryAfter) && retryAfter > 0 ? retryAfter : null;
   const body: unknown = await response.json().catch(() => null);

@@ -19,14 +19,14 @@ export class Problem extends Error {
   readonly retryAfterS: number | null;
 
   constructor(status: number, body: Partial<Body>, retryAfterS: number | null = null) {
-    super(sentence(status, body, retryAfterS));
+    super(errorMessage(status, body, retryAfterS));
     this.name = "Problem";
     this.status = status;
     this.code = body.code ?? "unknown";
     this.detail = body.detail ?? null;
     const errors = body.errors ?? [];
     this.fields = Object.fromEntries(
-      errors.map(({ pointer, message }) => [pointer.replace(/^\//, ""), capital(message)]),
+      errors.map(({ pointer, message }) => [pointer.replace(/^\//, ""), toSentence(message)]),
     );
     this.retryAfterS = retryAfterS;
   }
@@ -40,29 +40,29 @@ export class Problem extends Error {
   }
 
   /** Whether a retry might succeed. */
-  get isPassing(): boolean {
+  get isTransient(): boolean {
     return this.status === 0 || this.status === 408 || this.status === 429 || this.status >= 500;
   }
 }
 
 /** Builds the user-facing message. */
-function sentence(status: number, body: Partial<Body>, retryAfterS: number | null): string {
+function errorMessage(status: number, body: Partial<Body>, retryAfterS: number | null): string {
   if (status === 0) return "Couldn't reach the server. Check your connection and try again.";
-  if (status === 429) return `Too many attempts. Try again in ${wait(retryAfterS ?? 60)}.`;
+  if (status === 429) return `Too many attempts. Try again in ${formatDelay(retryAfterS ?? 60)}.`;
   if (status >= 500) return "Something went wrong on the server. Try again in a moment.";
   if (body.code === "confirm_first") return "Changes weren't saved. Confirm your identity and try again.";
   const text = body.detail ?? body.title;
-  return text ? capital(text) : `The server returned error ${status}.`;
+  return text ? toSentence(text) : `The server returned error ${status}.`;
 }
 
-function wait(seconds: number): string {
+function formatDelay(seconds: number): string {
   const minutes = Math.ceil(seconds / 60);
   if (seconds <= 1) return "a second";
   if (seconds < 60) return `${seconds} seconds`;
   return minutes === 1 ? "a minute" : `${minutes} minutes`;
 }
 
-function capital(text: string): string {
+function toSentence(text: string): string {
   const sentence = text.charAt(0).toUpperCase() + text.slice(1);
   return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
 }

@@ -24,7 +24,7 @@ export type QuickReply = Schemas["QuickReply"];
 export type Member = Schemas["User"];
 export type Invitation = Schemas["Invitation"];
 /** Describes an invitation or password reset link. */
-export type Invited = Schemas["InvitationShown"];
+export type InvitationDetails = Schemas["InvitationShown"];
 /** A link for one user. The server returns it only once. */
 export type PersonalLink = Schemas["ResetLink"];
 export type Passkey = Schemas["Passkey"];

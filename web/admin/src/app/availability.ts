@@ -1,29 +1,35 @@
 /** The current user's availability, and actions to change it. */
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { api, the } from "../api/client.ts";
+import { api, unwrap } from "../api/client.ts";
 import type { Me } from "../api/types.ts";
-import { awayUntil, coming, inHours, time, tomorrowMorning } from "../features/inbox/time.ts";
-import { recipientsQuery } from "../features/notifications/data.ts";
+import {
+  formatAwayUntil,
+  formatTime,
+  formatUpcoming,
+  inHours,
+  tomorrowMorning,
+} from "../features/inbox/time.ts";
+import { recipientsQuery } from "../features/notifications/queries.ts";
 import type { IconName } from "../ui/icon.tsx";
-import { useNow } from "../ui/time.tsx";
+import { useNow } from "../ui/relative-time.tsx";
 import { toastError } from "../ui/toast.tsx";
-import { queries } from "./queries.ts";
+import { queryClient } from "./query-client.ts";
 import { meQuery, useMe } from "./session.ts";
 
 /** Polling is needed because no live event fires when time off starts. */
-const LOOK_AGAIN_MS = 300_000;
+const POLL_INTERVAL_MS = 300_000;
 
 export function useAvailability() {
   const { id, away_until } = useMe();
-  const { data: people } = useQuery({ ...recipientsQuery, refetchInterval: LOOK_AGAIN_MS });
+  const { data: recipients } = useQuery({ ...recipientsQuery, refetchInterval: POLL_INTERVAL_MS });
   const now = useNow();
   const change = useMutation({
     mutationFn: (away_until: string | null) =>
-      the<Me>(api.PUT("/api/v1/me/availability", { body: { away_until } })),
+      unwrap<Me>(api.PUT("/api/v1/me/availability", { body: { away_until } })),
     onSuccess: (me) => {
-      queries.setQueryData(meQuery.queryKey, me);
-      void queries.invalidateQueries({ queryKey: ["duty"] });
-      void queries.invalidateQueries(recipientsQuery);
+      queryClient.setQueryData(meQuery.queryKey, me);
+      void queryClient.invalidateQueries({ queryKey: ["duty"] });
+      void queryClient.invalidateQueries(recipientsQuery);
     },
     onError: (error) => toastError("Couldn't update your availability", error),
   });
@@ -36,12 +42,12 @@ export function useAvailability() {
     {
       icon: "moon",
       label: "Away until tomorrow",
-      hint: time(tomorrowMorning()),
+      hint: formatTime(tomorrowMorning()),
       run: () => mutate(tomorrowMorning()),
     },
   ];
   // "Away for…" is also reported as time off, so only a later end time indicates scheduled time off.
-  const absence = awayUntil(people?.find(({ user_id }) => user_id === id)?.away_until, now, away);
-  const state = absence ?? (away ? `Back ${coming(away, now)}` : "Available");
-  return { away: absence ?? away, state, choices, change };
+  const timeOff = formatAwayUntil(recipients?.find(({ user_id }) => user_id === id)?.away_until, now, away);
+  const state = timeOff ?? (away ? `Back ${formatUpcoming(away, now)}` : "Available");
+  return { away: timeOff ?? away, state, choices, change };
 }

@@ -2,7 +2,7 @@
 import type { LinkProps } from "@tanstack/react-router";
 import type { IconName } from "../ui/icon.tsx";
 
-export interface Place {
+export interface NavItem {
   to: NonNullable<LinkProps["to"]>;
   label: string;
   /** The label in the mobile tab bar. Items without one go under "More". */
@@ -13,14 +13,14 @@ export interface Place {
   adminOnly?: boolean;
 }
 
-export interface Group {
+export interface NavGroup {
   title?: string;
-  places: readonly Place[];
+  items: readonly NavItem[];
 }
 
-const GROUPS: readonly Group[] = [
+const GROUPS: readonly NavGroup[] = [
   {
-    places: [
+    items: [
       { to: "/inbox", label: "Live Chat", tab: "Live Chat", icon: "chat", key: "c" },
       { to: "/notifications", label: "Mobile Notifications", tab: "Notifications", icon: "sms", key: "n" },
       { to: "/reports", label: "Reports", tab: "Reports", icon: "bars" },
@@ -28,7 +28,7 @@ const GROUPS: readonly Group[] = [
   },
   {
     title: "Settings",
-    places: [
+    items: [
       { to: "/business", label: "Business", icon: "clock", key: "h" },
       { to: "/widget", label: "Chat widget", icon: "globe", key: "w" },
       { to: "/replies", label: "Replies", icon: "bolt", key: "q" },
@@ -40,14 +40,14 @@ const GROUPS: readonly Group[] = [
   },
 ];
 
-export const PERSONAL: readonly Place[] = [
+export const USER_MENU_ITEMS: readonly NavItem[] = [
   { to: "/profile", label: "Profile", icon: "person" },
   { to: "/phone", label: "My notifications", icon: "bell" },
 ];
 
-export function groupsFor(isAdmin: boolean): readonly Group[] {
+export function getNavGroups(isAdmin: boolean): readonly NavGroup[] {
   return GROUPS.map((group) => ({
     ...group,
-    places: group.places.filter((place) => isAdmin || !place.adminOnly),
+    items: group.items.filter((item) => isAdmin || !item.adminOnly),
   }));
 }

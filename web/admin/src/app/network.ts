@@ -4,29 +4,29 @@
 import { useSyncExternalStore } from "react";
 
 const listeners = new Set<() => void>();
-let isLineCut = false;
+let isUnreachable = false;
 
-function tell(): void {
+function notify(): void {
   for (const listener of listeners) listener();
 }
 
 export function watchNetwork(): void {
-  addEventListener("online", tell);
-  addEventListener("offline", tell);
+  addEventListener("online", notify);
+  addEventListener("offline", notify);
 }
 
 /** Lets the installed app report an outage while the browser still claims to be online. */
-export function setLineCut(isCut: boolean): void {
-  isLineCut = isCut;
-  tell();
+export function setServerUnreachable(value: boolean): void {
+  isUnreachable = value;
+  notify();
 }
 
-function follow(listener: () => void): () => void {
+function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
 }
 
-export const useIsOffline = () => useSyncExternalStore(follow, () => isLineCut || !navigator.onLine);
+export const useIsOffline = () => useSyncExternalStore(subscribe, () => isUnreachable || !navigator.onLine);
 
 /** Props to spread into a menu item that needs the server. */
-export const useOnlineEntry = () => useIsOffline() && { disabled: true, hint: "Offline" };
+export const useDisabledWhenOffline = () => useIsOffline() && { disabled: true, hint: "Offline" };

@@ -3,7 +3,7 @@ import type { LinkProps } from "@tanstack/react-router";
 
 type Page = NonNullable<LinkProps["to"]>;
 
-const MOVED: Readonly<Record<string, Page>> = {
+const REDIRECTS: Readonly<Record<string, Page>> = {
   "/connections": "/integrations",
   "/connections#after-chat": "/widget/ratings",
   "/hours": "/business",
@@ -25,14 +25,14 @@ const MOVED: Readonly<Record<string, Page>> = {
 
 const LOG_FILTERS = ["q", "days", "missed", "step", "kind", "recipient_id"];
 
-interface Address {
+interface RouteLocation {
   pathname: string;
   search: object;
   hash: string;
 }
 
-export function movedTo({ pathname, search, hash }: Address): Page | undefined {
+export function findRedirect({ pathname, search, hash }: RouteLocation): Page | undefined {
   const path = pathname.replace(/\/$/, "");
   const isFilteredLog = path === "/notifications" && LOG_FILTERS.some((name) => name in search);
-  return MOVED[`${path}#${hash}`] ?? (isFilteredLog ? "/notifications/log" : MOVED[path]);
+  return REDIRECTS[`${path}#${hash}`] ?? (isFilteredLog ? "/notifications/log" : REDIRECTS[path]);
 }

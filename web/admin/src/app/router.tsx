@@ -9,32 +9,36 @@ import {
 } from "@tanstack/react-router";
 import { quickRepliesQuery } from "../conversations/queries.ts";
 import { auditQuery } from "../features/audit/queries.ts";
-import { afterChatQuery } from "../features/connections/after-chat.ts";
-import { routingQuery } from "../features/duty/data.ts";
 import { healthQuery } from "../features/health/queries.ts";
-import { inboxSearch } from "../features/inbox/search.ts";
-import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/data.ts";
-import type { NotificationsSearch } from "../features/notifications/search.ts";
-import type { ChatsSearch, NumbersSearch } from "../features/numbers/search.ts";
-import { enterSetup, setUpFirst, setupSearch } from "../features/setup/entry.ts";
+import { parseInboxSearch } from "../features/inbox/search-params.ts";
+import { postChatQuery } from "../features/integrations/post-chat.ts";
+import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/queries.ts";
+import type { NotificationsSearch } from "../features/notifications/search-params.ts";
+import { routingQuery } from "../features/on-call/queries.ts";
+import type { ChatsSearch, ReportsSearch } from "../features/reports/search-params.ts";
+import {
+  parseSetupSearch,
+  redirectIfSetupNeeded,
+  requireSetupAccess,
+} from "../features/setup/route-guards.ts";
 import { teamQuery } from "../features/team/queries.ts";
-import { siteQuery } from "../features/website/queries.ts";
-import { part } from "../ui/part.tsx";
-import { Failure, NotFound, Pending } from "./failures.tsx";
-import { queries } from "./queries.ts";
-import { movedTo } from "./redirects.ts";
-import { needAdmin, needSession, refuseSession } from "./session.ts";
+import { siteQuery } from "../features/widget-settings/queries.ts";
+import { lazyImport } from "../ui/lazy-import.tsx";
+import { queryClient } from "./query-client.ts";
+import { findRedirect } from "./redirects.ts";
+import { NotFound, RouteError, RoutePending } from "./route-fallbacks.tsx";
+import { redirectIfLoggedIn, requireAdmin, requireSession } from "./session.ts";
 
 /**
  * Only provides types for links. Pages do the validation, which keeps it and its strings out of the initial bundle.
  */
-function checkedByPage<Search>(search: Record<string, unknown>): Search {
+function uncheckedSearch<Search>(search: Record<string, unknown>): Search {
   return search as Search;
 }
 
 const root = createRootRoute({
   beforeLoad: ({ location }): void => {
-    const page = movedTo(location);
+    const page = findRedirect(location);
     if (page) throw redirect({ href: page + location.href.slice(location.pathname.length), replace: true });
   },
   component: Outlet,
@@ -47,11 +51,11 @@ const login = createRoute({
   validateSearch: (search: Record<string, unknown>): { next?: string } =>
     typeof search.next === "string" ? { next: search.next } : {},
   beforeLoad: async () => {
-    await refuseSession();
-    await setUpFirst();
+    await redirectIfLoggedIn();
+    await redirectIfSetupNeeded();
   },
   component: lazyRouteComponent(
-    part(() => import("../features/session/page.tsx")),
+    lazyImport(() => import("../features/login/page.tsx")),
     "LoginPage",
   ),
 });
@@ -60,7 +64,7 @@ const invite = createRoute({
   getParentRoute: () => root,
   path: "/invite",
   component: lazyRouteComponent(
-    part(() => import("../features/invite/page.tsx")),
+    lazyImport(() => import("../features/invite/page.tsx")),
     "InvitePage",
   ),
 });
@@ -68,10 +72,10 @@ const invite = createRoute({
 const setup = createRoute({
   getParentRoute: () => root,
   path: "/setup",
-  validateSearch: setupSearch,
-  beforeLoad: enterSetup,
+  validateSearch: parseSetupSearch,
+  beforeLoad: requireSetupAccess,
   component: lazyRouteComponent(
-    part(() => import("../features/setup/page.tsx")),
+    lazyImport(() => import("../features/setup/page.tsx")),
     "SetupPage",
   ),
 });
@@ -80,11 +84,11 @@ const setup = createRoute({
 const shell = createRoute({
   getParentRoute: () => root,
   id: "shell",
-  beforeLoad: needSession,
+  beforeLoad: requireSession,
   // Settings determine date formats, but the app still opens if they fail to load.
-  loader: () => queries.prefetchQuery({ ...settingsQuery, retry: false }),
+  loader: () => queryClient.prefetchQuery({ ...settingsQuery, retry: false }),
   component: lazyRouteComponent(
-    part(() => import("./shell.tsx")),
+    lazyImport(() => import("./shell.tsx")),
     "Shell",
   ),
 });
@@ -100,9 +104,9 @@ const home = createRoute({
 const inbox = createRoute({
   getParentRoute: () => shell,
   path: "/inbox",
-  validateSearch: inboxSearch,
+  validateSearch: parseInboxSearch,
   component: lazyRouteComponent(
-    part(() => import("../features/inbox/page.tsx")),
+    lazyImport(() => import("../features/inbox/page.tsx")),
     "InboxPage",
   ),
 });
@@ -110,56 +114,56 @@ const noChat = createRoute({
   getParentRoute: () => inbox,
   path: "/",
   component: lazyRouteComponent(
-    part(() => import("../features/inbox/no-chat.tsx")),
-    "NoChat",
+    lazyImport(() => import("../features/inbox/no-chat-selected.tsx")),
+    "NoChatSelected",
   ),
 });
 const chat = createRoute({
   getParentRoute: () => inbox,
   path: "$id",
   component: lazyRouteComponent(
-    part(() => import("../features/inbox/chat/chat.tsx")),
+    lazyImport(() => import("../features/inbox/chat/chat.tsx")),
     "ChatPage",
   ),
 });
 
-const numbers = createRoute({
+const reports = createRoute({
   getParentRoute: () => shell,
   path: "/reports",
-  validateSearch: checkedByPage<NumbersSearch>,
+  validateSearch: uncheckedSearch<ReportsSearch>,
   component: lazyRouteComponent(
-    part(() => import("../features/numbers/page.tsx")),
-    "NumbersPage",
+    lazyImport(() => import("../features/reports/page.tsx")),
+    "ReportsPage",
   ),
 });
 
-const countedChats = createRoute({
+const reportChats = createRoute({
   getParentRoute: () => shell,
   path: "/reports/chats",
-  validateSearch: checkedByPage<ChatsSearch>,
+  validateSearch: uncheckedSearch<ChatsSearch>,
   component: lazyRouteComponent(
-    part(() => import("../features/numbers/chats-page.tsx")),
-    "ChatsPage",
+    lazyImport(() => import("../features/reports/chats-page.tsx")),
+    "ReportChatsPage",
   ),
 });
 
 const team = createRoute({
   getParentRoute: () => shell,
   path: "/team",
-  loader: () => queries.ensureQueryData(teamQuery),
+  loader: () => queryClient.ensureQueryData(teamQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/team/page.tsx")),
+    lazyImport(() => import("../features/team/page.tsx")),
     "TeamPage",
   ),
 });
 
-const connections = createRoute({
+const integrations = createRoute({
   getParentRoute: () => shell,
   path: "/integrations",
-  beforeLoad: needAdmin,
+  beforeLoad: requireAdmin,
   component: lazyRouteComponent(
-    part(() => import("../features/connections/page.tsx")),
-    "ConnectionsPage",
+    lazyImport(() => import("../features/integrations/page.tsx")),
+    "IntegrationsPage",
   ),
 });
 
@@ -167,26 +171,27 @@ const profile = createRoute({
   getParentRoute: () => shell,
   path: "/profile",
   component: lazyRouteComponent(
-    part(() => import("../features/profile/page.tsx")),
+    lazyImport(() => import("../features/profile/page.tsx")),
     "ProfilePage",
   ),
 });
 
-const phone = createRoute({
+const myNotifications = createRoute({
   getParentRoute: () => shell,
   path: "/phone",
   component: lazyRouteComponent(
-    part(() => import("../features/phone/page.tsx")),
-    "PhonePage",
+    lazyImport(() => import("../features/push-notifications/page.tsx")),
+    "MyNotificationsPage",
   ),
 });
 
 const business = createRoute({
   getParentRoute: () => shell,
   path: "/business",
-  loader: () => Promise.all([queries.ensureQueryData(settingsQuery), queries.ensureQueryData(siteQuery)]),
+  loader: () =>
+    Promise.all([queryClient.ensureQueryData(settingsQuery), queryClient.ensureQueryData(siteQuery)]),
   component: lazyRouteComponent(
-    part(() => import("../features/business/page.tsx")),
+    lazyImport(() => import("../features/business/page.tsx")),
     "BusinessPage",
   ),
 });
@@ -194,9 +199,9 @@ const business = createRoute({
 const widget = createRoute({
   getParentRoute: () => shell,
   path: "/widget",
-  loader: () => queries.ensureQueryData(siteQuery),
+  loader: () => queryClient.ensureQueryData(siteQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/website/page.tsx")),
+    lazyImport(() => import("../features/widget-settings/page.tsx")),
     "WidgetPage",
   ),
 });
@@ -205,7 +210,7 @@ const widgetSetup = createRoute({
   getParentRoute: () => widget,
   path: "/",
   component: lazyRouteComponent(
-    part(() => import("../features/website/page.tsx")),
+    lazyImport(() => import("../features/widget-settings/page.tsx")),
     "SetupTab",
   ),
 });
@@ -213,10 +218,10 @@ const widgetSetup = createRoute({
 const ratings = createRoute({
   getParentRoute: () => widget,
   path: "ratings",
-  beforeLoad: needAdmin,
-  loader: () => queries.ensureQueryData(afterChatQuery),
+  beforeLoad: requireAdmin,
+  loader: () => queryClient.ensureQueryData(postChatQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/connections/after-chat-form.tsx")),
+    lazyImport(() => import("../features/integrations/post-chat-form.tsx")),
     "RatingsTab",
   ),
 });
@@ -224,9 +229,9 @@ const ratings = createRoute({
 const audit = createRoute({
   getParentRoute: () => shell,
   path: "/audit",
-  loader: () => queries.ensureInfiniteQueryData(auditQuery),
+  loader: () => queryClient.ensureInfiniteQueryData(auditQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/audit/page.tsx")),
+    lazyImport(() => import("../features/audit/page.tsx")),
     "AuditPage",
   ),
 });
@@ -234,9 +239,9 @@ const audit = createRoute({
 const health = createRoute({
   getParentRoute: () => shell,
   path: "/health",
-  loader: () => queries.ensureQueryData(healthQuery),
+  loader: () => queryClient.ensureQueryData(healthQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/health/page.tsx")),
+    lazyImport(() => import("../features/health/page.tsx")),
     "HealthPage",
   ),
 });
@@ -247,12 +252,12 @@ const notifications = createRoute({
 
   loader: () =>
     Promise.all([
-      queries.ensureQueryData(settingsQuery),
-      queries.ensureQueryData(recipientsQuery),
-      queries.ensureQueryData(sendersQuery),
+      queryClient.ensureQueryData(settingsQuery),
+      queryClient.ensureQueryData(recipientsQuery),
+      queryClient.ensureQueryData(sendersQuery),
     ]),
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/page.tsx")),
+    lazyImport(() => import("../features/notifications/page.tsx")),
     "NotificationsPage",
   ),
 });
@@ -261,7 +266,7 @@ const recipients = createRoute({
   getParentRoute: () => notifications,
   path: "/",
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/page.tsx")),
+    lazyImport(() => import("../features/notifications/page.tsx")),
     "RecipientsTab",
   ),
 });
@@ -270,7 +275,7 @@ const rules = createRoute({
   getParentRoute: () => notifications,
   path: "rules",
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/page.tsx")),
+    lazyImport(() => import("../features/notifications/page.tsx")),
     "RulesTab",
   ),
 });
@@ -278,9 +283,9 @@ const rules = createRoute({
 const routing = createRoute({
   getParentRoute: () => notifications,
   path: "routing",
-  loader: () => queries.ensureQueryData(routingQuery),
+  loader: () => queryClient.ensureQueryData(routingQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/routing/page.tsx")),
+    lazyImport(() => import("../features/routing/page.tsx")),
     "RoutingTab",
   ),
 });
@@ -288,10 +293,10 @@ const routing = createRoute({
 const log = createRoute({
   getParentRoute: () => notifications,
   path: "log",
-  validateSearch: checkedByPage<NotificationsSearch>,
+  validateSearch: uncheckedSearch<NotificationsSearch>,
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/log/log.tsx")),
-    "Log",
+    lazyImport(() => import("../features/notifications/log/delivery-log.tsx")),
+    "DeliveryLog",
   ),
 });
 
@@ -299,7 +304,7 @@ const usage = createRoute({
   getParentRoute: () => notifications,
   path: "usage",
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/page.tsx")),
+    lazyImport(() => import("../features/notifications/page.tsx")),
     "UsageTab",
   ),
 });
@@ -308,7 +313,7 @@ const replies = createRoute({
   getParentRoute: () => shell,
   path: "/replies",
   component: lazyRouteComponent(
-    part(() => import("../features/replies/page.tsx")),
+    lazyImport(() => import("../features/replies/page.tsx")),
     "RepliesPage",
   ),
 });
@@ -316,9 +321,9 @@ const replies = createRoute({
 const quickReplies = createRoute({
   getParentRoute: () => replies,
   path: "/",
-  loader: () => queries.ensureQueryData(quickRepliesQuery),
+  loader: () => queryClient.ensureQueryData(quickRepliesQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/quick-replies/page.tsx")),
+    lazyImport(() => import("../features/quick-replies/page.tsx")),
     "QuickRepliesTab",
   ),
 });
@@ -326,9 +331,9 @@ const quickReplies = createRoute({
 const autoReplies = createRoute({
   getParentRoute: () => replies,
   path: "auto",
-  loader: () => queries.ensureQueryData(settingsQuery),
+  loader: () => queryClient.ensureQueryData(settingsQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/replies/page.tsx")),
+    lazyImport(() => import("../features/replies/page.tsx")),
     "AutoRepliesTab",
   ),
 });
@@ -336,9 +341,9 @@ const autoReplies = createRoute({
 const offlineReplies = createRoute({
   getParentRoute: () => replies,
   path: "offline",
-  loader: () => queries.ensureQueryData(settingsQuery),
+  loader: () => queryClient.ensureQueryData(settingsQuery),
   component: lazyRouteComponent(
-    part(() => import("../features/replies/page.tsx")),
+    lazyImport(() => import("../features/replies/page.tsx")),
     "OfflineRepliesTab",
   ),
 });
@@ -347,21 +352,21 @@ const blockedNumbers = createRoute({
   getParentRoute: () => replies,
   path: "blocked",
   component: lazyRouteComponent(
-    part(() => import("../features/notifications/blocked-numbers.tsx")),
+    lazyImport(() => import("../features/notifications/blocked-numbers.tsx")),
     "BlockedNumbers",
   ),
 });
 
-const office = [team, connections, profile, phone, business, audit, health] as const;
+const settingsRoutes = [team, integrations, profile, myNotifications, business, audit, health] as const;
 
 const routes = root.addChildren([
   login,
   invite,
   setup,
   shell.addChildren([
-    ...office,
-    numbers,
-    countedChats,
+    ...settingsRoutes,
+    reports,
+    reportChats,
     notifications.addChildren([recipients, rules, routing, log, usage]),
     widget.addChildren([widgetSetup, ratings]),
     replies.addChildren([quickReplies, autoReplies, offlineReplies, blockedNumbers]),
@@ -373,9 +378,9 @@ const routes = root.addChildren([
 export const router = createRouter({
   routeTree: routes,
   defaultPreload: "intent",
-  defaultErrorComponent: Failure,
+  defaultErrorComponent: RouteError,
   defaultNotFoundComponent: NotFound,
-  defaultPendingComponent: Pending,
+  defaultPendingComponent: RoutePending,
   scrollRestoration: false,
 });
 

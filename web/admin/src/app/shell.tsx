@@ -3,20 +3,22 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, Outlet } from "@tanstack/react-router";
 import { lazy } from "react";
 import { healthQuery } from "../features/health/queries.ts";
-import { settingsQuery } from "../features/notifications/data.ts";
+import { settingsQuery } from "../features/notifications/queries.ts";
 import { LiveProvider } from "../live/provider.tsx";
-import { OverDialogs } from "../ui/over-dialogs.ts";
-import { Late, part } from "../ui/part.tsx";
-import { GoTo } from "./go-to/go-to.tsx";
+import { LazyBoundary, lazyImport } from "../ui/lazy-import.tsx";
+import { NestedDialogContext } from "../ui/nested-dialog-context.ts";
+import { CommandPalette } from "./go-to/command-palette.tsx";
+import { ReauthPrompt } from "./reauth-prompt.tsx";
 import { useMe } from "./session.ts";
 import styles from "./shell.module.css";
 import { Sidebar } from "./sidebar.tsx";
-import { WhoIsThere } from "./who-is-there.tsx";
 
-const CompanyZone = lazy(part(() => import("../features/business/company-zone.ts")));
-const AlertKeeper = lazy(part(() => import("../features/phone/keeper.tsx")));
+const TimeZoneInitializer = lazy(lazyImport(() => import("../features/business/business-time-zone.ts")));
+const PushSubscriptionSync = lazy(
+  lazyImport(() => import("../features/push-notifications/push-controller.tsx")),
+);
 
-const HEALTH_EVERY_MS = 60_000;
+const HEALTH_POLL_INTERVAL_MS = 60_000;
 
 export function Shell() {
   const me = useMe();
@@ -26,21 +28,21 @@ export function Shell() {
         Skip to content
       </a>
       <Sidebar />
-      <GoTo />
-      <Late>
-        <CompanyZone />
-      </Late>
+      <CommandPalette />
+      <LazyBoundary>
+        <TimeZoneInitializer />
+      </LazyBoundary>
       <div className={styles.side}>
         <LiveProvider key={me.id} userId={me.id}>
-          <NobodyIsTold />
-          <Late>
-            <AlertKeeper />
-          </Late>
+          <NotificationsWarning />
+          <LazyBoundary>
+            <PushSubscriptionSync />
+          </LazyBoundary>
           <div id="content" className={styles.content} tabIndex={-1}>
-            <OverDialogs value={<WhoIsThere />}>
+            <NestedDialogContext value={<ReauthPrompt />}>
               <Outlet />
-            </OverDialogs>
-            <WhoIsThere />
+            </NestedDialogContext>
+            <ReauthPrompt />
           </div>
         </LiveProvider>
       </div>
@@ -49,9 +51,9 @@ export function Shell() {
 }
 
 /** Warns when notifications are off or failing. That's easy to miss, because chats still arrive. */
-function NobodyIsTold() {
+function NotificationsWarning() {
   const { data: settings } = useQuery(settingsQuery);
-  const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_EVERY_MS });
+  const { data: health } = useQuery({ ...healthQuery, refetchInterval: HEALTH_POLL_INTERVAL_MS });
   if (settings?.enabled === false)
     return (
       <p className={styles.off}>

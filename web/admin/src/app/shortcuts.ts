@@ -3,176 +3,178 @@
  * Escape, j, or k, until the next click, and never in the middle of a word.
  */
 import { useEffect, useRef } from "react";
-import { singleKeys } from "./single-keys.ts";
+import { areShortcutsEnabled } from "./shortcut-preference.ts";
 
-type Keys = Readonly<Record<string, () => void>>;
+type KeyBindings = Readonly<Record<string, () => void>>;
 
 /** How long to wait for the second key after `g`. */
-const GO_MS = 1_500;
+const SEQUENCE_TIMEOUT_MS = 1_500;
 /** Keys pressed within this interval count as typing a word. */
-const WORD_MS = 350;
+const TYPING_GAP_MS = 350;
 /** These keys only move focus, so they run without waiting to rule out typing. */
-const AT_ONCE = "jkrn/?";
-const MOVES = "jk";
+const IMMEDIATE_KEYS = "jkrn/?";
+const MOVE_KEYS = "jk";
 
-const commands = new Set<{ current: Keys }>();
-const places = new Set<{ current: Keys }>();
+const commands = new Set<{ current: KeyBindings }>();
+const destinations = new Set<{ current: KeyBindings }>();
 /**
  * `writing`: keys were just sent to the reply field. `unchosen`: the chat opened automatically and ignores keys until a
  * click or Escape.
  */
 let mode: "ready" | "writing" | "commanding" | "unchosen" = "ready";
 let last = { key: "", at: Number.NEGATIVE_INFINITY, isInWord: false };
-let waiting: { key: string; timer: ReturnType<typeof setTimeout> } | null = null;
-let answer: { chat: string; add: (text: string) => void } | null = null;
+let pending: { key: string; timer: ReturnType<typeof setTimeout> } | null = null;
+let replyField: { chat: string; add: (text: string) => void } | null = null;
 /** Text typed while the chat is loading. */
-let early = { chat: "", text: "" };
+let buffered = { chat: "", text: "" };
 
 /** Bind letters in lowercase. They also work with Caps Lock on. */
-export const useShortcuts = (keys: Keys): void => useKeys(commands, keys);
+export const useShortcuts = (keys: KeyBindings): void => useKeyBindings(commands, keys);
 
 /** Registers shortcuts that are pressed after `g`. */
-export const useGoKeys = (keys: Keys): void => useKeys(places, keys);
+export const useNavigationShortcuts = (keys: KeyBindings): void => useKeyBindings(destinations, keys);
 
 /** Call when the next chat opens automatically, because keystrokes may still be meant for the previous customer. */
-export function holdTyping(): void {
+export function suspendTyping(): void {
   mode = "unchosen";
 }
 
-export const isTypingHeld = () => mode === "unchosen";
+export const isTypingSuspended = () => mode === "unchosen";
 
 /** Registers the field that receives non-shortcut keys. `add` inserts the text and focuses the field. */
-export function useAnswerField(chat: string, add: (text: string) => void): void {
+export function useReplyField(chat: string, add: (text: string) => void): void {
   const current = useRef(add);
   current.current = add;
   useEffect(() => {
-    answer = { chat, add: (text) => current.current(text) };
-    const typed = early.chat === chat ? early.text : "";
-    early = { chat: "", text: "" };
+    replyField = { chat, add: (text) => current.current(text) };
+    const typed = buffered.chat === chat ? buffered.text : "";
+    buffered = { chat: "", text: "" };
     // Don't autofocus on touch screens, where the keyboard would cover the messages.
     if (
       typed ||
-      ((mode === "ready" || mode === "writing") && HAS_KEYBOARD.matches && !isBusy(document.activeElement))
+      ((mode === "ready" || mode === "writing") &&
+        HAS_KEYBOARD.matches &&
+        !capturesKeys(document.activeElement))
     )
-      answer.add(typed);
+      replyField.add(typed);
     return () => {
-      answer = null;
+      replyField = null;
     };
   }, [chat]);
 }
 
 export const HAS_KEYBOARD = matchMedia("(hover: hover) and (pointer: fine)");
 
-function useKeys(all: typeof commands, keys: Keys): void {
-  const own = useRef(keys);
-  own.current = keys;
+function useKeyBindings(registry: typeof commands, keys: KeyBindings): void {
+  const bindings = useRef(keys);
+  bindings.current = keys;
   useEffect(() => {
-    all.add(own);
-    return () => void all.delete(own);
-  }, [all]);
+    registry.add(bindings);
+    return () => void registry.delete(bindings);
+  }, [registry]);
 }
 
-function find(all: typeof commands, key: string): (() => void) | undefined {
-  return [...all].map(({ current }) => current[key]).find(Boolean);
+function findBinding(registry: typeof commands, key: string): (() => void) | undefined {
+  return [...registry].map(({ current }) => current[key]).find(Boolean);
 }
 
-const openChat = () => /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
+const currentChatId = () => /^\/inbox\/([^/]+)/.exec(location.pathname)?.[1];
 
-function write(text: string): boolean {
-  const chat = openChat();
+function typeIntoReply(text: string): boolean {
+  const chat = currentChatId();
   if (!chat || mode === "unchosen") return false;
   mode = "writing";
-  if (answer?.chat === chat) answer.add(text);
-  else early = { chat, text: (early.chat === chat ? early.text : "") + text };
+  if (replyField?.chat === chat) replyField.add(text);
+  else buffered = { chat, text: (buffered.chat === chat ? buffered.text : "") + text };
   return true;
 }
 
 /** Returns whether the key was handled. */
-function take({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
-  if (isTypingHeld() && openChat()) return false;
+function handleKey({ key: typed, timeStamp: at, target }: KeyboardEvent): boolean {
+  if (isTypingSuspended() && currentChatId()) return false;
   const key = typed.toLowerCase();
-  const before = last;
-  const isSoon = at - before.at < WORD_MS;
-  const isMoving = MOVES.includes(key) && MOVES.includes(before.key) && !before.isInWord;
-  last = { key, at, isInWord: isSoon && !isMoving };
-  if (waiting) {
-    const first = waiting.key;
-    stopWaiting();
-    return write(first + typed);
+  const previous = last;
+  const isRapid = at - previous.at < TYPING_GAP_MS;
+  const isMoving = MOVE_KEYS.includes(key) && MOVE_KEYS.includes(previous.key) && !previous.isInWord;
+  last = { key, at, isInWord: isRapid && !isMoving };
+  if (pending) {
+    const first = pending.key;
+    cancelPending();
+    return typeIntoReply(first + typed);
   }
   // Space activates the focused button.
   const isOnButton = target instanceof Element && target.closest("button, summary");
   if (key === " " && mode !== "writing" && (isOnButton || mode === "commanding")) return false;
-  if ((mode !== "commanding" || !singleKeys()) && write(typed)) return true;
-  if (!singleKeys()) return false;
-  const goes = before.key === "g" && !before.isInWord && at - before.at < GO_MS;
-  const go = goes ? find(places, key) : undefined;
-  const command = go ?? find(commands, key);
-  if (!go && (last.isInWord || key === "g")) return false;
-  if (!command) return write(typed);
-  if (MOVES.includes(key)) mode = "commanding";
+  if ((mode !== "commanding" || !areShortcutsEnabled()) && typeIntoReply(typed)) return true;
+  if (!areShortcutsEnabled()) return false;
+  const isSequence = previous.key === "g" && !previous.isInWord && at - previous.at < SEQUENCE_TIMEOUT_MS;
+  const navigate = isSequence ? findBinding(destinations, key) : undefined;
+  const command = navigate ?? findBinding(commands, key);
+  if (!navigate && (last.isInWord || key === "g")) return false;
+  if (!command) return typeIntoReply(typed);
+  if (MOVE_KEYS.includes(key)) mode = "commanding";
   const run = () => {
-    waiting = null;
+    pending = null;
     // Look up the command again, because the chat may have changed.
-    (go ?? find(commands, key))?.();
+    (navigate ?? findBinding(commands, key))?.();
   };
-  if (go || AT_ONCE.includes(key)) run();
-  else waiting = { key: typed, timer: setTimeout(run, WORD_MS) };
+  if (navigate || IMMEDIATE_KEYS.includes(key)) run();
+  else pending = { key: typed, timer: setTimeout(run, TYPING_GAP_MS) };
   return true;
 }
 
-function stopWaiting(): void {
-  clearTimeout(waiting?.timer);
-  waiting = null;
+function cancelPending(): void {
+  clearTimeout(pending?.timer);
+  pending = null;
 }
 
 /** Whether the focused element handles its own keyboard input. */
-function isBusy(target: EventTarget | null): boolean {
+function capturesKeys(target: EventTarget | null): boolean {
   if (!(target instanceof Element)) return false;
   return (
     target.closest("input, textarea, select, dialog, [role=menu], [role=dialog], [contenteditable]") !== null
   );
 }
 
-const isPlain = (event: KeyboardEvent) =>
+const isUnmodified = (event: KeyboardEvent) =>
   !(event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented);
-const openMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=menu][aria-expanded=true]");
+const findOpenMenu = () => document.querySelector<HTMLElement>("[aria-haspopup=menu][aria-expanded=true]");
 
 // Redirect typing from an open menu, where letters would select an item and Space would activate it.
 addEventListener(
   "keydown",
   (event) => {
-    if (!isPlain(event) || !openChat() || event.key?.length !== 1) return;
-    const menu = openMenu();
+    if (!isUnmodified(event) || !currentChatId() || event.key?.length !== 1) return;
+    const menu = findOpenMenu();
     if (!menu) return;
     event.stopPropagation();
     event.preventDefault();
     menu.click();
-    write(event.key);
+    typeIntoReply(event.key);
   },
   true,
 );
 addEventListener("keydown", (event) => {
-  if (!isPlain(event)) return;
+  if (!isUnmodified(event)) return;
   if (event.key === "Escape") {
-    stopWaiting();
+    cancelPending();
     last = { ...last, at: Number.NEGATIVE_INFINITY };
     if (event.target instanceof Element && event.target.closest("dialog, [role=menu], [role=dialog]")) return;
     // Close the menu here, because its chunk may still be loading.
-    const menu = openMenu();
+    const menu = findOpenMenu();
     if (menu) return menu.click();
-    const wasHeld = isTypingHeld();
+    const wasSuspended = isTypingSuspended();
     mode = "commanding";
-    if (!wasHeld && !isBusy(event.target)) find(commands, "Escape")?.();
+    if (!wasSuspended && !capturesKeys(event.target)) findBinding(commands, "Escape")?.();
   } else if (event.key === "Tab" && mode === "writing") mode = "ready";
-  else if (event.key?.length === 1 && !isBusy(event.target) && take(event)) event.preventDefault();
+  else if (event.key?.length === 1 && !capturesKeys(event.target) && handleKey(event)) event.preventDefault();
 });
 addEventListener(
   "click",
   ({ isTrusted }) => {
     if (!isTrusted) return;
     mode = "ready";
-    stopWaiting();
+    cancelPending();
   },
   true,
 );

@@ -2,27 +2,27 @@
 export const THEMES = ["auto", "light", "dark"] as const;
 export type Theme = (typeof THEMES)[number];
 
-const KEY = "deskbell:theme";
+const STORAGE_KEY = "deskbell:theme";
 
-export function theme(): Theme {
-  const kept = localStorage.getItem(KEY);
-  return THEMES.find((one) => one === kept) ?? "auto";
+export function getTheme(): Theme {
+  const stored = localStorage.getItem(STORAGE_KEY);
+  return THEMES.find((option) => option === stored) ?? "auto";
 }
 
-export function chooseTheme(chosen: Theme): void {
-  if (chosen === "auto") localStorage.removeItem(KEY);
-  else localStorage.setItem(KEY, chosen);
+export function setTheme(chosen: Theme): void {
+  if (chosen === "auto") localStorage.removeItem(STORAGE_KEY);
+  else localStorage.setItem(STORAGE_KEY, chosen);
   applyTheme();
 }
 
 /** Runs before the first render and whenever another tab changes the theme. */
 export function applyTheme(): void {
-  const chosen = theme();
+  const chosen = getTheme();
   if (chosen === "auto") delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = chosen;
 }
 
-export function followTheme(): void {
+export function watchTheme(): void {
   applyTheme();
-  addEventListener("storage", ({ key }) => (key === KEY || key === null) && applyTheme());
+  addEventListener("storage", ({ key }) => (key === STORAGE_KEY || key === null) && applyTheme());
 }

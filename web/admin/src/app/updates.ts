@@ -4,32 +4,37 @@
  */
 import { toast } from "../ui/toast.tsx";
 
-const LOOK_EVERY_MS = 30 * 60_000;
+const UPDATE_CHECK_INTERVAL_MS = 30 * 60_000;
 
-export function followUpdates(): void {
+export function watchForUpdates(): void {
   if (!("serviceWorker" in navigator)) return;
   const register = () =>
-    void start().catch((error: unknown) => console.info("failed to enable offline mode:", error));
+    void registerServiceWorker().catch((error: unknown) =>
+      console.info("failed to enable offline mode:", error),
+    );
   if (document.readyState === "complete") register();
   else addEventListener("load", register, { once: true });
 }
 
-async function start(): Promise<void> {
-  const isFirst = navigator.serviceWorker.controller === null;
+async function registerServiceWorker(): Promise<void> {
+  const isFirstInstall = navigator.serviceWorker.controller === null;
   const registration = await navigator.serviceWorker.register(scriptUrl() as string);
-  if (registration.waiting && !isFirst) offer(registration.waiting);
+  if (registration.waiting && !isFirstInstall) promptToReload(registration.waiting);
   registration.addEventListener("updatefound", () => {
-    const coming = registration.installing;
-    coming?.addEventListener("statechange", () => {
-      if (coming.state === "installed" && navigator.serviceWorker.controller) offer(coming);
+    const worker = registration.installing;
+    worker?.addEventListener("statechange", () => {
+      if (worker.state === "installed" && navigator.serviceWorker.controller) promptToReload(worker);
     });
   });
-  const look = () => void registration.update().catch(() => undefined);
-  setInterval(look, LOOK_EVERY_MS);
-  document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && look());
+  const checkForUpdate = () => void registration.update().catch(() => undefined);
+  setInterval(checkForUpdate, UPDATE_CHECK_INTERVAL_MS);
+  document.addEventListener(
+    "visibilitychange",
+    () => document.visibilityState === "visible" && checkForUpdate(),
+  );
 }
 
-function offer(worker: ServiceWorker): void {
+function promptToReload(worker: ServiceWorker): void {
   toast({
     title: "A new version of Deskbell is available",
     text: "Reload when you're ready. Your chat drafts are saved.",
@@ -44,7 +49,7 @@ function offer(worker: ServiceWorker): void {
   });
 }
 
-interface ScriptUrls {
+interface TrustedTypesFactory {
   createPolicy: (
     name: string,
     rules: { createScriptURL: (url: string) => string },
@@ -55,7 +60,7 @@ interface ScriptUrls {
 
 /** The CSP requires Trusted Types for script URLs. This policy allows only the service worker. */
 function scriptUrl(): unknown {
-  const { trustedTypes } = globalThis as { trustedTypes?: ScriptUrls };
+  const { trustedTypes } = globalThis as { trustedTypes?: TrustedTypesFactory };
   const policy = trustedTypes?.createPolicy("deskbell", {
     createScriptURL: () => "/sw.js",
   });

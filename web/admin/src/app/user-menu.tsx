@@ -1,36 +1,39 @@
 /** Shows the current user and their availability. On phones, it also lists the pages that have no tab. */
 import { useNavigate } from "@tanstack/react-router";
 import { lazy, useState } from "react";
-import { offline } from "../offline/part.ts";
+import { loadOffline } from "../offline/lazy.ts";
 import { Avatar } from "../ui/avatar.tsx";
+import { LazyBoundary, lazyImport } from "../ui/lazy-import.tsx";
 import { MenuButton } from "../ui/menu-button.tsx";
-import { Late, part } from "../ui/part.tsx";
-import { toastError, toastMissing } from "../ui/toast.tsx";
+import { toastChunkLoadError, toastError } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
-import { PERSONAL, type Place } from "./navigation.ts";
-import { useOnlineEntry } from "./network.ts";
-import { useIsPhone } from "./screen.ts";
+import { useIsPhone } from "./breakpoints.ts";
+import { type NavItem, USER_MENU_ITEMS } from "./navigation.ts";
+import { useDisabledWhenOffline } from "./network.ts";
 import { useMe } from "./session.ts";
 import styles from "./sidebar.module.css";
 
-const LogOutDialog = lazy(part(() => import("./log-out-dialog.tsx")));
-const AwayDialog = lazy(part(() => import("../features/duty/parts.ts").then((parts) => parts.awayDialog())));
+const LogOutDialog = lazy(lazyImport(() => import("./log-out-dialog.tsx")));
+const TimeOffDialog = lazy(
+  lazyImport(() => import("../features/on-call/lazy-imports.ts").then((parts) => parts.loadTimeOffDialog())),
+);
 
-export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
+export function UserMenu({ overflowItems }: { overflowItems: readonly NavItem[] }) {
   const { name } = useMe();
-  const [isAsked, ask] = useState(false);
-  const [isLeaving, setLeaving] = useState(false);
+  const [isLogOutOpen, setLogOutOpen] = useState(false);
+  const [isTimeOffOpen, setTimeOffOpen] = useState(false);
   const { away, state, choices } = useAvailability();
-  const online = useOnlineEntry();
+  const offlineProps = useDisabledWhenOffline();
   const isPhone = useIsPhone();
   const navigate = useNavigate();
-  const entryFor = ({ to, label, icon }: Place) => ({ icon, label, run: () => void navigate({ to }) });
+  const entryFor = ({ to, label, icon }: NavItem) => ({ icon, label, run: () => void navigate({ to }) });
   const logOut = async () => {
-    await (await offline()).logOut("/api/v1/session");
+    await (await loadOffline()).logOut("/api/v1/session");
     await navigate({ to: "/login" });
   };
   // Logging out fails offline, so skip the confirmation.
-  const askOrLogOut = async () => ((await offline()).hasUnsent() && navigator.onLine ? ask(true) : logOut());
+  const handleLogOut = async () =>
+    (await loadOffline()).hasUnsent() && navigator.onLine ? setLogOutOpen(true) : logOut();
   return (
     <>
       <MenuButton
@@ -38,17 +41,17 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
         label={`${name}, ${state}: more`}
         side="top"
         entries={[
-          isPhone ? withoutTab.map(entryFor) : [],
+          isPhone ? overflowItems.map(entryFor) : [],
           [
             ...choices,
-            { icon: "calendar" as const, label: "Add time off…", run: () => setLeaving(true) },
-          ].map((choice) => ({ ...choice, ...online })),
+            { icon: "calendar" as const, label: "Add time off…", run: () => setTimeOffOpen(true) },
+          ].map((choice) => ({ ...choice, ...offlineProps })),
           [
-            ...PERSONAL.map(entryFor),
+            ...USER_MENU_ITEMS.map(entryFor),
             {
               icon: "leave",
               label: "Log out",
-              run: () => void askOrLogOut().catch((error) => toastError("Couldn't log out", error)),
+              run: () => void handleLogOut().catch((error) => toastError("Couldn't log out", error)),
             },
           ],
         ]}
@@ -65,15 +68,15 @@ export function UserMenu({ withoutTab }: { withoutTab: readonly Place[] }) {
           {away ? "Away" : "More"}
         </span>
       </MenuButton>
-      {isLeaving && (
-        <Late onMissing={toastMissing}>
-          <AwayDialog onClose={() => setLeaving(false)} />
-        </Late>
+      {isTimeOffOpen && (
+        <LazyBoundary onLoadError={toastChunkLoadError}>
+          <TimeOffDialog onClose={() => setTimeOffOpen(false)} />
+        </LazyBoundary>
       )}
-      {isAsked && (
-        <Late onMissing={toastMissing}>
-          <LogOutDialog run={logOut} onClose={() => ask(false)} />
-        </Late>
+      {isLogOutOpen && (
+        <LazyBoundary onLoadError={toastChunkLoadError}>
+          <LogOutDialog onConfirm={logOut} onClose={() => setLogOutOpen(false)} />
+        </LazyBoundary>
       )}
     </>
   );

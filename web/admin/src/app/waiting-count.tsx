@@ -5,7 +5,7 @@ import { countsQuery } from "../conversations/queries.ts";
 import { useTitleCount } from "../ui/page-title.ts";
 import styles from "./waiting-count.module.css";
 
-const SHOWN_MAX = 99;
+const MAX_COUNT = 99;
 
 export function WaitingCount() {
   const waiting = useQuery(countsQuery).data?.waiting ?? 0;
@@ -14,7 +14,7 @@ export function WaitingCount() {
   if (waiting === 0) return null;
   return (
     <span className={styles.count}>
-      {waiting > SHOWN_MAX ? `${SHOWN_MAX}+` : waiting}
+      {waiting > MAX_COUNT ? `${MAX_COUNT}+` : waiting}
       <span className="unseen"> waiting for a reply</span>
     </span>
   );
@@ -22,8 +22,8 @@ export function WaitingCount() {
 
 function useAppBadge(count: number): void {
   useEffect(() => {
-    const show = (shown: number) => void navigator.setAppBadge?.(shown).catch(() => undefined);
-    show(count);
-    return () => show(0);
+    const setBadge = (value: number) => void navigator.setAppBadge?.(value).catch(() => undefined);
+    setBadge(count);
+    return () => setBadge(0);
   }, [count]);
 }

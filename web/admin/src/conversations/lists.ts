@@ -35,138 +35,156 @@ export interface Section {
   withoutUrgent?: true;
 }
 
-export const NEED_ANSWER = "Needs reply";
-export const ANSWERED = "Replied";
+export const NEEDS_REPLY = "Needs reply";
+export const REPLIED = "Replied";
 
 /** Returns a view's sections, with urgent chats first, then waiting chats. */
-export function sectionsOf(view: View, q: string): readonly Section[] {
+export function getSections(view: View, q: string): readonly Section[] {
   const base = VIEWS.get(view) ?? { assignee: view };
   if (q) return [{ title: "Results", filter: { ...base, q } }];
   if (view === "closed") return [{ title: "Closed", filter: base }];
   const waiting = { ...base, needs_answer: true, order: "waiting" } as const;
-  if (view === "urgent") return [{ title: NEED_ANSWER, filter: waiting }];
+  if (view === "urgent") return [{ title: NEEDS_REPLY, filter: waiting }];
   return [
-    { title: NEED_ANSWER, filter: { ...waiting, urgent: true } },
-    { title: NEED_ANSWER, filter: waiting, withoutUrgent: true },
-    { title: ANSWERED, filter: { ...base, needs_answer: false } },
+    { title: NEEDS_REPLY, filter: { ...waiting, urgent: true } },
+    { title: NEEDS_REPLY, filter: waiting, withoutUrgent: true },
+    { title: REPLIED, filter: { ...base, needs_answer: false } },
   ];
 }
 
 /** Whether the customer is waiting for a reply, regardless of assignee. */
-export function waits({ status, waiting_since }: Conversation): boolean {
+export function needsReply({ status, waiting_since }: Conversation): boolean {
   return status !== "closed" && waiting_since !== null;
 }
 
 /** Whether the chat newly needs attention. More messages in a chat that was already unread don't count. */
-export function needsLook(now: Conversation, before: Conversation | undefined): boolean {
-  if (now.reach.state === "not_reached" && before?.reach.state !== "not_reached") return waits(now);
-  const { last_seq, seen_by_agent = 0 } = now;
-  return waits(now) && last_seq > seen_by_agent && !(before && before.last_seq > seen_by_agent);
+export function needsAttention(current: Conversation, before: Conversation | undefined): boolean {
+  if (current.reach.state === "not_reached" && before?.reach.state !== "not_reached")
+    return needsReply(current);
+  const { last_seq, seen_by_agent = 0 } = current;
+  return needsReply(current) && last_seq > seen_by_agent && !(before && before.last_seq > seen_by_agent);
 }
 
-export function matches(filter: Filter, conversation: Conversation, userId: string): boolean {
+export function matchesFilter(filter: Filter, conversation: Conversation, userId: string): boolean {
   const { status, assignee, taker, urgent_since } = conversation;
   if (filter.status && filter.status !== status) return false;
   if (
     filter.needs_answer !== undefined &&
-    (status === "closed" || filter.needs_answer !== waits(conversation))
+    (status === "closed" || filter.needs_answer !== needsReply(conversation))
   )
     return false;
-  const keeper = assignee?.id ?? (taker ? "somebody" : "none");
-  if (filter.assignee && keeper !== (filter.assignee === "me" ? userId : filter.assignee)) return false;
+  const owner = assignee?.id ?? (taker ? "somebody" : "none");
+  if (filter.assignee && owner !== (filter.assignee === "me" ? userId : filter.assignee)) return false;
   return !filter.urgent || Boolean(urgent_since);
 }
 
-export type Pages = InfiniteData<ConversationPage>;
+export type ConversationPages = InfiniteData<ConversationPage>;
 
 /** Inserts, moves, or removes a conversation to reflect its current state. */
-export function placed(pages: Pages, filter: Filter, conversation: Conversation, userId: string): Pages {
+export function upsertConversation(
+  pages: ConversationPages,
+  filter: Filter,
+  conversation: Conversation,
+  userId: string,
+): ConversationPages {
   const { id } = conversation;
-  const held = pages.pages.some((page) => page.conversations.some((one) => one.id === id));
-  const fits = matches(filter, conversation, userId);
+  const isListed = pages.pages.some((page) => page.conversations.some((chat) => chat.id === id));
+  const isMatch = matchesFilter(filter, conversation, userId);
   // Only the server can evaluate a text search, so update search results in place.
-  if (filter.q !== undefined || (!held && !fits)) return held ? replaced(pages, conversation) : pages;
+  if (filter.q !== undefined || (!isListed && !isMatch))
+    return isListed ? replaceConversation(pages, conversation) : pages;
   const without = pages.pages.map((page) => ({
     ...page,
-    conversations: page.conversations.filter((one) => one.id !== id),
+    conversations: page.conversations.filter((chat) => chat.id !== id),
   }));
-  if (fits) insert(without, filter, conversation);
+  if (isMatch) insert(without, filter, conversation);
   return { ...pages, pages: without };
 }
 
 function insert(pages: ConversationPage[], filter: Filter, conversation: Conversation): void {
   for (const [index, page] of pages.entries()) {
-    const place = page.conversations.findIndex((other) => precedes(filter, conversation, other));
+    const position = page.conversations.findIndex((other) => precedes(filter, conversation, other));
     const isLast = index === pages.length - 1;
-    if (place < 0 && !isLast) continue;
+    if (position < 0 && !isLast) continue;
     // The conversation sorts after the loaded pages, so a later page will include it.
-    if (place < 0 && page.next_cursor) return;
+    if (position < 0 && page.next_cursor) return;
     const conversations = [...page.conversations];
-    conversations.splice(place < 0 ? conversations.length : place, 0, conversation);
+    conversations.splice(position < 0 ? conversations.length : position, 0, conversation);
     pages[index] = { ...page, conversations };
     return;
   }
 }
 
-function replaced(pages: Pages, conversation: Conversation): Pages {
-  const replace = (one: Conversation) =>
-    one.id === conversation.id ? { ...conversation, ...(one.hit && { hit: one.hit }) } : one;
+function replaceConversation(pages: ConversationPages, conversation: Conversation): ConversationPages {
+  const replace = (chat: Conversation) =>
+    chat.id === conversation.id ? { ...conversation, ...(chat.hit && { hit: chat.hit }) } : chat;
   return {
     ...pages,
     pages: pages.pages.map((page) => ({ ...page, conversations: page.conversations.map(replace) })),
   };
 }
 
-function precedes(filter: Filter, one: Conversation, other: Conversation): boolean {
-  if (filter.order === "waiting") return placeInQueue(one) < placeInQueue(other);
-  const [a, b] = [Date.parse(one.last_message_at), Date.parse(other.last_message_at)];
-  return a > b || (a === b && one.id > other.id);
+function precedes(filter: Filter, chat: Conversation, other: Conversation): boolean {
+  if (filter.order === "waiting") return queuedAt(chat) < queuedAt(other);
+  const [a, b] = [Date.parse(chat.last_message_at), Date.parse(other.last_message_at)];
+  return a > b || (a === b && chat.id > other.id);
 }
 
-function placeInQueue({ waiting_since, last_message_at }: Conversation): number {
+function queuedAt({ waiting_since, last_message_at }: Conversation): number {
   return Date.parse(waiting_since ?? last_message_at);
 }
 
 /** Caps refetching, because each page costs a request. */
-const REREAD_PAGES = 2;
+const REFETCH_PAGES = 2;
 
 /** Merges the trailing pages so that at most `REFETCH_PAGES` remain. */
-export function folded(list: Pages): Pages {
-  const rest = list.pages.slice(REREAD_PAGES - 1);
+export function collapsePages(list: ConversationPages): ConversationPages {
+  const rest = list.pages.slice(REFETCH_PAGES - 1);
   const end = rest.at(-1);
   if (!end || rest.length === 1) return list;
   const last = { ...end, conversations: rest.flatMap((page) => page.conversations) };
   return {
-    pages: [...list.pages.slice(0, REREAD_PAGES - 1), last],
-    pageParams: list.pageParams.slice(0, REREAD_PAGES),
+    pages: [...list.pages.slice(0, REFETCH_PAGES - 1), last],
+    pageParams: list.pageParams.slice(0, REFETCH_PAGES),
   };
 }
 
 /** Appends the conversations from `before` that sort after the end of a refetched list. */
-export function continued(list: Pages, before: Pages, filter: Filter): Pages {
+export function restoreTail(
+  list: ConversationPages,
+  before: ConversationPages,
+  filter: Filter,
+): ConversationPages {
   const end = list.pages.at(-1);
   const last = end?.conversations.at(-1);
   if (!last || !end?.next_cursor) return list;
-  const read = new Set(flat(list).map(({ id }) => id));
-  const rest = flat(before).filter((one) => !read.has(one.id) && !precedes(filter, one, last));
+  const fetchedIds = new Set(flattenPages(list).map(({ id }) => id));
+  const rest = flattenPages(before).filter(
+    (chat) => !fetchedIds.has(chat.id) && !precedes(filter, chat, last),
+  );
   if (rest.length === 0) return list;
   const next_cursor = before.pages.at(-1)?.next_cursor ?? null;
-  const whole = { conversations: [...end.conversations, ...rest], next_cursor };
-  return { ...list, pages: [...list.pages.slice(0, -1), whole] };
+  const merged = { conversations: [...end.conversations, ...rest], next_cursor };
+  return { ...list, pages: [...list.pages.slice(0, -1), merged] };
 }
 
 /** Picks the next chat to reply to from the loaded lists: urgent first, then longest wait. */
-export function nextToAnswer(
-  lists: readonly (Pages | undefined)[],
+export function findNextWaiting(
+  lists: readonly (ConversationPages | undefined)[],
   exceptId: string,
 ): Conversation | undefined {
-  const waiting = lists.flatMap((list) => flat(list)).filter((one) => one.id !== exceptId && waits(one));
-  const rank = (one: Conversation) => (one.urgent_since ? 0 : 1);
-  return waiting.sort((a, b) => rank(a) - rank(b) || placeInQueue(a) - placeInQueue(b))[0];
+  const waiting = lists
+    .flatMap((list) => flattenPages(list))
+    .filter((chat) => chat.id !== exceptId && needsReply(chat));
+  const rank = (chat: Conversation) => (chat.urgent_since ? 0 : 1);
+  return waiting.sort((a, b) => rank(a) - rank(b) || queuedAt(a) - queuedAt(b))[0];
 }
 
 /** Skips duplicates caused by shifting pages, and conversations already `seen` in an earlier list. */
-export function flat(pages: Pages | undefined, seen = new Set<string>()): readonly Conversation[] {
+export function flattenPages(
+  pages: ConversationPages | undefined,
+  seen = new Set<string>(),
+): readonly Conversation[] {
   const all = pages?.pages.flatMap((page) => page.conversations) ?? [];
   return all.filter(({ id }) => !seen.has(id) && seen.add(id));
 }

@@ -5,7 +5,13 @@ export const RECONNECT_MAX_MS = 30_000;
 const RESTART_SPREAD_MS = 5_000;
 
 /** Close codes that need special handling. */
-export const CLOSE = { policy: 1008, restart: 1012, loggedOut: 4401, tooSlow: 4408, tooMany: 4429 } as const;
+export const CLOSE_CODES = {
+  policy: 1008,
+  restart: 1012,
+  loggedOut: 4401,
+  tooSlow: 4408,
+  tooMany: 4429,
+} as const;
 
 /** Exponential backoff from 0.5 to 30 seconds, with up to 50% jitter. */
 export function backoffMs(failures: number, random: () => number): number {
@@ -14,10 +20,10 @@ export function backoffMs(failures: number, random: () => number): number {
 }
 
 /** The delay after the server closes with `code`. `failures` starts at 1. */
-export function waitAfter(code: number, failures: number, random: () => number): number {
-  if (code === CLOSE.restart && failures <= 1) return Math.round(random() * RESTART_SPREAD_MS);
-  if (code === CLOSE.tooSlow && failures <= 1) return 0;
-  if (code === CLOSE.tooMany || code === CLOSE.policy)
+export function reconnectDelayMs(code: number, failures: number, random: () => number): number {
+  if (code === CLOSE_CODES.restart && failures <= 1) return Math.round(random() * RESTART_SPREAD_MS);
+  if (code === CLOSE_CODES.tooSlow && failures <= 1) return 0;
+  if (code === CLOSE_CODES.tooMany || code === CLOSE_CODES.policy)
     return Math.round(RECONNECT_MAX_MS * (1 + random() / 4));
   return backoffMs(failures - 1, random);
 }

@@ -5,7 +5,7 @@ const TONES = [
 ];
 const TONE_S = 0.5;
 const VOLUME = 0.12;
-const ENDS_AFTER_MS = 1_000;
+const CLOSE_AFTER_MS = 1_000;
 
 export function playChime(): void {
   const context = new AudioContext();
@@ -20,5 +20,5 @@ export function playChime(): void {
     tone.stop(atS + TONE_S);
   }
   // Otherwise, a sound blocked by the autoplay policy would play on the first click.
-  setTimeout(() => void context.close(), ENDS_AFTER_MS);
+  setTimeout(() => void context.close(), CLOSE_AFTER_MS);
 }

@@ -1,17 +1,17 @@
 /** Runs the live reducer and executes its effects. Network and storage are injected as ports. */
 import type { Conversation, Message } from "../api/types.ts";
-import type { Kept } from "../app/kept.ts";
+import type { LocalStore } from "../app/local-store.ts";
 import { parseFrame } from "./frames.ts";
+import { reduce } from "./reducer.ts";
 import {
   type Effect,
+  INITIAL_STATE,
   type LiveEvent,
   type LiveState,
-  type Meanwhile,
-  NOTHING,
-  type Refusal,
-  type Stored,
+  type ReplyConflict,
+  type SendFailure,
+  type StoredReply,
 } from "./state.ts";
-import { step } from "./step.ts";
 
 export interface Socket {
   send(text: string): void;
@@ -26,32 +26,32 @@ export interface SocketEvents {
 
 export interface Ports {
   openSocket(events: SocketEvents): Socket;
-  readMessages(
+  fetchMessages(
     id: string,
     afterSeq: number,
     limit: number,
   ): Promise<{ messages: Message[]; has_more: boolean }>;
-  storeAnswer(answer: Stored): Promise<Message | Meanwhile>;
-  refusalOf(error: unknown): Refusal | "expired";
+  sendReply(reply: StoredReply): Promise<Message | ReplyConflict>;
+  classifyError(error: unknown): SendFailure | "expired";
   /** Unconfirmed replies, by client ID. */
-  memory: Kept<Stored>;
+  storage: LocalStore<StoredReply>;
   random(): number;
   newId(): string;
   /** Publishes an update to the rest of the app. */
-  tell(news: News): void;
+  emit(update: LiveUpdate): void;
 }
 
-export type News = Extract<
+export type LiveUpdate = Extract<
   Effect,
   { type: "reread" | "expired" | "changed" | "deleted" | "noted" | "delivered" | "announced" | "people" }
 >;
 
-export class Engine {
-  #state = NOTHING;
+export class LiveEngine {
+  #state = INITIAL_STATE;
   #socket: Socket | null = null;
   #timers = new Map<string, ReturnType<typeof setTimeout>>();
   #listeners = new Set<() => void>();
-  #unfollow = () => {};
+  #unsubscribe = () => {};
 
   constructor(readonly ports: Ports) {}
 
@@ -65,23 +65,25 @@ export class Engine {
   };
 
   start(): void {
-    const { memory } = this.ports;
-    this.#unfollow = memory.follow((clientId, answer) =>
-      this.dispatch(answer ? { type: "written_elsewhere", answer } : { type: "settled_elsewhere", clientId }),
+    const { storage } = this.ports;
+    this.#unsubscribe = storage.subscribe((clientId, reply) =>
+      this.dispatch(reply ? { type: "written_elsewhere", reply } : { type: "settled_elsewhere", clientId }),
     );
-    const outbox = [...memory.all().values()].sort((one, next) => one.writtenAt - next.writtenAt);
+    const outbox = [...storage.all().values()].sort((a, b) => a.writtenAt - b.writtenAt);
     this.dispatch({ type: "started", outbox });
   }
 
   stop(): void {
-    this.#unfollow();
+    this.#unsubscribe();
     this.dispatch({ type: "stopped" });
     for (const timer of this.#timers.values()) clearTimeout(timer);
     this.#timers.clear();
   }
 
-  write(answer: Pick<Stored, "conversationId" | "body" | "files" | "to" | "claim" | "wasClosed">): void {
-    this.dispatch({ type: "written", clientId: this.ports.newId(), ...answer });
+  queueReply(
+    reply: Pick<StoredReply, "conversationId" | "body" | "files" | "to" | "claim" | "wasClosed">,
+  ): void {
+    this.dispatch({ type: "written", clientId: this.ports.newId(), ...reply });
   }
 
   open(conversation: Conversation): void {
@@ -89,9 +91,9 @@ export class Engine {
   }
 
   /** Marks the chat read up to `seq`. Sent even if already read, because it cancels this user's pending text. */
-  seen(conversationId: string, seq: number): void {
+  markSeen(conversationId: string, seq: number): void {
     const thread = this.#state.threads[conversationId];
-    if (this.#state.link !== "live" || thread?.phase !== "ready" || thread.isKept) return;
+    if (this.#state.connection !== "live" || thread?.phase !== "ready" || thread.isCached) return;
     this.#socket?.send(JSON.stringify({ type: "seen", conversation_id: conversationId, seq }));
     this.dispatch({
       type: "frame",
@@ -100,7 +102,7 @@ export class Engine {
   }
 
   dispatch = (event: LiveEvent): void => {
-    const { state, effects } = step(this.#state, event, { now: Date.now(), random: this.ports.random });
+    const { state, effects } = reduce(this.#state, event, { now: Date.now(), random: this.ports.random });
     this.#state = state;
     for (const effect of effects) this.#run(effect);
     for (const listener of this.#listeners) listener();
@@ -123,17 +125,17 @@ export class Engine {
       case "keep":
       case "keep_again":
         // Don't restore a reply that was discarded or cleared by logout.
-        if (effect.type === "keep" || this.ports.memory.all().has(effect.answer.clientId))
-          this.ports.memory.keep(effect.answer.clientId, effect.answer);
+        if (effect.type === "keep" || this.ports.storage.all().has(effect.reply.clientId))
+          this.ports.storage.set(effect.reply.clientId, effect.reply);
         return;
       case "drop":
-        return this.ports.memory.drop(effect.clientId);
+        return this.ports.storage.remove(effect.clientId);
       case "timer":
-        return this.#wait(effect.name, effect.ms);
+        return this.#setTimer(effect.name, effect.ms);
       case "cancel":
-        return this.#cancel(effect.name);
+        return this.#cancelTimer(effect.name);
       default:
-        this.ports.tell(effect);
+        this.ports.emit(effect);
     }
   }
 
@@ -156,7 +158,7 @@ export class Engine {
 
   async #load({ conversationId, afterSeq, limit }: Extract<Effect, { type: "load" }>): Promise<void> {
     try {
-      const { messages, has_more: hasMore } = await this.ports.readMessages(conversationId, afterSeq, limit);
+      const { messages, has_more: hasMore } = await this.ports.fetchMessages(conversationId, afterSeq, limit);
       this.dispatch({ type: "loaded", conversationId, afterSeq, messages, hasMore });
     } catch {
       this.dispatch({ type: "not_loaded", conversationId, afterSeq });
@@ -166,25 +168,25 @@ export class Engine {
   async #post({ pending }: Extract<Effect, { type: "post" }>): Promise<void> {
     const { clientId } = pending;
     try {
-      const end = await this.ports.storeAnswer(pending);
+      const result = await this.ports.sendReply(pending);
       this.dispatch(
-        "upTo" in end
-          ? { type: "overtaken", clientId, meanwhile: end }
-          : { type: "stored", clientId, message: end },
+        "upTo" in result
+          ? { type: "overtaken", clientId, meanwhile: result }
+          : { type: "stored", clientId, message: result },
       );
     } catch (error) {
-      const refusal = this.ports.refusalOf(error);
-      if (refusal === "expired") this.ports.tell({ type: "expired" });
+      const failure = this.ports.classifyError(error);
+      if (failure === "expired") this.ports.emit({ type: "expired" });
       this.dispatch({
         type: "not_stored",
         clientId,
-        refusal: refusal === "expired" ? { kind: "passing", retryAfterMs: 0 } : refusal,
+        failure: failure === "expired" ? { kind: "passing", retryAfterMs: 0 } : failure,
       });
     }
   }
 
-  #wait(name: string, ms: number): void {
-    this.#cancel(name);
+  #setTimer(name: string, ms: number): void {
+    this.#cancelTimer(name);
     const timer = setTimeout(() => {
       this.#timers.delete(name);
       this.dispatch({ type: "timer", name });
@@ -192,7 +194,7 @@ export class Engine {
     this.#timers.set(name, timer);
   }
 
-  #cancel(name: string): void {
+  #cancelTimer(name: string): void {
     clearTimeout(this.#timers.get(name));
     this.#timers.delete(name);
   }

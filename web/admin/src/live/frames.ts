@@ -6,42 +6,47 @@ export type ServerFrame = Schemas["ServerFrame"];
 
 type Check = (value: unknown) => boolean;
 
-const isText: Check = (value) => typeof value === "string";
-const isTextOrNull: Check = (value) => value === null || value === undefined || isText(value);
+const isString: Check = (value) => typeof value === "string";
+const isOptionalString: Check = (value) => value === null || value === undefined || isString(value);
 const isSeq: Check = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 const isAuthor: Check = (value) => value === "visitor" || value === "agent";
 
-function hasAll(fields: Record<string, Check>): Check {
+function hasShape(fields: Record<string, Check>): Check {
   return (value) =>
     typeof value === "object" &&
     value !== null &&
     Object.entries(fields).every(([name, check]) => check((value as Record<string, unknown>)[name]));
 }
 
-const isPerson = hasAll({ id: isText, name: isText });
-const isMessage = hasAll({
-  id: isText,
+const isPerson = hasShape({ id: isString, name: isString });
+const isMessage = hasShape({
+  id: isString,
   seq: isSeq,
   author: isAuthor,
-  client_message_id: isText,
-  body: isText,
-  created_at: isText,
+  client_message_id: isString,
+  body: isString,
+  created_at: isString,
 });
-const isConversation = hasAll({ id: isText, status: isText, last_seq: isSeq, last_message_at: isText });
+const isConversation = hasShape({
+  id: isString,
+  status: isString,
+  last_seq: isSeq,
+  last_message_at: isString,
+});
 
 const SHAPES: Record<ServerFrame["type"], Check> = {
-  welcome: hasAll({ me: isPerson, epoch: isText }),
-  conversation: hasAll({ conversation: isConversation }),
-  deleted: hasAll({ conversation_id: isText }),
-  message: hasAll({ conversation_id: isText, message: isMessage }),
-  file: hasAll({ conversation_id: isText, seq: isSeq }),
-  typing: hasAll({ conversation_id: isText, author: isAuthor }),
-  seen: hasAll({ conversation_id: isText, author: isAuthor, seq: isSeq }),
-  delivery: hasAll({ conversation_id: isTextOrNull, event_id: isText }),
-  note: hasAll({ conversation_id: isText }),
-  people: hasAll({}),
-  presence: hasAll({ agents: (agents) => Array.isArray(agents) && agents.every(isPerson) }),
-  error: hasAll({ code: isText }),
+  welcome: hasShape({ me: isPerson, epoch: isString }),
+  conversation: hasShape({ conversation: isConversation }),
+  deleted: hasShape({ conversation_id: isString }),
+  message: hasShape({ conversation_id: isString, message: isMessage }),
+  file: hasShape({ conversation_id: isString, seq: isSeq }),
+  typing: hasShape({ conversation_id: isString, author: isAuthor }),
+  seen: hasShape({ conversation_id: isString, author: isAuthor, seq: isSeq }),
+  delivery: hasShape({ conversation_id: isOptionalString, event_id: isString }),
+  note: hasShape({ conversation_id: isString }),
+  people: hasShape({}),
+  presence: hasShape({ agents: (agents) => Array.isArray(agents) && agents.every(isPerson) }),
+  error: hasShape({ code: isString }),
 };
 
 export function parseFrame(data: unknown): ServerFrame | null {

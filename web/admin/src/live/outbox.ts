@@ -1,6 +1,13 @@
 /** Sends replies in order, one at a time per chat, retrying until each is stored exactly once. */
 import type { Message } from "../api/types.ts";
-import type { LiveState, Meanwhile, Pending, Refusal, Step, Stored } from "./state.ts";
+import type {
+  LiveState,
+  PendingReply,
+  ReducerStep,
+  ReplyConflict,
+  SendFailure,
+  StoredReply,
+} from "./state.ts";
 import { withMessages } from "./thread.ts";
 
 const ATTEMPTS_MAX = 4;
@@ -13,10 +20,10 @@ const ADOPT_AFTER_MS = 10_000;
 /** Older replies are checked for conflicts before sending. */
 const LATE_AFTER_MS = 10_000;
 
-export const RESEND = "resend";
-export const ADOPT = "adopt";
+export const RESEND_TIMER = "resend";
+export const ADOPT_TIMER = "adopt";
 
-export function pendingFrom(stored: Stored): Pending {
+export function toPending(stored: StoredReply): PendingReply {
   const { meanwhile, heldBy } = stored;
   const phase = meanwhile ? "overtaken" : "queued";
   return {
@@ -29,36 +36,38 @@ export function pendingFrom(stored: Stored): Pending {
   };
 }
 
-const storedOf = ({ phase: _, attempts: __, reason: ___, ...answer }: Pending): Stored => answer;
+const toStored = ({ phase: _, attempts: __, reason: ___, ...reply }: PendingReply): StoredReply => reply;
 
 /** A chat's replies that are waiting on the network, the server, or a conflict prompt. */
-export function waitingIn({ outbox, asOf }: LiveState, chat: string): readonly Pending[] {
-  const all = outbox.filter(({ conversationId, phase }) => conversationId === chat && phase !== "refused");
-  return asOf || all.some(({ attempts, meanwhile }) => attempts > 0 || meanwhile) ? all : [];
+export function blockedReplies({ outbox, asOf }: LiveState, chat: string): readonly PendingReply[] {
+  const replies = outbox.filter(
+    ({ conversationId, phase }) => conversationId === chat && phase !== "refused",
+  );
+  return asOf || replies.some(({ attempts, meanwhile }) => attempts > 0 || meanwhile) ? replies : [];
 }
 
-export function write(step: Step, written: Omit<Stored, "writtenAt">): void {
-  const thread = step.state.threads[written.conversationId];
+export function queueReply(step: ReducerStep, draft: Omit<StoredReply, "writtenAt">): void {
+  const thread = step.state.threads[draft.conversationId];
   const seenSeq = thread ? Math.min(thread.upTo, thread.lastSeq) : 0;
   // Cached messages may be hours old, so check even a new reply for conflicts.
-  const lateAt = thread?.isKept ? 0 : step.now + LATE_AFTER_MS;
-  const answer = { ...written, writtenAt: step.now, seenSeq, lateAt };
-  enqueue(step, pendingFrom(answer));
-  step.effects.push({ type: "keep", answer });
-  pump(step);
+  const lateAt = thread?.isCached ? 0 : step.now + LATE_AFTER_MS;
+  const reply = { ...draft, writtenAt: step.now, seenSeq, lateAt };
+  enqueue(step, toPending(reply));
+  step.effects.push({ type: "keep", reply });
+  sendNext(step);
 }
 
 /** Prompts the author, and forces a conflict check on the replies queued behind this one. */
-export function overtaken(step: Step, clientId: string, meanwhile: Meanwhile): void {
-  rewrite(step, clientId, { meanwhile, phase: "overtaken" }, () => ({ lateAt: 0 }));
+export function onConflict(step: ReducerStep, clientId: string, meanwhile: ReplyConflict): void {
+  updateChatReplies(step, clientId, { meanwhile, phase: "overtaken" }, () => ({ lateAt: 0 }));
 }
 
 /** Dismisses the conflict for all of the chat's replies. */
-export function insist(step: Step, clientId: string): void {
-  const upTo = step.state.outbox.find((one) => one.clientId === clientId)?.meanwhile?.upTo;
+export function sendAnyway(step: ReducerStep, clientId: string): void {
+  const upTo = step.state.outbox.find((entry) => entry.clientId === clientId)?.meanwhile?.upTo;
   if (upTo === undefined) return;
   const lateAt = step.now + LATE_AFTER_MS;
-  const own = {
+  const replyChange = {
     meanwhile: undefined,
     heldBy: undefined,
     phase: "queued",
@@ -66,87 +75,87 @@ export function insist(step: Step, clientId: string): void {
     wasClosed: true,
     lateAt,
   } as const;
-  rewrite(step, clientId, own, (seenSeq) => ({ seenSeq: Math.max(seenSeq, upTo) }));
-  pump(step);
+  updateChatReplies(step, clientId, replyChange, (seenSeq) => ({ seenSeq: Math.max(seenSeq, upTo) }));
+  sendNext(step);
 }
 
 /** Updates and persists a reply and the others in its chat. Skips replies queued by older releases. */
-function rewrite(
-  step: Step,
+function updateChatReplies(
+  step: ReducerStep,
   clientId: string,
-  own: Partial<Pending>,
-  all: (seenSeq: number) => Partial<Stored>,
+  replyChange: Partial<PendingReply>,
+  chatChange: (seenSeq: number) => Partial<StoredReply>,
 ): void {
-  const chat = step.state.outbox.find((one) => one.clientId === clientId)?.conversationId;
-  step.state.outbox = step.state.outbox.map((one) => {
-    if (one.conversationId !== chat || one.seenSeq === undefined) return one;
-    const next = { ...one, ...all(one.seenSeq), ...(one.clientId === clientId && own) };
-    step.effects.push({ type: "keep", answer: storedOf(next) });
+  const chat = step.state.outbox.find((entry) => entry.clientId === clientId)?.conversationId;
+  step.state.outbox = step.state.outbox.map((entry) => {
+    if (entry.conversationId !== chat || entry.seenSeq === undefined) return entry;
+    const next = { ...entry, ...chatChange(entry.seenSeq), ...(entry.clientId === clientId && replyChange) };
+    step.effects.push({ type: "keep", reply: toStored(next) });
     return next;
   });
 }
 
-export function enqueue(step: Step, pending: Pending): void {
+export function enqueue(step: ReducerStep, pending: PendingReply): void {
   if (step.state.outbox.some(({ clientId }) => clientId === pending.clientId)) return;
   step.state.outbox = [...step.state.outbox, pending];
 }
 
 /** Tracks a reply that another tab queued or updated. */
-export function hearOf(step: Step, answer: Stored): void {
-  const { clientId, meanwhile } = answer;
+export function syncFromOtherTab(step: ReducerStep, reply: StoredReply): void {
+  const { clientId, meanwhile } = reply;
   const phase = meanwhile ? "overtaken" : "elsewhere";
-  enqueue(step, pendingFrom(answer));
-  amend(step, (one) => one.clientId === clientId && one.phase !== "refused", {
-    ...pendingFrom(answer),
+  enqueue(step, toPending(reply));
+  updateWhere(step, (entry) => entry.clientId === clientId && entry.phase !== "refused", {
+    ...toPending(reply),
     phase,
   });
-  step.effects.push({ type: "timer", name: ADOPT, ms: ADOPT_AFTER_MS });
+  step.effects.push({ type: "timer", name: ADOPT_TIMER, ms: ADOPT_AFTER_MS });
 }
 
 /** Takes over another tab's unsent replies. If both tabs send, the server deduplicates by ID. */
-export function adopt(step: Step): void {
-  amend(step, ({ phase }) => phase === "elsewhere", { phase: "queued" });
-  pump(step);
+export function adopt(step: ReducerStep): void {
+  updateWhere(step, ({ phase }) => phase === "elsewhere", { phase: "queued" });
+  sendNext(step);
 }
 
 /** Drops a reply and sends the next. */
-export function discard(step: Step, clientId: string): void {
+export function discard(step: ReducerStep, clientId: string): void {
   step.state.outbox = step.state.outbox.filter((pending) => pending.clientId !== clientId);
   step.effects.push({ type: "drop", clientId });
-  pump(step);
+  sendNext(step);
 }
 
 /** Requeues replies that failed with transient errors. */
-export function requeue(step: Step, attempts = 1): void {
-  amend(step, ({ phase }) => phase === "unsent", { phase: "queued", attempts });
-  pump(step);
+export function requeue(step: ReducerStep, attempts = 1): void {
+  updateWhere(step, ({ phase }) => phase === "unsent", { phase: "queued", attempts });
+  sendNext(step);
 }
 
 /** Handles the retry timer. Replies that ran out of attempts get one more. */
-export function resend(step: Step): void {
+export function resend(step: ReducerStep): void {
   requeue(step, ATTEMPTS_MAX - 1);
 }
 
-export function retry(step: Step, clientId: string): void {
-  amend(step, (one) => one.clientId === clientId, { phase: "queued", attempts: 0, reason: null });
+export function retry(step: ReducerStep, clientId: string): void {
+  updateWhere(step, (entry) => entry.clientId === clientId, { phase: "queued", attempts: 0, reason: null });
   requeue(step);
 }
 
 /** Sends the next reply in each chat that has none in flight. */
-export function pump(step: Step): void {
+export function sendNext(step: ReducerStep): void {
   const busy = new Set<string>();
   for (const pending of step.state.outbox) {
     const { conversationId, phase } = pending;
     if (phase === "refused" || busy.has(conversationId)) continue;
     busy.add(conversationId);
     if (phase !== "queued") continue;
-    amend(step, (one) => one.clientId === pending.clientId, { phase: "sending" });
+    updateWhere(step, (entry) => entry.clientId === pending.clientId, { phase: "sending" });
     step.effects.push({ type: "post", pending });
   }
 }
 
 /** Handles a message confirmed by the server, over HTTP or the socket. */
-export function settle(step: Step, conversationId: string, message: Message): void {
+export function settle(step: ReducerStep, conversationId: string, message: Message): void {
   const thread = step.state.threads[conversationId];
   if (thread?.phase === "ready")
     step.state.threads = { ...step.state.threads, [conversationId]: withMessages(thread, [message]) };
@@ -157,31 +166,35 @@ export function settle(step: Step, conversationId: string, message: Message): vo
 }
 
 /** Schedules a retry, or marks the reply as rejected. */
-export function unsettled(step: Step, clientId: string, refusal: Refusal): void {
-  const pending = step.state.outbox.find((one) => one.clientId === clientId);
+export function onSendFailed(step: ReducerStep, clientId: string, failure: SendFailure): void {
+  const pending = step.state.outbox.find((entry) => entry.clientId === clientId);
   if (pending?.phase !== "sending") return;
-  if (refusal.kind === "refused") {
-    amend(step, (one) => one === pending, { phase: "refused", reason: refusal.reason });
-    return pump(step);
+  if (failure.kind === "refused") {
+    updateWhere(step, (entry) => entry === pending, { phase: "refused", reason: failure.reason });
+    return sendNext(step);
   }
   const attempts = pending.attempts + 1;
-  const givenUp = attempts >= ATTEMPTS_MAX;
-  const heldBy = refusal.reason ?? "";
+  const isExhausted = attempts >= ATTEMPTS_MAX;
+  const heldBy = failure.reason ?? "";
   if (heldBy !== pending.heldBy)
-    step.effects.push({ type: "keep_again", answer: { ...storedOf(pending), heldBy } });
-  amend(step, (one) => one === pending, {
+    step.effects.push({ type: "keep_again", reply: { ...toStored(pending), heldBy } });
+  updateWhere(step, (entry) => entry === pending, {
     attempts,
     heldBy,
-    phase: givenUp ? "unsent" : "queued",
-    reason: refusal.reason ?? null,
+    phase: isExhausted ? "unsent" : "queued",
+    reason: failure.reason ?? null,
   });
-  const wait = givenUp ? RESEND_SLOW_MS : RESEND_MIN_MS * 2 ** (attempts - 1);
-  const ms = Math.max(refusal.retryAfterMs, wait * (0.75 + step.random() / 2));
-  step.effects.push({ type: "timer", name: RESEND, ms: Math.min(RESEND_MAX_MS, ms) });
+  const wait = isExhausted ? RESEND_SLOW_MS : RESEND_MIN_MS * 2 ** (attempts - 1);
+  const ms = Math.max(failure.retryAfterMs, wait * (0.75 + step.random() / 2));
+  step.effects.push({ type: "timer", name: RESEND_TIMER, ms: Math.min(RESEND_MAX_MS, ms) });
 }
 
-function amend(step: Step, which: (pending: Pending) => boolean, change: Partial<Pending>): void {
+function updateWhere(
+  step: ReducerStep,
+  predicate: (pending: PendingReply) => boolean,
+  change: Partial<PendingReply>,
+): void {
   step.state.outbox = step.state.outbox.map((pending) =>
-    which(pending) ? { ...pending, ...change } : pending,
+    predicate(pending) ? { ...pending, ...change } : pending,
   );
 }

@@ -3,28 +3,31 @@ import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-quer
 import { useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyncExternalStore } from "react";
 import { followUpsQuery } from "../conversations/queries.ts";
-import { offline } from "../offline/part.ts";
-import { announce, waitingQuery, watchFollowUps } from "./announce.ts";
-import { Engine } from "./engine.ts";
-import { filesOf } from "./kept-files.ts";
-import { mendLateAnswers } from "./late-answers.ts";
-import { spread } from "./news.ts";
-import { browserPorts } from "./ports.ts";
+import { loadOffline } from "../offline/lazy.ts";
+import { getAttachmentStore } from "./attachment-store.ts";
+import { browserPorts } from "./browser-ports.ts";
+import { applyLiveUpdate } from "./cache-updates.ts";
+import { notifyChatChange, waitingQuery, watchFollowUps } from "./chat-notifications.ts";
+import { LiveEngine } from "./engine.ts";
+import { reconcileStaleResponses } from "./stale-responses.ts";
 import type { LiveState } from "./state.ts";
 
-const Context = createContext<Engine | null>(null);
+const Context = createContext<LiveEngine | null>(null);
 
 export function LiveProvider({ userId, children }: { userId: string; children: ReactNode }) {
   const queries = useQueryClient();
   const router = useRouter();
   const [engine] = useState(() => {
-    const engine: Engine = new Engine(
-      browserPorts(userId, (news) => {
-        if (news.type === "changed") {
-          announce(news.conversation, { queries, router, engine, userId });
-          void offline().then(({ hearOfChat }) => hearOfChat(news.conversation), console.info);
+    const engine: LiveEngine = new LiveEngine(
+      browserPorts(userId, (update) => {
+        if (update.type === "changed") {
+          notifyChatChange(update.conversation, { queries, router, engine, userId });
+          void loadOffline().then(
+            ({ recordChatUpdate }) => recordChatUpdate(update.conversation),
+            console.info,
+          );
         }
-        spread(news, { queries, router, userId });
+        applyLiveUpdate(update, { queries, router, userId });
       }),
     );
     return engine;
@@ -32,24 +35,27 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
 
   useEffect(() => {
     engine.start();
-    const woke = () => document.visibilityState === "visible" && engine.dispatch({ type: "woke" });
-    addEventListener("online", woke);
-    document.addEventListener("visibilitychange", woke);
+    const onWake = () => document.visibilityState === "visible" && engine.dispatch({ type: "woke" });
+    addEventListener("online", onWake);
+    document.addEventListener("visibilitychange", onWake);
     return () => {
       engine.stop();
-      removeEventListener("online", woke);
-      document.removeEventListener("visibilitychange", woke);
+      removeEventListener("online", onWake);
+      document.removeEventListener("visibilitychange", onWake);
     };
   }, [engine]);
 
   useEffect(() => {
-    const ended = new AbortController();
+    const controller = new AbortController();
     const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id } });
-    void offline().then(({ attend }) => attend(engine, userId, open, ended.signal), console.info);
-    return () => ended.abort();
+    void loadOffline().then(
+      ({ startOfflineSupport }) => startOfflineSupport(engine, userId, open, controller.signal),
+      console.info,
+    );
+    return () => controller.abort();
   }, [engine, router, userId]);
-  useEffect(() => filesOf(userId).resume(), [userId]);
-  useEffect(() => mendLateAnswers(queries, userId), [queries, userId]);
+  useEffect(() => getAttachmentStore(userId).resume(), [userId]);
+  useEffect(() => reconcileStaleResponses(queries, userId), [queries, userId]);
   const { data: followUps } = useQuery(followUpsQuery);
   useEffect(
     () => watchFollowUps(followUps ?? [], { queries, router, engine, userId }),
@@ -61,7 +67,7 @@ export function LiveProvider({ userId, children }: { userId: string; children: R
   return <Context value={engine}>{children}</Context>;
 }
 
-export function useEngine(): Engine {
+export function useEngine(): LiveEngine {
   const engine = use(Context);
   if (!engine) throw new Error("useEngine must be used within LiveProvider");
   return engine;
@@ -70,7 +76,7 @@ export function useEngine(): Engine {
 /** Subscribes to a slice of live state. `select` must return a stable value for the same state. */
 export function useLive<T>(select: (state: LiveState) => T): T {
   const engine = useEngine();
-  const chosen = useRef(select);
-  chosen.current = select;
-  return useSyncExternalStore(engine.subscribe, () => chosen.current(engine.state));
+  const selector = useRef(select);
+  selector.current = select;
+  return useSyncExternalStore(engine.subscribe, () => selector.current(engine.state));
 }

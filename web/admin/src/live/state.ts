@@ -8,7 +8,7 @@ import type { Thread } from "./thread.ts";
 export type Agent = Schemas["PresentAgent"];
 
 /** Chat activity that happened while a reply was queued. */
-export interface Meanwhile {
+export interface ReplyConflict {
   by: string | null;
   /** The latest teammate reply, or else the latest customer message. Null if the chat was only closed. */
   said: string | null;
@@ -18,7 +18,7 @@ export interface Meanwhile {
 }
 
 /** The persisted part of an unsent reply. Older releases didn't store the fields after `writtenAt`. */
-export interface Stored {
+export interface StoredReply {
   clientId: string;
   conversationId: string;
   body: string;
@@ -39,11 +39,11 @@ export interface Stored {
   /** Why sending failed, shared with other tabs: the server's reason, or empty when offline. */
   heldBy?: string | undefined;
   /** A conflict the author must resolve. */
-  meanwhile?: Meanwhile | undefined;
+  meanwhile?: ReplyConflict | undefined;
 }
 
 /** A reply the server hasn't confirmed. */
-export interface Pending extends Stored {
+export interface PendingReply extends StoredReply {
   /**
    * - `unsent`: failed, and retried periodically.
    * - `refused`: rejected for its content.
@@ -56,17 +56,17 @@ export interface Pending extends Stored {
   reason: string | null;
 }
 
-export const isLate = ({ lateAt }: Stored, now: number) => lateAt !== undefined && now > lateAt;
+export const isLate = ({ lateAt }: StoredReply, now: number) => lateAt !== undefined && now > lateAt;
 
 /** Pages send under a shared lock. The service worker needs it exclusively. */
 export const SEND_LOCK = "deskbell:send";
 /** Otherwise, a stalled request takes minutes to fail. */
 export const SEND_TIMEOUT_MS = 15_000;
 
-export type Link = "off" | "connecting" | "live" | "waiting" | "ended";
+export type ConnectionStatus = "off" | "connecting" | "live" | "waiting" | "ended";
 
 export interface LiveState {
-  link: Link;
+  connection: ConnectionStatus;
   /** The current user's ID, from the `welcome` frame. */
   me: string | null;
   /** Changes when the server's database is rolled back, invalidating sequence numbers. */
@@ -78,15 +78,15 @@ export interface LiveState {
   /** Followed chats. `recent` lists their IDs, most recently used last. */
   threads: Readonly<Record<string, Thread>>;
   recent: readonly string[];
-  outbox: readonly Pending[];
-  lookingAt: string | null;
-  typingToldAt: number;
+  outbox: readonly PendingReply[];
+  activeChatId: string | null;
+  typingSentAt: number;
   /** The formatted time of the cached chats, while the installed app is offline. */
   asOf: string | null;
 }
 
-export const NOTHING: LiveState = {
-  link: "off",
+export const INITIAL_STATE: LiveState = {
+  connection: "off",
   me: null,
   epoch: null,
   failures: 0,
@@ -94,17 +94,17 @@ export const NOTHING: LiveState = {
   threads: {},
   recent: [],
   outbox: [],
-  lookingAt: null,
-  typingToldAt: 0,
+  activeChatId: null,
+  typingSentAt: 0,
   asOf: null,
 };
 
-export type Refusal =
+export type SendFailure =
   | { kind: "passing"; retryAfterMs: number; reason?: string }
   | { kind: "refused"; reason: string };
 
 export type LiveEvent =
-  | { type: "started"; outbox: readonly Stored[] }
+  | { type: "started"; outbox: readonly StoredReply[] }
   | { type: "stopped" | "woke" }
   | { type: "socket_opened" }
   | { type: "socket_closed"; code: number }
@@ -124,23 +124,23 @@ export type LiveEvent =
   | { type: "cut"; asOf: string | null }
   | { type: "recalled"; conversationId: string; messages: readonly Message[] }
   | { type: "not_loaded"; conversationId: string; afterSeq: number }
-  | ({ type: "written" } & Omit<Stored, "writtenAt">)
-  | { type: "written_elsewhere"; answer: Stored }
+  | ({ type: "written" } & Omit<StoredReply, "writtenAt">)
+  | { type: "written_elsewhere"; reply: StoredReply }
   | { type: "retried" | "insisted" | "discarded" | "settled_elsewhere"; clientId: string }
   | { type: "stored"; clientId: string; message: Message }
-  | { type: "overtaken"; clientId: string; meanwhile: Meanwhile }
-  | { type: "not_stored"; clientId: string; refusal: Refusal }
+  | { type: "overtaken"; clientId: string; meanwhile: ReplyConflict }
+  | { type: "not_stored"; clientId: string; failure: SendFailure }
   | { type: "typed"; conversationId: string }
   | { type: "reread"; conversationId: string };
 
 export type Effect =
   | { type: "connect" }
   | { type: "disconnect" }
-  | { type: "keep" | "keep_again"; answer: Stored }
+  | { type: "keep" | "keep_again"; reply: StoredReply }
   | { type: "drop"; clientId: string }
   | { type: "send"; frame: ClientFrame }
   | { type: "load"; conversationId: string; afterSeq: number; limit: number }
-  | { type: "post"; pending: Pending }
+  | { type: "post"; pending: PendingReply }
   | { type: "timer"; name: string; ms: number }
   | { type: "cancel"; name: string }
   | { type: "reread" }
@@ -158,7 +158,7 @@ export interface Env {
 }
 
 /** A reducer call in progress: a mutable copy of the state, and the effects to run. */
-export interface Step extends Env {
+export interface ReducerStep extends Env {
   state: LiveState;
   effects: Effect[];
 }

@@ -10,12 +10,12 @@ export interface Thread {
   lastSeq: number;
   phase: "loading" | "ready" | "failed";
   /** The messages came from the offline cache and haven't been refreshed. */
-  isKept?: boolean;
+  isCached?: boolean;
   loadingOlder: boolean;
   seenByVisitor: number;
   seenByAgent: number;
-  visitorTypes: boolean;
-  agentTypes: Person | null;
+  isVisitorTyping: boolean;
+  typingAgent: Person | null;
 }
 
 export function newThread(lastSeq: number): Thread {
@@ -27,12 +27,12 @@ export function newThread(lastSeq: number): Thread {
     loadingOlder: false,
     seenByVisitor: 0,
     seenByAgent: 0,
-    visitorTypes: false,
-    agentTypes: null,
+    isVisitorTyping: false,
+    typingAgent: null,
   };
 }
 
-export function before(thread: Thread): number {
+export function seqBeforeFirst(thread: Thread): number {
   return (thread.messages[0]?.seq ?? 1) - 1;
 }
 
@@ -41,52 +41,54 @@ export function hasGap(thread: Thread): boolean {
 }
 
 /** Merges messages in order. For known messages, only the files are updated. */
-export function withMessages(known: Thread, more: readonly Message[]): Thread {
-  return withNew(more.reduce(withFilesOf, known), more);
+export function withMessages(thread: Thread, incoming: readonly Message[]): Thread {
+  return insertNew(incoming.reduce(mergeFiles, thread), incoming);
 }
 
-const STATES = ["coming", "here", "removed"];
+const FILE_STATE_ORDER = ["coming", "here", "removed"];
 
 /** Responses can arrive out of order, so never move a file to an earlier state. */
-function withFilesOf(thread: Thread, { id, files: read }: Message): Thread {
-  const index = read ? thread.messages.findIndex((message) => message.id === id) : -1;
+function mergeFiles(thread: Thread, { id, files: fetched }: Message): Thread {
+  const index = fetched ? thread.messages.findIndex((message) => message.id === id) : -1;
   const message = thread.messages[index];
-  if (!read || !message) return thread;
-  const files = read.map((file) => {
-    const known = message.files?.find((one) => one.id === file.id);
-    return known && STATES.indexOf(known.state) > STATES.indexOf(file.state) ? known : file;
+  if (!fetched || !message) return thread;
+  const files = fetched.map((file) => {
+    const existing = message.files?.find((other) => other.id === file.id);
+    return existing && FILE_STATE_ORDER.indexOf(existing.state) > FILE_STATE_ORDER.indexOf(file.state)
+      ? existing
+      : file;
   });
   return { ...thread, messages: thread.messages.with(index, { ...message, files }) };
 }
 
-function withNew(thread: Thread, more: readonly Message[]): Thread {
-  const known = new Set(thread.messages.map(({ seq }) => seq));
-  const fresh = more.filter(({ seq }) => !known.has(seq));
+function insertNew(thread: Thread, incoming: readonly Message[]): Thread {
+  const knownSeqs = new Set(thread.messages.map(({ seq }) => seq));
+  const fresh = incoming.filter(({ seq }) => !knownSeqs.has(seq));
   if (fresh.length === 0) return thread;
   const messages = [...thread.messages, ...fresh];
   const ordered = messages.every(
     (message, index) => index === 0 || message.seq > (messages[index - 1]?.seq ?? 0),
   );
-  if (!ordered) messages.sort((one, next) => one.seq - next.seq);
+  if (!ordered) messages.sort((a, b) => a.seq - b.seq);
   const lastSeq = Math.max(thread.lastSeq, messages.at(-1)?.seq ?? 0);
-  return { ...thread, messages, lastSeq, upTo: endOfStretch(messages, thread.upTo) };
+  return { ...thread, messages, lastSeq, upTo: lastContiguousSeq(messages, thread.upTo) };
 }
 
 /** Replaces all loaded messages. */
-export function startingWith(thread: Thread, messages: readonly Message[], afterSeq: number): Thread {
-  const upTo = endOfStretch(messages, messages.length > 0 ? Number.POSITIVE_INFINITY : afterSeq);
+export function withFirstPage(thread: Thread, messages: readonly Message[], afterSeq: number): Thread {
+  const upTo = lastContiguousSeq(messages, messages.length > 0 ? Number.POSITIVE_INFINITY : afterSeq);
   const lastSeq = Math.max(thread.lastSeq, messages.at(-1)?.seq ?? afterSeq);
   return { ...thread, phase: "ready", messages, upTo, lastSeq };
 }
 
 /** Hides messages after a gap, so the order never shifts on screen. */
-export function shown(thread: Thread): readonly Message[] {
+export function visibleMessages(thread: Thread): readonly Message[] {
   const last = thread.messages.at(-1);
   if (!last || last.seq <= thread.upTo) return thread.messages;
   return thread.messages.filter(({ seq }) => seq <= thread.upTo);
 }
 
-function endOfStretch(messages: readonly Message[], from: number): number {
+function lastContiguousSeq(messages: readonly Message[], from: number): number {
   let upTo = Number.isFinite(from) ? from : (messages[0]?.seq ?? 0);
   for (const { seq } of messages) if (seq === upTo + 1) upTo = seq;
   return upTo;

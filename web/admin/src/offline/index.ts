@@ -1,27 +1,27 @@
 /** The offline module's public API. */
-import type { Engine } from "../live/engine.ts";
-import { copyOf } from "./copy.ts";
-import { handOverAnswers, pointToQuestions } from "./hand-over.ts";
-import { isInstalled } from "./part.ts";
-import { keepFresh } from "./refresh.ts";
-import { showCopy } from "./show-copy.ts";
+import type { LiveEngine } from "../live/engine.ts";
+import { syncOutboxToWorker, watchReplyConflicts } from "./background-replies.ts";
+import { loadCache } from "./cache.ts";
+import { startCacheFallback } from "./cache-fallback.ts";
+import { startCacheRefresh } from "./cache-refresh.ts";
+import { isInstalled } from "./lazy.ts";
 
-export { forgetChat, forgetCopy } from "./copy.ts";
+export { purgeCache, purgeCachedChat } from "./cache.ts";
+export { restoreOfflineSession } from "./cache-fallback.ts";
 export { hasUnsent, logOut } from "./log-out.ts";
-export { hearOfChat } from "./remember.ts";
-export { sendChecked } from "./send.ts";
-export { openApp } from "./show-copy.ts";
+export { sendQueuedReply } from "./send-queued-reply.ts";
+export { recordChatUpdate } from "./write-through.ts";
 
 /** Runs for the logged-in user until `signal` aborts. */
-export async function attend(
-  engine: Engine,
+export async function startOfflineSupport(
+  engine: LiveEngine,
   userId: string,
-  open: (chat: string) => void,
+  openChat: (chat: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  await copyOf(userId);
+  await loadCache(userId);
   if (signal.aborted) return;
-  const stops = [handOverAnswers(engine, userId), pointToQuestions(engine, open)];
-  if (isInstalled()) stops.push(showCopy(engine), keepFresh(engine, userId));
-  for (const stop of stops) signal.addEventListener("abort", stop);
+  const cleanups = [syncOutboxToWorker(engine, userId), watchReplyConflicts(engine, openChat)];
+  if (isInstalled()) cleanups.push(startCacheFallback(engine), startCacheRefresh(engine, userId));
+  for (const cleanup of cleanups) signal.addEventListener("abort", cleanup);
 }

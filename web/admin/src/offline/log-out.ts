@@ -2,20 +2,23 @@
 
 import { api } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
-import { Kept } from "../app/kept.ts";
-import { queries } from "../app/queries.ts";
+import { LocalStore } from "../app/local-store.ts";
+import { queryClient } from "../app/query-client.ts";
 import { draftStores } from "../features/inbox/drafts.ts";
-import { fileDatabase, fileStores } from "../live/kept-files.ts";
+import { attachmentStores, fileDatabaseName } from "../live/attachment-store.ts";
 import { withNotificationLock } from "../worker/notification-lock.ts";
-import { forgetCopy } from "./copy.ts";
-import { clear } from "./database.ts";
+import { purgeCache } from "./cache.ts";
+import { clearStores } from "./database.ts";
 
 const TIMEOUT_MS = 10_000;
-const all = (kind: string) => new Kept(`deskbell:${kind}:`, (value) => value as { stage?: string } | null);
-const WRITTEN = ["answer", "draft", "file"].map(all);
+const storageFor = (kind: string) =>
+  new LocalStore(`deskbell:${kind}:`, (value) => value as { stage?: string } | null);
+const UNSENT_STORES = ["answer", "draft", "file"].map(storageFor);
 
 export function hasUnsent(): boolean {
-  return WRITTEN.some((kept) => [...kept.all().values()].some(({ stage }) => stage !== "given_up"));
+  return UNSENT_STORES.some((storage) =>
+    [...storage.all().values()].some(({ stage }) => stage !== "given_up"),
+  );
 }
 
 /** Local data is only purged after the server ends the session. */
@@ -25,29 +28,35 @@ export async function logOut(path: "/api/v1/session" | "/api/v1/me/sessions"): P
     if (!Problem.is(error) || error.status !== 0) throw error;
     throw new Error("You can't log out while offline. Reconnect and try again.");
   });
-  await forgetEverything();
-  queries.clear();
+  await purgeLocalData();
+  queryClient.clear();
 }
 
-async function forgetEverything(): Promise<void> {
-  const owners = [...all("file").all().keys()].map((name) => name.replace(/:.*/, ""));
-  const users = new Set([...fileStores.keys(), ...owners]);
-  for (const store of fileStores.values()) store.close();
-  fileStores.clear();
+async function purgeLocalData(): Promise<void> {
+  const owners = [...storageFor("file").all().keys()].map((name) => name.replace(/:.*/, ""));
+  const users = new Set([...attachmentStores.keys(), ...owners]);
+  for (const store of attachmentStores.values()) store.close();
+  attachmentStores.clear();
   draftStores.clear();
-  for (const kept of WRITTEN) for (const name of kept.all().keys()) kept.drop(name);
-  await Promise.allSettled([forgetCopy(), clear("answers"), closeAlerts(), ...[...users].map(deleteBytes)]);
+  for (const storage of UNSENT_STORES) for (const name of storage.all().keys()) storage.remove(name);
+  await Promise.allSettled([
+    purgeCache(),
+    clearStores("answers"),
+    closeNotifications(),
+    ...[...users].map(deleteFileDatabase),
+  ]);
 }
 
-async function closeAlerts(): Promise<void> {
+async function closeNotifications(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (!registration) return;
-  for (const alert of await withNotificationLock(() => registration.getNotifications())) alert.close();
+  for (const notification of await withNotificationLock(() => registration.getNotifications()))
+    notification.close();
 }
 
-function deleteBytes(userId: string): Promise<unknown> {
-  return new Promise((done) => {
-    const deleting = indexedDB.deleteDatabase(fileDatabase(userId));
-    deleting.onsuccess = deleting.onerror = deleting.onblocked = done;
+function deleteFileDatabase(userId: string): Promise<unknown> {
+  return new Promise((resolve) => {
+    const request = indexedDB.deleteDatabase(fileDatabaseName(userId));
+    request.onsuccess = request.onerror = request.onblocked = resolve;
   });
 }

@@ -3,14 +3,14 @@ import type { ButtonHTMLAttributes, Ref } from "react";
 import styles from "./button.module.css";
 import { Icon, type IconName } from "./icon.tsx";
 
-type Look = "primary" | "plain" | "quiet" | "grey" | "danger";
+type Variant = "primary" | "plain" | "quiet" | "grey" | "danger";
 
 /** For links and menus that look like a button. */
-export const buttonClass = (look: Look | "icon") =>
-  look === "icon" ? `${styles.icon}` : `${styles.button} ${styles[look]}`;
+export const buttonClass = (variant: Variant | "icon") =>
+  variant === "icon" ? `${styles.icon}` : `${styles.button} ${styles[variant]}`;
 
 interface Props extends ButtonHTMLAttributes<HTMLButtonElement> {
-  look?: Look;
+  variant?: Variant;
   icon?: IconName;
   /** An action is in progress. The button stays focusable but ignores clicks. */
   busy?: boolean;
@@ -19,7 +19,7 @@ interface Props extends ButtonHTMLAttributes<HTMLButtonElement> {
 }
 
 export function Button({
-  look = "plain",
+  variant = "plain",
   icon,
   busy = false,
   small = false,
@@ -33,7 +33,7 @@ export function Button({
     <button
       {...rest}
       type={busy ? "button" : type}
-      className={`${buttonClass(look)} ${small ? styles.small : ""} ${className}`}
+      className={`${buttonClass(variant)} ${small ? styles.small : ""} ${className}`}
       aria-disabled={busy || undefined}
       onClick={busy ? undefined : onClick}
     >
@@ -43,7 +43,7 @@ export function Button({
   );
 }
 
-interface IconButtonProps extends Omit<Props, "children" | "look" | "small"> {
+interface IconButtonProps extends Omit<Props, "children" | "variant" | "small"> {
   icon: IconName;
   label: string;
 }

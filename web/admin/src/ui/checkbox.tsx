@@ -40,7 +40,7 @@ interface GroupProps {
   children: ReactNode;
 }
 
-export function Checkboxes({ label, error, children }: GroupProps) {
+export function CheckboxGroup({ label, error, children }: GroupProps) {
   const id = useId();
   return (
     <fieldset className={styles.group} aria-describedby={error ? `${id}-error` : undefined}>

@@ -3,7 +3,7 @@ import { Dialog as Base } from "@base-ui/react/dialog";
 import { type ReactNode, use, useRef } from "react";
 import { IconButton } from "./button.tsx";
 import styles from "./dialog.module.css";
-import { OverDialogs } from "./over-dialogs.ts";
+import { NestedDialogContext } from "./nested-dialog-context.ts";
 
 interface Props {
   open: boolean;
@@ -16,11 +16,11 @@ interface Props {
 }
 
 /** Not focused on touch, to avoid opening the keyboard. */
-const FIELD = "input:not([type=radio], [type=checkbox]), textarea, select";
+const INITIAL_FOCUS_SELECTOR = "input:not([type=radio], [type=checkbox]), textarea, select";
 
 export function Dialog({ open, onOpenChange, title, description, sticky = false, children }: Props) {
   const popup = useRef<HTMLDivElement>(null);
-  const over = use(OverDialogs);
+  const nestedDialog = use(NestedDialogContext);
   return (
     <Base.Root
       open={open}
@@ -33,7 +33,10 @@ export function Dialog({ open, onOpenChange, title, description, sticky = false,
         <Base.Popup
           ref={popup}
           className={styles.popup}
-          initialFocus={(by) => by === "touch" || (popup.current?.querySelector<HTMLElement>(FIELD) ?? true)}
+          initialFocus={(interaction) =>
+            interaction === "touch" ||
+            (popup.current?.querySelector<HTMLElement>(INITIAL_FOCUS_SELECTOR) ?? true)
+          }
         >
           <header className={`${styles.header} flush`}>
             <Base.Title>{title}</Base.Title>
@@ -42,7 +45,7 @@ export function Dialog({ open, onOpenChange, title, description, sticky = false,
           {description && <Base.Description className={styles.description}>{description}</Base.Description>}
           {children}
           {/* Reset the context, so the nested dialog doesn't render itself recursively. */}
-          {over && <OverDialogs value={null}>{over}</OverDialogs>}
+          {nestedDialog && <NestedDialogContext value={null}>{nestedDialog}</NestedDialogContext>}
         </Base.Popup>
       </Base.Portal>
     </Base.Root>

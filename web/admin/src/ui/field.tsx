@@ -3,18 +3,18 @@ import { Field as Base } from "@base-ui/react/field";
 import type { InputHTMLAttributes, ReactNode, SelectHTMLAttributes, TextareaHTMLAttributes } from "react";
 import styles from "./field.module.css";
 
-interface Around {
+interface LabelProps {
   label: ReactNode;
   hint?: ReactNode;
   error?: string | undefined;
 }
 
-interface FrameProps extends Around {
+interface FieldProps extends LabelProps {
   children: ReactNode;
 }
 
 /** Wraps a custom control, which must render Base UI's `Field.Control`. */
-export function Field({ label, hint, error, children }: FrameProps) {
+export function Field({ label, hint, error, children }: FieldProps) {
   return (
     <Base.Root className={styles.field} invalid={error !== undefined}>
       <Base.Label className={styles.label}>{label}</Base.Label>
@@ -27,7 +27,7 @@ export function Field({ label, hint, error, children }: FrameProps) {
   );
 }
 
-type InputProps = Around & Omit<InputHTMLAttributes<HTMLInputElement>, "defaultValue">;
+type InputProps = LabelProps & Omit<InputHTMLAttributes<HTMLInputElement>, "defaultValue">;
 
 export function TextField({ label, hint, error, ...rest }: InputProps) {
   return (
@@ -42,7 +42,7 @@ export function TextArea({
   hint,
   error,
   ...rest
-}: Around & TextareaHTMLAttributes<HTMLTextAreaElement>) {
+}: LabelProps & TextareaHTMLAttributes<HTMLTextAreaElement>) {
   return (
     <Field label={label} hint={hint} error={error}>
       <Base.Control render={<textarea rows={4} {...rest} className={styles.control} />} />
@@ -55,7 +55,7 @@ export function SelectField({
   hint,
   error,
   ...rest
-}: Around & SelectHTMLAttributes<HTMLSelectElement>) {
+}: LabelProps & SelectHTMLAttributes<HTMLSelectElement>) {
   return (
     <Field label={label} hint={hint} error={error}>
       <Base.Control render={<select {...rest} className={`${styles.control} ${styles.select}`} />} />

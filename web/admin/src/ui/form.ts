@@ -1,48 +1,48 @@
 /** Form validation that shows client and server errors under their fields. */
 import { type FormEvent, useEffect, useRef, useState } from "react";
 import { Problem } from "../api/problem.ts";
-import { showFault } from "./faults.ts";
+import { focusFirstInvalid } from "./focus-invalid.ts";
 
 const PASSWORD_CHARS_MIN = 8;
 
 export const PASSWORD_HINT = `At least ${PASSWORD_CHARS_MIN} characters. A phrase of several words works well.`;
 
-export const needed = (text: string, words: string) => (text.trim() === "" ? words : undefined);
+export const validateRequired = (text: string, message: string) => (text.trim() === "" ? message : undefined);
 
-export const ownPassword = (text: string) => (text === "" ? "Enter your password." : undefined);
+export const validateCurrentPassword = (text: string) => (text === "" ? "Enter your password." : undefined);
 
-export const newPassword = (text: string) =>
+export const validateNewPassword = (text: string) =>
   [...text].length < PASSWORD_CHARS_MIN ? `Use ${PASSWORD_CHARS_MIN} characters or more.` : undefined;
 
-export const mailAddress = (text: string) =>
+export const validateEmail = (text: string) =>
   /^\S+@\S+$/.test(text.trim()) ? undefined : "Enter a valid email address, like dana@example.com.";
 
 /** `errors` must have a key for every field. `submit` runs only if all are valid. */
 export function useForm<Name extends string>(
-  faults: Readonly<Record<Name, string | undefined>>,
+  errors: Readonly<Record<Name, string | undefined>>,
   error: Error | null,
-  send: () => void,
+  submit: () => void,
 ) {
   const ref = useRef<HTMLFormElement>(null);
-  const [pressed, setPressed] = useState(false);
+  const [showErrors, setShowErrors] = useState(false);
   useEffect(() => {
-    if (error && ref.current) showFault(ref.current);
+    if (error && ref.current) focusFirstInvalid(ref.current);
   }, [error]);
   const onSubmit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     // React would bubble a dialog's submit event to the enclosing form.
     event.stopPropagation();
-    const isWrong = Object.values(faults).some(Boolean);
-    setPressed(isWrong);
-    if (isWrong) showFault(event.currentTarget);
-    else send();
+    const isInvalid = Object.values(errors).some(Boolean);
+    setShowErrors(isInvalid);
+    if (isInvalid) focusFirstInvalid(event.currentTarget);
+    else submit();
   };
-  const refused = Problem.is(error) ? error.fields : {};
+  const serverErrors = Problem.is(error) ? error.fields : {};
   return {
     form: { ref, onSubmit, noValidate: true },
-    errorOf: (name: Name) => (pressed ? faults[name] : undefined) ?? refused[name],
-    forget: () => setPressed(false),
+    errorOf: (name: Name) => (showErrors ? errors[name] : undefined) ?? serverErrors[name],
+    resetForm: () => setShowErrors(false),
     /** An error that isn't tied to a field. */
-    trouble: Object.keys(faults).some((name) => name in refused) ? undefined : error?.message,
+    formError: Object.keys(errors).some((name) => name in serverErrors) ? undefined : error?.message,
   };
 }

@@ -66,7 +66,7 @@ const PATHS = {
 export type IconName = keyof typeof PATHS;
 
 /** These need a thicker stroke to be visible. */
-const DOTS: ReadonlySet<IconName> = new Set<IconName>(["grip", "more"]);
+const DOT_ICONS: ReadonlySet<IconName> = new Set<IconName>(["grip", "more"]);
 
 /** Scales with the font size. `size` is in pixels at the default of 16px. */
 export function Icon({ name, size = 20 }: { name: IconName; size?: number }) {
@@ -77,7 +77,7 @@ export function Icon({ name, size = 20 }: { name: IconName; size?: number }) {
       height={`${size / 16}rem`}
       fill="none"
       stroke="currentColor"
-      strokeWidth={DOTS.has(name) ? 2.4 : 1.5}
+      strokeWidth={DOT_ICONS.has(name) ? 2.4 : 1.5}
       strokeLinecap="round"
       strokeLinejoin="round"
       style={{ flex: "none" }}

@@ -12,8 +12,8 @@ export function locale(): string {
   const region = country ?? rest.find((part) => part.length === 2);
   if (!region) return language;
   // Browsers fall back to US formats for countries without an English locale.
-  const isKnown = language !== "en" || ENGLISH.includes(region);
+  const isKnown = language !== "en" || ENGLISH_REGIONS.includes(region);
   return isKnown ? `${language}-${region}` : "en-GB";
 }
 
-const ENGLISH = "US CA GB IE AU NZ ZA IN SG PH".split(" ");
+const ENGLISH_REGIONS = "US CA GB IE AU NZ ZA IN SG PH".split(" ");

@@ -1,20 +1,20 @@
 /** A button with a menu, which is lazy-loaded on hover or focus. */
 import { lazy, type ReactNode, useRef, useState } from "react";
 import type { IconName } from "./icon.tsx";
-import { Late, part } from "./part.tsx";
-import { toastMissing } from "./toast.tsx";
+import { LazyBoundary, lazyImport } from "./lazy-import.tsx";
+import { toastChunkLoadError } from "./toast.tsx";
 
 export interface MenuEntry {
   label: ReactNode;
   icon?: IconName;
   /** Shows this name's initials instead of an icon. */
-  face?: string;
+  avatarName?: string;
   /** Secondary text at the end of the row. */
   hint?: string | undefined;
   /** Makes this a radio item. */
   checked?: boolean;
   /** The ID of an element to focus after selection, instead of the button. */
-  leadsTo?: string;
+  focusId?: string;
   danger?: boolean;
   disabled?: boolean;
   run: () => void;
@@ -31,23 +31,23 @@ interface Props {
   children: ReactNode;
 }
 
-const load = part(() => import("./menu-of-entries.tsx"));
-const MenuOfEntries = lazy(() => load().then((module) => ({ default: module.MenuOfEntries })));
+const load = lazyImport(() => import("./menu-popup.tsx"));
+const MenuPopup = lazy(() => load().then((module) => ({ default: module.MenuPopup })));
 /** Load errors are reported when the menu opens. */
-const loadSoon = () => void load().catch(() => undefined);
+const preload = () => void load().catch(() => undefined);
 
 export function MenuButton({ label, className, entries, side = "bottom", align = "start", children }: Props) {
   const button = useRef<HTMLButtonElement>(null);
   const [open, setOpen] = useState(false);
-  const [used, setUsed] = useState(false);
+  const [hasOpened, setHasOpened] = useState(false);
   const show = (next: boolean) => {
-    setUsed(true);
+    setHasOpened(true);
     setOpen(next);
   };
-  const missing = () => {
-    setUsed(false);
+  const onLoadError = () => {
+    setHasOpened(false);
     setOpen(false);
-    toastMissing();
+    toastChunkLoadError();
   };
   return (
     <>
@@ -59,8 +59,8 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
         title={label}
         aria-haspopup="menu"
         aria-expanded={open}
-        onPointerEnter={loadSoon}
-        onFocus={loadSoon}
+        onPointerEnter={preload}
+        onFocus={preload}
         onClick={() => show(!open)}
         onKeyDown={(event) => {
           if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
@@ -70,9 +70,9 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
       >
         {children}
       </button>
-      {used && (
-        <Late onMissing={missing}>
-          <MenuOfEntries
+      {hasOpened && (
+        <LazyBoundary onLoadError={onLoadError}>
+          <MenuPopup
             anchor={button}
             open={open}
             onOpenChange={show}
@@ -80,7 +80,7 @@ export function MenuButton({ label, className, entries, side = "bottom", align =
             side={side}
             align={align}
           />
-        </Late>
+        </LazyBoundary>
       )}
     </>
   );

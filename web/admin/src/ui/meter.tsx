@@ -10,11 +10,11 @@ interface Props {
   text: string;
 }
 
-const NEARLY = 0.8;
+const WARNING_RATIO = 0.8;
 
 export function Meter({ label, value, max, text }: Props) {
-  const share = max > 0 ? value / max : 1;
-  const tone = share >= 1 ? styles.full : share >= NEARLY ? styles.nearly : "";
+  const ratio = max > 0 ? value / max : 1;
+  const tone = ratio >= 1 ? styles.full : ratio >= WARNING_RATIO ? styles.nearly : "";
   return (
     <Base.Root
       className={`${styles.meter} ${tone}`}

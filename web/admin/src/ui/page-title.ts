@@ -4,7 +4,7 @@ import { useEffect } from "react";
 let name = "";
 let count = 0;
 
-function write(): void {
+function updateTitle(): void {
   const page = name ? `${name} · Deskbell` : "Deskbell";
   document.title = count > 0 ? `(${count}) ${page}` : page;
 }
@@ -12,10 +12,10 @@ function write(): void {
 export function usePageTitle(title: string): void {
   useEffect(() => {
     name = title;
-    write();
+    updateTitle();
     return () => {
       name = "";
-      write();
+      updateTitle();
     };
   }, [title]);
 }
@@ -23,10 +23,10 @@ export function usePageTitle(title: string): void {
 export function useTitleCount(next: number): void {
   useEffect(() => {
     count = next;
-    write();
+    updateTitle();
     return () => {
       count = 0;
-      write();
+      updateTitle();
     };
   }, [next]);
 }

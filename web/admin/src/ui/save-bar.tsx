@@ -2,19 +2,19 @@
 import { type ReactNode, useEffect } from "react";
 import { Button } from "./button.tsx";
 import styles from "./save-bar.module.css";
-import { Unsaved } from "./unsaved.tsx";
+import { UnsavedChangesGuard } from "./unsaved-changes-guard.tsx";
 
 interface Props {
   /** Labels of the changed fields. */
   changed: readonly string[];
-  fault?: string | undefined;
+  validationError?: string | undefined;
   saving: boolean;
-  onUndo: () => void;
-  trouble?: ReactNode;
+  onDiscard: () => void;
+  saveError?: ReactNode;
 }
 
 /** Must be the last child of the page's `<form>`, which the Save button submits. */
-export function SaveBar({ changed, fault, saving, onUndo, trouble }: Props) {
+export function SaveBar({ changed, validationError, saving, onDiscard, saveError }: Props) {
   const isDirty = changed.length > 0;
   // The bar may appear over the field being edited.
   useEffect(() => {
@@ -23,21 +23,21 @@ export function SaveBar({ changed, fault, saving, onUndo, trouble }: Props) {
   if (!isDirty) return null;
   return (
     <div className={styles.bar} role="group" aria-label="Unsaved changes" data-save-bar>
-      <Unsaved changed={changed} />
-      <div className={styles.trouble}>{trouble}</div>
+      <UnsavedChangesGuard changed={changed} />
+      <div className={styles.trouble}>{saveError}</div>
       <p className={styles.words} role="status">
-        {fault ? (
-          <span className={styles.fault}>{fault}</span>
+        {validationError ? (
+          <span className={styles.fault}>{validationError}</span>
         ) : (
           <>
             <b>Unsaved changes:</b> {changed.join(", ")}
           </>
         )}
       </p>
-      <Button look="quiet" disabled={saving} onClick={onUndo}>
+      <Button variant="quiet" disabled={saving} onClick={onDiscard}>
         Discard
       </Button>
-      <Button look="primary" type="submit" busy={saving}>
+      <Button variant="primary" type="submit" busy={saving}>
         {saving ? "Saving…" : "Save"}
       </Button>
     </div>

@@ -4,8 +4,8 @@
  */
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useRef, useState } from "react";
 import { Icon } from "./icon.tsx";
+import { dropIndex, rowOffset } from "./reorder.ts";
 import styles from "./sortable.module.css";
-import { shiftOf, targetOf } from "./sorting.ts";
 
 interface Props<Item> {
   label: string;
@@ -22,7 +22,7 @@ interface Drag {
   from: number;
   to: number;
   startY: number;
-  byY: number;
+  offsetY: number;
   /** Row positions at the start of the drag. */
   rows: readonly { top: number; height: number }[];
 }
@@ -31,7 +31,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
   const hint = useId();
   const list = useRef<HTMLOListElement>(null);
   const [drag, setDrag] = useState<Drag | null>(null);
-  const [moved, setMoved] = useState<{ key: string; words: string } | null>(null);
+  const [moved, setMoved] = useState<{ key: string; announcement: string } | null>(null);
   const movable = onMove !== undefined && items.length > 1;
 
   // Moving a row in the DOM blurs its handle.
@@ -43,14 +43,14 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
   const move = (key: string, name: string, to: number) => {
     if (to < 0 || to >= items.length) return;
     onMove?.(key, to);
-    setMoved({ key, words: `${name} moved to position ${to + 1} of ${items.length}` });
+    setMoved({ key, announcement: `${name} moved to position ${to + 1} of ${items.length}` });
   };
-  const begin = (key: string, from: number, startY: number) => {
+  const startDrag = (key: string, from: number, startY: number) => {
     const rows = [...(list.current?.children ?? [])].map((row) => {
       const { top, height } = row.getBoundingClientRect();
       return { top, height };
     });
-    setDrag({ key, from, to: from, startY, byY: 0, rows });
+    setDrag({ key, from, to: from, startY, offsetY: 0, rows });
   };
   const onKey = (event: KeyboardEvent, key: string, name: string, index: number) => {
     if (event.key === "Escape") setDrag(null);
@@ -66,12 +66,12 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
         {items.map((item, index) => {
           const key = keyOf(item);
           const name = nameOf(item);
-          const byY = drag ? (drag.key === key ? drag.byY : shiftOf(index, drag)) : 0;
+          const offsetY = drag ? (drag.key === key ? drag.offsetY : rowOffset(index, drag)) : 0;
           return (
             <li
               key={key}
               className={`${styles.row} ${drag?.key === key ? styles.dragged : drag ? styles.aside : ""}`}
-              style={byY === 0 ? undefined : { transform: `translateY(${byY}px)` }}
+              style={offsetY === 0 ? undefined : { transform: `translateY(${offsetY}px)` }}
             >
               {movable && (
                 <button
@@ -84,12 +84,12 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
                   onPointerDown={(event) => {
                     if (event.button !== 0) return;
                     event.currentTarget.setPointerCapture(event.pointerId);
-                    begin(key, index, event.clientY);
+                    startDrag(key, index, event.clientY);
                   }}
                   onPointerMove={(event) => {
                     if (!drag) return;
-                    const byY = event.clientY - drag.startY;
-                    setDrag({ ...drag, byY, to: targetOf(drag.from, byY, drag.rows) });
+                    const offsetY = event.clientY - drag.startY;
+                    setDrag({ ...drag, offsetY, to: dropIndex(drag.from, offsetY, drag.rows) });
                   }}
                   onPointerUp={() => {
                     if (drag && drag.to !== drag.from) move(key, name, drag.to);
@@ -109,7 +109,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
         Drag or use the arrow keys to reorder.
       </p>
       <p className="unseen" role="status">
-        {moved?.words}
+        {moved?.announcement}
       </p>
     </>
   );

@@ -3,12 +3,12 @@ import { Toast as Base } from "@base-ui/react/toast";
 import { useEffect } from "react";
 import { Icon } from "./icon.tsx";
 import styles from "./toast.module.css";
-import { listen, type Shown } from "./toast.tsx";
+import { registerRenderer, type ToastEntry } from "./toast.tsx";
 
-const SHOWN_MAX = 3;
+const MAX_VISIBLE = 3;
 const manager = Base.createToastManager();
 
-function show({ id, title, text, action, bad, timeoutMs }: Shown): void {
+function show({ id, title, text, action, bad, timeoutMs }: ToastEntry): void {
   manager.add({
     id,
     title,
@@ -29,9 +29,9 @@ function show({ id, title, text, action, bad, timeoutMs }: Shown): void {
 }
 
 export default function ToastList() {
-  useEffect(() => listen({ show, close: (id) => manager.close(id) }), []);
+  useEffect(() => registerRenderer({ show, close: (id) => manager.close(id) }), []);
   return (
-    <Base.Provider toastManager={manager} limit={SHOWN_MAX}>
+    <Base.Provider toastManager={manager} limit={MAX_VISIBLE}>
       <Base.Portal>
         <Base.Viewport className={styles.viewport}>
           <List />
@@ -43,8 +43,8 @@ export default function ToastList() {
 
 function List() {
   const { toasts } = Base.useToastManager();
-  return toasts.map((one) => (
-    <Base.Root key={one.id} toast={one} className={styles.toast}>
+  return toasts.map((toast) => (
+    <Base.Root key={toast.id} toast={toast} className={styles.toast}>
       <Base.Content className={styles.content}>
         <div className={styles.words}>
           <Base.Title render={<p />} />

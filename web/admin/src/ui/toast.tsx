@@ -1,8 +1,8 @@
 /** Toasts, each with an optional action. The renderer mounts on first use. */
 import { lazy, type ReactNode, useEffect, useSyncExternalStore } from "react";
-import { Late, part } from "./part.tsx";
+import { LazyBoundary, lazyImport } from "./lazy-import.tsx";
 
-interface Words {
+interface ToastOptions {
   title: string;
   text?: string;
   action?: { label: string; run: () => void };
@@ -10,40 +10,40 @@ interface Words {
   timeoutMs?: number;
 }
 
-export interface Shown extends Words {
+export interface ToastEntry extends ToastOptions {
   id: string;
   timeoutMs: number;
 }
 
-export interface Drawer {
-  show: (toast: Shown) => void;
+export interface ToastRenderer {
+  show: (toast: ToastEntry) => void;
   close: (id: string) => void;
 }
 
 const TIMEOUT_MS = 6_000;
 /** Lets the page load first. */
-const LOAD_AFTER_MS = 2_000;
+const PRELOAD_DELAY_MS = 2_000;
 
-const load = part(() => import("./toast-list.tsx"));
+const load = lazyImport(() => import("./toast-list.tsx"));
 const ToastList = lazy(load);
 
 let count = 0;
-let waiting: Shown[] = [];
-let drawer: Drawer | null = null;
-let wanted = false;
+let queue: ToastEntry[] = [];
+let renderer: ToastRenderer | null = null;
+let hasToasted = false;
 const listeners = new Set<() => void>();
 
 /** Shows a toast and returns a function that dismisses it. */
-export function toast(words: Words): () => void {
+export function toast(options: ToastOptions): () => void {
   count += 1;
-  const shown: Shown = { timeoutMs: TIMEOUT_MS, ...words, id: `toast-${count}` };
-  if (drawer) drawer.show(shown);
-  else waiting.push(shown);
-  wanted = true;
+  const entry: ToastEntry = { timeoutMs: TIMEOUT_MS, ...options, id: `toast-${count}` };
+  if (renderer) renderer.show(entry);
+  else queue.push(entry);
+  hasToasted = true;
   for (const listener of listeners) listener();
   return () => {
-    waiting = waiting.filter((one) => one !== shown);
-    drawer?.close(shown.id);
+    queue = queue.filter((queued) => queued !== entry);
+    renderer?.close(entry.id);
   };
 }
 
@@ -56,7 +56,7 @@ export function toastError(title: string, error: unknown): void {
   toast({ title, ...(error instanceof Error && { text: error.message }), bad: true });
 }
 
-export function toastMissing(): void {
+export function toastChunkLoadError(): void {
   toast({
     title: "Couldn't load this feature",
     text: "Check your connection and reload the page. Your chat drafts are saved.",
@@ -66,12 +66,12 @@ export function toastMissing(): void {
 }
 
 /** Sends queued and future toasts to `next`. */
-export function listen(next: Drawer): () => void {
-  drawer = next;
-  for (const one of waiting) next.show(one);
-  waiting = [];
+export function registerRenderer(next: ToastRenderer): () => void {
+  renderer = next;
+  for (const queued of queue) next.show(queued);
+  queue = [];
   return () => {
-    drawer = null;
+    renderer = null;
   };
 }
 
@@ -80,20 +80,20 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-export function Toasts({ children }: { children: ReactNode }) {
-  const used = useSyncExternalStore(subscribe, () => wanted);
+export function ToastProvider({ children }: { children: ReactNode }) {
+  const isNeeded = useSyncExternalStore(subscribe, () => hasToasted);
   useEffect(() => {
     // Preload, since toasts matter most when the server is unreachable.
-    const timer = setTimeout(() => void load().catch(() => undefined), LOAD_AFTER_MS);
+    const timer = setTimeout(() => void load().catch(() => undefined), PRELOAD_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   return (
     <>
       {children}
-      {used && (
-        <Late>
+      {isNeeded && (
+        <LazyBoundary>
           <ToastList />
-        </Late>
+        </LazyBoundary>
       )}
     </>
   );

@@ -9,27 +9,29 @@ import {
 } from "@simplewebauthn/browser";
 
 /** The user dismissed the passkey prompt. Not shown as an error. */
-export class PasskeyCancelled extends Error {}
+export class PasskeyCanceled extends Error {}
 
-export function havePasskeys(): boolean {
+export function supportsPasskeys(): boolean {
   return typeof PublicKeyCredential === "function" && "credentials" in navigator;
 }
 
 /** `options` comes from the server, whose OpenAPI schema leaves it untyped. */
 export async function createPasskey(options: object): Promise<object> {
-  return startRegistration({ optionsJSON: options as PublicKeyCredentialCreationOptionsJSON }).catch(refused);
+  return startRegistration({ optionsJSON: options as PublicKeyCredentialCreationOptionsJSON }).catch(
+    throwPasskeyError,
+  );
 }
 
-export async function askPasskey(options: object): Promise<object> {
+export async function authenticateWithPasskey(options: object): Promise<object> {
   return startAuthentication({ optionsJSON: options as PublicKeyCredentialRequestOptionsJSON }).catch(
-    refused,
+    throwPasskeyError,
   );
 }
 
 /** The library preserves the browser's error names. */
-function refused(error: unknown): never {
+function throwPasskeyError(error: unknown): never {
   const name = error instanceof Error ? error.name : "";
-  if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCancelled();
+  if (name === "NotAllowedError" || name === "AbortError") throw new PasskeyCanceled();
   if (name === "InvalidStateError") throw new Error("This device already has a passkey for this account.");
   if (name === "SecurityError")
     throw new Error(

@@ -3,10 +3,10 @@
  * user data or intercepts the API or SMS link pages.
  */
 import { SYNC_TAG } from "../offline/database.ts";
-import { sendAll } from "./answers.ts";
-import { clicked } from "./clicked.ts";
-import { pushed, resubscribe } from "./pushed.ts";
-import { answerFor } from "./routing.ts";
+import { sendQueuedReplies } from "./background-sync.ts";
+import { strategyFor } from "./fetch-strategy.ts";
+import { handleNotificationClick } from "./notification-click.ts";
+import { handlePush, resubscribe } from "./push-handlers.ts";
 
 /** Filled in by the build. */
 declare const SHELL_FILES: readonly string[];
@@ -18,40 +18,41 @@ const PREFIX = "deskbell-shell-";
 const CACHE = `${PREFIX}${PAGE_SHA256.slice(0, 16)}`;
 const SHELL: ReadonlySet<string> = new Set(SHELL_FILES);
 /** How long to wait for the network before serving the cached page. */
-const PAGE_PATIENCE_MS = 1_500;
+const PAGE_TIMEOUT_MS = 1_500;
 
-worker.addEventListener("install", (event) => event.waitUntil(keepShell()));
+worker.addEventListener("install", (event) => event.waitUntil(cacheShell()));
 // Claim open pages, so the one that installed the worker can also load chunks offline.
 worker.addEventListener("activate", (event) =>
-  event.waitUntil(dropOthers().then(() => worker.clients.claim())),
+  event.waitUntil(deleteOldCaches().then(() => worker.clients.claim())),
 );
 worker.addEventListener("message", ({ data }) => {
   if (data === "activate") void worker.skipWaiting();
 });
-worker.addEventListener("push", (event) => event.waitUntil(pushed(event)));
+worker.addEventListener("push", (event) => event.waitUntil(handlePush(event)));
 worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe()));
-worker.addEventListener("notificationclick", (event) => event.waitUntil(clicked(event)));
+worker.addEventListener("notificationclick", (event) => event.waitUntil(handleNotificationClick(event)));
 worker.addEventListener("sync", (event) => {
   const sync = event as ExtendableEvent & { tag: string };
-  if (sync.tag === SYNC_TAG) sync.waitUntil(sendAll());
+  if (sync.tag === SYNC_TAG) sync.waitUntil(sendQueuedReplies());
 });
 worker.addEventListener("fetch", (event) => {
-  const answer = answerFor(event.request, worker.location.origin, SHELL);
-  if (answer === "page") event.respondWith(page(event.request));
-  if (answer === "file") event.respondWith(file(event.request));
+  const strategy = strategyFor(event.request, worker.location.origin, SHELL);
+  if (strategy === "page") event.respondWith(servePage(event.request));
+  if (strategy === "file") event.respondWith(serveFile(event.request));
 });
 
 /** During a rollout, an old server may return its own page. If so, cache nothing. */
-async function keepShell(): Promise<void> {
+async function cacheShell(): Promise<void> {
   const cache = await caches.open(CACHE);
-  const answer = await fetch(PAGE, { cache: "no-cache" });
-  const hash = await crypto.subtle.digest("SHA-256", await answer.clone().arrayBuffer());
-  if (!answer.ok || hex(hash) !== PAGE_SHA256) throw new Error("the server is running a different release");
-  await cache.put(PAGE, answer);
+  const response = await fetch(PAGE, { cache: "no-cache" });
+  const hash = await crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
+  if (!response.ok || toHex(hash) !== PAGE_SHA256)
+    throw new Error("the server is running a different release");
+  await cache.put(PAGE, response);
   await cache.addAll(SHELL_FILES.filter((path) => path !== PAGE));
 }
 
-async function dropOthers(): Promise<void> {
+async function deleteOldCaches(): Promise<void> {
   const names = await caches.keys();
   await Promise.all(
     names.filter((name) => name.startsWith(PREFIX) && name !== CACHE).map((name) => caches.delete(name)),
@@ -59,19 +60,19 @@ async function dropOthers(): Promise<void> {
 }
 
 /** Network first, so online users get the latest release. */
-async function page(request: Request): Promise<Response> {
-  const kept = caches.match(PAGE, { cacheName: CACHE });
+async function servePage(request: Request): Promise<Response> {
+  const cached = caches.match(PAGE, { cacheName: CACHE });
   const fresh = fetch(request);
-  const patience = new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_PATIENCE_MS));
-  const first = await Promise.race([fresh.catch(() => undefined), patience]);
+  const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_TIMEOUT_MS));
+  const first = await Promise.race([fresh.catch(() => undefined), timeout]);
   if (first && first.status < 500) return first;
-  return (await kept) ?? first ?? fresh;
+  return (await cached) ?? first ?? fresh;
 }
 
-async function file(request: Request): Promise<Response> {
+async function serveFile(request: Request): Promise<Response> {
   return (await caches.match(request, { cacheName: CACHE })) ?? fetch(request);
 }
 
-function hex(bytes: ArrayBuffer): string {
+function toHex(bytes: ArrayBuffer): string {
   return Array.from(new Uint8Array(bytes), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

@@ -1,8 +1,8 @@
 import { screen, within } from "@testing-library/react";
 import { expect } from "vitest";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
 import { problem } from "../../../e2e/fake/admin/route.ts";
-import { open, test } from "./panel.tsx";
+import { open, test } from "./harness.tsx";
 import {
   chooseFromMenu,
   click,
@@ -15,7 +15,7 @@ import {
   press,
   pressEnter,
   select,
-} from "./user.ts";
+} from "./user-actions.ts";
 
 const saveBar = () => find("group", "Unsaved changes");
 const expectSaved = () => expectGone("group", "Unsaved changes");
@@ -33,7 +33,7 @@ test("days can be copied, opened all day, or closed", async ({ desk }) => {
   await save();
   await screen.findByText("Saved");
   const usual = [{ from: "08:00", to: "18:00" }];
-  expect(officeOf(desk).settings.opening_hours?.weekly).toEqual({
+  expect(orgOf(desk).settings.opening_hours?.weekly).toEqual({
     monday: usual,
     tuesday: usual,
     thursday: usual,
@@ -43,16 +43,16 @@ test("days can be copied, opened all day, or closed", async ({ desk }) => {
 });
 
 test("Monday can be copied to all weekdays, and Undo restores the saved hours", async ({ desk }) => {
-  const office = officeOf(desk);
-  const before = structuredClone(office.settings.opening_hours);
+  const fixture = orgOf(desk);
+  const before = structuredClone(fixture.settings.opening_hours);
   await open("/business");
   await press("Copy Monday to weekdays");
   await expectText("Unsaved changes: Tuesday, Wednesday, Thursday, Friday", await saveBar());
   await save();
-  expect(office.settings.opening_hours?.weekly.friday).toEqual(before?.weekly.monday);
+  expect(fixture.settings.opening_hours?.weekly.friday).toEqual(before?.weekly.monday);
   await press("Undo");
   await expect.poll(() => screen.getAllByLabelText<HTMLInputElement>(/^Friday from/)[0]?.value).toBe("18:00");
-  expect(office.settings.opening_hours).toEqual(before);
+  expect(fixture.settings.opening_hours).toEqual(before);
   await expectSaved();
 });
 
@@ -68,7 +68,7 @@ test("toggling a switch twice keeps the hours", async ({ desk }) => {
   await click("switch", "Always open");
   await save();
   await expectText("Open 24/7.");
-  expect(officeOf(desk).settings.opening_hours ?? null).toBeNull();
+  expect(orgOf(desk).settings.opening_hours ?? null).toBeNull();
 });
 
 test("invalid holiday shows a field error", async () => {
@@ -107,7 +107,7 @@ test.for([
 ] as const)("inferred time zone still applies after saving %s", async ([changed, stored, edit, zone], {
   desk,
 }) => {
-  Object.assign(officeOf(desk).settings, { time_zone: undefined }, stored);
+  Object.assign(orgOf(desk).settings, { time_zone: undefined }, stored);
   await open("/business");
   expect(await field("Time zone")).toHaveValue(zone);
   await expectSaved();
@@ -115,7 +115,7 @@ test.for([
   expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
   await save();
   expect(await field("Time zone")).toHaveValue(zone);
-  expect(officeOf(desk).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
+  expect(orgOf(desk).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
 });
 
 test("invalid business name shows a field error", async ({ server }) => {
@@ -124,17 +124,17 @@ test("invalid business name shows a field error", async ({ server }) => {
   await pressEnter();
   await expectFieldError("Business name", /Enter your business name\./);
   await fill("Business name", "Harbor");
-  server.refusals.push(problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name"));
+  server.rejections.push(problem(422, "invalid_body", "must be 1 to 60 characters", "/business_name"));
   await pressEnter();
   await expectFieldError("Business name", /Must be 1 to 60 characters\./);
 });
 
 test("keeps a teammate's concurrent change to another setting", async ({ desk }) => {
-  const office = officeOf(desk);
+  const fixture = orgOf(desk);
   await open("/business");
   await rename();
-  office.settings = { ...office.settings, version: 8, enabled: false };
+  fixture.settings = { ...fixture.settings, version: 8, enabled: false };
   await save();
   await expectText("Their changes were kept too");
-  expect(office.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
+  expect(fixture.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
 });

@@ -1,9 +1,9 @@
 import { within } from "@testing-library/react";
 import { expect } from "vitest";
 import { ago } from "../../../e2e/fake/admin/desk.ts";
-import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
-import { open, test } from "./panel.tsx";
-import { expectNoText, expectText, find, press, unfold } from "./user.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
+import { open, test } from "./harness.tsx";
+import { expand, expectNoText, expectText, find, press } from "./user-actions.ts";
 
 async function openLog() {
   await open("/notifications/log");
@@ -13,10 +13,10 @@ async function openLog() {
 
 test("scheduled text shows its send time", async ({ desk }) => {
   const notices = noticesOf(desk);
-  const dana = notices.recipient("Dana Whitfield", "+14155552671");
+  const dana = notices.addRecipient("Dana Whitfield", "+14155552671");
   const queued = { state: "ready" as const, step: "queued" as const, attempts: [] };
-  notices.text("new_chat", dana, 1, { ...queued, due_at: ago(-120) });
-  notices.text("urgent_chat", dana, 0, queued);
+  notices.addDelivery("new_chat", dana, 1, { ...queued, due_at: ago(-120) });
+  notices.addDelivery("urgent_chat", dana, 0, queued);
   const { log, rows } = await openLog();
   await expect
     .poll(rows)
@@ -29,8 +29,8 @@ test("scheduled text shows its send time", async ({ desk }) => {
 });
 
 test("text with an unknown status can be acknowledged", async ({ desk }) => {
-  const dana = noticesOf(desk).recipient("Dana Whitfield", "+14155552671");
-  const text = noticesOf(desk).text("new_chat", dana, 5, {
+  const dana = noticesOf(desk).addRecipient("Dana Whitfield", "+14155552671");
+  const text = noticesOf(desk).addDelivery("new_chat", dana, 5, {
     state: "unknown",
     step: "unknown",
     reason: "never_found",
@@ -45,10 +45,10 @@ test("text with an unknown status can be acknowledged", async ({ desk }) => {
 test("paginates rows and merges events that span two pages", async ({ server, desk }) => {
   const notices = noticesOf(desk);
   const names = ["Dana", "Luis", "Sam"];
-  const people = names.map((name, index) => notices.recipient(name, `+1415555010${index}`));
+  const people = names.map((name, index) => notices.addRecipient(name, `+1415555010${index}`));
   for (let chat = 0; chat < 30; chat += 1) {
     const event = { event_id: crypto.randomUUID(), customer: `Customer ${chat}` };
-    for (const person of people) notices.text("new_chat", person, chat * 10, event);
+    for (const person of people) notices.addDelivery("new_chat", person, chat * 10, event);
   }
   const { log, rows } = await openLog();
   await expect.poll(rows).toHaveLength(6);
@@ -66,11 +66,11 @@ test("paginates rows and merges events that span two pages", async ({ server, de
 });
 
 test("agents see masked numbers and no message text", async ({ desk }) => {
-  noticesOf(desk).fill();
+  noticesOf(desk).seed();
   desk.me = { ...desk.me, role: "agent" };
   const { log } = await openLog();
   await press(/Maria Keller/, log);
-  await unfold("Details");
+  await expand("Details");
   await expectText("+1••••••••34", log);
   await expectNoText(/https:|Harbor Plumbing/, log);
 });

@@ -1,8 +1,8 @@
 import { waitFor } from "@testing-library/react";
 import { expect } from "vitest";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
-import { open, test } from "./panel.tsx";
-import { expectFieldError, expectGone, expectText, fill, press } from "./user.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { open, test } from "./harness.tsx";
+import { expectFieldError, expectGone, expectText, fill, press } from "./user-actions.ts";
 
 const PHONE = "Emergency phone number";
 
@@ -12,8 +12,8 @@ async function save(): Promise<void> {
 }
 
 test("saves and undoes the emergency phone with the rest of the page", async ({ desk }) => {
-  const office = officeOf(desk);
-  const stored = () => [office.settings.business_name, office.site.emergency_phone ?? null];
+  const fixture = orgOf(desk);
+  const stored = () => [fixture.settings.business_name, fixture.site.emergency_phone ?? null];
   const before = stored();
   await open("/business");
   await fill("Business name", "Ace Plumbing");
@@ -25,21 +25,21 @@ test("saves and undoes the emergency phone with the rest of the page", async ({ 
 });
 
 test("warns before overwriting a teammate's number, and keeps their other changes", async ({ desk }) => {
-  const office = officeOf(desk);
+  const fixture = orgOf(desk);
   await open("/business");
   await fill(PHONE, "415 555 0111");
   await fill("Business name", "Ace Plumbing");
   const allowed_origins = ["https://ace.example"];
-  office.site = {
-    ...office.site,
+  fixture.site = {
+    ...fixture.site,
     allowed_origins,
     emergency_phone: "415 555 0122",
-    version: office.site.version + 1,
+    version: fixture.site.version + 1,
   };
   await press("Save");
   await expectFieldError(PHONE, /A teammate just changed this to 415 555 0122/);
   await expectText("Saved everything except the emergency phone number");
-  expect(office.site.emergency_phone).toBe("415 555 0122");
+  expect(fixture.site.emergency_phone).toBe("415 555 0122");
   await save();
-  expect(office.site).toMatchObject({ emergency_phone: "415 555 0111", allowed_origins });
+  expect(fixture.site).toMatchObject({ emergency_phone: "415 555 0111", allowed_origins });
 });

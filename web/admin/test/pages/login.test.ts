@@ -1,8 +1,17 @@
 import { expect } from "vitest";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
 import { problem } from "../../../e2e/fake/admin/route.ts";
-import { open, test } from "./panel.tsx";
-import { expectFieldError, expectNoText, expectText, field, fill, find, press, pressEnter } from "./user.ts";
+import { open, test } from "./harness.tsx";
+import {
+  expectFieldError,
+  expectNoText,
+  expectText,
+  field,
+  fill,
+  find,
+  press,
+  pressEnter,
+} from "./user-actions.ts";
 
 const SAM = { name: "Sam Rivers", email: "sam@harbor.example", role: "agent" } as const;
 
@@ -19,7 +28,7 @@ test("logging in requires a password", async ({ desk }) => {
 });
 
 test("reset link asks only for a password, then logs in", async ({ desk }) => {
-  const path = await open(`/invite#${officeOf(desk).invite(SAM, "reset").token}`);
+  const path = await open(`/invite#${orgOf(desk).invite(SAM, "reset").token}`);
   await find("heading", "Set a new password");
   await expectNoText("Your name");
   await fill("Password", "another long one");
@@ -29,12 +38,12 @@ test("reset link asks only for a password, then logs in", async ({ desk }) => {
 });
 
 test("short or weak password shows a field error", async ({ server, desk }) => {
-  await open(`/invite#${officeOf(desk).invite(SAM).token}`);
+  await open(`/invite#${orgOf(desk).invite(SAM).token}`);
   await fill("Password", "short");
   await press(/^Join/);
   await expectFieldError("Password", /Use 8 characters or more/);
   await fill("Password", "long enough");
-  server.refusals.push(problem(422, "invalid_body", "is too easy to guess", "/password"));
+  server.rejections.push(problem(422, "invalid_body", "is too easy to guess", "/password"));
   await press(/^Join/);
   await expectFieldError("Password", /Is too easy to guess\./);
 });
@@ -43,16 +52,16 @@ test.for([
   ["invitation_used", "This link has already been used"],
   ["invitation_expired", "This link has expired"],
 ])("%s has its own explanation", async ([code, title], { server }) => {
-  server.answers.set("POST /api/v1/invitations/show", { status: 410, body: { code } });
+  server.stubs.set("POST /api/v1/invitations/show", { status: 410, body: { code } });
   await open("/invite#old");
   await find("heading", title);
   await expectText("Ask the sender for a new link.");
 });
 
 test("shows an error if the invitation is revoked while its form is open", async ({ desk }) => {
-  await open(`/invite#${officeOf(desk).invite(SAM).token}`);
+  await open(`/invite#${orgOf(desk).invite(SAM).token}`);
   await fill("Password", "long enough");
-  officeOf(desk).invitations = [];
+  orgOf(desk).invitations = [];
   await press(/^Join/);
   expect(await find("heading", "This link isn't valid")).toBeVisible();
 });

@@ -1,8 +1,8 @@
 import { screen } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { expect } from "vitest";
-import { open, test } from "./panel.tsx";
-import { find, press, pressEnter } from "./user.ts";
+import { open, test } from "./harness.tsx";
+import { find, press, pressEnter } from "./user-actions.ts";
 
 test.for([
   ["/connections#tokens", "/integrations", "API tokens"],

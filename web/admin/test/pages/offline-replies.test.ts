@@ -1,8 +1,9 @@
 import { expect } from "vitest";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
-import { open, test } from "./panel.tsx";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { open, test } from "./harness.tsx";
 import {
   click,
+  expand,
   expectFieldError,
   expectGone,
   expectNoText,
@@ -11,11 +12,10 @@ import {
   find,
   press,
   select,
-  unfold,
-} from "./user.ts";
+} from "./user-actions.ts";
 
 test("warns about required terms until both URLs are saved", async ({ desk }) => {
-  officeOf(desk).settings.needs_text_terms = true;
+  orgOf(desk).settings.needs_text_terms = true;
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
   await expectText("customer care", card);
@@ -32,7 +32,7 @@ test("warns about required terms until both URLs are saved", async ({ desk }) =>
 test("saves countries, the daily limit, and switches", async ({ desk }) => {
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
-  await unfold("Terms, privacy, and other countries");
+  await expand("Terms, privacy, and other countries");
   for (const country of ["Canada", "Mexico"]) {
     await select(/^Other countries/, country);
     await press(`Add ${country}`, card);
@@ -49,7 +49,7 @@ test("saves countries, the daily limit, and switches", async ({ desk }) => {
   await fill("Customer texts per day", "40");
   await press("Save");
   await expect
-    .poll(() => officeOf(desk).settings)
+    .poll(() => orgOf(desk).settings)
     .toMatchObject({
       daily_cap_segments: 200,
       mail_customers: false,

@@ -1,16 +1,16 @@
 import { expect } from "vitest";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
-import { open, test } from "./panel.tsx";
-import { expectGone, expectText, find, press } from "./user.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { open, test } from "./harness.tsx";
+import { expectGone, expectText, find, press } from "./user-actions.ts";
 
 test("audit entry names the customer and links to the chat if it exists", async ({ desk }) => {
-  const { id } = desk.begins("Ada Whitcombe", "The tap drips.");
-  officeOf(desk).noted(
+  const { id } = desk.startChat("Ada Whitcombe", "The tap drips.");
+  orgOf(desk).addAuditEntry(
     "conversation.close",
     {},
     { actor: "luis@harbor.example", target: `conversation:${id}` },
   );
-  officeOf(desk).noted("conversation.reopen", {}, { target: "conversation:gone" });
+  orgOf(desk).addAuditEntry("conversation.reopen", {}, { target: "conversation:gone" });
   await open("/audit");
   expect(await find("link", /Luis Ortega closed the chat with Ada Whitcombe/)).toHaveAttribute(
     "href",
@@ -27,19 +27,19 @@ test("audit log requires an administrator", async ({ desk }) => {
 });
 
 test("failed events can be dismissed", async ({ desk }) => {
-  officeOf(desk).setAside("party_time", "unknown event");
+  orgOf(desk).addDeadLetter("party_time", "unknown event");
   await open("/health");
   await press(/^Dismiss Event/, await find("region", "Failed events"));
   await expectGone("region", "Failed events");
-  expect(officeOf(desk).deadLetters).toEqual([]);
+  expect(orgOf(desk).deadLetters).toEqual([]);
 });
 
 test("diagnostics run on demand, and again after an error", async ({ server }) => {
   await open("/health");
-  server.answers.set("GET /api/v1/doctor", { status: 500, body: { code: "internal" } });
+  server.stubs.set("GET /api/v1/doctor", { status: 500, body: { code: "internal" } });
   await press("Run diagnostics");
   await expectText("Something went wrong on the server", await find("alert"));
-  server.answers.clear();
+  server.stubs.clear();
   await press("Run diagnostics");
   await expectText("Found issues in 1 of 3 checks.");
   await expectText("Upgrade the account");

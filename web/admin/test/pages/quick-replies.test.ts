@@ -1,8 +1,8 @@
 import { screen, within } from "@testing-library/react";
 import { expect } from "vitest";
 import { problem } from "../../../e2e/fake/admin/route.ts";
-import { open, test } from "./panel.tsx";
-import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user.ts";
+import { open, test } from "./harness.tsx";
+import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user-actions.ts";
 
 test("saving keeps a teammate's concurrent change", async ({ desk }) => {
   await open("/replies");
@@ -19,12 +19,12 @@ test("saving keeps a teammate's concurrent change", async ({ desk }) => {
 test("server errors are shown at their field or in the dialog", async ({ server, desk }) => {
   await open("/replies");
   await press("Edit Please send a photo");
-  server.refusals.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
+  server.rejections.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
   await fill("Message", "Zero\u0000");
   await press("Save");
   await expectFieldError("Message", /Must have 1 to 1000 characters\./);
   expect(desk.quickReplies.version).toBe(1);
-  server.refusals.push(problem(503, "unavailable"));
+  server.rejections.push(problem(503, "unavailable"));
   await press("Save");
   await expect
     .poll(() => within(screen.getByRole("dialog")).getByRole("alert").textContent)

@@ -1,13 +1,13 @@
 import { expect } from "vitest";
-import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
-import { open, test } from "./panel.tsx";
-import { click, find, press } from "./user.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
+import { open, test } from "./harness.tsx";
+import { click, find, press } from "./user-actions.ts";
 
 test("new rotation excludes people who can't be texted", async ({ desk }) => {
   const notices = noticesOf(desk);
-  notices.recipient("Al", "+14155550101");
-  notices.recipient("Bo", "+14155550102");
-  notices.recipient("Cy", "+14155550103", { verified: false });
+  notices.addRecipient("Al", "+14155550101");
+  notices.addRecipient("Bo", "+14155550102");
+  notices.addRecipient("Cy", "+14155550103", { verified: false });
   await open("/team");
   await click("link", /^On-call rotation/);
   await press("Set up rotation");

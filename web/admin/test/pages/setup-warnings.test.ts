@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
-import { open, test } from "./panel.tsx";
-import { expectNoText, expectText, press } from "./user.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
+import { open, test } from "./harness.tsx";
+import { expectNoText, expectText, press } from "./user-actions.ts";
 
 const NO_ACCOUNT = {
   by_text: 0,
@@ -13,7 +13,7 @@ const NO_ACCOUNT = {
 } as const;
 
 test("no page promises a text that can't be sent", async ({ desk }) => {
-  noticesOf(desk).recipient("Owner", "+14155552671");
+  noticesOf(desk).addRecipient("Owner", "+14155552671");
   noticesOf(desk).staffReach = NO_ACCOUNT;
   await open("/inbox");
   await expectText("No one is notified of new chats. Texting isn't set up.");
@@ -23,7 +23,7 @@ test("no page promises a text that can't be sent", async ({ desk }) => {
 });
 
 test("admin links the owner's phone from Live Chat", async ({ desk }) => {
-  noticesOf(desk).recipient("Owner", "+14155552671", { role: "owner" });
+  noticesOf(desk).addRecipient("Owner", "+14155552671", { role: "owner" });
   await open("/inbox");
   await press("Link phone");
   await expectNoText("your phone?");

@@ -1,9 +1,9 @@
 import { screen } from "@testing-library/react";
 import { expect } from "vitest";
-import { connectionsOf } from "../../../e2e/fake/admin/connections.ts";
-import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
-import { open, test } from "./panel.tsx";
+import { integrationsOf } from "../../../e2e/fake/admin/integrations.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { open, test } from "./harness.tsx";
 import {
   chooseFromMenu,
   click,
@@ -14,7 +14,7 @@ import {
   fill,
   find,
   press,
-} from "./user.ts";
+} from "./user-actions.ts";
 
 const memberRow = (name: string) =>
   screen
@@ -23,7 +23,7 @@ const memberRow = (name: string) =>
     .find((text) => text.includes(name));
 
 test("team of one sees an empty state", async ({ desk }) => {
-  officeOf(desk).others = [];
+  orgOf(desk).teammates = [];
   await open("/team");
   await expectText("It's just you so far");
   await expect.poll(() => document.title).toBe("Team · Deskbell");
@@ -55,7 +55,7 @@ test("roles can change, except the last administrator's", async ({ desk }) => {
   await click("radio", /^Administrator/);
   await press("Save");
   await expect.poll(() => memberRow("Luis Ortega-Ruiz")).toContain("Administrator");
-  expect(officeOf(desk).others[0]).toMatchObject({ name: "Luis Ortega-Ruiz", role: "admin" });
+  expect(orgOf(desk).teammates[0]).toMatchObject({ name: "Luis Ortega-Ruiz", role: "admin" });
 });
 
 test("disabling a teammate needs confirmation and can be undone", async ({ desk }) => {
@@ -63,14 +63,14 @@ test("disabling a teammate needs confirmation and can be undone", async ({ desk 
   await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   await press("Disable", await find("dialog", "Disable Luis Ortega?"));
   await expect.poll(() => memberRow("Luis Ortega")).toContain("Disabled");
-  expect(officeOf(desk).others[0]?.active).toBe(false);
+  expect(orgOf(desk).teammates[0]?.active).toBe(false);
   await chooseFromMenu("Manage Luis Ortega", "Enable");
   await expect.poll(() => memberRow("Luis Ortega")).not.toContain("Disabled");
 });
 
 test("disabling a teammate stops their texts by default", async ({ desk }) => {
-  const phone = noticesOf(desk).recipient("Luis", "+14155550177", {
-    user_id: officeOf(desk).others[0]?.id ?? null,
+  const phone = noticesOf(desk).addRecipient("Luis", "+14155550177", {
+    user_id: orgOf(desk).teammates[0]?.id ?? null,
   });
   await open("/team");
   await chooseFromMenu("Manage Luis Ortega", /^Disable/);
@@ -81,25 +81,25 @@ test("disabling a teammate stops their texts by default", async ({ desk }) => {
 });
 
 test("disabling a teammate removes only the selected destinations", async ({ desk }) => {
-  const [connections, notices] = [connectionsOf(desk), noticesOf(desk)];
-  const hook = { id: crypto.randomUUID(), host: "luis.example" };
-  connections.hooks.push({
-    id: hook.id,
+  const [integrations, notices] = [integrationsOf(desk), noticesOf(desk)];
+  const webhook = { id: crypto.randomUUID(), host: "luis.example" };
+  integrations.webhooks.push({
+    id: webhook.id,
     url: "https://luis.example",
     events: [],
     secret: "",
     sentence_only: false,
     created_at: "",
   });
-  connections.afterChat.copies_to = "me@luis.example";
+  integrations.postChat.copies_to = "me@luis.example";
   const recipients = [
-    notices.recipient("Spare", "+14155550177"),
-    notices.recipient("Office", "+14155550178"),
+    notices.addRecipient("Spare", "+14155550177"),
+    notices.addRecipient("Office", "+14155550178"),
   ];
-  officeOf(desk).access = {
+  orgOf(desk).access = {
     tokens: ["CRM"],
-    users: officeOf(desk).members.slice(0, 1),
-    webhooks: [hook],
+    users: orgOf(desk).members.slice(0, 1),
+    webhooks: [webhook],
     recipients,
     copies_to: "me@luis.example",
   };
@@ -111,14 +111,17 @@ test("disabling a teammate removes only the selected destinations", async ({ des
     await click("checkbox", name);
   await press("Disable");
   await expectGone("dialog", "Disable Luis Ortega?");
-  expect([connections.hooks, connections.afterChat.copies_to]).toEqual([[], null]);
-  expect(recipients.map(({ id }) => notices.recipients.some((one) => one.id === id))).toEqual([false, true]);
+  expect([integrations.webhooks, integrations.postChat.copies_to]).toEqual([[], null]);
+  expect(recipients.map(({ id }) => notices.recipients.some((recipient) => recipient.id === id))).toEqual([
+    false,
+    true,
+  ]);
 });
 
 test("dialog shows a rate limit error and allows a retry", async ({ server }) => {
   await open("/team");
   await chooseFromMenu("Manage Luis Ortega", /^Reset password/);
-  server.refusals.push({
+  server.rejections.push({
     status: 429,
     body: { code: "too_many_requests" },
     headers: { "Retry-After": "90" },

@@ -1,9 +1,9 @@
 import { within } from "@testing-library/react";
 import { expect } from "vitest";
-import { noticesOf } from "../../../e2e/fake/admin/notices.ts";
-import { officeOf } from "../../../e2e/fake/admin/office.ts";
-import { open, test } from "./panel.tsx";
-import { expectNoText, expectText, find } from "./user.ts";
+import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { open, test } from "./harness.tsx";
+import { expectNoText, expectText, find } from "./user-actions.ts";
 
 async function openUsage(): Promise<HTMLElement> {
   await open("/notifications/usage");
@@ -11,7 +11,7 @@ async function openUsage(): Promise<HTMLElement> {
 }
 
 test("usage is shown against the daily limit, with its estimated cost", async ({ desk }) => {
-  noticesOf(desk).fill();
+  noticesOf(desk).seed();
   noticesOf(desk).spent = { today: 170, month: 900 };
   const card = await openUsage();
   expect(await find("meter", "Team texts today", card)).toHaveAttribute("aria-valuetext", "170 of 200 texts");
@@ -22,7 +22,7 @@ test("usage is shown against the daily limit, with its estimated cost", async ({
 
 test("reaching the limit shows a warning, and cost is hidden without a price", async ({ desk }) => {
   noticesOf(desk).spent = { today: 200, month: 930 };
-  officeOf(desk).settings.price_per_segment = null;
+  orgOf(desk).settings.price_per_segment = null;
   const card = await openUsage();
   await expectText("You've reached today's limit.", card);
   await expectText("930 texts", card);

@@ -9,14 +9,14 @@ type Person = Schemas["Person"];
 type Me = Schemas["Me"];
 
 /** A conversation whose `assignee` is never undefined. */
-export interface Kept extends Omit<Schemas["Conversation"], "assignee"> {
+export interface StoredConversation extends Omit<Schemas["Conversation"], "assignee"> {
   assignee: Person | null;
 }
 
 /** A timeline entry other than a message. */
-export type Happening = Exclude<Schemas["TimelineEntry"], { type: "message" }>;
+export type ActivityEntry = Exclude<Schemas["TimelineEntry"], { type: "message" }>;
 /** An `ActivityEntry` without its timestamp. */
-export type Event = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
+export type ActivityEvent = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
 
 const PREVIEW_CHARS = 120;
 
@@ -35,16 +35,16 @@ export class Desk {
   code: string | null = null;
   loggedIn = false;
   /** Whether the user just logged in or confirmed their identity. */
-  present = true;
-  colleague: Person = { id: randomUUID(), name: "Luis Ortega" };
+  recentlyAuthenticated = true;
+  teammate: Person = { id: randomUUID(), name: "Luis Ortega" };
   live = new FakeLive(this);
   files = new FakeFiles(this);
-  conversations = new Map<string, Kept>();
+  conversations = new Map<string, StoredConversation>();
   /** When each phone number was blocked. */
   blockedNumbers = new Map<string, string>();
   /** Follow-up due times, by conversation ID. */
   followUps = new Map<string, string>();
-  happenings = new Map<string, Happening[]>();
+  activity = new Map<string, ActivityEntry[]>();
   quickReplies: Schemas["QuickReplies"] = {
     version: 1,
     replies: [
@@ -57,17 +57,17 @@ export class Desk {
   #messages = new Map<string, Message[]>();
 
   messagesOf(id: string): Message[] {
-    return (this.#messages.get(id) ?? []).map((message) => this.files.within(message));
+    return (this.#messages.get(id) ?? []).map((message) => this.files.withFiles(message));
   }
 
   /** Starts a chat as a visitor, optionally backdated by `minutesAgo`. */
-  begins(
+  startChat(
     name: string | null,
     body: string,
-    { minutesAgo = 0, ...rest }: Partial<Kept> & { minutesAgo?: number } = {},
-  ): Kept {
+    { minutesAgo = 0, ...rest }: Partial<StoredConversation> & { minutesAgo?: number } = {},
+  ): StoredConversation {
     const at = ago(minutesAgo);
-    const conversation: Kept = {
+    const conversation: StoredConversation = {
       id: randomUUID(),
       status: "waiting",
       name,
@@ -98,11 +98,11 @@ export class Desk {
       ...rest,
     };
     this.conversations.set(conversation.id, conversation);
-    this.visitorSays(conversation.id, body, at);
+    this.addVisitorMessage(conversation.id, body, at);
     return this.find(conversation.id);
   }
 
-  visitorSays(
+  addVisitorMessage(
     id: string,
     body: string,
     at = new Date().toISOString(),
@@ -123,17 +123,17 @@ export class Desk {
     );
   }
 
-  agentSays(
+  addAgentReply(
     id: string,
     body: string,
     agent: Person,
     client_message_id: string = randomUUID(),
     at?: string,
     /** The admin panel claims a chat when replying. The server doesn't by default. */
-    takesIt = true,
+    shouldClaim = true,
   ): Message {
-    const known = this.messagesOf(id).find((message) => message.client_message_id === client_message_id);
-    if (known) return known;
+    const existing = this.messagesOf(id).find((message) => message.client_message_id === client_message_id);
+    if (existing) return existing;
     const created_at = at ?? new Date().toISOString();
     const { assignee, first_reply_at } = this.find(id);
     return this.#append(
@@ -145,86 +145,86 @@ export class Desk {
         urgent_since: null,
         closed_at: null,
         blocked: false,
-        assignee: assignee ?? (takesIt ? agent : null),
+        assignee: assignee ?? (shouldClaim ? agent : null),
         first_reply_at: first_reply_at ?? created_at,
       },
     );
   }
 
   /** Adds a reply sent from the link in a text. */
-  recipientSays(id: string, body: string, by_link: string): void {
+  addLinkReply(id: string, body: string, by_link: string): void {
     const message = { client_message_id: randomUUID(), body, created_at: new Date().toISOString() };
     this.#append(id, { author: "agent", by_link, ...message }, { status: "open", waiting_since: null });
   }
 
-  machineSays(id: string, body: string): void {
+  addAutoReply(id: string, body: string): void {
     const message = { client_message_id: randomUUID(), body, created_at: new Date().toISOString() };
     this.#append(id, { author: "agent", automatic: true, ...message }, {});
   }
 
   /** Updates the status of the text to the customer, broadcasting only a `delivery` frame. */
-  textMoves(id: string, reach: Kept["reach"]): void {
+  setReachability(id: string, reach: StoredConversation["reach"]): void {
     this.conversations.set(id, { ...this.find(id), reach });
-    this.live.tell({ type: "delivery", conversation_id: id, event_id: randomUUID() });
+    this.live.broadcast({ type: "delivery", conversation_id: id, event_id: randomUUID() });
   }
 
-  visitorTypes(id: string): void {
-    this.live.tellFollowers({ conversation_id: id, type: "typing", author: "visitor", agent: null });
+  sendVisitorTyping(id: string): void {
+    this.live.broadcastToFollowers({ conversation_id: id, type: "typing", author: "visitor", agent: null });
   }
 
-  visitorSees(id: string): void {
+  markSeenByVisitor(id: string): void {
     const { last_seq: seq } = this.find(id);
-    this.change(id, { seen_by_visitor: seq });
-    this.live.tellFollowers({ conversation_id: id, type: "seen", author: "visitor", seq });
+    this.update(id, { seen_by_visitor: seq });
+    this.live.broadcastToFollowers({ conversation_id: id, type: "seen", author: "visitor", seq });
   }
 
-  agentSees(id: string, seq: number): void {
-    this.change(id, { seen_by_agent: Math.max(seq, this.find(id).seen_by_agent) });
-    this.live.tellFollowers({ conversation_id: id, type: "seen", author: "agent", seq });
+  markSeenByAgent(id: string, seq: number): void {
+    this.update(id, { seen_by_agent: Math.max(seq, this.find(id).seen_by_agent) });
+    this.live.broadcastToFollowers({ conversation_id: id, type: "seen", author: "agent", seq });
   }
 
   /** Updates a conversation and broadcasts the change. */
-  change(id: string, change: Partial<Kept>): Kept {
+  update(id: string, change: Partial<StoredConversation>): StoredConversation {
     const conversation = { ...this.find(id), ...change };
     this.conversations.set(id, conversation);
-    this.live.tell({ type: "conversation", conversation });
+    this.live.broadcast({ type: "conversation", conversation });
     return conversation;
   }
 
-  note(id: string, event: Event, at = new Date().toISOString()): void {
-    this.happenings.set(id, [...(this.happenings.get(id) ?? []), { at, ...event }]);
+  recordActivity(id: string, event: ActivityEvent, at = new Date().toISOString()): void {
+    this.activity.set(id, [...(this.activity.get(id) ?? []), { at, ...event }]);
   }
 
   /** Simulates a database restore, without notifying clients. */
-  forgetAfter(id: string, seq: number): void {
+  rollBackTo(id: string, seq: number): void {
     this.#messages.set(id, this.messagesOf(id).slice(0, seq));
     this.conversations.set(id, { ...this.find(id), last_seq: seq });
   }
 
-  find(id: string): Kept {
+  find(id: string): StoredConversation {
     const conversation = this.conversations.get(id);
     if (!conversation) throw new Error(`no conversation ${id}`);
     return conversation;
   }
 
-  #append(id: string, part: Omit<Message, "id" | "seq">, change: Partial<Kept>): Message {
+  #append(id: string, fields: Omit<Message, "id" | "seq">, change: Partial<StoredConversation>): Message {
     const log = this.messagesOf(id);
-    const message = this.files.within({ id: randomUUID(), seq: log.length + 1, ...part });
-    const marks = (message.files ?? []).map(({ kind }) => `(${kind}) `).join("");
+    const message = this.files.withFiles({ id: randomUUID(), seq: log.length + 1, ...fields });
+    const fileLabels = (message.files ?? []).map(({ kind }) => `(${kind}) `).join("");
     this.#messages.set(id, [...log, message]);
-    this.live.tellFollowers({ conversation_id: id, type: "message", message });
+    this.live.broadcastToFollowers({ conversation_id: id, type: "message", message });
     if (message.automatic) {
-      this.change(id, { last_seq: message.seq });
+      this.update(id, { last_seq: message.seq });
       return message;
     }
-    this.change(id, {
+    this.update(id, {
       ...change,
       last_seq: message.seq,
       last_message_at: message.created_at,
       preview: {
         author: message.author,
         by: message.agent?.name ?? message.by_link ?? null,
-        body: (marks + message.body).trim().slice(0, PREVIEW_CHARS),
+        body: (fileLabels + message.body).trim().slice(0, PREVIEW_CHARS),
       },
     });
     return message;

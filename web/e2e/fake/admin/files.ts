@@ -3,9 +3,9 @@ import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
-import { type Answer, created, nothing, problem, route } from "./route.ts";
+import { created, type FakeResponse, noContent, problem, route } from "./route.ts";
 
-interface Row {
+interface FileRow {
   file: Schemas["File"];
   chat: string;
   /** The message's `client_message_id`. */
@@ -13,7 +13,7 @@ interface Row {
   bytes?: Buffer | undefined;
 }
 
-type Sent = Omit<Schemas["AnnouncedFile"], "id"> & { bytes?: Buffer };
+type Attachment = Omit<Schemas["AnnouncedFile"], "id"> & { bytes?: Buffer };
 
 export class FakeFiles {
   storage: Schemas["Health"]["files"] = { used_bytes: 0, max_bytes: 1e10, backup_days: 7, reads_heic: false };
@@ -21,8 +21,8 @@ export class FakeFiles {
   /** Increment to expire all URLs issued so far. */
   hour = 1;
   /** Queued responses for the next uploads. */
-  refusals: Answer[] = [];
-  rows = new Map<string, Row>();
+  rejections: FakeResponse[] = [];
+  rows = new Map<string, FileRow>();
 
   constructor(readonly desk: Desk) {}
 
@@ -33,14 +33,14 @@ export class FakeFiles {
   }
 
   /** Returns the file IDs. Files without bytes are still uploading. */
-  visitorSends(chat: string, body: string, sent: readonly Sent[], minutesAgo = 0): string[] {
+  addVisitorFiles(chat: string, body: string, attachments: readonly Attachment[], minutesAgo = 0): string[] {
     const message = randomUUID();
-    const ids = sent.map(({ bytes, ...rest }) => {
+    const ids = attachments.map(({ bytes, ...rest }) => {
       const id = randomUUID();
       this.rows.set(id, { file: { ...rest, id, state: bytes ? "here" : "coming" }, chat, message, bytes });
       return id;
     });
-    this.desk.visitorSays(chat, body, ago(minutesAgo), undefined, message);
+    this.desk.addVisitorMessage(chat, body, ago(minutesAgo), undefined, message);
     return ids;
   }
 
@@ -49,17 +49,20 @@ export class FakeFiles {
     const row = this.rows.get(id);
     if (!row) throw new Error(`no file ${id}`);
     this.rows.set(id, { ...row, bytes, file: { ...row.file, state: bytes ? "here" : "removed" } });
-    const seq = this.desk.messagesOf(row.chat).findIndex((one) => one.client_message_id === row.message) + 1;
-    this.desk.live.tellFollowers({ type: "file", conversation_id: row.chat, seq });
+    const seq =
+      this.desk.messagesOf(row.chat).findIndex((message) => message.client_message_id === row.message) + 1;
+    this.desk.live.broadcastToFollowers({ type: "file", conversation_id: row.chat, seq });
   }
 
   /** Returns the message with the current state of its files. */
-  within(message: Schemas["Message"]): Schemas["Message"] {
+  withFiles(message: Schemas["Message"]): Schemas["Message"] {
     const files = [...this.rows.values()]
       .filter((row) => row.message === message.client_message_id)
       .map(({ file, bytes }) => {
-        const at = (size: string) => `${this.origin}/files/${file.id}/${size}-${this.hour}`;
-        return bytes ? { ...file, bytes: bytes.length, url: at("full"), small_url: at("small") } : file;
+        const urlFor = (size: string) => `${this.origin}/files/${file.id}/${size}-${this.hour}`;
+        return bytes
+          ? { ...file, bytes: bytes.length, url: urlFor("full"), small_url: urlFor("small") }
+          : file;
       });
     return files.length > 0 ? { ...message, files } : message;
   }
@@ -78,18 +81,23 @@ export class FakeFiles {
   }
 }
 
-export const FILES = [
+export const FILE_ROUTES = [
   route("PUT", "/conversations/{id}/files/{file}", ({ desk: { files }, params: { id, file = "" }, body }) => {
-    const refusal = files.refusals.shift();
-    if (refusal) return refusal;
+    const rejection = files.rejections.shift();
+    if (rejection) return rejection;
     if (files.rows.get(file)?.chat !== id) return problem(404, "file_not_found");
     files.set(file, body.bytes as Buffer);
     return created(files.rows.get(file)?.file);
   }),
   route("DELETE", "/conversations/{id}/files/{file}", ({ desk, params: { id = "", file = "" } }) => {
     const detail = { kind: desk.files.rows.get(file)?.file.kind } as never;
-    desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.remove_file", detail });
+    desk.recordActivity(id, {
+      type: "change",
+      actor: desk.me.email,
+      action: "conversation.remove_file",
+      detail,
+    });
     desk.files.set(file);
-    return nothing;
+    return noContent;
   }),
 ];

@@ -1,39 +1,42 @@
 /** Fake endpoints for conversations, messages, notes, timelines, and quick replies. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { connectionsOf } from "./connections.ts";
-import type { Kept } from "./desk.ts";
-import { noticesOf } from "./notices.ts";
-import { isCounted } from "./numbers.ts";
-import { type Call, created, nothing, ok, problem, route } from "./route.ts";
+import type { StoredConversation } from "./desk.ts";
+import { integrationsOf } from "./integrations.ts";
+import { noticesOf } from "./notice-state.ts";
+import { matchesReportFilter } from "./reports.ts";
+import { created, type FakeRequest, noContent, ok, problem, route } from "./route.ts";
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
-const change = (action: string, next: (call: Call, conversation: Kept) => Partial<Kept>) =>
-  route("POST", `/conversations/{id}/${action}`, (call) => {
-    const conversation = call.desk.conversations.get(call.params.id ?? "");
-    if (!conversation) return noSuchConversation();
-    const { me } = call.desk;
-    call.desk.note(conversation.id, {
+const actionRoute = (
+  action: string,
+  next: (request: FakeRequest, conversation: StoredConversation) => Partial<StoredConversation>,
+) =>
+  route("POST", `/conversations/{id}/${action}`, (request) => {
+    const conversation = request.desk.conversations.get(request.params.id ?? "");
+    if (!conversation) return conversationNotFound();
+    const { me } = request.desk;
+    request.desk.recordActivity(conversation.id, {
       type: "change",
       actor: me.email,
       action: `conversation.${action.replace("-", "_")}`,
       detail: {},
     });
-    return ok(call.desk.change(conversation.id, next(call, conversation)));
+    return ok(request.desk.update(conversation.id, next(request, conversation)));
   });
 
-export const INBOX = [
-  route("GET", "/conversations", (call) => {
-    const rows = matching(call);
-    const from = Number(call.query.get("cursor") ?? 0);
-    const upTo = from + Number(call.query.get("limit") ?? PAGE);
-    const next_cursor = upTo < rows.length ? String(upTo) : null;
-    return ok<Schemas["ConversationPage"]>({ conversations: rows.slice(from, upTo), next_cursor });
+export const INBOX_ROUTES = [
+  route("GET", "/conversations", (request) => {
+    const rows = filterConversations(request);
+    const from = Number(request.query.get("cursor") ?? 0);
+    const end = from + Number(request.query.get("limit") ?? PAGE_SIZE);
+    const next_cursor = end < rows.length ? String(end) : null;
+    return ok<Schemas["ConversationPage"]>({ conversations: rows.slice(from, end), next_cursor });
   }),
   route("GET", "/conversations/counts", ({ desk }) => {
     const all = [...desk.conversations.values()].filter(({ status }) => status !== "closed");
-    const count = (which: (conversation: Kept) => boolean) => all.filter(which).length;
+    const count = (predicate: (conversation: StoredConversation) => boolean) => all.filter(predicate).length;
     return ok<Schemas["ConversationCounts"]>({
       waiting: count(({ waiting_since }) => waiting_since !== null),
       answered: count(({ waiting_since }) => waiting_since === null),
@@ -44,13 +47,13 @@ export const INBOX = [
   }),
   route("GET", "/conversations/{id}", ({ desk, params }) => {
     const conversation = desk.conversations.get(params.id ?? "");
-    return conversation ? ok(conversation) : noSuchConversation();
+    return conversation ? ok(conversation) : conversationNotFound();
   }),
   route("GET", "/conversations/{id}/messages", ({ desk, params, query }) => {
     const after = Number(query.get("after_seq") ?? 0);
-    const upTo = after + Number(query.get("limit") ?? PAGE);
+    const end = after + Number(query.get("limit") ?? PAGE_SIZE);
     const log = desk.messagesOf(params.id ?? "");
-    return ok<Schemas["Messages"]>({ messages: log.slice(after, upTo), has_more: upTo < log.length });
+    return ok<Schemas["Messages"]>({ messages: log.slice(after, end), has_more: end < log.length });
   }),
   route("POST", "/conversations/{id}/messages", ({ desk, params, body }) => {
     const { id, name } = desk.me;
@@ -58,11 +61,11 @@ export const INBOX = [
     const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
     if ((text.length === 0 && files.length === 0) || text.length > 4000)
       return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
-    if (isOvertaken(desk, params.id ?? "", body))
+    if (hasReplyConflict(desk, params.id ?? "", body))
       return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
     desk.files.announce(params.id ?? "", String(body.client_message_id), files);
     const chat = params.id ?? "";
-    const message = desk.agentSays(
+    const message = desk.addAgentReply(
       chat,
       text,
       { id, name },
@@ -79,23 +82,28 @@ export const INBOX = [
       return problem(409, "already_claimed", `${conversation.assignee.name} has already claimed this chat`);
     return ok(claim(desk, conversation.id));
   }),
-  change("assign", ({ desk, body }) => {
-    const people = [desk.me, desk.colleague].map(({ id, name }) => ({ id, name }));
+  actionRoute("assign", ({ desk, body }) => {
+    const people = [desk.me, desk.teammate].map(({ id, name }) => ({ id, name }));
     const taker = noticesOf(desk).recipients.find(({ id }) => id === body.recipient_id)?.name ?? null;
     return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker };
   }),
-  change("end-wait", () => ({ status: "open", waiting_since: null })),
-  change("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
+  actionRoute("end-wait", () => ({ status: "open", waiting_since: null })),
+  actionRoute("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
   route("PUT", "/conversations/{id}/contact", ({ desk, params, body }) => {
     const id = params.id ?? "";
     if (body.email && !String(body.email).includes("@"))
       return problem(422, "invalid_body", "this is no mail address", "/email");
-    desk.note(id, { type: "change", actor: desk.me.email, action: "conversation.edit_contact", detail: {} });
-    const given = Object.entries(body).map(([field, text]) => [field, text || null]);
-    return ok(desk.change(id, Object.fromEntries(given)));
+    desk.recordActivity(id, {
+      type: "change",
+      actor: desk.me.email,
+      action: "conversation.edit_contact",
+      detail: {},
+    });
+    const fields = Object.entries(body).map(([field, text]) => [field, text || null]);
+    return ok(desk.update(id, Object.fromEntries(fields)));
   }),
-  change("close", ({ desk, query }, { first_reply_at }) => ({
-    ...(connectionsOf(desk).afterChat.ask_rating &&
+  actionRoute("close", ({ desk, query }, { first_reply_at }) => ({
+    ...(integrationsOf(desk).postChat.ask_rating &&
       first_reply_at !== null &&
       query.get("ask") !== "false" && { was_asked: true }),
     status: "closed",
@@ -103,8 +111,8 @@ export const INBOX = [
     urgent_since: null,
     closed_at: new Date().toISOString(),
   })),
-  change("block", () => ({ blocked: true, status: "closed", waiting_since: null, urgent_since: null })),
-  change("reopen", (_, { last_message_at, preview }) => ({
+  actionRoute("block", () => ({ blocked: true, status: "closed", waiting_since: null, urgent_since: null })),
+  actionRoute("reopen", (_, { last_message_at, preview }) => ({
     blocked: false,
     closed_at: null,
     ...(preview?.author === "visitor"
@@ -113,17 +121,17 @@ export const INBOX = [
   })),
   route("DELETE", "/conversations/{id}", ({ desk, params, query }) => {
     const id = params.id ?? "";
-    const others = query.get("same_customer") === "true" ? sameCustomer(desk, id) : [];
-    if (!desk.conversations.delete(id)) return noSuchConversation();
-    desk.live.tell({ type: "deleted", conversation_id: id });
+    const others = query.get("same_customer") === "true" ? findRelatedChats(desk, id) : [];
+    if (!desk.conversations.delete(id)) return conversationNotFound();
+    desk.live.broadcast({ type: "deleted", conversation_id: id });
     for (const other of others) {
       desk.conversations.delete(other.id);
-      desk.live.tell({ type: "deleted", conversation_id: other.id });
+      desk.live.broadcast({ type: "deleted", conversation_id: other.id });
     }
-    return nothing;
+    return noContent;
   }),
   route("GET", "/conversations/{id}/same-customer", ({ desk, params }) =>
-    ok<Schemas["SameCustomer"]>({ conversations: sameCustomer(desk, params.id ?? "") }),
+    ok<Schemas["SameCustomer"]>({ conversations: findRelatedChats(desk, params.id ?? "") }),
   ),
   route("GET", "/follow-ups", ({ desk }) => {
     const all = [...desk.followUps].filter(([id]) => desk.conversations.has(id));
@@ -134,15 +142,20 @@ export const INBOX = [
   }),
   route("PUT", "/conversations/{id}/follow-up", ({ desk, params, body }) => {
     desk.followUps.set(params.id ?? "", String(body.due_at));
-    return nothing;
+    return noContent;
   }),
   route("DELETE", "/conversations/{id}/follow-up", ({ desk, params }) => {
     desk.followUps.delete(params.id ?? "");
-    return nothing;
+    return noContent;
   }),
   route("DELETE", "/conversations/{id}/links", ({ desk, params }) => {
     const actor = desk.me.email;
-    desk.note(params.id ?? "", { type: "change", actor, action: "conversation.revoke_links", detail: {} });
+    desk.recordActivity(params.id ?? "", {
+      type: "change",
+      actor,
+      action: "conversation.revoke_links",
+      detail: {},
+    });
     return ok({ revoked: 2 });
   }),
   route("GET", "/conversations/{id}/timeline", ({ desk, params }) => {
@@ -150,19 +163,19 @@ export const INBOX = [
     const messages = desk
       .messagesOf(id)
       .map((message) => ({ at: message.created_at, type: "message", message }));
-    const entries = [...messages, ...(desk.happenings.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
-    const transcripts = connectionsOf(desk).outgoing.filter(
+    const entries = [...messages, ...(desk.activity.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
+    const transcripts = integrationsOf(desk).outboundJobs.filter(
       ({ hook_id, conversation_id }) => !hook_id && conversation_id === id,
     );
     return ok({ entries, transcripts, truncated: false });
   }),
   route("POST", "/conversations/{id}/notes", ({ desk, params, body }) => {
     const { id, name } = desk.me;
-    const known = (desk.happenings.get(params.id ?? "") ?? [])
-      .flatMap((one) => (one.type === "note" ? [one.note] : []))
+    const existing = (desk.activity.get(params.id ?? "") ?? [])
+      .flatMap((item) => (item.type === "note" ? [item.note] : []))
       .find(({ client_note_id }) => client_note_id === body.client_note_id);
-    if (known?.body === body.body) return ok(known);
-    if (known)
+    if (existing?.body === body.body) return ok(existing);
+    if (existing)
       return problem(409, "client_note_id_conflict", "this client_note_id was used for something else");
     const note: Schemas["Note"] = {
       id: randomUUID(),
@@ -171,8 +184,8 @@ export const INBOX = [
       body: String(body.body),
       created_at: new Date().toISOString(),
     };
-    desk.note(params.id ?? "", { type: "note", note });
-    desk.live.tell({ type: "note", conversation_id: params.id ?? "" });
+    desk.recordActivity(params.id ?? "", { type: "note", note });
+    desk.live.broadcast({ type: "note", conversation_id: params.id ?? "" });
     return created(note);
   }),
   route("GET", "/quick-replies", ({ desk }) => ok(desk.quickReplies)),
@@ -187,71 +200,76 @@ export const INBOX = [
   }),
 ];
 
-function isOvertaken(
-  desk: Call["desk"],
+function hasReplyConflict(
+  desk: FakeRequest["desk"],
   id: string,
-  { last_seen_seq, client_message_id }: Call["body"],
+  { last_seen_seq, client_message_id }: FakeRequest["body"],
 ): boolean {
   const log = desk.messagesOf(id);
-  if (typeof last_seen_seq !== "number" || log.some((one) => one.client_message_id === client_message_id))
+  if (typeof last_seen_seq !== "number" || log.some((item) => item.client_message_id === client_message_id))
     return false;
-  const isOthers = ({ agent, automatic }: Schemas["Message"]) => !automatic && agent?.id !== desk.me.id;
-  return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isOthers);
+  const isFromSomeoneElse = ({ agent, automatic }: Schemas["Message"]) =>
+    !automatic && agent?.id !== desk.me.id;
+  return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isFromSomeoneElse);
 }
 
-function claim(desk: Call["desk"], chat: string) {
+function claim(desk: FakeRequest["desk"], chat: string) {
   const { id, name, email } = desk.me;
-  desk.note(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
+  desk.recordActivity(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
   delete desk.find(chat).hand_over;
   delete desk.find(chat).offer;
-  return desk.change(chat, { assignee: { id, name }, status: "open", urgent_since: null });
+  return desk.update(chat, { assignee: { id, name }, status: "open", urgent_since: null });
 }
 
-function noSuchConversation() {
+function conversationNotFound() {
   return problem(404, "conversation_not_found", "there is no such conversation");
 }
 
-function matching({ desk, query }: Call): Kept[] {
+function filterConversations({ desk, query }: FakeRequest): StoredConversation[] {
   const status = query.get("status");
-  const needsAnswer = query.get("needs_answer");
+  const needsReply = query.get("needs_answer");
   const assignee = query.get("assignee");
   const text = query.get("q")?.toLowerCase();
-  const wanted = assignee === "me" ? desk.me.id : assignee === "none" ? null : assignee;
+  const assigneeId = assignee === "me" ? desk.me.id : assignee === "none" ? null : assignee;
   const rows = [...desk.conversations.values()]
     .filter(
-      (one) =>
-        (status === null || one.status === status) &&
-        (needsAnswer === null ||
-          (one.status !== "closed" && String(one.waiting_since !== null) === needsAnswer)) &&
-        (assignee === null || (one.assignee?.id ?? null) === wanted) &&
-        (query.get("urgent") !== "true" || one.urgent_since !== null) &&
-        isCounted(one, query) &&
-        (!text || contains(desk, one, text)),
+      (item) =>
+        (status === null || item.status === status) &&
+        (needsReply === null ||
+          (item.status !== "closed" && String(item.waiting_since !== null) === needsReply)) &&
+        (assignee === null || (item.assignee?.id ?? null) === assigneeId) &&
+        (query.get("urgent") !== "true" || item.urgent_since !== null) &&
+        matchesReportFilter(item, query) &&
+        (!text || matchesSearch(desk, item, text)),
     )
-    .map((one) => {
+    .map((item) => {
       const body =
-        text && desk.messagesOf(one.id).find((message) => message.body.toLowerCase().includes(text))?.body;
-      if (!text || !body) return one;
+        text && desk.messagesOf(item.id).find((message) => message.body.toLowerCase().includes(text))?.body;
+      if (!text || !body) return item;
       const at = body.toLowerCase().indexOf(text);
       const [before, found, after] = [
         body.slice(0, at),
         body.slice(at, at + text.length),
         body.slice(at + text.length),
       ];
-      return { ...one, hit: { before, found, after, in_note: false } };
+      return { ...item, hit: { before, found, after, in_note: false } };
     });
   if (query.get("order") === "waiting")
     return rows.sort((a, b) => ((a.waiting_since ?? "") < (b.waiting_since ?? "") ? -1 : 1));
   return rows.sort((a, b) => (a.last_message_at < b.last_message_at ? 1 : -1));
 }
 
-function contains(desk: Call["desk"], { id, name, email, phone }: Kept, text: string): boolean {
+function matchesSearch(
+  desk: FakeRequest["desk"],
+  { id, name, email, phone }: StoredConversation,
+  text: string,
+): boolean {
   const bodies = desk.messagesOf(id).map(({ body }) => body);
   return [name, email, phone, ...bodies].some((part) => part?.toLowerCase().includes(text));
 }
 
 /** Finds the customer's other chats by email address. */
-function sameCustomer(desk: Call["desk"], id: string): Kept[] {
+function findRelatedChats(desk: FakeRequest["desk"], id: string): StoredConversation[] {
   const email = desk.conversations.get(id)?.email;
   return [...desk.conversations.values()]
     .filter((other) => email && other.id !== id && other.email === email)

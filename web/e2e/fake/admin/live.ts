@@ -11,11 +11,11 @@ export class FakeLive {
   /** Frames received, for assertions. */
   received: ClientFrame[] = [];
   /** Teammates who are online. */
-  colleagues: Agent[] = [];
+  teammates: Agent[] = [];
   /** How many times to send each upcoming message frame: 0 drops it, 2 duplicates it. */
   copies: number[] = [];
   #sockets = new Map<WebSocket, Set<string>>();
-  #lookingAt: string | null = null;
+  #viewing: string | null = null;
 
   constructor(readonly desk: Desk) {}
 
@@ -37,16 +37,16 @@ export class FakeLive {
     this.#sockets.clear();
   }
 
-  cut(): void {
+  terminateAll(): void {
     for (const socket of this.#sockets.keys()) socket.terminate();
     this.#sockets.clear();
   }
 
-  tell(frame: ServerFrame): void {
+  broadcast(frame: ServerFrame): void {
     for (const socket of this.#sockets.keys()) send(socket, frame);
   }
 
-  tellFollowers(frame: ServerFrame & { conversation_id: string }): void {
+  broadcastToFollowers(frame: ServerFrame & { conversation_id: string }): void {
     const copies = frame.type === "message" ? (this.copies.shift() ?? 1) : 1;
     for (const [socket, followed] of this.#sockets) {
       if (!followed.has(frame.conversation_id)) continue;
@@ -54,10 +54,10 @@ export class FakeLive {
     }
   }
 
-  tellPresence(): void {
+  broadcastPresence(): void {
     const { id, name, away_until = null } = this.desk.me;
-    const me: Agent = { id, name, away_until, looking_at: this.#lookingAt };
-    this.tell({ type: "presence", agents: [me, ...this.colleagues] });
+    const me: Agent = { id, name, away_until, looking_at: this.#viewing };
+    this.broadcast({ type: "presence", agents: [me, ...this.teammates] });
   }
 
   #handle(socket: WebSocket, frame: ClientFrame): void {
@@ -66,7 +66,7 @@ export class FakeLive {
         this.#sockets.set(socket, new Set());
         const { id, name } = this.desk.me;
         send(socket, { type: "welcome", me: { id, name }, epoch: "first" });
-        return this.tellPresence();
+        return this.broadcastPresence();
       }
       case "follow":
         this.#sockets.get(socket)?.add(frame.conversation_id);
@@ -76,10 +76,10 @@ export class FakeLive {
       case "unfollow":
         return void this.#sockets.get(socket)?.delete(frame.conversation_id);
       case "looking":
-        this.#lookingAt = frame.conversation_id;
-        return this.tellPresence();
+        this.#viewing = frame.conversation_id;
+        return this.broadcastPresence();
       case "seen":
-        return this.desk.agentSees(frame.conversation_id, frame.seq);
+        return this.desk.markSeenByAgent(frame.conversation_id, frame.seq);
     }
   }
 }

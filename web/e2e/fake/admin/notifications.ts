@@ -1,36 +1,38 @@
 /** Fake endpoints for recipients, test notifications, the delivery log, and usage. Settings are in business.ts. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { ago, type Desk } from "./desk.ts";
-import { noticesOf } from "./notices.ts";
-import { officeOf } from "./office.ts";
-import { created, nothing, ok, problem, route } from "./route.ts";
+import { noticesOf } from "./notice-state.ts";
+import { orgOf } from "./organization.ts";
+import { created, noContent, ok, problem, route } from "./route.ts";
 
-const PAGE = 50;
-const DAY_MIN = 24 * 60;
+const PAGE_SIZE = 50;
+const MINUTES_PER_DAY = 24 * 60;
 
-export const NOTIFICATIONS = [
+export const NOTIFICATION_ROUTES = [
   route("GET", "/notifications/recipients", ({ desk }) => {
-    const { recipients, canMail, isDry, companyNumber } = noticesOf(desk);
+    const { recipients, canEmail, isDryRun, businessNumber } = noticesOf(desk);
     const isAdmin = desk.me.role === "admin";
     return ok({
-      recipients: recipients.map((one) => (isAdmin ? one : { ...one, phone: masked(one.phone) })),
-      can_mail: canMail,
-      can_text: !isDry,
+      recipients: recipients.map((recipient) =>
+        isAdmin ? recipient : { ...recipient, phone: maskPhone(recipient.phone) },
+      ),
+      can_mail: canEmail,
+      can_text: !isDryRun,
       staff_reach: noticesOf(desk).staffReach,
-      company_number: companyNumber,
+      company_number: businessNumber,
     });
   }),
   route("POST", "/notifications/recipients", ({ desk, body }) => {
     const notices = noticesOf(desk);
-    const number = parsed(String(body.phone));
+    const number = parsePhone(String(body.phone));
     if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
-    if (notices.recipients.some(({ phone }) => phone === number.e164)) return taken();
+    if (notices.recipients.some(({ phone }) => phone === number.e164)) return numberTaken();
     const { name, role, types = null, quiet_hours = null, verified = false } = body as never;
     const { email = null, email_when = "never", user_id = null } = body as never;
     return (
-      wrongAddress(body) ??
+      validateEmail(body) ??
       created(
-        notices.recipient(name, number.e164, {
+        notices.addRecipient(name, number.e164, {
           role,
           types,
           quiet_hours,
@@ -48,17 +50,18 @@ export const NOTIFICATIONS = [
     if (!recipient) return problem(404, "recipient_not_found", "there is no such recipient");
     const change = { ...body } as Partial<typeof recipient>;
     if (change.phone !== undefined) {
-      const number = parsed(change.phone);
+      const number = parsePhone(change.phone);
       if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
-      if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164)) return taken();
+      if (recipients.some(({ id, phone }) => id !== recipient.id && phone === number.e164))
+        return numberTaken();
       change.phone = number.e164;
     }
-    return wrongAddress(body) ?? ok(Object.assign(recipient, change));
+    return validateEmail(body) ?? ok(Object.assign(recipient, change));
   }),
   route("DELETE", "/notifications/recipients/{id}", ({ desk, params }) => {
     const notices = noticesOf(desk);
     notices.recipients = notices.recipients.filter(({ id }) => id !== params.id);
-    return nothing;
+    return noContent;
   }),
   route("PUT", "/notifications/recipients/order", ({ desk, body }) => {
     const notices = noticesOf(desk);
@@ -69,19 +72,19 @@ export const NOTIFICATIONS = [
     return ok({ recipients: notices.recipients });
   }),
   route("POST", "/notifications/recipients/parse-phone", ({ body }) => {
-    const number = parsed(String(body.phone));
+    const number = parsePhone(String(body.phone));
     return typeof number === "string" ? problem(422, "invalid_body", number, "/phone") : ok(number);
   }),
   route("POST", "/notifications/preview", ({ desk, body }) => {
     const { business_name = "Deskbell", customer, body: message } = body as Record<string, string>;
     const text = `${business_name}: New chat from ${customer}: ${message} https://desk.harbor.example/r/example`;
-    const isPlain = [...text].every((char) => char.charCodeAt(0) < 128);
-    const max_in_segment = isPlain ? (text.length > 160 ? 153 : 160) : text.length > 70 ? 67 : 70;
+    const isAscii = [...text].every((char) => char.charCodeAt(0) < 128);
+    const max_in_segment = isAscii ? (text.length > 160 ? 153 : 160) : text.length > 70 ? 67 : 70;
     const segments = Math.ceil(text.length / max_in_segment);
-    const { price_per_segment, currency } = officeOf(desk).settings;
+    const { price_per_segment, currency } = orgOf(desk).settings;
     return ok({
       text,
-      encoding: isPlain ? "GSM-7" : "UCS-2",
+      encoding: isAscii ? "GSM-7" : "UCS-2",
       segments,
       septets_or_units: text.length,
       max_in_segment,
@@ -91,7 +94,7 @@ export const NOTIFICATIONS = [
   route("GET", "/notifications/spend", ({ desk }) => {
     const { spent, spentByDay, spentOnCustomers } = noticesOf(desk);
     const { today, month } = spent;
-    const { price_per_segment, currency, daily_cap_segments: cap_segments } = officeOf(desk).settings;
+    const { price_per_segment, currency, daily_cap_segments: cap_segments } = orgOf(desk).settings;
     const cost = (segments: number) =>
       price_per_segment && { amount: (Number(price_per_segment) * segments).toFixed(4), currency };
     return ok({
@@ -99,12 +102,12 @@ export const NOTIFICATIONS = [
         segments: today,
         cap_segments,
         customer_segments: spentOnCustomers.today,
-        customer_cap_segments: officeOf(desk).settings.customer_texts?.daily_cap_segments,
+        customer_cap_segments: orgOf(desk).settings.customer_texts?.daily_cap_segments,
         cost: cost(today),
       },
       month: { segments: month, customer_segments: spentOnCustomers.month, cost: cost(month) },
       days: spentByDay.map((segments, index) => ({
-        date: ago((spentByDay.length - 1 - index) * DAY_MIN).slice(0, 10),
+        date: ago((spentByDay.length - 1 - index) * MINUTES_PER_DAY).slice(0, 10),
         segments,
         cost: cost(segments),
       })),
@@ -132,11 +135,11 @@ export const NOTIFICATIONS = [
   }),
   route("GET", "/notifications/deliveries", ({ desk, query }) => {
     if ((query.get("q") ?? "").length > 100) return problem(400, "invalid_query", "q is too long");
-    const rows = noticesOf(desk).deliveries.filter((row) => fits(row, query));
-    const limit = Number(query.get("limit") ?? PAGE);
+    const rows = noticesOf(desk).deliveries.filter((row) => matchesQuery(row, query));
+    const limit = Number(query.get("limit") ?? PAGE_SIZE);
     const cursor = query.get("cursor");
     const from = cursor ? rows.findIndex(({ id }) => id === cursor) + 1 : 0;
-    const deliveries = rows.slice(from, from + limit).map((row) => forReader(row, desk));
+    const deliveries = rows.slice(from, from + limit).map((row) => redactForRole(row, desk));
     const last = deliveries.at(-1);
     return ok({ deliveries, next_cursor: last && from + limit < rows.length ? last.id : null });
   }),
@@ -146,24 +149,24 @@ export const NOTIFICATIONS = [
     );
     if (!delivery) return problem(404, "delivery_not_found", "There is no such text");
     delivery.acknowledged_at = ago(0);
-    return nothing;
+    return noContent;
   }),
   route("GET", "/silenced", ({ desk }) =>
     ok({ numbers: [...desk.blockedNumbers].map(([phone, blocked_at]) => ({ phone, blocked_at })) }),
   ),
   route("PUT", "/silenced/{number}", ({ desk, params }) => {
-    const number = parsed(decodeURIComponent(params.number ?? ""));
+    const number = parsePhone(decodeURIComponent(params.number ?? ""));
     if (typeof number === "string") return problem(422, "invalid_body", number);
     desk.blockedNumbers.set(number.e164, ago(0));
-    return nothing;
+    return noContent;
   }),
   route("DELETE", "/silenced/{number}", ({ desk, params }) => {
     desk.blockedNumbers.delete(decodeURIComponent(params.number ?? ""));
-    return nothing;
+    return noContent;
   }),
 ];
 
-function fits(row: Schemas["Delivery"], query: URLSearchParams): boolean {
+function matchesQuery(row: Schemas["Delivery"], query: URLSearchParams): boolean {
   const { step, kind, recipient, customer } = row;
   const { q = "", from, until, ...exact } = Object.fromEntries(query);
   const at = Date.parse(row.created_at);
@@ -178,24 +181,24 @@ function fits(row: Schemas["Delivery"], query: URLSearchParams): boolean {
 }
 
 /** Hides message text and masks phone numbers for agents. */
-function forReader<Row extends { recipient?: { phone: string } | null; attempts: object[] }>(
+function redactForRole<Row extends { recipient?: { phone: string } | null; attempts: object[] }>(
   row: Row,
   desk: Desk,
 ): Row {
   if (desk.me.role === "admin") return row;
   return {
     ...row,
-    recipient: row.recipient && { ...row.recipient, phone: masked(row.recipient.phone) },
+    recipient: row.recipient && { ...row.recipient, phone: maskPhone(row.recipient.phone) },
     attempts: row.attempts.map((attempt) => ({ ...attempt, text: undefined })),
   };
 }
 
-function masked(phone: string): string {
+function maskPhone(phone: string): string {
   return `+1••••••••${phone.slice(-2)}`;
 }
 
 /** Supports only US and UK numbers. */
-function parsed(raw: string): { e164: string; national: string; country: string } | string {
+function parsePhone(raw: string): { e164: string; national: string; country: string } | string {
   if (/[a-z]/i.test(raw)) return "enter digits only: letters and symbols are not part of a phone number";
   const digits = raw.replace(/\D/g, "");
   const national = raw.trim().startsWith("+") ? digits.slice(1) : digits.replace(/^1(?=\d{10})/, "");
@@ -205,11 +208,11 @@ function parsed(raw: string): { e164: string; national: string; country: string 
   return "this is not a valid phone number: check the digits";
 }
 
-function taken() {
+function numberTaken() {
   return problem(409, "number_taken", "belongs to another recipient", "/phone");
 }
 
-function wrongAddress({ email, email_when = "never" }: Record<string, unknown>) {
-  const isRight = email ? String(email).includes("@") : email_when === "never";
-  return isRight ? null : problem(422, "invalid_body", "must be one address", "/email");
+function validateEmail({ email, email_when = "never" }: Record<string, unknown>) {
+  const isValid = email ? String(email).includes("@") : email_when === "never";
+  return isValid ? null : problem(422, "invalid_body", "must be one address", "/email");
 }

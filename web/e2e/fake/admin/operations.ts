@@ -1,32 +1,32 @@
 /** Fake audit log, health, and dead letter endpoints. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
-import { noticesOf } from "./notices.ts";
-import { officeOf } from "./office.ts";
-import { nothing, ok, problem, route } from "./route.ts";
+import { noticesOf } from "./notice-state.ts";
+import { orgOf } from "./organization.ts";
+import { noContent, ok, problem, route } from "./route.ts";
 
-export const OPERATIONS = [
+export const OPERATIONS_ROUTES = [
   route("GET", "/audit", ({ desk, query }) => {
-    const { log } = officeOf(desk);
-    const after = log.findIndex(({ id }) => id === query.get("cursor"));
-    const upTo = after + 1 + Number(query.get("limit") ?? 50);
-    const entries = log.slice(after + 1, upTo).map((line) => {
+    const { auditLog } = orgOf(desk);
+    const after = auditLog.findIndex(({ id }) => id === query.get("cursor"));
+    const end = after + 1 + Number(query.get("limit") ?? 50);
+    const entries = auditLog.slice(after + 1, end).map((entry) => {
       const customer = [...desk.conversations.values()].find(
-        ({ id }) => line.target === `conversation:${id}`,
+        ({ id }) => entry.target === `conversation:${id}`,
       )?.name;
-      return customer ? { ...line, customer } : line;
+      return customer ? { ...entry, customer } : entry;
     });
     return ok<Schemas["AuditPage"]>({
       entries,
-      next_cursor: upTo < log.length ? (entries.at(-1)?.id ?? null) : null,
+      next_cursor: end < auditLog.length ? (entries.at(-1)?.id ?? null) : null,
     });
   }),
   route("GET", "/health", ({ desk }) => {
-    const { words, deadLetters } = officeOf(desk);
-    const status = words.some((word) => word.status === "alarm") ? "alarm" : "ok";
+    const { healthItems, deadLetters } = orgOf(desk);
+    const status = healthItems.some((item) => item.status === "alarm") ? "alarm" : "ok";
     return ok<Schemas["Health"]>({
       status,
-      words,
+      words: healthItems,
       ...(desk.files.storage && { files: desk.files.storage }),
       dead_letters: deadLetters.length,
       broker_ready: true,
@@ -40,20 +40,20 @@ export const OPERATIONS = [
       circuit_open_until: null,
     });
   }),
-  route("GET", "/doctor", ({ desk }) => ok<Schemas["Diagnosis"]>({ checks: officeOf(desk).checks })),
+  route("GET", "/doctor", ({ desk }) => ok<Schemas["Diagnosis"]>({ checks: orgOf(desk).checks })),
   route("GET", "/dead-letters", ({ desk }) =>
-    ok<Schemas["DeadLetters"]>({ dead_letters: officeOf(desk).deadLetters }),
+    ok<Schemas["DeadLetters"]>({ dead_letters: orgOf(desk).deadLetters }),
   ),
   route("DELETE", "/dead-letters/{id}", ({ desk, params }) => {
-    const office = officeOf(desk);
-    office.deadLetters = office.deadLetters.filter(({ id }) => id !== params.id);
-    return nothing;
+    const org = orgOf(desk);
+    org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);
+    return noContent;
   }),
   route("POST", "/dead-letters/{id}/replay", ({ desk, params }) => {
-    const office = officeOf(desk);
-    if (!office.deadLetters.some(({ id }) => id === params.id))
+    const org = orgOf(desk);
+    if (!org.deadLetters.some(({ id }) => id === params.id))
       return problem(409, "already_replayed", "somebody has replayed this dead letter already");
-    office.deadLetters = office.deadLetters.filter(({ id }) => id !== params.id);
+    org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);
     return { status: 202 };
   }),
 ];

@@ -1,7 +1,7 @@
 /** Route and response helpers for the fake admin-api. */
 import type { Desk } from "./desk.ts";
 
-export interface Call {
+export interface FakeRequest {
   desk: Desk;
   /** The admin panel's origin, for building links. */
   origin: string;
@@ -11,7 +11,7 @@ export interface Call {
   body: Record<string, unknown>;
 }
 
-export interface Answer {
+export interface FakeResponse {
   status: number;
   body?: unknown;
   headers?: Record<string, string>;
@@ -20,22 +20,27 @@ export interface Answer {
 export interface FakeRoute {
   method: string;
   path: RegExp;
-  handle: (call: Call) => Answer;
+  handle: (request: FakeRequest) => FakeResponse;
   /** True if no session is required. */
-  open: boolean;
+  isPublic: boolean;
 }
 
-export function route(method: string, path: string, handle: FakeRoute["handle"], open = false): FakeRoute {
+export function route(
+  method: string,
+  path: string,
+  handle: FakeRoute["handle"],
+  isPublic = false,
+): FakeRoute {
   const pattern = path.replace(/\{(\w+)\}/g, "(?<$1>[^/]+)");
-  return { method, path: new RegExp(`^/api/v1${pattern}$`), handle, open };
+  return { method, path: new RegExp(`^/api/v1${pattern}$`), handle, isPublic };
 }
 
 /** Pass `Body` to type-check the response against its schema. */
-export const ok = <Body>(body: Body): Answer => ({ status: 200, body });
-export const created = <Body>(body: Body): Answer => ({ status: 201, body });
-export const nothing: Answer = { status: 204 };
+export const ok = <Body>(body: Body): FakeResponse => ({ status: 200, body });
+export const created = <Body>(body: Body): FakeResponse => ({ status: 201, body });
+export const noContent: FakeResponse = { status: 204 };
 
-export function problem(status: number, code: string, detail?: string, pointer?: string): Answer {
+export function problem(status: number, code: string, detail?: string, pointer?: string): FakeResponse {
   const errors = pointer ? { errors: [{ pointer, message: detail }] } : {};
   const body = { type: `urn:deskbell:problem:${code}`, title: code, status, code, detail, ...errors };
   return { status, body };

@@ -2,15 +2,15 @@
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
-import { noticesOf } from "./notices.ts";
-import { officeOf } from "./office.ts";
+import { noticesOf } from "./notice-state.ts";
+import { orgOf } from "./organization.ts";
 import { ok, problem, route } from "./route.ts";
 
-const STORED = new WeakMap<Desk, Schemas["StoredRouting"]>();
+const STATES = new WeakMap<Desk, Schemas["StoredRouting"]>();
 
 /** Returns state that tests can mutate. */
 export function routingOf(desk: Desk): Schemas["StoredRouting"] {
-  const stored = STORED.get(desk) ?? {
+  const stored = STATES.get(desk) ?? {
     version: 7,
     routing: {
       groups: [],
@@ -22,25 +22,25 @@ export function routingOf(desk: Desk): Schemas["StoredRouting"] {
     hears_keys: true,
     call_number: "+14155550100",
   };
-  stored.version = officeOf(desk).settings.version;
-  STORED.set(desk, stored);
+  stored.version = orgOf(desk).settings.version;
+  STATES.set(desk, stored);
   return stored;
 }
 
 /** Simpler than the real server: the group's first member is always on call, and the time zone is fixed at UTC-5. */
-function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["Rehearsal"] {
-  const { groups, urgent } = question.routing ?? routingOf(desk).routing;
+function previewRouting(desk: Desk, request: Schemas["RehearsalQuestion"]): Schemas["Rehearsal"] {
+  const { groups, urgent } = request.routing ?? routingOf(desk).routing;
   const group =
-    groups.find(({ pages }) => pages?.some((page) => question.page_url?.startsWith(page))) ?? groups[0];
+    groups.find(({ pages }) => pages?.some((page) => request.page_url?.startsWith(page))) ?? groups[0];
   const people = noticesOf(desk).recipients.map(({ id, name }) => ({ id, name }));
-  const onDuty = people.find(({ id }) => id === group?.members[0]);
-  const word = /burst pipe/i.test(question.message) ? "burst pipe" : null;
+  const onCall = people.find(({ id }) => id === group?.members[0]);
+  const word = /burst pipe/i.test(request.message) ? "burst pipe" : null;
   const after = (minutes: number) =>
-    new Date(Date.parse(`${question.at}-05:00`) + minutes * 60_000).toISOString();
+    new Date(Date.parse(`${request.at}-05:00`) + minutes * 60_000).toISOString();
   const step = (minutes: number): Schemas["RehearsedStep"] => {
     const at = after(minutes);
     const isDue = (from: number | null | undefined) => minutes >= (from ?? Number.POSITIVE_INFINITY);
-    const texted = onDuty && !isDue(urgent.everybody_after_min) ? [onDuty] : people;
+    const texted = onCall && !isDue(urgent.everybody_after_min) ? [onCall] : people;
     const called = word && isDue(urgent.call_after_min) ? texted : [];
     return {
       at,
@@ -50,7 +50,7 @@ function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["
           recipient,
           by: "sms" as const,
           at,
-          text: `Maria: ${question.message}`,
+          text: `Maria: ${request.message}`,
         })),
         ...called.map((recipient) => ({
           recipient,
@@ -60,11 +60,11 @@ function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["
         })),
       ],
       not_told: people
-        .filter((one) => !texted.includes(one))
+        .filter((person) => !texted.includes(person))
         .map((recipient) => ({
           recipient,
           reason: "not_in_turn",
-          explanation: `${onDuty?.name} is on duty.`,
+          explanation: `${onCall?.name} is on duty.`,
         })),
     };
   };
@@ -78,17 +78,17 @@ function rehearse(desk: Desk, question: Schemas["RehearsalQuestion"]): Schemas["
   };
 }
 
-export const ROUTING = [
+export const ROUTING_ROUTES = [
   route("GET", "/routing", ({ desk }) => ok(routingOf(desk))),
   route("PUT", "/routing", ({ desk, body }) => {
     if (body.version !== routingOf(desk).version)
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
     routingOf(desk).routing = body.routing as Schemas["Routing"];
-    officeOf(desk).settings.version += 1;
+    orgOf(desk).settings.version += 1;
     return ok(routingOf(desk));
   }),
   route("POST", "/routing/rehearse", ({ desk, body }) =>
-    ok(rehearse(desk, body as Schemas["RehearsalQuestion"])),
+    ok(previewRouting(desk, body as Schemas["RehearsalQuestion"])),
   ),
   route("POST", "/notifications/recipients/{id}/call", ({ desk, params }) => {
     const notices = noticesOf(desk);
@@ -96,7 +96,7 @@ export const ROUTING = [
     if (!recipient) return problem(404, "not_found", "there is no such recipient");
     const event_id = randomUUID();
     notices.tests.add(event_id);
-    notices.text("test_notification", recipient, 0, {
+    notices.addDelivery("test_notification", recipient, 0, {
       event_id,
       provider: "call",
       state: "sent",

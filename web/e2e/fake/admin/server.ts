@@ -8,11 +8,11 @@ import { buffer } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import { clockScript } from "../clock.ts";
 import { Desk } from "./desk.ts";
-import { type Answer, problem } from "./route.ts";
+import { type FakeResponse, problem } from "./route.ts";
 import { ROUTES } from "./routes.ts";
 
 const DIST = join(import.meta.dirname, "../../../admin/dist/");
-const TYPES: Record<string, string> = {
+const CONTENT_TYPES: Record<string, string> = {
   ".html": "text/html; charset=utf-8",
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",
@@ -20,13 +20,13 @@ const TYPES: Record<string, string> = {
   ".png": "image/png",
   ".webmanifest": "application/manifest+json",
 };
-const policy = (chat: string) =>
+const buildCsp = (chatOrigin: string) =>
   [
     "default-src 'none'",
     "script-src 'self'",
     "style-src 'self'",
-    `img-src 'self' data: blob: ${chat}`,
-    `media-src blob: ${chat}`,
+    `img-src 'self' data: blob: ${chatOrigin}`,
+    `media-src blob: ${chatOrigin}`,
     "connect-src 'self'",
     "font-src 'self'",
     "manifest-src 'self'",
@@ -38,12 +38,12 @@ const policy = (chat: string) =>
     "trusted-types deskbell",
   ].join("; ");
 
-const WORKER_POLICY = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
+const WORKER_CSP = "default-src 'none'; connect-src 'self'; img-src 'self'; frame-ancestors 'none'";
 
 /** Read from the real API's OpenAPI document. */
-const FOR_ADMINS = readAdminOnly();
+const ADMIN_ONLY_ROUTES = readAdminOnlyRoutes();
 
-function readAdminOnly(): { method: string; path: RegExp }[] {
+function readAdminOnlyRoutes(): { method: string; path: RegExp }[] {
   const file = join(import.meta.dirname, "../../../api-client/openapi/admin-api.json");
   const { paths } = JSON.parse(readFileSync(file, "utf8")) as {
     paths: Record<string, Record<string, { description?: string }>>;
@@ -58,8 +58,8 @@ function readAdminOnly(): { method: string; path: RegExp }[] {
   );
 }
 
-const isForAdmins = (method: string, pathname: string) =>
-  FOR_ADMINS.some((one) => one.method === method && one.path.test(pathname));
+const isAdminOnly = (method: string, pathname: string) =>
+  ADMIN_ONLY_ROUTES.some((route) => route.method === method && route.path.test(pathname));
 
 export class FakeAdmin {
   desk = new Desk();
@@ -68,13 +68,13 @@ export class FakeAdmin {
   /** API responses wait for this promise. */
   gate: Promise<void> = Promise.resolve();
   /** Queued responses for the next non-GET requests. */
-  refusals: Answer[] = [];
+  rejections: FakeResponse[] = [];
   /** Fixed responses, keyed by method and path. */
-  answers = new Map<string, Answer>();
+  stubs = new Map<string, FakeResponse>();
   requests: string[] = [];
   /** Overrides for built files, by path. */
   files = new Map<string, string>();
-  #server = createServer((request, response) => void this.#answer(request, response));
+  #server = createServer((request, response) => void this.#respond(request, response));
   #connections = new Set<Socket>();
 
   static async listen(): Promise<FakeAdmin> {
@@ -110,25 +110,25 @@ export class FakeAdmin {
     this.desk.files.origin = origin;
     this.down = false;
     this.gate = Promise.resolve();
-    this.refusals = [];
+    this.rejections = [];
     this.requests = [];
-    this.answers.clear();
+    this.stubs.clear();
     this.files.clear();
   }
 
   /** Holds API responses until the returned function is called. */
   hold(): () => void {
-    let open: () => void = () => undefined;
+    let release: () => void = () => undefined;
     this.gate = new Promise((resolve) => {
-      open = resolve;
+      release = resolve;
     });
-    return () => open();
+    return () => release();
   }
 
   /** Simulates `kill -9`: drops sockets without a close frame and stops responding. */
-  die(): void {
+  crash(): void {
     this.down = true;
-    this.desk.live.cut();
+    this.desk.live.terminateAll();
   }
 
   async close(): Promise<void> {
@@ -136,33 +136,37 @@ export class FakeAdmin {
     await new Promise((resolve) => this.#server.close(resolve));
   }
 
-  async #answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const url = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${url.pathname}${url.search}`);
     if (this.down) return void request.socket.destroy();
     if (url.pathname.startsWith("/files/")) return this.desk.files.serve(url, request, response);
-    if (!url.pathname.startsWith("/api/")) return this.#file(response, url.pathname);
+    if (!url.pathname.startsWith("/api/")) return this.#serveFile(response, url.pathname);
     await this.gate;
     const bytes = await buffer(request).catch(() => Buffer.of());
     if (this.down) return void request.socket.destroy();
     const isFile = request.headers["content-type"] === "application/octet-stream";
     const body = isFile ? { bytes } : (JSON.parse(String(bytes) || "{}") as Record<string, unknown>);
-    const { status, body: answer, headers = {} } = this.#handle(request.method ?? "GET", url, body);
+    const { status, body: responseBody, headers = {} } = this.#handle(request.method ?? "GET", url, body);
     const type = status >= 400 ? "application/problem+json" : "application/json";
     response.writeHead(status, { "Content-Type": type, ...headers });
-    response.end(answer === undefined ? undefined : JSON.stringify(answer));
+    response.end(responseBody === undefined ? undefined : JSON.stringify(responseBody));
   }
 
-  #handle(method: string, { pathname, searchParams: query }: URL, body: Record<string, unknown>): Answer {
-    const refusal = method === "GET" ? undefined : this.refusals.shift();
-    if (refusal) return refusal;
-    const fixed = this.answers.get(`${method} ${pathname}`);
-    if (fixed) return fixed;
-    for (const { method: wanted, path, handle, open } of ROUTES) {
-      const match = wanted === method ? path.exec(pathname) : null;
+  #handle(
+    method: string,
+    { pathname, searchParams: query }: URL,
+    body: Record<string, unknown>,
+  ): FakeResponse {
+    const rejection = method === "GET" ? undefined : this.rejections.shift();
+    if (rejection) return rejection;
+    const stub = this.stubs.get(`${method} ${pathname}`);
+    if (stub) return stub;
+    for (const { method: routeMethod, path, handle, isPublic } of ROUTES) {
+      const match = routeMethod === method ? path.exec(pathname) : null;
       if (!match) continue;
-      if (!open && !this.desk.loggedIn) return problem(401, "unauthorized", "log in first");
-      if (this.desk.me.role !== "admin" && isForAdmins(method, pathname))
+      if (!isPublic && !this.desk.loggedIn) return problem(401, "unauthorized", "log in first");
+      if (this.desk.me.role !== "admin" && isAdminOnly(method, pathname))
         return problem(403, "forbidden", "only an administrator may do this");
       return handle({ desk: this.desk, origin: this.url, params: match.groups ?? {}, query, body });
     }
@@ -170,20 +174,20 @@ export class FakeAdmin {
   }
 
   /** Paths without an extension get index.html. */
-  async #file(response: ServerResponse, path: string): Promise<void> {
+  async #serveFile(response: ServerResponse, path: string): Promise<void> {
     const name = extname(path) === "" ? "/index.html" : path;
-    const file = (suffix: string) => readFile(join(DIST, name + suffix));
-    const type = TYPES[extname(name)] ?? "text/plain";
-    const rules = name === "/sw.js" ? WORKER_POLICY : policy(this.desk.files.origin);
-    const headers = { "Content-Type": type, "Content-Security-Policy": rules };
+    const read = (suffix: string) => readFile(join(DIST, name + suffix));
+    const type = CONTENT_TYPES[extname(name)] ?? "text/plain";
+    const csp = name === "/sw.js" ? WORKER_CSP : buildCsp(this.desk.files.origin);
+    const headers = { "Content-Type": type, "Content-Security-Policy": csp };
     try {
-      const replaced = this.files.get(name);
-      if (replaced !== undefined) return void response.writeHead(200, headers).end(replaced);
+      const override = this.files.get(name);
+      if (override !== undefined) return void response.writeHead(200, headers).end(override);
       if (name === "/sw.js")
-        return void response.writeHead(200, headers).end(clockScript() + (await file("")));
-      const packed = await file(".br").catch(() => undefined);
-      const coding = packed ? { "Content-Encoding": "br" } : {};
-      response.writeHead(200, { ...headers, ...coding }).end(packed ?? (await file("")));
+        return void response.writeHead(200, headers).end(clockScript() + (await read("")));
+      const compressed = await read(".br").catch(() => undefined);
+      const encoding = compressed ? { "Content-Encoding": "br" } : {};
+      response.writeHead(200, { ...headers, ...encoding }).end(compressed ?? (await read("")));
     } catch {
       response.writeHead(404).end();
     }

@@ -1,7 +1,7 @@
 /** Fake login and session endpoints. */
-import { nothing, ok, problem, route } from "./route.ts";
+import { noContent, ok, problem, route } from "./route.ts";
 
-export const SESSION = [
+export const SESSION_ROUTES = [
   route(
     "POST",
     "/session",
@@ -13,25 +13,25 @@ export const SESSION = [
       if (desk.code !== null && body.code !== desk.code)
         return problem(401, "wrong_code", "the code is wrong, or was used before");
       desk.loggedIn = true;
-      return nothing;
+      return noContent;
     },
     true,
   ),
   route("DELETE", "/session", ({ desk }) => {
     desk.loggedIn = false;
     desk.live.closeAll(4401);
-    return nothing;
+    return noContent;
   }),
   route("POST", "/session/confirm", ({ desk, body }) => {
     if (body.password !== desk.password)
       return problem(422, "invalid_body", "is not your password", "/password");
-    desk.present = true;
-    return nothing;
+    desk.recentlyAuthenticated = true;
+    return noContent;
   }),
   route("GET", "/me", ({ desk }) => ok(desk.me)),
   route("PUT", "/me/availability", ({ desk, body }) => {
     desk.me = { ...desk.me, away_until: (body.away_until as string | null) ?? null };
-    desk.live.tellPresence();
+    desk.live.broadcastPresence();
     return ok(desk.me);
   }),
 ];

@@ -1,35 +1,35 @@
 /** Fake first-run setup endpoints. */
 import type { Desk } from "./desk.ts";
-import { officeOf } from "./office.ts";
-import { nothing, ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization.ts";
+import { noContent, ok, problem, route } from "./route.ts";
 
-interface Beginning {
+interface PendingSetup {
   code: string;
 }
 
-const beginnings = new WeakMap<Desk, Beginning>();
+const pendingSetups = new WeakMap<Desk, PendingSetup>();
 
 /** Simulates a new installation with no accounts and the given setup code. */
-export function nobodyYet(desk: Desk, code: string): void {
+export function requireSetup(desk: Desk, code: string): void {
   desk.loggedIn = false;
-  beginnings.set(desk, { code });
-  officeOf(desk).settings.business_name = "Deskbell";
+  pendingSetups.set(desk, { code });
+  orgOf(desk).settings.business_name = "Deskbell";
 }
 
-export const SETUP = [
+export const SETUP_ROUTES = [
   route(
     "GET",
     "/setup",
-    ({ desk }) => ok({ needed: beginnings.has(desk), business_name: officeOf(desk).settings.business_name }),
+    ({ desk }) => ok({ needed: pendingSetups.has(desk), business_name: orgOf(desk).settings.business_name }),
     true,
   ),
   route(
     "POST",
     "/setup",
     ({ desk, body }) => {
-      const beginning = beginnings.get(desk);
-      if (!beginning) return problem(409, "setup_done", "there is a user already: log in");
-      if (body.code !== beginning.code) return problem(403, "wrong_setup_code", "the setup code is wrong");
+      const pending = pendingSetups.get(desk);
+      if (!pending) return problem(409, "setup_done", "there is a user already: log in");
+      if (body.code !== pending.code) return problem(403, "wrong_setup_code", "the setup code is wrong");
       if (String(body.password).includes("password"))
         return problem(
           422,
@@ -40,9 +40,9 @@ export const SETUP = [
       desk.me = { ...desk.me, name: String(body.name), email: String(body.email) };
       desk.loggedIn = true;
       const { business_name, time_zone, country } = body;
-      Object.assign(officeOf(desk).settings, { business_name, time_zone, country });
-      beginnings.delete(desk);
-      return nothing;
+      Object.assign(orgOf(desk).settings, { business_name, time_zone, country });
+      pendingSetups.delete(desk);
+      return noContent;
     },
     true,
   ),

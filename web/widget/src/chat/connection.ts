@@ -1,25 +1,39 @@
 /** Manages the conversation's WebSocket: connecting, catching up, gap detection, and reconnecting. */
 import type { ServerFrame } from "@deskbell/api-client";
-import { CLOSE, waitAfter } from "./backoff.ts";
+import { CLOSE, reconnectDelayMs } from "./backoff.ts";
 import { NO_CONTACT } from "./contact.ts";
-import { messageFrom } from "./frames.ts";
-import { amend, delayed, pendingOf, pump, refused, requeue, settle } from "./outbox.ts";
+import { toMessage } from "./frames.ts";
+import {
+  findPending,
+  handleRejection,
+  requeue,
+  scheduleRetry,
+  sendNext,
+  settle,
+  updatePending,
+} from "./outbox.ts";
 import type { Step } from "./state.ts";
 import { EMPTY_TIMELINE, hasGap } from "./timeline.ts";
 
 const WELCOME_TIMEOUT_MS = 10_000;
 const STABLE_AFTER_MS = 10_000;
 const GAP_TIMEOUT_MS = 5_000;
-const TYPING_SHOWN_MS = 5_000;
+const TYPING_TIMEOUT_MS = 5_000;
 /** Don't poll over HTTP after a single failure, which usually means the server is busy restarting. */
 const FIRST_FAILURE = 1;
 /** Used when HTTP works but the socket doesn't, such as behind a proxy without WebSocket support. */
-const POLL_EVERY_MS = 5_000;
+const POLL_INTERVAL_MS = 5_000;
 
 /** Sentinel for `failures`: the server responded over HTTP. */
-export const REACHED = -1;
+export const HTTP_REACHABLE = -1;
 
-const PASSING = ["rate_limited", "too_many_requests", "storage_unavailable", "overloaded", "internal"];
+const RETRYABLE_CODES = [
+  "rate_limited",
+  "too_many_requests",
+  "storage_unavailable",
+  "overloaded",
+  "internal",
+];
 
 /** Close code for a client-side timeout or sequence gap. */
 export const LOCAL_CLOSE = 4000;
@@ -40,16 +54,16 @@ export function disconnect(step: Step): void {
   for (const name of ["reconnect", "welcome", "stable", "gap"] as const) {
     step.effects.push({ type: "cancel", name });
   }
-  interrupted(step);
+  requeueInFlight(step);
 }
 
-export function again(step: Step): void {
+export function reconnect(step: Step): void {
   disconnect(step);
-  closed(step, LOCAL_CLOSE);
+  handleClose(step, LOCAL_CLOSE);
 }
 
 /** Sends `hello`, which prompts the server to replay missed messages. */
-export function opened(step: Step): void {
+export function handleOpen(step: Step): void {
   const { identity, timeline, epoch, connection } = step.state;
   if (!identity || connection !== "connecting") return;
   step.effects.push({
@@ -58,16 +72,16 @@ export function opened(step: Step): void {
   });
 }
 
-export function closed(step: Step, code: number): void {
+export function handleClose(step: Step, code: number): void {
   disconnect(step);
-  if (code === CLOSE.notAllowed) return forget(step);
+  if (code === CLOSE.notAllowed) return abandonConversation(step);
   step.state.failures += 1;
   step.state.connection = "waiting";
   const { failures } = step.state;
-  const ms = Math.max(failures ? 0 : POLL_EVERY_MS, waitAfter(code, failures, step.random));
+  const ms = Math.max(failures ? 0 : POLL_INTERVAL_MS, reconnectDelayMs(code, failures, step.random));
   step.effects.push({ type: "timer", name: "reconnect", ms });
   if (failures !== FIRST_FAILURE) poll(step);
-  pump(step);
+  sendNext(step);
 }
 
 export function poll(step: Step): void {
@@ -78,28 +92,28 @@ export function poll(step: Step): void {
 }
 
 /** The conversation is permanently inaccessible. Keeps unsent messages for the next one. */
-export function forget(step: Step): void {
+export function abandonConversation(step: Step): void {
   disconnect(step);
   const visitor = step.state.identity?.visitor ?? {};
   step.state.identity = { token: step.token(), conversationId: null, visitor };
   step.state.gone = true;
   Object.assign(step.state, NO_CONTACT);
   step.state.failures = 0;
-  startOver(step, null);
-  amend(step, () => true, { phase: "unsent", foreign: false });
+  resetTimeline(step, null);
+  updatePending(step, () => true, { phase: "unsent", foreign: false });
 }
 
-export function received(step: Step, frame: ServerFrame): void {
+export function handleFrame(step: Step, frame: ServerFrame): void {
   if (step.state.connection === "connecting" && frame.type !== "welcome") return;
   switch (frame.type) {
     case "welcome":
-      return welcomed(step, frame);
+      return handleWelcome(step, frame);
     case "message":
-      return messaged(step, frame);
+      return handleMessage(step, frame);
     case "ack":
-      return acknowledged(step, frame);
+      return handleAck(step, frame);
     case "typing":
-      if (frame.author === "agent") typing(step, true);
+      if (frame.author === "agent") setAgentTyping(step, true);
       return;
     case "seen":
       if (frame.author === "agent") step.state.seenByAgent = Math.max(step.state.seenByAgent, frame.seq);
@@ -112,17 +126,17 @@ export function received(step: Step, frame: ServerFrame): void {
       step.state.fileNews += 1;
       return;
     case "error":
-      return troubled(step, frame);
+      return handleError(step, frame);
   }
 }
 
-function welcomed(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>): void {
+function handleWelcome(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>): void {
   const { state } = step;
-  const held = state.timeline.upTo;
-  const restored = (state.epoch !== null && state.epoch !== frame.epoch) || frame.last_seq < held;
+  const localSeq = state.timeline.upTo;
+  const restored = (state.epoch !== null && state.epoch !== frame.epoch) || frame.last_seq < localSeq;
   if (restored) {
-    startOver(step, frame.epoch);
-    if (held > 0) return again(step);
+    resetTimeline(step, frame.epoch);
+    if (localSeq > 0) return reconnect(step);
   }
   state.epoch = frame.epoch;
   state.connection = "live";
@@ -131,33 +145,33 @@ function welcomed(step: Step, frame: Extract<ServerFrame, { type: "welcome" }>):
   state.seenByAgent = Math.max(state.seenByAgent, frame.seen_by_agent);
   step.effects.push({ type: "cancel", name: "welcome" });
   step.effects.push({ type: "timer", name: "stable", ms: STABLE_AFTER_MS });
-  if (state.seenByVisitor > frame.seen_by_visitor) tellSeen(step);
+  if (state.seenByVisitor > frame.seen_by_visitor) sendSeen(step);
   state.seenByVisitor = Math.max(state.seenByVisitor, frame.seen_by_visitor);
   requeue(step);
-  amend(step, () => true, { foreign: false });
-  pump(step);
+  updatePending(step, () => true, { foreign: false });
+  sendNext(step);
 }
 
-function messaged(step: Step, frame: Extract<ServerFrame, { type: "message" }>): void {
-  const message = messageFrom(frame);
-  if (message.author === "agent") typing(step, false);
+function handleMessage(step: Step, frame: Extract<ServerFrame, { type: "message" }>): void {
+  const message = toMessage(frame);
+  if (message.author === "agent") setAgentTyping(step, false);
   settle(step, message);
   const { timeline } = step.state;
-  if (frame.seq > timeline.upTo) again(step);
+  if (frame.seq > timeline.upTo) reconnect(step);
 }
 
-function acknowledged(step: Step, frame: Extract<ServerFrame, { type: "ack" }>): void {
-  const pending = pendingOf(step, frame.client_message_id);
+function handleAck(step: Step, frame: Extract<ServerFrame, { type: "ack" }>): void {
+  const pending = findPending(step, frame.client_message_id);
   if (!pending) return;
-  settle(step, { ...messageFrom({ ...frame, author: "visitor", body: pending.body }), files: pending.files });
+  settle(step, { ...toMessage({ ...frame, author: "visitor", body: pending.body }), files: pending.files });
   watchGap(step);
 }
 
-function troubled(step: Step, frame: Extract<ServerFrame, { type: "error" }>): void {
+function handleError(step: Step, frame: Extract<ServerFrame, { type: "error" }>): void {
   const clientId = frame.client_message_id;
   if (!clientId) return;
-  if (PASSING.some((code) => code === frame.code)) delayed(step, clientId);
-  else refused(step, clientId, { kind: "refused", fields: [] });
+  if (RETRYABLE_CODES.some((code) => code === frame.code)) scheduleRetry(step, clientId);
+  else handleRejection(step, clientId, { kind: "refused", fields: [] });
 }
 
 /** Starts a timeout if an ack arrived ahead of earlier messages, which should follow immediately. */
@@ -165,27 +179,30 @@ export function watchGap(step: Step): void {
   if (hasGap(step.state.timeline)) step.effects.push({ type: "timer", name: "gap", ms: GAP_TIMEOUT_MS });
 }
 
-export function tellSeen(step: Step): void {
+export function sendSeen(step: Step): void {
   const { connection, seenByVisitor: seq } = step.state;
   if (connection === "live") step.effects.push({ type: "send", frame: { type: "seen", seq } });
 }
 
-function typing(step: Step, types: boolean): void {
-  step.state.agentTypes = types;
-  if (types) step.effects.push({ type: "timer", name: "typing", ms: TYPING_SHOWN_MS });
+function setAgentTyping(step: Step, isTyping: boolean): void {
+  step.state.agentTyping = isTyping;
+  if (isTyping) step.effects.push({ type: "timer", name: "typing", ms: TYPING_TIMEOUT_MS });
   else step.effects.push({ type: "cancel", name: "typing" });
 }
 
 /** Requeues messages in flight on the socket. HTTP requests still get their response. */
-function interrupted(step: Step): void {
-  step.state.agentTypes = false;
+function requeueInFlight(step: Step): void {
+  step.state.agentTyping = false;
   const { identity } = step.state;
   if (!identity?.conversationId) return;
-  amend(step, (one) => one.phase === "sending" && one.attempts === 0, { phase: "queued", attempts: 1 });
+  updatePending(step, (pending) => pending.phase === "sending" && pending.attempts === 0, {
+    phase: "queued",
+    attempts: 1,
+  });
   step.effects.push({ type: "cancel", name: "ack" });
 }
 
-function startOver(step: Step, epoch: string | null): void {
+function resetTimeline(step: Step, epoch: string | null): void {
   step.state.timeline = EMPTY_TIMELINE;
   step.state.epoch = epoch;
   step.state.historyUpTo = null;

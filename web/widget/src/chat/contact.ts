@@ -1,33 +1,37 @@
 /** Saves the visitor's contact details, retrying until stored. Sends one request at a time so the last edit wins. */
-import type { ContactOutcome, Given, Step } from "./state.ts";
+import type { ContactInput, ContactOutcome, Step } from "./state.ts";
 
 const RETRY_MS = 10_000;
 
-export const NO_CONTACT = { contact: null, contactOnItsWay: false, contactRefused: false };
+export const NO_CONTACT = { contact: null, contactInFlight: false, contactRefused: false };
 
-export function exchangeContact(step: Step): void {
-  const { identity, contactOnItsWay } = step.state;
-  if (!identity?.conversationId || contactOnItsWay) return;
-  step.state.contactOnItsWay = true;
+export function syncContact(step: Step): void {
+  const { identity, contactInFlight } = step.state;
+  if (!identity?.conversationId || contactInFlight) return;
+  step.state.contactInFlight = true;
   step.effects.push({ type: "contact", identity });
 }
 
-export function sendGiven(step: Step): void {
-  if (step.state.identity?.given) exchangeContact(step);
+export function flushContact(step: Step): void {
+  if (step.state.identity?.given) syncContact(step);
 }
 
-export function contactGiven(step: Step, given: Given | undefined): void {
+export function handleContactInput(step: Step, given: ContactInput | undefined): void {
   const { identity } = step.state;
   if (!identity) return;
   const { agrees_to_texts: _, ...visitor } = { ...identity.visitor, ...given };
   step.state.identity = { ...identity, visitor, given: given ?? identity.given, asked: true };
   step.state.contactRefused = false;
-  sendGiven(step);
+  flushContact(step);
 }
 
-export function contactAnswered(step: Step, given: Given | undefined, outcome: ContactOutcome): void {
+export function handleContactResponse(
+  step: Step,
+  given: ContactInput | undefined,
+  outcome: ContactOutcome,
+): void {
   const { state } = step;
-  state.contactOnItsWay = false;
+  state.contactInFlight = false;
   if (outcome.kind === "unreachable") {
     step.effects.push({ type: "timer", name: "contact", ms: outcome.retryAfterMs || RETRY_MS });
     return;
@@ -37,5 +41,5 @@ export function contactAnswered(step: Step, given: Given | undefined, outcome: C
     state.identity = { ...state.identity, given: undefined };
     state.contactRefused = outcome.kind !== "stored";
   }
-  sendGiven(step);
+  flushContact(step);
 }

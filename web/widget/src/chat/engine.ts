@@ -1,25 +1,25 @@
 /** Drives the pure state machine and runs its effects: sockets, HTTP, storage, and timers. */
 import type { WidgetInfo } from "@deskbell/api-client";
 import { parseFrame } from "./frames.ts";
-import { holds } from "./outbox.ts";
+import { containsMessage } from "./outbox.ts";
 import type {
   ChatEvent,
   ChatState,
   ContactOutcome,
   Effect,
   Identity,
-  Pending,
-  Refusal,
-  Stored,
+  PendingMessage,
+  PersistedMessage,
+  RequestFailure,
   TimerName,
 } from "./state.ts";
-import { INITIAL, step } from "./step.ts";
+import { INITIAL_STATE, step } from "./state-machine.ts";
 import type { Message } from "./timeline.ts";
 
 export interface SocketEvents {
-  opened(): void;
-  frame(data: unknown): void;
-  closed(code: number): void;
+  onOpen(): void;
+  onFrame(data: unknown): void;
+  onClose(code: number): void;
 }
 
 export interface Socket {
@@ -27,35 +27,35 @@ export interface Socket {
   close(): void;
 }
 
-export type Outcome = { kind: "stored"; message: Message; conversationId?: string } | Refusal;
+export type SendOutcome = { kind: "stored"; message: Message; conversationId?: string } | RequestFailure;
 
 /** The HTTP API. Calls never throw. */
 export interface Server {
-  start(identity: Identity, pending: Pending): Promise<Outcome>;
-  append(conversationId: string, token: string, pending: Pending): Promise<Outcome>;
-  poll(conversationId: string, token: string, afterSeq: number, seenSeq: number): Promise<Page | null>;
+  start(identity: Identity, pending: PendingMessage): Promise<SendOutcome>;
+  append(conversationId: string, token: string, pending: PendingMessage): Promise<SendOutcome>;
+  poll(conversationId: string, token: string, afterSeq: number, seenSeq: number): Promise<PollResult | null>;
   /** Saves any pending contact details and returns the stored contact. */
   contact(identity: Identity): Promise<ContactOutcome>;
   info(): Promise<WidgetInfo | null>;
 }
 
-export interface Page {
+export interface PollResult {
   messages: readonly Message[];
   hasMore: boolean;
 }
 
-export interface Saved {
+export interface PersistedState {
   identity: Identity | null;
-  outbox: readonly Stored[];
+  outbox: readonly PersistedMessage[];
 }
 
 /** State that persists across page loads and is shared between tabs. */
-export interface Memory {
-  load(): Saved;
+export interface ChatStorage {
+  load(): PersistedState;
   saveIdentity(identity: Identity | null): void;
-  savePending(pending: Stored): void;
+  savePending(pending: PersistedMessage): void;
   dropPending(clientId: string): void;
-  announce(): void;
+  notifyTabs(): void;
 }
 
 export interface Ports {
@@ -66,28 +66,28 @@ export interface Ports {
   after(ms: number, callback: () => void): () => void;
   openSocket(conversationId: string, events: SocketEvents): Socket;
   server: Server;
-  memory: Memory;
+  storage: ChatStorage;
 }
 
 export class Engine {
-  state: ChatState = INITIAL;
+  state: ChatState = INITIAL_STATE;
   #ports: Ports;
-  #changed: (state: ChatState) => void;
+  #onChange: (state: ChatState) => void;
   #socket: Socket | null = null;
   #timers: Partial<Record<TimerName, () => void>> = {};
 
-  constructor(ports: Ports, changed: (state: ChatState) => void) {
+  constructor(ports: Ports, onChange: (state: ChatState) => void) {
     this.#ports = ports;
-    this.#changed = changed;
+    this.#onChange = onChange;
   }
 
   /** Loads state saved by a previous page or another tab. */
   restore(type: "restored" | "shared" = "restored"): void {
-    const { identity, outbox } = this.#ports.memory.load();
+    const { identity, outbox } = this.#ports.storage.load();
     this.dispatch({ type, identity, outbox });
   }
 
-  async inform(): Promise<void> {
+  async loadInfo(): Promise<void> {
     this.dispatch({ type: "informed", info: await this.#ports.server.info() });
   }
 
@@ -101,7 +101,7 @@ export class Engine {
     // Leaving already cleared storage, which may now belong to the next visitor.
     if (event.type !== "left") this.#save(before, state);
     for (const effect of effects) this.#run(effect);
-    this.#changed(this.state);
+    this.#onChange(this.state);
   }
 
   #run(effect: Effect): void {
@@ -121,8 +121,8 @@ export class Engine {
       }
       case "poll":
         server.poll(effect.conversationId, effect.token, effect.afterSeq, effect.seenSeq).then((page) => {
-          const stillOurs = this.state.identity?.conversationId === effect.conversationId;
-          if (page && stillOurs) this.dispatch({ type: "polled", ...page });
+          const isCurrent = this.state.identity?.conversationId === effect.conversationId;
+          if (page && isCurrent) this.dispatch({ type: "polled", ...page });
         });
         return;
       case "contact":
@@ -145,16 +145,16 @@ export class Engine {
 
   #connect(conversationId: string): void {
     this.#disconnect();
-    const ours = (event: ChatEvent) => {
+    const dispatchIfCurrent = (event: ChatEvent) => {
       if (this.#socket === socket) this.dispatch(event);
     };
     const socket = this.#ports.openSocket(conversationId, {
-      opened: () => ours({ type: "socket_opened" }),
-      frame: (data) => {
+      onOpen: () => dispatchIfCurrent({ type: "socket_opened" }),
+      onFrame: (data) => {
         const frame = parseFrame(data);
-        if (frame) ours({ type: "frame", frame });
+        if (frame) dispatchIfCurrent({ type: "frame", frame });
       },
-      closed: (code) => ours({ type: "socket_closed", code }),
+      onClose: (code) => dispatchIfCurrent({ type: "socket_closed", code }),
     });
     this.#socket = socket;
   }
@@ -165,8 +165,8 @@ export class Engine {
     socket?.close();
   }
 
-  #deliver({ clientId }: Pending, answer: Promise<Outcome>): void {
-    answer.then((outcome) =>
+  #deliver({ clientId }: PendingMessage, response: Promise<SendOutcome>): void {
+    response.then((outcome) =>
       this.dispatch(
         outcome.kind === "stored"
           ? { type: "stored", clientId, ...outcome }
@@ -177,19 +177,19 @@ export class Engine {
 
   #save(before: ChatState, after: ChatState): void {
     if (before.identity === after.identity && before.outbox === after.outbox) return;
-    const { memory } = this.#ports;
+    const { storage } = this.#ports;
     let changed = before.identity !== after.identity;
-    if (changed) memory.saveIdentity(after.identity);
+    if (changed) storage.saveIdentity(after.identity);
     for (const pending of after.outbox) {
-      if (pending.foreign || holds(before.outbox, pending)) continue;
-      memory.savePending(pending);
+      if (pending.foreign || containsMessage(before.outbox, pending)) continue;
+      storage.savePending(pending);
       changed = true;
     }
     for (const pending of before.outbox) {
-      if (holds(after.outbox, pending)) continue;
-      memory.dropPending(pending.clientId);
+      if (containsMessage(after.outbox, pending)) continue;
+      storage.dropPending(pending.clientId);
       changed = true;
     }
-    if (changed) memory.announce();
+    if (changed) storage.notifyTabs();
   }
 }

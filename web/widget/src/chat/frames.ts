@@ -4,29 +4,29 @@ import type { Message } from "./timeline.ts";
 
 type Fields = Record<string, unknown>;
 
-const isText = (value: unknown) => typeof value === "string";
+const isString = (value: unknown) => typeof value === "string";
 const isNumber = (value: unknown) => Number.isSafeInteger(value) && (value as number) >= 0;
 const isSeq = (value: unknown) => isNumber(value) && (value as number) > 0;
-const isFlag = (value: unknown) => typeof value === "boolean";
+const isBoolean = (value: unknown) => typeof value === "boolean";
 const isAuthor = (value: unknown) => value === "visitor" || value === "agent";
 
-const SHAPES: Record<ServerFrame["type"], Record<string, (value: unknown) => boolean>> = {
-  welcome: { last_seq: isNumber, epoch: isText, seen_by_agent: isNumber, seen_by_visitor: isNumber },
-  message: { id: isText, seq: isSeq, author: isAuthor, body: isText, created_at: isText },
-  ack: { client_message_id: isText, id: isText, seq: isSeq, created_at: isText },
+const SCHEMAS: Record<ServerFrame["type"], Record<string, (value: unknown) => boolean>> = {
+  welcome: { last_seq: isNumber, epoch: isString, seen_by_agent: isNumber, seen_by_visitor: isNumber },
+  message: { id: isString, seq: isSeq, author: isAuthor, body: isString, created_at: isString },
+  ack: { client_message_id: isString, id: isString, seq: isSeq, created_at: isString },
   typing: { author: isAuthor },
   seen: { author: isAuthor, seq: isNumber },
-  status: { open: isFlag, closed: isFlag },
+  status: { open: isBoolean, closed: isBoolean },
   file: { seq: isSeq },
-  error: { code: isText },
+  error: { code: isString },
 };
 
 export function parseFrame(data: unknown): ServerFrame | null {
   try {
     const fields: Fields = JSON.parse(data as string);
     const type = fields.type as ServerFrame["type"];
-    const isKnown = isText(type) && Object.hasOwn(SHAPES, type);
-    return isKnown && !Object.entries(SHAPES[type]).some(([name, fits]) => !fits(fields[name]))
+    const isKnown = isString(type) && Object.hasOwn(SCHEMAS, type);
+    return isKnown && !Object.entries(SCHEMAS[type]).some(([name, isValid]) => !isValid(fields[name]))
       ? (fields as ServerFrame)
       : null;
   } catch {
@@ -35,7 +35,7 @@ export function parseFrame(data: unknown): ServerFrame | null {
 }
 
 /** Converts an API message to a timeline message. */
-export function messageFrom(wire: ApiMessage): Message {
+export function toMessage(wire: ApiMessage): Message {
   const { id, seq, body, files, created_at, client_message_id } = wire;
   const author = wire.automatic ? "auto" : wire.author;
   return { id, seq, author, body, files, createdAt: created_at, clientId: client_message_id ?? undefined };

@@ -10,12 +10,12 @@ export interface Visitor {
 }
 
 /** Details supplied by the host page. `sub` is the site's user ID, from its token. */
-export interface Person extends Visitor {
+export interface PageVisitor extends Visitor {
   sub?: string;
 }
 
 /** Submitted contact details. `agrees_to_texts` is set if the SMS consent text was shown. */
-export interface Given extends Visitor {
+export interface ContactInput extends Visitor {
   agrees_to_texts?: boolean;
 }
 
@@ -25,13 +25,13 @@ export interface Identity {
   conversationId: string | null;
   visitor: Visitor;
   /** Contact details the server hasn't confirmed yet. */
-  given?: Given | undefined;
+  given?: ContactInput | undefined;
   /** The visitor has answered or dismissed the contact prompt. */
   asked?: boolean;
 }
 
 /** A message the server hasn't confirmed yet. */
-export interface Pending {
+export interface PendingMessage {
   clientId: string;
   body: string;
   urgent: boolean;
@@ -50,7 +50,7 @@ export type ConnectionPhase = "off" | "connecting" | "live" | "waiting";
 export interface ChatState {
   identity: Identity | null;
   timeline: Timeline;
-  outbox: readonly Pending[];
+  outbox: readonly PendingMessage[];
   connection: ConnectionPhase;
   /** Consecutive connection failures, or `HTTP_REACHABLE`. */
   failures: number;
@@ -59,13 +59,13 @@ export interface ChatState {
   historyUpTo: number | null;
   seenByAgent: number;
   seenByVisitor: number;
-  agentTypes: boolean;
-  typingToldAt: number;
+  agentTyping: boolean;
+  typingSentAt: number;
   presence: Extract<ServerFrame, { type: "status" }> | null;
   info: WidgetInfo | null;
   /** The contact details stored on the server. */
   contact: Contact | null;
-  contactOnItsWay: boolean;
+  contactInFlight: boolean;
   /** The server rejected the last contact update. */
   contactRefused: boolean;
   /** Set while the initial `info` request keeps failing. */
@@ -92,19 +92,19 @@ export type TimerName =
   | "typing"
   | "contact";
 
-export type Refusal =
+export type RequestFailure =
   | { kind: "unreachable"; retryAfterMs?: number }
   | { kind: "refused"; fields: readonly string[] }
   | { kind: "gone" };
 
-export type ContactOutcome = { kind: "stored"; contact: Contact } | Refusal;
+export type ContactOutcome = { kind: "stored"; contact: Contact } | RequestFailure;
 
 export type ChatEvent =
-  | { type: "restored" | "shared"; identity: Identity | null; outbox: readonly Stored[] }
-  | ({ type: "submitted"; visitor?: Given | undefined } & Omit<Stored, "writtenAt">)
-  | { type: "contact_given"; given: Given | undefined }
+  | { type: "restored" | "shared"; identity: Identity | null; outbox: readonly PersistedMessage[] }
+  | ({ type: "submitted"; visitor?: ContactInput | undefined } & Omit<PersistedMessage, "writtenAt">)
+  | { type: "contact_given"; given: ContactInput | undefined }
   | { type: "contact_wanted" }
-  | { type: "contact_answered"; given: Given | undefined; outcome: ContactOutcome }
+  | { type: "contact_answered"; given: ContactInput | undefined; outcome: ContactOutcome }
   | { type: "retried"; clientId: string }
   | { type: "left" }
   | { type: "typed" }
@@ -114,21 +114,21 @@ export type ChatEvent =
   | { type: "frame"; frame: ServerFrame }
   | { type: "timer"; name: TimerName }
   | { type: "stored"; clientId: string; message: Message; conversationId?: string }
-  | { type: "not_stored"; clientId: string; refusal: Refusal }
+  | { type: "not_stored"; clientId: string; refusal: RequestFailure }
   | { type: "polled"; messages: readonly Message[]; hasMore: boolean }
   | { type: "woke" }
   | { type: "paused" | "resumed" }
   | { type: "informed"; info: WidgetInfo | null };
 
 /** The fields of a pending message that are saved across page loads. */
-export type Stored = Pick<Pending, "clientId" | "body" | "urgent" | "files" | "writtenAt">;
+export type PersistedMessage = Pick<PendingMessage, "clientId" | "body" | "urgent" | "files" | "writtenAt">;
 
 export type Effect =
   | { type: "connect"; conversationId: string }
   | { type: "disconnect" }
   | { type: "send"; frame: ClientFrame }
-  | { type: "start"; identity: Identity; pending: Pending }
-  | { type: "append"; conversationId: string; token: string; pending: Pending }
+  | { type: "start"; identity: Identity; pending: PendingMessage }
+  | { type: "append"; conversationId: string; token: string; pending: PendingMessage }
   | { type: "poll"; conversationId: string; token: string; afterSeq: number; seenSeq: number }
   | { type: "contact"; identity: Identity }
   | { type: "timer"; name: TimerName; ms: number }

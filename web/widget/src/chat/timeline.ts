@@ -27,7 +27,7 @@ export const EMPTY_TIMELINE: Timeline = { messages: [], upTo: 0 };
 /** Inserts a message in order, ignoring duplicates. */
 export function withMessage(timeline: Timeline, message: Message): Timeline {
   if (timeline.messages.some(({ seq }) => seq === message.seq)) return timeline;
-  const messages = [...timeline.messages, message].sort((one, other) => one.seq - other.seq);
+  const messages = [...timeline.messages, message].sort((a, b) => a.seq - b.seq);
   let { upTo } = timeline;
   while (messages[upTo]?.seq === upTo + 1) upTo += 1;
   return { messages, upTo };
@@ -38,7 +38,7 @@ export function hasGap(timeline: Timeline): boolean {
 }
 
 /** Counts agent messages with a `seq` above `seen`. */
-export function unreadAfter(timeline: Timeline, seen: number): number {
+export function countUnreadAfter(timeline: Timeline, seen: number): number {
   return timeline.messages.filter(
     ({ author, seq, body, files }) => author === "agent" && seq > seen && (body || files),
   ).length;

@@ -2,10 +2,10 @@
 import tokens from "../../../tokens/tokens.css?inline";
 import type { Launcher, Locale } from "../contract.ts";
 import { addStyle } from "../style.ts";
-import { isHeard } from "./events.ts";
+import { hasListener } from "./events.ts";
 import css from "./label.css?inline";
 
-const ANSWERED: Record<Locale, [named: string, unnamed: string]> = {
+const REPLY_LABELS: Record<Locale, [named: string, unnamed: string]> = {
   en: ["% replied", "New reply"],
   es: ["% ha respondido", "Nueva respuesta"],
   fr: ["% a répondu", "Nouvelle réponse"],
@@ -15,22 +15,22 @@ const ANSWERED: Record<Locale, [named: string, unnamed: string]> = {
 };
 
 interface Label extends HTMLElement {
-  say(words: { own?: string; answerBy?: string | false }): void;
+  say(content: { own?: string; answerBy?: string | false }): void;
 }
 
 export function showLabel(launcher: Launcher, own: string): void {
-  labelOf(launcher).say({ own: own.trim() });
+  getOrCreateLabel(launcher).say({ own: own.trim() });
 }
 
-export function showAnswer(launcher: Launcher, answerBy: string | false): void {
-  labelOf(launcher).say({ answerBy });
+export function showReplyLabel(launcher: Launcher, answerBy: string | false): void {
+  getOrCreateLabel(launcher).say({ answerBy });
 }
 
-function labelOf(launcher: Launcher): Label {
-  return launcher.frame.querySelector<Label>(".label") ?? drawLabel(launcher);
+function getOrCreateLabel(launcher: Launcher): Label {
+  return launcher.frame.querySelector<Label>(".label") ?? createLabel(launcher);
 }
 
-function drawLabel(launcher: Launcher): Label {
+function createLabel(launcher: Launcher): Label {
   const { host, frame, options } = launcher;
   const button = frame.querySelector("button") as HTMLElement;
   const label = frame.appendChild(document.createElement("span"));
@@ -40,39 +40,43 @@ function drawLabel(launcher: Launcher): Label {
   let text: HTMLElement = root.appendChild(document.createElement("p"));
   label.onclick = () => launcher.open?.();
 
-  const said = { own: "", answerBy: false as string | false };
+  const state = { own: "", answerBy: false as string | false };
   let wasOpened = false;
-  const show = () => {
-    const { own, answerBy } = said;
-    const isAnswer = answerBy !== false;
-    const words = isAnswer ? ANSWERED[options.locale][answerBy ? 0 : 1].replace("%", () => answerBy) : own;
-    const isAlone = !!(button.hidden || button.style.display);
+  const render = () => {
+    const { own, answerBy } = state;
+    const isReply = answerBy !== false;
+    const content = isReply
+      ? REPLY_LABELS[options.locale][answerBy ? 0 : 1].replace("%", () => answerBy)
+      : own;
+    const isButtonHidden = !!(button.hidden || button.style.display);
     const isOpen = button.getAttribute("aria-expanded") === "true";
     wasOpened ||= isOpen;
     // A page that listens for "unread" shows replies on its own button.
-    const isDue = isAnswer ? !isOpen && !(isAlone && isHeard(launcher, "unread")) : !isAlone && !wasOpened;
-    text = as(isAlone ? "button" : "p", text);
+    const shouldShow = isReply
+      ? !isOpen && !(isButtonHidden && hasListener(launcher, "unread"))
+      : !isButtonHidden && !wasOpened;
+    text = ensureTag(isButtonHidden ? "button" : "p", text);
     text.dir = "auto";
-    if (text.textContent !== words) text.textContent = words;
-    label.hidden = !isDue || !words;
-    label.toggleAttribute("data-own", !isAnswer);
-    label.toggleAttribute("data-alone", isAlone);
+    if (text.textContent !== content) text.textContent = content;
+    label.hidden = !shouldShow || !content;
+    label.toggleAttribute("data-own", !isReply);
+    label.toggleAttribute("data-alone", isButtonHidden);
     label.dataset.theme = host.dataset.theme ?? "auto";
   };
-  const observer = new MutationObserver(show);
+  const observer = new MutationObserver(render);
   for (const element of [host, button]) observer.observe(element, { attributes: true });
   return Object.assign(label, {
-    say(words: Parameters<Label["say"]>[0]) {
-      Object.assign(said, words);
-      show();
+    say(content: Parameters<Label["say"]>[0]) {
+      Object.assign(state, content);
+      render();
     },
   });
 }
 
 /** Swaps the element's tag. The label becomes a button for keyboard users when the main button is hidden. */
-function as(tag: string, element: HTMLElement): HTMLElement {
+function ensureTag(tag: string, element: HTMLElement): HTMLElement {
   if (element.localName === tag) return element;
-  const other = document.createElement(tag);
-  element.replaceWith(other);
-  return other;
+  const replacement = document.createElement(tag);
+  element.replaceWith(replacement);
+  return replacement;
 }

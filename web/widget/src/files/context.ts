@@ -1,20 +1,20 @@
 /** Shared state for the attachments chunk. */
-import type { Host } from "../part.ts";
-import type { Scene } from "./contract.ts";
-import { words as ar } from "./words/ar.ts";
-import { words as de } from "./words/de.ts";
-import { words as en } from "./words/en.ts";
-import { words as es } from "./words/es.ts";
-import { words as fr } from "./words/fr.ts";
-import { words as pt } from "./words/pt.ts";
+import type { ChunkHost } from "../part.ts";
+import type { FilesSnapshot } from "./contract.ts";
+import { words as ar } from "./strings/ar.ts";
+import { words as de } from "./strings/de.ts";
+import { words as en } from "./strings/en.ts";
+import { words as es } from "./strings/es.ts";
+import { words as fr } from "./strings/fr.ts";
+import { words as pt } from "./strings/pt.ts";
 
-export type Words = Record<keyof typeof en, string>;
+export type Strings = Record<keyof typeof en, string>;
 
 /** All locales are bundled, since a second request could fail if the network drops. */
-export const WORDS: Record<Scene["locale"], Words> = { en, es, fr, de, pt, ar };
+export const STRINGS: Record<FilesSnapshot["locale"], Strings> = { en, es, fr, de, pt, ar };
 
 export class Context {
-  scene: Scene = {
+  snapshot: FilesSnapshot = {
     identity: null,
     info: null,
     messages: [],
@@ -28,15 +28,15 @@ export class Context {
     offline: false,
   };
 
-  constructor(readonly host: Host) {}
+  constructor(readonly host: ChunkHost) {}
 
-  get words(): Words {
-    return WORDS[this.scene.locale];
+  get strings(): Strings {
+    return STRINGS[this.snapshot.locale];
   }
 
   /** Makes an authenticated request under the conversation's URL. */
   async fetch(path: string, init: RequestInit & { headers?: Record<string, string> }): Promise<Response> {
-    const { identity, paused } = this.scene;
+    const { identity, paused } = this.snapshot;
     if (paused || !identity?.conversationId) throw new Error("no active chat");
     return fetch(new URL(`conversations/${identity.conversationId}/${path}`, this.host.api), {
       ...init,

@@ -5,10 +5,10 @@
 import type { AnnouncedFile, WidgetInfo } from "@deskbell/api-client";
 import type { VNode } from "preact";
 import type { Locale } from "../contract.ts";
-import type { Host } from "../part.ts";
+import type { ChunkHost } from "../part.ts";
 
 export interface FilesModule {
-  start(host: Host): FilesPart;
+  start(host: ChunkHost): FilesPart;
 }
 
 /** The subset of chat state that the chunk reads. */
@@ -25,7 +25,7 @@ interface State {
   rejected: { fields: readonly string[] } | null;
 }
 
-interface Shown {
+interface ViewState {
   /** Messages with attachments. Pending messages have no `seq`. */
   messages: { seq?: number; files?: AnnouncedFile[] | undefined }[];
   open: boolean;
@@ -33,11 +33,11 @@ interface Shown {
   offline: boolean;
 }
 
-export type Scene = State & Shown;
+export type FilesSnapshot = State & ViewState;
 
 export interface FilesPart {
   /** Call before each render. */
-  see(state: State, shown: Shown): void;
+  see(state: State, view: ViewState): void;
   take(chosen: File[]): void;
   record(): void;
   /** Renders the attachment tray, or the recording bar that replaces the message field. */

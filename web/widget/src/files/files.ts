@@ -1,69 +1,70 @@
 /** Entry point for attachments (photos, PDFs, voice messages), loaded on first use. */
 
-import { drawWith } from "../part.ts";
+import { setJsxFactory } from "../part.ts";
 import { Context } from "./context.ts";
 import type { FilesModule } from "./contract.ts";
 import css from "./files.css?inline";
-import { Outgoing } from "./outgoing.ts";
-import { Pictures } from "./pictures.tsx";
-import { Player } from "./player.tsx";
-import { Recorder } from "./recorder.ts";
-import { shown } from "./shown.tsx";
-import { LOOK_EVERY_MS, Stored } from "./stored.ts";
-import { tray } from "./tray.tsx";
+import { renderAttachments } from "./message-attachments.tsx";
+import { OutgoingFiles } from "./outgoing-files.ts";
+import { POLL_INTERVAL_MS, StoredFiles } from "./stored-files.ts";
+import { Thumbnails } from "./thumbnails.tsx";
+import { renderTray } from "./tray.tsx";
+import { VoicePlayer } from "./voice-player.tsx";
+import { VoiceRecorder } from "./voice-recorder.ts";
 
 export const start: FilesModule["start"] = (host) => {
-  drawWith(host);
+  setJsxFactory(host);
   host.style(css);
-  let next: (() => void) | undefined;
+  let afterRender: (() => void) | undefined;
   let deferred = false;
   const focus = (selector: string) => {
-    next = () => context.element(selector)?.focus({ preventScroll: true });
+    afterRender = () => context.element(selector)?.focus({ preventScroll: true });
     host.redraw();
   };
   const context = new Context(host);
-  const outgoing = new Outgoing(context);
-  const stored = new Stored(context);
-  const pictures = new Pictures(context, stored);
-  const player = new Player(context, stored);
-  const recorder = new Recorder(context, outgoing, focus);
-  const kit = { context, outgoing, stored, pictures, player, recorder, focus };
-  setInterval(host.redraw, LOOK_EVERY_MS / 3);
+  const outgoing = new OutgoingFiles(context);
+  const stored = new StoredFiles(context);
+  const pictures = new Thumbnails(context, stored);
+  const player = new VoicePlayer(context, stored);
+  const recorder = new VoiceRecorder(context, outgoing, focus);
+  const services = { context, outgoing, stored, pictures, player, recorder, focus };
+  setInterval(host.redraw, POLL_INTERVAL_MS / 3);
   for (const type of ["online", "offline"]) window.addEventListener(type, host.redraw);
 
   return {
-    see(state, more) {
-      const scene = { ...state, ...more };
-      const atFault = (scene.rejected !== context.scene.rejected && scene.rejected?.fields) || [];
-      if (atFault.some((field) => field.startsWith("files"))) outgoing.note = "off";
-      context.scene = scene;
-      outgoing.follow();
-      stored.follow();
-      if (!scene.open || scene.paused) {
+    see(state, view) {
+      const snapshot = { ...state, ...view };
+      const invalidFields =
+        (snapshot.rejected !== context.snapshot.rejected && snapshot.rejected?.fields) || [];
+      if (invalidFields.some((field) => field.startsWith("files"))) outgoing.error = "off";
+      context.snapshot = snapshot;
+      outgoing.sync();
+      stored.refreshIfNeeded();
+      if (!snapshot.open || snapshot.paused) {
         recorder.stop();
         player.stop();
       }
       if (deferred && !outgoing.preparing) {
         deferred = false;
         // Don't auto-send if a file was rejected, since the visitor may want to pick another.
-        if (!outgoing.note) next = () => context.element(".box > .primary")?.click();
+        if (!outgoing.error) afterRender = () => context.element(".box > .primary")?.click();
       }
-      if (next) queueMicrotask(next);
-      next = undefined;
+      if (afterRender) queueMicrotask(afterRender);
+      afterRender = undefined;
     },
-    take: (chosen) => outgoing.take(chosen),
+    take: (files) => outgoing.addFiles(files),
     record() {
       player.stop();
       void recorder.start();
     },
-    tray: () => tray(kit),
-    hint: () => (outgoing.preparing || outgoing.drafts.length ? context.words.addWords : undefined),
+    tray: () => renderTray(services),
+    hint: () => (outgoing.preparing || outgoing.drafts.length ? context.strings.addWords : undefined),
     defer() {
       deferred = outgoing.preparing > 0;
       return deferred;
     },
-    hand: () => outgoing.hand(),
-    show: (...message) => shown(kit, ...message),
+    hand: () => outgoing.takeDrafts(),
+    show: (...message) => renderAttachments(services, ...message),
     clear() {
       deferred = false;
       recorder.cancel();

@@ -1,40 +1,44 @@
 /** Renders unsent attachments above the message field, or the recording bar in its place. */
 import type { Draft } from "../../../files/prepare.js";
 import { minutes, RECORDING_MAX_MS } from "../../../files/record.js";
-import { fill } from "../window/format.ts";
+import { interpolate } from "../window/format.ts";
 import { icon } from "./icon.tsx";
-import type { Kit } from "./kit.ts";
+import type { FileServices } from "./services.ts";
 
 const WARN_MS = RECORDING_MAX_MS - 10_000;
 
-export function tray(kit: Kit) {
-  const { context, outgoing, recorder } = kit;
-  const { words } = context;
-  const { drafts, note, preparing } = outgoing;
-  if (recorder.ms !== undefined) return recording(kit, recorder.ms);
-  const cut = drafts.filter(({ id, kind }) => kind === "voice" && !recorder.stopped.has(id))[0];
-  const small = drafts.filter(({ kind }) => kind !== "voice");
+export function renderTray(services: FileServices) {
+  const { context, outgoing, recorder } = services;
+  const { strings } = context;
+  const { drafts, error, preparing } = outgoing;
+  if (recorder.ms !== undefined) return renderRecordingBar(services, recorder.ms);
+  const interrupted = drafts.filter(({ id, kind }) => kind === "voice" && !recorder.stopped.has(id))[0];
+  const tiles = drafts.filter(({ kind }) => kind !== "voice");
   return (
     <div class="tray">
-      {note && (
+      {error && (
         <p class="problem" role="alert">
-          {words[note]}
+          {strings[error]}
         </p>
       )}
-      {cut && <p role="alert">{fill(words.cut, minutes(cut.duration_ms ?? 0))}</p>}
-      {(small.length > 0 || preparing > 0) && (
-        <ul aria-label={words.chosen}>
-          {small.map((draft, place) => thumb(kit, draft, place))}
-          {preparing > 0 && <li class="preparing">{words.preparing}</li>}
+      {interrupted && <p role="alert">{interpolate(strings.cut, minutes(interrupted.duration_ms ?? 0))}</p>}
+      {(tiles.length > 0 || preparing > 0) && (
+        <ul aria-label={strings.chosen}>
+          {tiles.map((draft, index) => renderTile(services, draft, index))}
+          {preparing > 0 && <li class="preparing">{strings.preparing}</li>}
         </ul>
       )}
-      {drafts.filter(({ kind }) => kind === "voice").map((draft) => recorded(kit, draft))}
+      {drafts.filter(({ kind }) => kind === "voice").map((draft) => renderVoiceDraft(services, draft))}
     </div>
   );
 }
 
-function thumb({ context: { words }, outgoing, pictures, focus }: Kit, draft: Draft, place: number) {
-  const name = draft.name ?? `${words.photo} ${place + 1}`;
+function renderTile(
+  { context: { strings }, outgoing, pictures, focus }: FileServices,
+  draft: Draft,
+  index: number,
+) {
+  const name = draft.name ?? `${strings.photo} ${index + 1}`;
   const remove = () => {
     outgoing.discard(draft.id);
     focus(".box > .icon");
@@ -42,63 +46,63 @@ function thumb({ context: { words }, outgoing, pictures, focus }: Kit, draft: Dr
   return (
     <li key={draft.id}>
       {draft.kind === "photo" ? (
-        pictures.draw(draft.id, draft.blob, name)
+        pictures.render(draft.id, draft.blob, name)
       ) : (
         <span class="picture name" dir="auto">
           {name}
         </span>
       )}
-      <button type="button" aria-label={`${words.remove}: ${name}`} onClick={remove}>
+      <button type="button" aria-label={`${strings.remove}: ${name}`} onClick={remove}>
         {icon("remove")}
       </button>
     </li>
   );
 }
 
-function recorded({ context: { words }, outgoing, player, focus }: Kit, draft: Draft) {
+function renderVoiceDraft({ context: { strings }, outgoing, player, focus }: FileServices, draft: Draft) {
   const remove = () => {
     player.stop(draft.id);
     outgoing.discard(draft.id);
     focus(".box > .icon + .icon");
   };
   const link = (text: string) => (
-    <a href={player.addressOf(draft.blob)} target="_blank" rel="noopener">
+    <a href={player.getObjectUrl(draft.blob)} target="_blank" rel="noopener">
       {text}
     </a>
   );
   return (
     <div class="row" key={draft.id}>
-      {player.draw(draft, draft.blob, words.voice, link)}
+      {player.render(draft, draft.blob, strings.voice, link)}
       <button type="button" class="link" onClick={remove}>
-        {words.delete}
+        {strings.delete}
       </button>
     </div>
   );
 }
 
-function recording({ context, recorder, focus }: Kit, ms: number) {
-  const { words } = context;
+function renderRecordingBar({ context, recorder, focus }: FileServices, ms: number) {
+  const { strings } = context;
   const cancel = () => {
     recorder.cancel();
     focus(".box > .icon + .icon");
   };
   // The widget's focus trap relies on its last button, which is hidden while recording.
-  const wrap = (event: KeyboardEvent) => {
+  const wrapFocus = (event: KeyboardEvent) => {
     const first = context.element("[aria-modal=true] button");
     if (!first || event.key !== "Tab" || event.shiftKey) return;
     event.preventDefault();
     first.focus();
   };
   return (
-    <div class="recording row" role="group" aria-label={words.recording}>
+    <div class="recording row" role="group" aria-label={strings.recording}>
       <p role="timer" class={ms >= WARN_MS ? "late" : ""}>
-        <b>{minutes(ms - (ms % 1000))}</b> {fill(words.of, minutes(RECORDING_MAX_MS))}
+        <b>{minutes(ms - (ms % 1000))}</b> {interpolate(strings.of, minutes(RECORDING_MAX_MS))}
       </p>
       <button type="button" class="link" onClick={cancel}>
-        {words.cancel}
+        {strings.cancel}
       </button>
-      <button type="button" class="primary" onClick={() => recorder.stop()} onKeyDown={wrap}>
-        {words.stop}
+      <button type="button" class="primary" onClick={() => recorder.stop()} onKeyDown={wrapFocus}>
+        {strings.stop}
       </button>
     </div>
   );

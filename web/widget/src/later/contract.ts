@@ -4,18 +4,23 @@
 import type { Contact, WidgetInfo } from "@deskbell/api-client";
 import type { ComponentChildren, RefObject, VNode } from "preact";
 import type { useLayoutEffect, useRef } from "preact/hooks";
-import type { Given, Identity } from "../chat/state.ts";
+import type { ContactInput, Identity } from "../chat/state.ts";
 import type { Locale } from "../contract.ts";
-import type { Host } from "../part.ts";
-import type { Login } from "../ports/server.ts";
+import type { ChunkHost } from "../part.ts";
+import type { Login } from "../ports/http-client.ts";
 
-export interface LaterHost extends Host {
+export interface LaterHost extends ChunkHost {
   /** Contains the chat button. */
   frame: HTMLElement;
   useLayoutEffect: typeof useLayoutEffect;
   useRef: typeof useRef;
   /** Pass the widget's props through unchanged. `suggestedPhone` prefills the phone field if no number is known. */
-  useFields(scene: Scene, needsName: boolean, handIn: (given: Given) => void, offered: string): Fields;
+  useFields(
+    scene: ChunkProps,
+    needsName: boolean,
+    onSubmit: (given: ContactInput) => void,
+    suggestedPhone: string,
+  ): Fields;
   /** Missing in older widgets, which don't call `vouch`. */
   login: Login;
 }
@@ -27,7 +32,7 @@ interface Fields {
   otherWay: VNode;
 }
 
-export interface Scene {
+export interface ChunkProps {
   state: {
     identity: Identity | null;
     info: WidgetInfo | null;
@@ -41,33 +46,33 @@ export interface Scene {
   };
   options: { locale: Locale };
   words: Record<"sending" | "send" | "email" | "emailProblem", string>;
-  act: { give(given?: Given): void; readContact(): void };
+  act: { give(given?: ContactInput): void; readContact(): void };
 }
 
 export interface LaterPart {
-  isToBeAsked(state: Scene["state"]): boolean;
-  Question(props: Scene & { called: boolean; done(): void }): VNode;
-  Reach(props: Scene & { change(): void }): VNode | null;
+  isToBeAsked(state: ChunkProps["state"]): boolean;
+  Question(props: ChunkProps & { called: boolean; done(): void }): VNode;
+  Reach(props: ChunkProps & { change(): void }): VNode | null;
   /** The rating prompt and transcript form below the messages. */
-  After(props: Scene): VNode | null;
-  consent(company: string, terms: NonNullable<WidgetInfo["text_terms"]>, locale: Locale): VNode;
+  After(props: ChunkProps): VNode | null;
+  consent(business: string, terms: NonNullable<WidgetInfo["text_terms"]>, locale: Locale): VNode;
   /** For older widgets, which detect URLs and long numbers themselves. */
-  asLink(text: string, isAddress: boolean): ComponentChildren;
+  asLink(text: string, isUrl: boolean): ComponentChildren;
   /** Isolates numbers as left-to-right text. Unless `isPlain`, also links phone numbers and URLs. */
   linked(text: string, isPlain: boolean): ComponentChildren[];
   /** Call after updating the count in the button's accessible name. */
   showCount(count: number): void;
   chime(): void;
   /** Verifies the logged-in visitor's identity with the server. Call before each render. */
-  vouch(state: Scene["state"], act: Scene["act"]): void;
+  vouch(state: ChunkProps["state"], act: ChunkProps["act"]): void;
 }
 
 /** Loaded by this chunk when the host page supplies a token. */
 export type LoginPart = Pick<LaterPart, "vouch">;
 
 /** Loaded after an agent first replies. */
-export interface AfterPart {
-  After(props: Scene): VNode;
+export interface PostChatPart {
+  After(props: ChunkProps): VNode;
   /** Whether one of its fields is shown. */
-  hasField(state: Scene["state"]): boolean;
+  hasField(state: ChunkProps["state"]): boolean;
 }

@@ -1,38 +1,38 @@
 /** Optional features, loaded when typing starts. Sending a message doesn't depend on them. */
-import { drawWith } from "../part.ts";
-import { lazy } from "../window/parts.ts";
-import { consent } from "./consent.tsx";
-import type { AfterPart, LaterHost, LaterPart, LoginPart } from "./contract.ts";
-import { drawCount } from "./count.ts";
+import { setJsxFactory } from "../part.ts";
+import { lazyChunk } from "../window/lazy-chunk.ts";
+import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
+import type { LaterHost, LaterPart, LoginPart, PostChatPart } from "./contract.ts";
 import css from "./later.css?inline";
-import { asLink, linked } from "./links.tsx";
-import { isToBeAsked, Question, Reach } from "./reach.tsx";
+import { asLink, linkify } from "./linkify.tsx";
+import { consent } from "./sms-consent.tsx";
 import { chime } from "./sound.ts";
+import { createUnreadBadge } from "./unread-badge.ts";
 
 /** Filled in by the build. */
 declare const AFTER_HASH: string;
 declare const LOGIN_HASH: string;
 
 export function start(host: LaterHost): LaterPart {
-  drawWith(host);
+  setJsxFactory(host);
   host.style(css);
-  const after = lazy<AfterPart>(`./after-${AFTER_HASH}.js`, host);
-  const login = lazy<LoginPart>(`./login-${LOGIN_HASH}.js`, host);
+  const postChat = lazyChunk<PostChatPart>(`./after-${AFTER_HASH}.js`, host);
+  const login = lazyChunk<LoginPart>(`./login-${LOGIN_HASH}.js`, host);
   return {
     // The widget keeps the phone field in view, which would scroll a post-chat field away.
-    isToBeAsked: (state) => isToBeAsked(state) && !after.part?.hasField(state),
-    Question: (props) => Question(host, props),
-    Reach: (props) => Reach(host, props),
-    After(scene) {
-      const { timeline, paused } = scene.state;
+    isToBeAsked: (state) => shouldAskForContact(state) && !postChat.part?.hasField(state),
+    Question: (props) => ContactPrompt(host, props),
+    Reach: (props) => ContactStatus(host, props),
+    After(props) {
+      const { timeline, paused } = props.state;
       if (!timeline.messages.some(({ author }) => author === "agent")) return null;
-      if (!paused) void after.load();
-      return after.part ? host.h(after.part.After, scene) : null;
+      if (!paused) void postChat.load();
+      return postChat.part ? host.h(postChat.part.After, props) : null;
     },
     consent,
     asLink,
-    linked,
-    showCount: drawCount(host.frame),
+    linked: linkify,
+    showCount: createUnreadBadge(host.frame),
     chime,
     vouch(state, act) {
       if (state.paused || !state.identity?.conversationId || !host.login.token()) return;

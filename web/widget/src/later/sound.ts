@@ -1,11 +1,11 @@
-const PAUSE_MS = 1_000;
+const THROTTLE_MS = 1_000;
 
-let last = 0;
+let lastPlayedAt = 0;
 
 /** Plays the opt-in tone for new replies, once per burst. */
 export function chime(): void {
-  if (Date.now() - last < PAUSE_MS) return;
-  last = Date.now();
+  if (Date.now() - lastPlayedAt < THROTTLE_MS) return;
+  lastPlayedAt = Date.now();
   try {
     const context = new AudioContext();
     const tone = context.createOscillator();

@@ -2,7 +2,7 @@
 import { addStyle } from "../style.ts";
 import css from "./loader.css?inline";
 
-type Button = [
+type ButtonElements = [
   host: HTMLElement,
   /** Sets text direction and position. */
   frame: HTMLElement,
@@ -19,11 +19,11 @@ export function append<K extends keyof HTMLElementTagNameMap>(
 }
 
 /** Uses attributes, which the CSS also reads. Firefox before 119 lacks the ARIA properties. */
-export function aria(element: Element, name: string, value: string | boolean): void {
+export function setAria(element: Element, name: string, value: string | boolean): void {
   element.setAttribute(`aria-${name}`, value as string);
 }
 
-export function drawButton(): Button {
+export function createButton(): ButtonElements {
   const host = document.createElement("deskbell-chat");
   const root = host.attachShadow({ mode: "open" });
   addStyle(root, css);

@@ -2,59 +2,63 @@
 import {
   type Api,
   type Call,
-  type ChatWindow,
+  type ChatWidget,
   type ExtrasModule,
   IDENTITY_KEY,
   type Launcher,
-  type Listening,
   OPEN_KEY,
-  type Opening,
+  type OpenOptions,
   type Options,
   type PageApi,
-  type Served,
+  type ServerSettings,
   type Settings,
-  STORED,
-  type WindowModule,
+  STORAGE_PREFIX,
+  type Subscription,
+  type WidgetModule,
 } from "../contract.ts";
-import { append, aria, drawButton } from "./button.ts";
-import { paint, set } from "./colour.ts";
-import { keepOnPage } from "./place.ts";
-import { localeOf, WORDS } from "./words.ts";
+import { append, createButton, setAria } from "./button.ts";
+import { applyAccent, setCssVariable } from "./color.ts";
+import { keepMounted } from "./mount.ts";
+import { resolveLocale, STRINGS } from "./strings.ts";
 
 /** The hash in chunk file names. Filled in by the build. */
 declare const PARTS_HASH: string;
 /** Filled in by the server. */
-declare const __SERVED__: Served;
+declare const __SERVED__: ServerSettings;
 
 const SLOW_MS = 10_000;
 /**
  * Matches rare or malformed settings, which the extras chunk handles. Ignores unrelated attributes added by plugins.
  */
-const EXTRA =
+const NEEDS_EXTRAS =
   /^(?=col|pos|off|the|lan|loc|fal|label=|hiddenOn)(?!(colour=#([\da-fA-F]{3}){1,2}|position=(left|right|end)|offset[XY]=[\d.]+|theme=(light|dark|auto))$|locale=(en|es|fr|de|pt|ar)|fallbackUrl)/;
 
-function load(served: Served): Api {
+function load(serverSettings: ServerSettings): Api {
   // `currentScript` is null in modules.
   const script = document.currentScript || document.querySelector('[type=module][src*="/widget.js"]');
   const { src = "", dataset = {} } = (script || {}) as Partial<HTMLScriptElement>;
-  const [host, frame, button, note] = drawButton();
+  const [host, frame, button, fallbackLink] = createButton();
   const isPage = dataset.page === "";
   const options: Options = {
     page: isPage,
-    locale: localeOf(document.documentElement.lang || navigator.language),
+    locale: resolveLocale(document.documentElement.lang || navigator.language),
     get fallbackUrl() {
       // Allow any destination, but no scheme that runs code.
-      return /^(https?|mailto|tel):/.test(note.protocol) ? note.href : isPage ? "" : contactOfPage();
+      return /^(https?|mailto|tel):/.test(fallbackLink.protocol)
+        ? fallbackLink.href
+        : isPage
+          ? ""
+          : findContactUrl();
     },
     visitor: {},
   };
-  let chat: ChatWindow | undefined;
-  let wanted: boolean;
-  let retry = "";
+  let widget: ChatWidget | undefined;
+  let shouldBeOpen: boolean;
+  let retrySuffix = "";
 
-  const listeners = new Set<Listening>();
+  const listeners = new Set<Subscription>();
   const extra = (name: string, value?: unknown) =>
-    part<ExtrasModule>("extras").then(
+    importChunk<ExtrasModule>("extras").then(
       (module) => module.take(launcher, name, value, update),
       () => {},
     );
@@ -64,10 +68,10 @@ function load(served: Served): Api {
     frame,
     options,
     setUnread(_, label) {
-      aria(button, "label", WORDS[options.locale][0] + (label ? `, ${label}` : ""));
+      setAria(button, "label", STRINGS[options.locale][0] + (label ? `, ${label}` : ""));
     },
     closed() {
-      expanded(false);
+      setExpanded(false);
       button.focus();
     },
     open: () => open(),
@@ -76,17 +80,20 @@ function load(served: Served): Api {
   };
 
   /** Tries the script's URL first, since the server may have several hostnames or not know its own. */
-  const part = <Module>(name: string, from = /\/widget\.js/.test(src) ? src : served.src): Promise<Module> =>
+  const importChunk = <Module>(
+    name: string,
+    from = /\/widget\.js/.test(src) ? src : serverSettings.src,
+  ): Promise<Module> =>
     // Browsers cache failed imports, so a retry needs a new URL.
-    import(new URL(`widget/${name}-${PARTS_HASH}.js${retry}`, from).href).then(
+    import(new URL(`widget/${name}-${PARTS_HASH}.js${retrySuffix}`, from).href).then(
       (module) => {
         launcher.src = from;
         return module;
       },
       (error) => {
         // A caching plugin may have copied this script to another location.
-        if (from !== served.src) return part(name, served.src);
-        retry += "?1";
+        if (from !== serverSettings.src) return importChunk(name, serverSettings.src);
+        retrySuffix += "?1";
         throw error;
       },
     );
@@ -94,67 +101,67 @@ function load(served: Served): Api {
   const update = (settings: Settings) => {
     for (const name in settings) {
       const value = settings[name as "name"] as string;
-      if (EXTRA.test(`${name}=${value}`)) void extra(name, value);
-      if (name === "offsetX" && +value >= 0) set(host, "offset-x", `${value}px`);
-      if (name === "offsetY" && +value >= 0) set(host, "offset-y", `${value}px`);
+      if (NEEDS_EXTRAS.test(`${name}=${value}`)) void extra(name, value);
+      if (name === "offsetX" && +value >= 0) setCssVariable(host, "offset-x", `${value}px`);
+      if (name === "offsetY" && +value >= 0) setCssVariable(host, "offset-y", `${value}px`);
       if (!value) continue;
       if (name === "button") button.hidden = value === "none";
-      if (name === "colour") paint(host, value);
+      if (name === "colour") applyAccent(host, value);
       if (name === "position") frame.style.justifyItems = value;
       if (name === "theme") host.dataset.theme = value;
-      if (name === "locale") options.locale = localeOf(value);
-      if (name === "fallbackUrl") note.href = value;
+      if (name === "locale") options.locale = resolveLocale(value);
+      if (name === "fallbackUrl") fallbackLink.href = value;
     }
     Object.assign(options.visitor, settings);
 
-    const [talk, sorry] = WORDS[options.locale];
-    aria(frame, "label", talk);
-    aria(button, "label", talk);
+    const [buttonLabel, unavailableText] = STRINGS[options.locale];
+    setAria(frame, "label", buttonLabel);
+    setAria(button, "label", buttonLabel);
     frame.lang = options.locale;
     frame.dir = options.locale === "ar" ? "rtl" : "ltr";
-    note.textContent = sorry;
-    if (chat) chat.update();
+    fallbackLink.textContent = unavailableText;
+    if (widget) widget.update();
   };
-  const expanded = (open: boolean) => {
-    wanted = open;
-    aria(button, "expanded", open);
-    note.hidden = true;
+  const setExpanded = (open: boolean) => {
+    shouldBeOpen = open;
+    setAria(button, "expanded", open);
+    fallbackLink.hidden = true;
   };
 
-  const loaded = async () =>
-    chat ||
-    part<WindowModule>(options.locale === "en" ? "window" : `window-${options.locale}`).then(
-      (module) => (chat ||= module.start(launcher)),
+  const loadWidget = async () =>
+    widget ||
+    importChunk<WidgetModule>(options.locale === "en" ? "window" : `window-${options.locale}`).then(
+      (module) => (widget ||= module.start(launcher)),
     );
-  const warm = () => loaded().catch(() => {});
+  const preload = () => loadWidget().catch(() => {});
 
-  const open = (opening?: Opening) => {
-    expanded(true);
-    const apologise = () => {
-      note.href = options.fallbackUrl;
-      note.hidden = false;
+  const open = (openOptions?: OpenOptions) => {
+    setExpanded(true);
+    const showFallback = () => {
+      fallbackLink.href = options.fallbackUrl;
+      fallbackLink.hidden = false;
     };
-    const slow = setTimeout(apologise, SLOW_MS);
-    aria(button, "busy", true);
-    loaded()
+    const slowTimer = setTimeout(showFallback, SLOW_MS);
+    setAria(button, "busy", true);
+    loadWidget()
       .then(
-        (window) => {
-          note.hidden = true;
-          if (wanted) window.open(opening);
+        (instance) => {
+          fallbackLink.hidden = true;
+          if (shouldBeOpen) instance.open(openOptions);
         },
         () => {
-          expanded(false);
-          apologise();
+          setExpanded(false);
+          showFallback();
         },
       )
       .finally(() => {
-        clearTimeout(slow);
-        aria(button, "busy", false);
+        clearTimeout(slowTimer);
+        setAria(button, "busy", false);
       });
   };
   const close = () => {
-    expanded(false);
-    if (chat) chat.close();
+    setExpanded(false);
+    if (widget) widget.close();
   };
   const api: PageApi = {
     enter(key) {
@@ -165,11 +172,11 @@ function load(served: Served): Api {
     close,
     hide() {
       host.hidden = true;
-      if (chat) chat.pause();
+      if (widget) widget.pause();
     },
     show() {
       host.hidden = false;
-      if (chat) chat.resume();
+      if (widget) widget.resume();
     },
     identify(visitor) {
       options.visitor = {};
@@ -179,33 +186,33 @@ function load(served: Served): Api {
     reset() {
       // Clear storage synchronously, since the page may be about to unload.
       try {
-        for (const key in localStorage) if (key.startsWith(STORED)) localStorage.removeItem(key);
-        indexedDB.deleteDatabase(STORED);
+        for (const key in localStorage) if (key.startsWith(STORAGE_PREFIX)) localStorage.removeItem(key);
+        indexedDB.deleteDatabase(STORAGE_PREFIX);
       } catch {}
       options.visitor = {};
       // biome-ignore lint/complexity/useOptionalChain: it is longer in what old browsers read
-      if (chat && chat.reset) chat.reset();
+      if (widget && widget.reset) widget.reset();
     },
-    on(...listening) {
-      listeners.add(listening);
-      return () => listeners.delete(listening);
+    on(...subscription) {
+      listeners.add(subscription);
+      return () => listeners.delete(subscription);
     },
     push(call: Call) {
-      const method = api[call[0]] as ((...given: unknown[]) => void) | undefined;
+      const method = api[call[0]] as ((...args: unknown[]) => void) | undefined;
       if (method) method(call[1], call[2]);
     },
   };
 
-  expanded(false);
+  setExpanded(false);
   button.hidden = isPage;
   // Hide the button until the extras chunk has checked the path.
-  if (served.hiddenOn) button.style.display = "none";
+  if (serverSettings.hiddenOn) button.style.display = "none";
   // Use the capture phase to run before the host page's focus traps.
   addEventListener(
     "click",
     (event) => {
       for (const target of event.composedPath() as HTMLAnchorElement[]) {
-        if (target === button) wanted ? close() : open();
+        if (target === button) shouldBeOpen ? close() : open();
         // Check the raw attribute too, since `<base>` can resolve it to another page.
         if (
           target.href &&
@@ -219,28 +226,28 @@ function load(served: Served): Api {
     },
     true,
   );
-  button.onpointerenter = button.onfocus = warm;
-  update(served);
+  button.onpointerenter = button.onfocus = preload;
+  update(serverSettings);
   update(dataset as Settings);
-  keepOnPage(host, () => location.hash === "#chat" && extra("#chat"));
+  keepMounted(host, () => location.hash === "#chat" && extra("#chat"));
   // Preload only for visitors with a conversation, so they see new replies.
-  const carryOn = () => {
+  const resumeChat = () => {
     try {
-      if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) warm();
+      if (!isPage && (localStorage[IDENTITY_KEY] || sessionStorage[OPEN_KEY])) preload();
     } catch {}
   };
-  carryOn();
+  resumeChat();
   addEventListener("pageshow", (event) => {
     if (!event.persisted) return;
     // Restored from the back/forward cache. The visitor may have logged out since.
     options.visitor = {};
-    carryOn();
+    resumeChat();
   });
   return api;
 }
 
 /** Returns the page's first phone or email link, or else the home page. */
-function contactOfPage(): string {
+function findContactUrl(): string {
   const link = document.querySelector<HTMLAnchorElement>("a[href^=tel],a[href^=mailto]");
   return link ? link.href : "/";
 }
@@ -255,8 +262,8 @@ if (!("open" in queued)) {
   } catch {
     // The browser lacks a required feature, so fall back to a plain link.
     const link = append(document.documentElement, "a") as HTMLAnchorElement;
-    link.href = contactOfPage();
-    link.textContent = WORDS.en[1];
+    link.href = findContactUrl();
+    link.textContent = STRINGS.en[1];
   }
   // `queued` may be an element with the ID "deskbell" rather than an array.
   if (api && queued.length) for (const call of queued) api.push(call);

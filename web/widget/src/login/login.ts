@@ -5,27 +5,27 @@ import type { ChangeContact, Contact } from "@deskbell/api-client";
 import type { Identity } from "../chat/state.ts";
 import { IDENTITY_KEY } from "../contract.ts";
 import type { LaterHost, LoginPart } from "../later/contract.ts";
-import { read, write } from "../ports/memory.ts";
-import { refusal, request, succeeded } from "../ports/server.ts";
+import { isSuccess, request, toFailure } from "../ports/http-client.ts";
+import { readStorage, writeStorage } from "../ports/storage.ts";
 
 /** Stores the verified conversation's ID, so each page's fresh token doesn't trigger a request. */
-const VOUCHED_KEY = "deskbell:vouched";
+const VERIFIED_KEY = "deskbell:vouched";
 const RETRY_MS = 10_000;
 
 export function start({ api, login, redraw }: LaterHost): LoginPart {
   /** Conversation ID and token pairs already sent. */
   const tried = new Set<string>();
-  const named = new Set<string>();
+  const warned = new Set<string>();
 
-  function answered(conversationId: string, problem: string | undefined): void {
-    if (problem) {
-      if (!named.has(problem)) console.warn(`Deskbell: identity verification failed: ${problem}.`);
-      named.add(problem);
+  function handleResult(conversationId: string, error: string | undefined): void {
+    if (error) {
+      if (!warned.has(error)) console.warn(`Deskbell: identity verification failed: ${error}.`);
+      warned.add(error);
       return;
     }
     // Don't store anything if the visitor was reset during the request.
-    if ((read(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId)
-      write(VOUCHED_KEY, JSON.stringify(conversationId));
+    if ((readStorage(IDENTITY_KEY) as Identity | null)?.conversationId === conversationId)
+      writeStorage(VERIFIED_KEY, JSON.stringify(conversationId));
   }
 
   return {
@@ -36,26 +36,26 @@ export function start({ api, login, redraw }: LaterHost): LoginPart {
       const { started } = login;
       if (started?.conversation_id === id && !tried.has(id + started.customer_token)) {
         tried.add(id + started.customer_token);
-        answered(id, started.customer_token_problem);
+        handleResult(id, started.customer_token_problem);
       }
-      if (tried.has(id + token) || read(VOUCHED_KEY) === id) return;
+      if (tried.has(id + token) || readStorage(VERIFIED_KEY) === id) return;
       tried.add(id + token);
 
       const change: ChangeContact = { customer_token: token };
-      const contact = new URL(`conversations/${id}/contact`, api);
-      const answer = await request(contact, "PUT", identity.token, change);
-      if (succeeded(answer)) {
-        answered(id, (answer.body as Contact).customer_token_problem);
+      const url = new URL(`conversations/${id}/contact`, api);
+      const response = await request(url, "PUT", identity.token, change);
+      if (isSuccess(response)) {
+        handleResult(id, (response.body as Contact).customer_token_problem);
         // The token may have included contact details.
         act.readContact();
         return;
       }
-      const refused = refusal(answer);
-      if (refused.kind !== "unreachable") return;
+      const failure = toFailure(response);
+      if (failure.kind !== "unreachable") return;
       setTimeout(() => {
         tried.delete(id + token);
         redraw();
-      }, refused.retryAfterMs || RETRY_MS);
+      }, failure.retryAfterMs || RETRY_MS);
     },
   };
 }

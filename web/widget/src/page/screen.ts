@@ -2,31 +2,31 @@
 
 export type Choice = [label: string, chosen: () => void | Promise<void>];
 
-const step = document.getElementById("step") as HTMLElement;
+const container = document.getElementById("step") as HTMLElement;
 
-function add(tag: string, text: string): HTMLElement {
-  const element = step.appendChild(document.createElement(tag));
+function appendElement(tag: string, text: string): HTMLElement {
+  const element = container.appendChild(document.createElement(tag));
   element.textContent = text;
   return element;
 }
 
-export function show(sentence: string, choices: Choice[]): void {
-  step.textContent = "";
-  const heading = add("h2", sentence);
+export function showScreen(message: string, choices: Choice[]): void {
+  container.textContent = "";
+  const heading = appendElement("h2", message);
   heading.tabIndex = -1;
   heading.focus();
-  for (const [label, chosen] of choices) {
-    add("button", label).onclick = async ({ detail }) => {
+  for (const [label, onSelect] of choices) {
+    appendElement("button", label).onclick = async ({ detail }) => {
       // Ignore the second click of a double tap, which would land on the next screen.
-      if (detail > 1 || step.hasAttribute("aria-busy")) return;
-      step.querySelector("[role=alert]")?.remove();
-      step.setAttribute("aria-busy", "true");
-      await chosen();
-      step.removeAttribute("aria-busy");
+      if (detail > 1 || container.hasAttribute("aria-busy")) return;
+      container.querySelector("[role=alert]")?.remove();
+      container.setAttribute("aria-busy", "true");
+      await onSelect();
+      container.removeAttribute("aria-busy");
     };
   }
 }
 
-export function complain(sentence: string): void {
-  add("p", sentence).setAttribute("role", "alert");
+export function showError(message: string): void {
+  appendElement("p", message).setAttribute("role", "alert");
 }

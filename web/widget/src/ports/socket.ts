@@ -8,12 +8,12 @@ export function openSocket(api: URL, conversationId: string, events: SocketEvent
   try {
     socket = new WebSocket(url);
   } catch {
-    setTimeout(() => events.closed(1006));
+    setTimeout(() => events.onClose(1006));
     return { send() {}, close() {} };
   }
-  socket.onopen = events.opened;
-  socket.onmessage = ({ data }) => events.frame(data);
-  socket.onclose = ({ code }) => events.closed(code);
+  socket.onopen = events.onOpen;
+  socket.onmessage = ({ data }) => events.onFrame(data);
+  socket.onclose = ({ code }) => events.onClose(code);
   return {
     send(text) {
       if (socket.readyState === WebSocket.OPEN) socket.send(text);

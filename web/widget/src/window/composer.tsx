@@ -1,20 +1,20 @@
 /** The message form for an ongoing conversation. */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import { Box, grow, onEnter } from "./box.tsx";
-import { fill } from "./format.ts";
-import { excess, type View } from "./view.ts";
+import { interpolate } from "./format.ts";
+import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
+import { charsOverLimit, type ViewProps } from "./view-props.ts";
 
-export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | null> }) {
+export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElement | null> }) {
   const { words, draft, act, field, files } = view;
   const hint = files?.part?.hint();
   const [text, setText] = useState(draft);
   const [urgent, setUrgent] = useState(false);
-  const over = excess(text);
-  const idle = !(text.trim() || hint) || over > 0;
+  const excessChars = charsOverLimit(text);
+  const idle = !(text.trim() || hint) || excessChars > 0;
 
   useLayoutEffect(() => {
-    if (field.current) grow(field.current);
+    if (field.current) autoResize(field.current);
   }, [text]);
 
   const change = (value: string) => {
@@ -32,9 +32,9 @@ export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | n
   return (
     <form class="composer" onSubmit={send}>
       <span class="problem" id="over" role="status">
-        {over > 0 && fill(words.tooLong, `${over}`)}
+        {excessChars > 0 && interpolate(words.tooLong, `${excessChars}`)}
       </span>
-      <Box {...{ ...view, urgent, setUrgent, idle }}>
+      <MessageBox {...{ ...view, urgent, setUrgent, idle }}>
         <textarea
           ref={field}
           rows={1}
@@ -42,12 +42,12 @@ export function Composer(view: View & { field: RefObject<HTMLTextAreaElement | n
           dir={text ? "auto" : undefined}
           aria-label={words.message}
           aria-describedby="over"
-          aria-invalid={over > 0}
+          aria-invalid={excessChars > 0}
           placeholder={hint ?? words.write}
           onInput={(event) => change(event.currentTarget.value)}
           onKeyDown={onEnter(send)}
         />
-      </Box>
+      </MessageBox>
     </form>
   );
 }

@@ -1,71 +1,71 @@
 /** The message list and its scroll behavior. */
 import { Fragment } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { unread } from "../chat/step.ts";
-import { Bubble } from "./bubble.tsx";
+import { unreadCount } from "../chat/state-machine.ts";
 import { Composer } from "./composer.tsx";
-import { day, fill } from "./format.ts";
-import { Hello } from "./hello.tsx";
+import { formatDay, interpolate } from "./format.ts";
+import { Greeting } from "./greeting.tsx";
 import { Icon } from "./icons.tsx";
-import { itemsOf, pinnedAdvice } from "./items.ts";
+import { MessageBubble } from "./message-bubble.tsx";
+import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
 import { Notices } from "./notices.tsx";
-import type { View } from "./view.ts";
+import type { ViewProps } from "./view-props.ts";
 
 /** Within this distance, the list counts as scrolled to the bottom. */
 const NEAR_END_PX = 48;
 
-export function Conversation(view: View) {
+export function Conversation(view: ViewProps) {
   const { state, options, words, act, later } = view;
   const scroller = useRef<HTMLDivElement>(null);
   const composer = useRef<HTMLTextAreaElement>(null);
-  const complete = useRef(false);
+  const historyLoaded = useRef(false);
   const [atEnd, setAtEnd] = useState(true);
   const advice = pinnedAdvice(state);
-  const items = itemsOf(state).filter(({ key }) => key !== advice?.id);
-  const own = items.filter((item) => item.author === "visitor");
-  const newest = own[own.length - 1];
-  const { presence, timeline, historyUpTo, agentTypes } = state;
+  const items = buildMessageItems(state).filter(({ key }) => key !== advice?.id);
+  const visitorItems = items.filter((item) => item.author === "visitor");
+  const newest = visitorItems[visitorItems.length - 1];
+  const { presence, timeline, historyUpTo, agentTyping } = state;
   const agent = presence?.agent ?? state.info?.business_name ?? words.team;
-  const waiting = unread(state);
-  const [leaving, setLeaving] = useState(false);
-  const [called, setCalled] = useState(false);
-  const asking = called || later?.isToBeAsked(state);
-  const part = (selector: string) => scroller.current?.querySelector(selector);
+  const unreadTotal = unreadCount(state);
+  const [confirmingEnd, setConfirmingEnd] = useState(false);
+  const [editingContact, setEditingContact] = useState(false);
+  const showContactPrompt = editingContact || later?.isToBeAsked(state);
+  const find = (selector: string) => scroller.current?.querySelector(selector);
 
   /** If the contact prompt fills the widget, show a new reply or failure first, otherwise the contact field. */
-  const toEnd = () => {
+  const scrollToEnd = () => {
     const element = scroller.current as HTMLDivElement;
     element.scrollTop = element.scrollHeight;
-    const news = !part("input:focus") && part(".agent:last-child,.failed:last-child");
-    if (asking) (news || part("#phone,#email"))?.scrollIntoView({ block: "nearest" });
+    const priorityItem = !find("input:focus") && find(".agent:last-child,.failed:last-child");
+    if (showContactPrompt) (priorityItem || find("#phone,#email"))?.scrollIntoView({ block: "nearest" });
   };
-  const follow = useRef(toEnd);
-  follow.current = () => {
-    if (atEnd && !part("#name:focus")) toEnd();
+  const autoScroll = useRef(scrollToEnd);
+  autoScroll.current = () => {
+    if (atEnd && !find("#name:focus")) scrollToEnd();
   };
-  useLayoutEffect(follow.current, [items.length, agentTypes, asking, newest?.phase]);
+  useLayoutEffect(autoScroll.current, [items.length, agentTyping, showContactPrompt, newest?.phase]);
   // Always scroll when the visitor sends a message or opens the contact prompt.
-  useLayoutEffect(toEnd, [own.length, called]);
+  useLayoutEffect(scrollToEnd, [visitorItems.length, editingContact]);
   // Stay at the bottom when the keyboard opens, the composer grows, or attachments render late.
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(() => follow.current());
+    const observer = new ResizeObserver(() => autoScroll.current());
     observer.observe(scroller.current as HTMLDivElement);
-    observer.observe(part("[role=log]") as Element);
+    observer.observe(find("[role=log]") as Element);
     return () => observer.disconnect();
   }, []);
   useLayoutEffect(() => {
     // Enable announcements from the next render, so screen readers don't read out the history.
-    complete.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
+    historyLoaded.current = historyUpTo !== null && timeline.upTo >= historyUpTo;
     // Replies aren't scrolled into view while the visitor enters contact details, so don't mark them seen.
-    if (atEnd && waiting && !part("input:focus")) act.looked();
+    if (atEnd && unreadTotal && !find("input:focus")) act.markSeen();
   });
 
-  const scrolled = () => {
+  const handleScroll = () => {
     const { scrollTop, scrollHeight, clientHeight } = scroller.current as HTMLDivElement;
-    setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX + (part("form")?.clientHeight ?? 0));
+    setAtEnd(scrollHeight - scrollTop - clientHeight < NEAR_END_PX + (find("form")?.clientHeight ?? 0));
   };
-  const answered = () => {
-    setCalled(false);
+  const closeContactPrompt = () => {
+    setEditingContact(false);
     composer.current?.focus();
   };
   return (
@@ -79,7 +79,7 @@ export function Conversation(view: View) {
         <div
           class="scroll"
           ref={scroller}
-          onScroll={scrolled}
+          onScroll={handleScroll}
           tabIndex={0}
           role="group"
           aria-label={words.history}
@@ -88,28 +88,28 @@ export function Conversation(view: View) {
             type="button"
             class="link leave"
             aria-disabled={state.outbox.length > 0}
-            aria-expanded={leaving}
-            onClick={() => setLeaving(!leaving && state.outbox.length === 0)}
+            aria-expanded={confirmingEnd}
+            onClick={() => setConfirmingEnd(!confirmingEnd && state.outbox.length === 0)}
           >
             {words.end}
           </button>
           {/* Placed away from "End chat" so a double tap can't confirm. */}
-          {leaving && (
+          {confirmingEnd && (
             <button type="button" class="link sure" onClick={act.end}>
               {words.endSure}
             </button>
           )}
-          <Hello {...view} />
+          <Greeting {...view} />
           <div
             role="log"
             aria-label={words.history}
-            aria-live={complete.current ? "polite" : "off"}
+            aria-live={historyLoaded.current ? "polite" : "off"}
             aria-relevant="additions"
           >
             {items.map((item) => (
               <Fragment key={item.key}>
-                {item.newDay && <h3 class="day">{day(item.at, new Date(), options.locale)}</h3>}
-                <Bubble
+                {item.newDay && <h3 class="day">{formatDay(item.at, new Date(), options.locale)}</h3>}
+                <MessageBubble
                   {...{ ...view, item, agent }}
                   newest={item === newest}
                   focusComposer={() => composer.current?.focus()}
@@ -118,20 +118,22 @@ export function Conversation(view: View) {
             ))}
           </div>
           <p class="typing" role="status">
-            {agentTypes && fill(words.typing, agent)}
+            {agentTyping && interpolate(words.typing, agent)}
           </p>
-          {later && asking && <later.Question {...view} called={called} done={answered} />}
+          {later && showContactPrompt && (
+            <later.Question {...view} called={editingContact} done={closeContactPrompt} />
+          )}
           {later && <later.After {...view} />}
         </div>
         {!atEnd && (
-          <button type="button" class="latest" onClick={toEnd}>
+          <button type="button" class="latest" onClick={scrollToEnd}>
             <Icon name="down" />
-            {waiting ? fill(words.unread, `${waiting}`) : words.latest}
+            {unreadTotal ? interpolate(words.unread, `${unreadTotal}`) : words.latest}
           </button>
         )}
       </div>
       <Notices {...view} />
-      {later && <later.Reach {...view} change={() => setCalled(true)} />}
+      {later && <later.Reach {...view} change={() => setEditingContact(true)} />}
       <Composer {...view} field={composer} />
     </>
   );

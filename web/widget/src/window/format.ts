@@ -1,40 +1,40 @@
 /** Locale-aware formatting. */
-import type { Words } from "./words.ts";
+import type { Strings } from "./strings.ts";
 
 const MINUTE_S = 60;
 const HOUR_S = 3_600;
 const DAY_MS = 86_400_000;
 
 /** Formats like "4 min". Rounds up to at least a minute, and to whole hours from 90 minutes. */
-export function duration(seconds: number, locale: string): string {
+export function formatDuration(seconds: number, locale: string): string {
   const hours = seconds >= 1.5 * HOUR_S;
   const value = Math.max(1, Math.ceil(seconds / (hours ? HOUR_S : MINUTE_S)));
   const unit = hours ? "hour" : "minute";
   return new Intl.NumberFormat(locale, { style: "unit", unit }).format(value);
 }
 
-export function clock(at: Date, locale: string): string {
+export function formatTime(at: Date, locale: string): string {
   return at.toLocaleTimeString(locale, { hour: "numeric", minute: "2-digit" });
 }
 
 /** "today", "yesterday", "tomorrow", or the date. */
-export function day(at: Date, now: Date, locale: string): string {
+export function formatDay(at: Date, now: Date, locale: string): string {
   const days = daysBetween(now, at);
   if (Math.abs(days) < 2) return new Intl.RelativeTimeFormat(locale, { numeric: "auto" }).format(days, "day");
   return at.toLocaleDateString(locale, { weekday: "long", day: "numeric", month: "long" });
 }
 
 /** Formats the reopening time. Omits the day if it's today, and uses the date if it's a week or more away. */
-export function backAt(iso: string, words: Words, locale: string): string {
+export function formatBackAt(iso: string, strings: Strings, locale: string): string {
   const at = new Date(iso);
   const now = new Date();
-  const time = fill(words.atTime, clock(at, locale));
+  const time = interpolate(strings.atTime, formatTime(at, locale));
   const days = daysBetween(now, at);
-  if (days === 0) return fill(words.backAt, time);
-  if (days === 1) return fill(words.backAt, `${day(at, now, locale)} ${time}`);
+  if (days === 0) return interpolate(strings.backAt, time);
+  if (days === 1) return interpolate(strings.backAt, `${formatDay(at, now, locale)} ${time}`);
   const date = days < 7 ? ({ weekday: "long" } as const) : ({ day: "numeric", month: "long" } as const);
-  const back = days < 7 ? words.backOnWeekday : words.backOnDate;
-  return fill(back, `${at.toLocaleDateString(locale, date)} ${time}`);
+  const template = days < 7 ? strings.backOnWeekday : strings.backOnDate;
+  return interpolate(template, `${at.toLocaleDateString(locale, date)} ${time}`);
 }
 
 const midnight = (at: Date) => new Date(at).setHours(0, 0, 0, 0);
@@ -45,6 +45,6 @@ export function daysBetween(from: Date, to: Date): number {
 }
 
 /** Replaces the `%` placeholder. */
-export function fill(text: string, value: string): string {
+export function interpolate(text: string, value: string): string {
   return text.replace("%", () => value);
 }

@@ -1,11 +1,11 @@
 /** Shows the business name and availability. */
-import { backAt, duration, fill } from "./format.ts";
+import { formatBackAt, formatDuration, interpolate } from "./format.ts";
 import { Icon } from "./icons.tsx";
-import { troubleOf, urgentStatus, type View } from "./view.ts";
+import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.ts";
 
 export const TITLE_ID = "title";
 
-export function Header({ state, options, words, sound, act }: View) {
+export function Header({ state, options, words, sound, act }: ViewProps) {
   const { info, presence } = state;
   const name = info?.business_name ?? words.team;
   const open = presence?.alerted || (presence ?? info)?.open;
@@ -37,21 +37,25 @@ export function Header({ state, options, words, sound, act }: View) {
   );
 }
 
-function statusLine({ state, options, words }: Pick<View, "state" | "options" | "words">, open?: boolean) {
+function statusLine(
+  { state, options, words }: Pick<ViewProps, "state" | "options" | "words">,
+  open?: boolean,
+) {
   const { info, presence } = state;
-  if (open === undefined || troubleOf(state)) return words.connecting;
+  if (open === undefined || getConnectionError(state)) return words.connecting;
   if (presence?.alerted && !presence.agent) return urgentStatus(state, words);
-  const again = (presence ?? info)?.open_again_at;
-  const answers = info?.answers_within_s;
-  const more = open
-    ? (presence?.agent ?? (answers ? fill(words.answers, duration(answers, options.locale)) : words.online))
-    : again
-      ? backAt(again, words, options.locale)
+  const reopensAt = (presence ?? info)?.open_again_at;
+  const replyTimeS = info?.answers_within_s;
+  const text = open
+    ? (presence?.agent ??
+      (replyTimeS ? interpolate(words.answers, formatDuration(replyTimeS, options.locale)) : words.online))
+    : reopensAt
+      ? formatBackAt(reopensAt, words, options.locale)
       : words.away;
   return (
     <>
       <i class={open ? "dot on" : "dot"} />
-      <span dir="auto">{more}</span>
+      <span dir="auto">{text}</span>
     </>
   );
 }

@@ -5,84 +5,84 @@ import { newId } from "../../../files/prepare.js";
 import { h } from "../../build/jsx.mjs";
 import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
-import { INITIAL, unread } from "../chat/step.ts";
-import { type ChatWindow, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
+import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";
+import { type ChatWidget, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
 import type { LaterHost, LaterPart } from "../later/contract.ts";
-import { browserMemory } from "../ports/memory.ts";
-import { visitorToken } from "../ports/random.ts";
-import { httpServer, type Login } from "../ports/server.ts";
+import { createHttpClient, type Login } from "../ports/http-client.ts";
+import { generateVisitorToken } from "../ports/random.ts";
 import { openSocket } from "../ports/socket.ts";
+import { createBrowserStorage } from "../ports/storage.ts";
 import { onWake } from "../ports/wake.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
-import { drawBadge } from "./badge.ts";
-import { useFields } from "./fields.tsx";
-import { keepFiles } from "./files.ts";
-import { fill } from "./format.ts";
-import { tell, watchNews } from "./news.ts";
-import { keepOpenness, wasOpen } from "./openness.ts";
-import { keepEventsIn } from "./own-events.ts";
-import { lazy } from "./parts.ts";
+import { createButtonUpdater } from "./button-state.ts";
+import { isolateEvents } from "./event-isolation.ts";
+import { createFilesLoader } from "./files-loader.ts";
+import { interpolate } from "./format.ts";
+import { lazyChunk } from "./lazy-chunk.ts";
+import { trackOpenState, wasOpen } from "./open-state.ts";
+import { createEventWatcher, emit } from "./public-events.ts";
+import { getBuiltInStrings, loadStrings } from "./strings.ts";
 import { styles } from "./style.ts";
-import type { Actions, Contact } from "./view.ts";
-import { isSomebodyElse, personOf } from "./visitor.ts";
-import { builtIn, wordsOf } from "./words.ts";
+import { useFields } from "./use-fields.tsx";
+import type { Actions, Contact } from "./view-props.ts";
+import { isDifferentVisitor, toPageVisitor } from "./visitor-matching.ts";
 
 /** Filled in by the build. */
 declare const LATER_HASH: string;
 
-const INFO_FRESH_MS = 60_000;
+const INFO_TTL_MS = 60_000;
 const INFO_RETRY_MS = 1_000;
 
-export function start(launcher: Launcher): ChatWindow {
+export function start(launcher: Launcher): ChatWidget {
   const { options } = launcher;
   const api = new URL("api/v1/", launcher.src);
-  const mount = draw(launcher);
-  const showOnButton = drawBadge(launcher);
-  const tellNews = watchNews(launcher);
+  const mount = createMount(launcher);
+  const updateButton = createButtonUpdater(launcher);
+  const emitChatEvents = createEventWatcher(launcher);
   let open = false;
   /** The element that had focus when the widget opened. */
   let opener: HTMLElement | null;
-  let informedAt = 0;
-  let drawn = 0;
-  let heard = 0;
-  let words = builtIn(options.locale);
+  let infoRequestedAt = 0;
+  let frameId = 0;
+  let lastUnread = 0;
+  let words = getBuiltInStrings(options.locale);
   let takesFocus = true;
-  let leftToken: string | undefined;
+  let previousToken: string | undefined;
 
-  const memory = browserMemory(share);
+  const storage = createBrowserStorage(syncFromStorage);
   const login: Login = {
-    token: () => (options.visitor.token && !isOther() ? `${options.visitor.token}` : undefined),
+    token: () => (options.visitor.token && !hasVisitorChanged() ? `${options.visitor.token}` : undefined),
   };
   const engine = new Engine(
     {
       now: Date.now,
       random: Math.random,
-      token: visitorToken,
+      token: generateVisitorToken,
       after(ms, callback) {
         const timer = setTimeout(callback, ms);
         return () => clearTimeout(timer);
       },
       openSocket: (id, events) => openSocket(api, id, events),
-      server: httpServer(api, () => options.locale, login),
-      memory,
+      server: createHttpClient(api, () => options.locale, login),
+      storage,
     },
     (state) => {
-      tellNews(state);
-      schedule();
+      emitChatEvents(state);
+      scheduleRender();
     },
   );
-  let draft = memory.draft();
+  let draft = storage.draft();
   /** Text prefilled by the host page. Not saved until the visitor edits it. */
-  let offered = "";
+  let prefilled = "";
   let typed: Contact = {};
   /** Replaced when the visitor changes, to remount the app and clear its fields. */
-  let visit = {};
+  let appKey = {};
   /** Set if the chat's owner may have logged out, or a new visitor arrived while its messages are still sending. */
-  let isStranger = false;
+  let isChatHidden = false;
   /** The new visitor's input, held while the previous chat is hidden. */
-  let next = nobody();
-  let sound = memory.sound();
+  let nextVisitor = emptyInput();
+  let sound = storage.sound();
 
   let css = styles;
   const host: LaterHost = {
@@ -90,9 +90,9 @@ export function start(launcher: Launcher): ChatWindow {
     api,
     root: mount,
     frame: launcher.frame,
-    redraw: schedule,
-    style(more) {
-      css += more;
+    redraw: scheduleRender,
+    style(extraCss) {
+      css += extraCss;
       addStyle(mount, css);
     },
     useLayoutEffect,
@@ -100,31 +100,31 @@ export function start(launcher: Launcher): ChatWindow {
     useFields,
     login,
   };
-  const files = keepFiles(launcher, host, belong);
-  const later = lazy<LaterPart>(`./later-${LATER_HASH}.js`, host);
+  const files = createFilesLoader(launcher, host, saveChatOwner);
+  const later = lazyChunk<LaterPart>(`./later-${LATER_HASH}.js`, host);
   const chime = () => void later.load().then(() => later.part?.chime());
-  const openness = options.page ? null : keepOpenness(() => open && act.close());
+  const openState = options.page ? null : trackOpenState(() => open && act.close());
 
   const act: Actions = {
     send(text, urgent, contact) {
       // Pasted text can contain NUL, which the server rejects.
       const body = text.replace(/\0/g, "");
       takesFocus = true;
-      if (isStranger) {
-        next.sent = [body, urgent, contact];
-        return schedule();
+      if (isChatHidden) {
+        nextVisitor.sent = [body, urgent, contact];
+        return scheduleRender();
       }
       draft = "";
-      memory.saveDraft("");
-      belong();
-      const announced = files.part?.hand();
-      if (body || announced)
+      storage.saveDraft("");
+      saveChatOwner();
+      const attachments = files.part?.hand();
+      if (body || attachments)
         engine.dispatch({
           type: "submitted",
           clientId: newId(),
           body,
           urgent,
-          files: announced,
+          files: attachments,
           visitor: contact,
         });
     },
@@ -132,19 +132,19 @@ export function start(launcher: Launcher): ChatWindow {
     readContact: () => engine.dispatch({ type: "contact_wanted" }),
     retry: (clientId) => engine.dispatch({ type: "retried", clientId }),
     typed(text) {
-      if (isStranger) {
-        next.draft = text;
+      if (isChatHidden) {
+        nextVisitor.draft = text;
         return;
       }
       draft = text;
-      memory.saveDraft(text);
-      belong();
+      storage.saveDraft(text);
+      saveChatOwner();
       if (text) engine.dispatch({ type: "typed" });
     },
-    looked() {
+    markSeen() {
       if (open && !document.hidden) engine.dispatch({ type: "looked" });
     },
-    end: leave,
+    end: clearVisitor,
     close() {
       close(true);
       launcher.closed();
@@ -152,82 +152,85 @@ export function start(launcher: Launcher): ChatWindow {
     },
     toggleSound() {
       sound = !sound;
-      memory.saveSound(sound);
+      storage.saveSound(sound);
       if (sound) chime();
-      schedule();
+      scheduleRender();
     },
   };
 
   /** Batches updates into one render per frame. */
-  function schedule(): void {
-    if (drawn) return;
-    drawn = requestAnimationFrame(show);
+  function scheduleRender(): void {
+    if (frameId) return;
+    frameId = requestAnimationFrame(renderNow);
     // Background tabs get no animation frames, but the unread count must still update.
-    if (document.hidden) show();
+    if (document.hidden) renderNow();
   }
 
-  function show(): void {
-    cancelAnimationFrame(drawn);
-    drawn = 0;
+  function renderNow(): void {
+    cancelAnimationFrame(frameId);
+    frameId = 0;
     if (!words) return;
-    if (isStranger) recognise();
+    if (isChatHidden) reconcileVisitor();
     const { state } = engine;
     const { rejected, timeline, historyUpTo, info } = state;
-    if (rejected && rejected !== returned) {
-      returned = rejected;
+    if (rejected && rejected !== lastRejected) {
+      lastRejected = rejected;
       draft = rejected.body;
-      memory.saveDraft(draft);
+      storage.saveDraft(draft);
     }
     // The server was unreachable when the widget opened and has recovered.
-    if (state.unreachable && state.connection === "live") inform();
-    files.follow(state, open && !isStranger);
+    if (state.unreachable && state.connection === "live") refreshInfo();
+    files.sync(state, open && !isChatHidden);
     // Load on the first keystroke, so it's ready before the message is stored or the network drops.
     if (!state.paused && (draft || state.identity || info?.text_terms || /\p{N}/u.test(`${info?.greeting}`)))
       void later.load();
-    const count = isStranger ? 0 : unread(state);
-    if (sound && count > heard && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
-    heard = count;
-    showOnButton(open, open ? 0 : count, fill(words.unread, `${count}`), state.presence?.agent ?? "");
+    const count = isChatHidden ? 0 : unreadCount(state);
+    if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
+    lastUnread = count;
+    updateButton(open, open ? 0 : count, interpolate(words.unread, `${count}`), state.presence?.agent ?? "");
     later.part?.vouch(state, act);
     later.part?.showCount(open ? 0 : count);
-    const seen = isStranger
-      ? { state: { ...INITIAL, info, unreachable: state.unreachable, busy: isOther() }, ...next }
+    const visible = isChatHidden
+      ? {
+          state: { ...INITIAL_STATE, info, unreachable: state.unreachable, busy: hasVisitorChanged() },
+          ...nextVisitor,
+        }
       : { state, draft, typed, files };
     render(
       open ? (
-        <App {...{ ...seen, options, words, sound, takesFocus, act }} later={later.part} key={visit} />
+        <App {...{ ...visible, options, words, sound, takesFocus, act }} later={later.part} key={appKey} />
       ) : null,
       mount,
     );
   }
-  let returned: ChatState["rejected"] = null;
+  let lastRejected: ChatState["rejected"] = null;
 
-  function inform(): void {
-    const fresh = Date.now() - informedAt < (engine.state.info ? INFO_FRESH_MS : INFO_RETRY_MS);
+  function refreshInfo(): void {
+    const fresh = Date.now() - infoRequestedAt < (engine.state.info ? INFO_TTL_MS : INFO_RETRY_MS);
     if (fresh) return;
-    informedAt = Date.now();
-    void engine.inform();
+    infoRequestedAt = Date.now();
+    void engine.loadInfo();
   }
 
   function close(byVisitor = false): void {
-    if (open) tell(launcher, "closed");
+    if (open) emit(launcher, "closed");
     open = false;
     takesFocus = true;
-    openness?.closed(byVisitor);
-    show();
+    openState?.closed(byVisitor);
+    renderNow();
   }
 
   /** Prefills the message field, unless the visitor has typed in it. */
-  function offer(message: unknown): void {
-    if (typeof message !== "string" || (draft && draft !== offered)) return;
-    draft = offered = message;
+  function prefill(message: unknown): void {
+    if (typeof message !== "string" || (draft && draft !== prefilled)) return;
+    draft = prefilled = message;
     takesFocus = true;
-    visit = {};
-    show();
+    appKey = {};
+    renderNow();
   }
 
   /** Opens or closes the widget to match the previous page. */
-  function carryOn(): void {
+  function restoreOpenState(): void {
     if (options.page) return;
     if (wasOpen()) {
       takesFocus = false;
@@ -236,97 +239,97 @@ export function start(launcher: Launcher): ChatWindow {
   }
 
   /** Resyncs after a back/forward cache restore. The visitor may have chatted or logged out on other pages. */
-  function comeBack({ persisted }: PageTransitionEvent): void {
+  function handlePageShow({ persisted }: PageTransitionEvent): void {
     if (!persisted) return;
-    if (engine.state.identity?.token === memory.load().identity?.token) share();
-    else beginAnew();
-    draft = memory.draft();
+    if (engine.state.identity?.token === storage.load().identity?.token) syncFromStorage();
+    else resetSession();
+    draft = storage.draft();
     typed = {};
-    visit = {};
+    appKey = {};
     if (!launcher.host.hidden) engine.dispatch({ type: "resumed" });
     engine.dispatch({ type: "woke" });
-    carryOn();
+    restoreOpenState();
   }
 
   /** Removes all of the visitor's data from this device. */
-  function leave(): void {
-    memory.clear();
-    beginAnew();
+  function clearVisitor(): void {
+    storage.clear();
+    resetSession();
   }
 
   /** Resets in-memory state, then picks up any chat the next visitor started in another tab. */
-  function beginAnew(): void {
-    leftToken = engine.state.identity?.token;
+  function resetSession(): void {
+    previousToken = engine.state.identity?.token;
     draft = "";
     typed = {};
-    visit = {};
-    files.forget();
+    appKey = {};
+    files.clear();
     engine.dispatch({ type: "left" });
-    share();
+    syncFromStorage();
   }
 
   /** Another tab's broadcast can arrive before its storage clear does, so don't restore the chat that just ended. */
-  function share(): void {
-    const { identity } = memory.load();
-    if (engine.state.identity || (identity && identity.token !== leftToken)) engine.restore("shared");
+  function syncFromStorage(): void {
+    const { identity } = storage.load();
+    if (engine.state.identity || (identity && identity.token !== previousToken)) engine.restore("shared");
   }
 
   /** Records the visitor identified by the host page as the owner of the stored chat. */
-  function belong(): void {
-    memory.saveVisitor({ ...memory.visitor(), ...personOf(options.visitor) });
+  function saveChatOwner(): void {
+    storage.saveVisitor({ ...storage.visitor(), ...toPageVisitor(options.visitor) });
   }
 
-  function isOther(): boolean {
+  function hasVisitorChanged(): boolean {
     const { identity } = engine.state;
-    if (next.sent && isLoggedOut()) return true;
-    return isSomebodyElse(personOf(options.visitor), memory.visitor(), identity?.visitor ?? typed);
+    if (nextVisitor.sent && isLoggedOut()) return true;
+    return isDifferentVisitor(toPageVisitor(options.visitor), storage.visitor(), identity?.visitor ?? typed);
   }
 
   /** Also true until the host page identifies the visitor. An SMS link counts as proof of identity. */
   function isLoggedOut(): boolean {
-    return !launcher.key && !!memory.visitor().sub && !personOf(options.visitor).sub;
+    return !launcher.key && !!storage.visitor().sub && !toPageVisitor(options.visitor).sub;
   }
 
   /** The host page can identify a different visitor at any time. */
-  function recognise(): void {
+  function reconcileVisitor(): void {
     const { identity, outbox } = engine.state;
     // Finish sending the previous visitor's messages first.
-    isStranger = isOther() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
-    if (isStranger) return;
-    if (isOther()) {
-      leave();
-      const { sent } = next;
-      typed = next.typed;
-      act.typed(next.draft);
-      next = nobody();
+    isChatHidden = hasVisitorChanged() ? outbox.some(({ phase }) => phase !== "refused") : isLoggedOut();
+    if (isChatHidden) return;
+    if (hasVisitorChanged()) {
+      clearVisitor();
+      const { sent } = nextVisitor;
+      typed = nextVisitor.typed;
+      act.typed(nextVisitor.draft);
+      nextVisitor = emptyInput();
       if (sent) act.send(...sent);
-    } else if (identity || draft || files.part?.hint()) belong();
+    } else if (identity || draft || files.part?.hint()) saveChatOwner();
   }
 
   /** Loads the current locale's strings and rerenders. */
-  async function speak(): Promise<void> {
+  async function applyLocale(): Promise<void> {
     const { locale } = options;
-    const spoken = await wordsOf(locale);
+    const loaded = await loadStrings(locale);
     if (locale !== options.locale) return;
-    if (words !== spoken) visit = {};
-    words = spoken;
-    show();
+    if (words !== loaded) appKey = {};
+    words = loaded;
+    renderNow();
   }
 
-  document.addEventListener("visibilitychange", schedule);
+  document.addEventListener("visibilitychange", scheduleRender);
   // Handle a reset in another tab.
   window.addEventListener("storage", ({ key, newValue }) => {
-    if (key === IDENTITY_KEY && !engine.state.identity) share();
+    if (key === IDENTITY_KEY && !engine.state.identity) syncFromStorage();
     if (newValue || (key && key !== VISITOR_KEY)) return;
     // The host page must identify the visitor again.
     options.visitor = {};
-    beginAnew();
+    resetSession();
   });
   // An open socket keeps the page out of the back/forward cache.
   window.addEventListener("pagehide", () => engine.dispatch({ type: "paused" }));
-  window.addEventListener("pageshow", comeBack);
-  keepEventsIn(launcher.host);
-  void speak();
+  window.addEventListener("pageshow", handlePageShow);
+  isolateEvents(launcher.host);
+  void applyLocale();
   onWake(() => engine.dispatch({ type: "woke" }));
   // The page may have hidden the widget while this was loading.
   if (launcher.host.hidden) engine.dispatch({ type: "paused" });
@@ -338,43 +341,43 @@ export function start(launcher: Launcher): ChatWindow {
       outbox: [],
     });
   }
-  recognise();
+  reconcileVisitor();
   // Skip if the visitor just clicked the button.
-  if (!launcher.frame.querySelector("[aria-expanded=true]")) carryOn();
+  if (!launcher.frame.querySelector("[aria-expanded=true]")) restoreOpenState();
   return {
-    open(opening) {
+    open(openOptions) {
       if (!open) {
         opener = document.activeElement as HTMLElement | null;
-        if (takesFocus) tell(launcher, "opened");
+        if (takesFocus) emit(launcher, "opened");
       }
       open = true;
-      if (!launcher.host.hidden) openness?.opened();
-      show();
-      offer(opening?.message);
-      inform();
+      if (!launcher.host.hidden) openState?.opened();
+      renderNow();
+      prefill(openOptions?.message);
+      refreshInfo();
     },
     close,
     pause: () => engine.dispatch({ type: "paused" }),
     resume: () => engine.dispatch({ type: "resumed" }),
     update: () => {
       (mount.host as HTMLElement).dataset.theme = launcher.host.dataset.theme ?? "auto";
-      recognise();
-      void speak();
+      reconcileVisitor();
+      void applyLocale();
     },
-    reset: leave,
+    reset: clearVisitor,
   };
 }
 
-interface Next {
+interface NextVisitorInput {
   draft: string;
   typed: Contact;
   sent?: Parameters<Actions["send"]>;
 }
 
-const nobody = (): Next => ({ draft: "", typed: {} });
+const emptyInput = (): NextVisitorInput => ({ draft: "", typed: {} });
 
 /** Creates a separate shadow root, isolated from both page and button styles. */
-function draw({ frame, host }: Launcher): ShadowRoot {
+function createMount({ frame, host }: Launcher): ShadowRoot {
   const container = document.createElement("div");
   container.dataset.theme = host.dataset.theme ?? "auto";
   frame.prepend(container);

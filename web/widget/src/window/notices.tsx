@@ -1,11 +1,12 @@
 /** Status notices shown with the messages. */
-import { fill } from "./format.ts";
-import { around } from "./links.tsx";
-import { troubleOf, urgentStatus, type View } from "./view.ts";
 
-export function Notices({ state, options, words }: View) {
+import { interpolateLtr } from "./bidi.tsx";
+import { interpolate } from "./format.ts";
+import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.ts";
+
+export function Notices({ state, options, words }: ViewProps) {
   const { info, presence, gone, timeline, identity } = state;
-  const trouble = troubleOf(state);
+  const connectionError = getConnectionError(state);
   const alerted = presence?.alerted;
   const open = alerted || ((presence ?? info)?.open ?? true);
   const name = identity?.visitor.name;
@@ -13,20 +14,20 @@ export function Notices({ state, options, words }: View) {
   const unanswered =
     messages.length > 0 && !presence?.closed && !messages.some(({ author }) => author === "agent");
   return (
-    <div ref={addAgain} class="notices" role="status">
+    <div ref={announceInitialContent} class="notices" role="status">
       {gone && <p class="notice">{words.gone}</p>}
-      {!trouble && presence?.closed && <p class="notice">{words.ended}</p>}
-      {!trouble && (unanswered || !open) && (
+      {!connectionError && presence?.closed && <p class="notice">{words.ended}</p>}
+      {!connectionError && (unanswered || !open) && (
         <p class={open ? "notice" : "notice alert"}>
-          {unanswered && <strong>{name ? fill(words.got, name) : words.gotIt} </strong>}
+          {unanswered && <strong>{name ? interpolate(words.got, name) : words.gotIt} </strong>}
           {!open && `${words.away}. `}
           {alerted && `${urgentStatus(state, words)} `}
-          <Emergency {...{ info, words }} />
+          <EmergencyLink {...{ info, words }} />
         </p>
       )}
-      {trouble && (
+      {connectionError && (
         <p class="notice alert">
-          {words[trouble]} <Emergency {...{ info, words }} />
+          {words[connectionError]} <EmergencyLink {...{ info, words }} />
           {options.fallbackUrl && (
             <a
               href={options.fallbackUrl}
@@ -43,12 +44,12 @@ export function Notices({ state, options, words }: View) {
 }
 
 /** Screen readers only announce additions to an existing live region, so re-append the initial content. */
-const addAgain = (region: HTMLElement | null) => {
+const announceInitialContent = (region: HTMLElement | null) => {
   requestAnimationFrame(() => region?.append(...region.childNodes));
 };
 
 /** Links to the emergency phone number, if one is set. */
-export function Emergency({ info, words }: Pick<View["state"], "info"> & Pick<View, "words">) {
+export function EmergencyLink({ info, words }: Pick<ViewProps["state"], "info"> & Pick<ViewProps, "words">) {
   const phone = info?.emergency_phone;
-  return phone ? <a href={phone.uri}>{around(words.call, phone.text)}</a> : null;
+  return phone ? <a href={phone.uri}>{interpolateLtr(words.call, phone.text)}</a> : null;
 }

@@ -1,129 +1,140 @@
 /** Formats each audit action as a phrase that follows the actor's name. */
-import { fileIn } from "../inbox/words.ts";
-import { autoAnswers } from "./auto-answers.ts";
-import { CONNECTIONS } from "./connections.ts";
-import { changeIn, parts, type Tellers } from "./differences.ts";
-import type { Line, Names } from "./names.ts";
-import { quickReplies } from "./quick-replies.ts";
-import { ROUTING } from "./routing.ts";
-import { type Sentence, say } from "./sentence.ts";
-import { ofRecipient, ofUser, role } from "./settings.ts";
-import { type Fields, itemsOf, plain, quoted } from "./values.ts";
+import { describeFile } from "../inbox/strings.ts";
+import { describeAutoReplies } from "./auto-replies.ts";
+import { type ChangeFormatters, diffFields, parseChange } from "./diff.ts";
+import { asArray, type Fields, formatValue, quote } from "./format.ts";
+import { INTEGRATION_ACTIONS } from "./integrations.ts";
+import type { AuditEntry, NameIndex } from "./names.ts";
+import { describeQuickReplies } from "./quick-replies.ts";
+import { ROUTING_ACTIONS } from "./routing.ts";
+import { phrase, type Sentence } from "./sentence.ts";
+import { formatRole, recipientFormatters, userFormatters } from "./settings.ts";
 
-export interface Facts {
-  line: Line;
+export interface ActionContext {
+  entry: AuditEntry;
   detail: Fields;
   /** The detail of the previous entry with the same action and target, if it's loaded. */
-  earlier: Fields | undefined;
-  names: Names;
+  previous: Fields | undefined;
+  names: NameIndex;
   /** The actor's display name. */
-  who: string;
+  actor: string;
 }
 
-export type Action = (facts: Facts) => readonly Sentence[];
+export type ActionFormatter = (context: ActionContext) => readonly Sentence[];
 
-const target = ({ line, names }: Facts) => names.get(line.target) ?? "someone";
-const customer = ({ line }: Facts) => (line.customer === "" ? "Customer" : (line.customer ?? "a customer"));
-const chat = (facts: Facts) =>
-  typeof facts.line.customer === "string" ? say`the chat with ${customer(facts)}` : say`a chat`;
+const targetName = ({ entry, names }: ActionContext) => names.get(entry.target) ?? "someone";
+const customer = ({ entry }: ActionContext) =>
+  entry.customer === "" ? "Customer" : (entry.customer ?? "a customer");
+const chat = (context: ActionContext) =>
+  typeof context.entry.customer === "string" ? phrase`the chat with ${customer(context)}` : phrase`a chat`;
 
-function edited(facts: Facts, tellers: Tellers): readonly Sentence[] {
-  const told = parts(tellers)({ ...changeIn(facts.detail), of: target(facts) });
-  return told.length > 0 ? told : [say`saved details for ${target(facts)}`];
+function describeEdit(context: ActionContext, formatters: ChangeFormatters): readonly Sentence[] {
+  const sentences = diffFields(formatters)({ ...parseChange(context.detail), owner: targetName(context) });
+  return sentences.length > 0 ? sentences : [phrase`saved details for ${targetName(context)}`];
 }
 
-const PEOPLE: Readonly<Record<string, Action>> = {
-  "user.create": ({ line, detail }) => [
-    line.target === `user:${line.actor_id}`
-      ? say`joined the team as ${role(detail.role)}`
-      : say`added ${plain(detail.name)} to the team as ${role(detail.role)}`,
+const TEAM_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
+  "user.create": ({ entry, detail }) => [
+    entry.target === `user:${entry.actor_id}`
+      ? phrase`joined the team as ${formatRole(detail.role)}`
+      : phrase`added ${formatValue(detail.name)} to the team as ${formatRole(detail.role)}`,
   ],
   "user.invite": ({ detail }) => [
-    say`invited ${plain(detail.name)} (${plain(detail.email)}) as ${role(detail.role)}`,
+    phrase`invited ${formatValue(detail.name)} (${formatValue(detail.email)}) as ${formatRole(detail.role)}`,
   ],
-  "invitation.withdraw": (facts) => [say`revoked the invitation for ${target(facts)}`],
-  "user.update": (facts) => edited(facts, ofUser(target(facts))),
+  "invitation.withdraw": (context) => [phrase`revoked the invitation for ${targetName(context)}`],
+  "user.update": (context) => describeEdit(context, userFormatters(targetName(context))),
   "user.password": ({ detail }) => [
-    detail.by ? say`reset their password using a link` : say`set a new password`,
+    detail.by ? phrase`reset their password using a link` : phrase`set a new password`,
   ],
-  "user.reset": (facts) => [say`created a password reset link for ${target(facts)}`],
-  "user.totp": ({ detail }) => [say`turned ${plain(detail.on)} two-factor authentication`],
-  "user.recovery_code": () => [say`used a recovery code`],
-  "user.log_in": ({ detail }) => [detail.with ? say`logged in with a ${plain(detail.with)}` : say`logged in`],
+  "user.reset": (context) => [phrase`created a password reset link for ${targetName(context)}`],
+  "user.totp": ({ detail }) => [phrase`turned ${formatValue(detail.on)} two-factor authentication`],
+  "user.recovery_code": () => [phrase`used a recovery code`],
+  "user.log_in": ({ detail }) => [
+    detail.with ? phrase`logged in with a ${formatValue(detail.with)}` : phrase`logged in`,
+  ],
   "user.log_in_refused": ({ detail }) => [
-    say`failed to log in: incorrect ${plain(detail.wrong ?? "password")}`,
+    phrase`failed to log in: incorrect ${formatValue(detail.wrong ?? "password")}`,
   ],
-  "user.log_out": () => [say`logged out everywhere`],
-  "user.log_out_browser": () => [say`logged out of one browser`],
-  "device.add": ({ detail }) => [say`turned on push notifications for ${plain(detail.name)}`],
-  "device.remove": ({ detail }) => [say`turned off push notifications for ${plain(detail.name)}`],
-  "passkey.add": ({ detail }) => [say`added the passkey ${quoted(detail.name)}`],
+  "user.log_out": () => [phrase`logged out everywhere`],
+  "user.log_out_browser": () => [phrase`logged out of one browser`],
+  "device.add": ({ detail }) => [phrase`turned on push notifications for ${formatValue(detail.name)}`],
+  "device.remove": ({ detail }) => [phrase`turned off push notifications for ${formatValue(detail.name)}`],
+  "passkey.add": ({ detail }) => [phrase`added the passkey ${quote(detail.name)}`],
   "passkey.remove": ({ detail, names }) => {
     const name = names.get(`passkey:${detail.passkey}`);
-    return [name ? say`removed the passkey ${quoted(name)}` : say`removed a passkey`];
+    return [name ? phrase`removed the passkey ${quote(name)}` : phrase`removed a passkey`];
   },
 };
 
-const TEXTS: Readonly<Record<string, Action>> = {
+const NOTIFICATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "recipient.create": ({ detail }) => [
-    say`added ${plain(detail.name)} (${plain(detail.phone)}) as a recipient`,
+    phrase`added ${formatValue(detail.name)} (${formatValue(detail.phone)}) as a recipient`,
   ],
   "recipient.delete": ({ detail }) => [
-    say`removed ${plain(detail.name)} (${plain(detail.phone)}) as a recipient`,
+    phrase`removed ${formatValue(detail.name)} (${formatValue(detail.phone)}) as a recipient`,
   ],
-  "recipient.update": (facts) => {
-    const user = (id: unknown) => facts.names.get(`user:${id}`) ?? "someone";
-    return edited(facts, ofRecipient(target(facts), user));
+  "recipient.update": (context) => {
+    const user = (id: unknown) => context.names.get(`user:${id}`) ?? "someone";
+    return describeEdit(context, recipientFormatters(targetName(context), user));
   },
   "recipients.order": ({ detail, names }) => {
-    const order = itemsOf(detail.ids).map((id) => names.get(`recipient:${id}`) ?? "someone");
-    return [say`reordered recipients: ${order.join(", ")}`];
+    const order = asArray(detail.ids).map((id) => names.get(`recipient:${id}`) ?? "someone");
+    return [phrase`reordered recipients: ${order.join(", ")}`];
   },
   "notifications.test": ({ detail: { recipient_id }, names }) => [
-    say`sent a test to ${recipient_id ? (names.get(`recipient:${recipient_id}`) ?? "someone") : "everyone"}`,
+    phrase`sent a test to ${recipient_id ? (names.get(`recipient:${recipient_id}`) ?? "someone") : "everyone"}`,
   ],
   "notifications.test_call": ({ detail: { recipient_id }, names }) => [
-    say`placed a test call to ${names.get(`recipient:${recipient_id}`) ?? "someone"}`,
+    phrase`placed a test call to ${names.get(`recipient:${recipient_id}`) ?? "someone"}`,
   ],
-  "delivery.acknowledge": () => [say`marked a text with unknown status as resolved`],
-  "number.block": ({ detail }) => [say`blocked the number ${plain(detail.phone)}`],
-  "number.unblock": ({ detail }) => [say`unblocked the number ${plain(detail.phone)}`],
-  "dead_letter.dismiss": () => [say`dismissed a failed event`],
-  "dead_letter.replay": () => [say`retried a failed event`],
+  "delivery.acknowledge": () => [phrase`marked a text with unknown status as resolved`],
+  "number.block": ({ detail }) => [phrase`blocked the number ${formatValue(detail.phone)}`],
+  "number.unblock": ({ detail }) => [phrase`unblocked the number ${formatValue(detail.phone)}`],
+  "dead_letter.dismiss": () => [phrase`dismissed a failed event`],
+  "dead_letter.replay": () => [phrase`retried a failed event`],
 };
 
-const CHATS: Readonly<Record<string, Action>> = {
-  "conversation.claim": (facts) => [say`claimed ${chat(facts)}`],
-  "conversation.assign": (facts) => {
-    const { to } = facts.detail;
-    if (!to) return [say`unassigned ${chat(facts)}`];
-    const name = facts.names.get(plain(to)) ?? plain(to);
-    return [name === facts.who ? say`claimed ${chat(facts)}` : say`assigned ${chat(facts)} to ${name}`];
+const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
+  "conversation.claim": (context) => [phrase`claimed ${chat(context)}`],
+  "conversation.assign": (context) => {
+    const { to } = context.detail;
+    if (!to) return [phrase`unassigned ${chat(context)}`];
+    const name = context.names.get(formatValue(to)) ?? formatValue(to);
+    return [
+      name === context.actor
+        ? phrase`claimed ${chat(context)}`
+        : phrase`assigned ${chat(context)} to ${name}`,
+    ];
   },
-  "conversation.pass_on": (facts) => [say`transferred ${chat(facts)} to ${plain(facts.detail.group)}`],
-  "conversation.end_wait": (facts) => [say`marked ${chat(facts)} as not needing a reply`],
-  "conversation.send_now": (facts) => [say`texted ${customer(facts)} at night`],
-  "conversation.edit_contact": (facts) => [say`updated contact details for ${customer(facts)}`],
-  "conversation.close": (facts) => [say`closed ${chat(facts)}`],
-  "conversation.block": (facts) => [say`blocked ${chat(facts)}`],
-  "conversation.reopen": (facts) => [say`reopened ${chat(facts)}`],
-  "conversation.mail": (facts) => [say`emailed ${chat(facts)} to ${plain(facts.detail.to)}`],
-  "conversation.delete": () => [say`deleted a chat`],
-  "conversation.remove_file": (facts) => [say`removed ${fileIn(facts.detail)} from ${chat(facts)}`],
-  "conversation.revoke_links": (facts) => [say`revoked links to ${chat(facts)}`],
-  "customer.delete": ({ detail: { conversations } }) => [
-    say`deleted a customer and ${conversations === 1 ? "their chat" : `${plain(conversations)} chats`}`,
+  "conversation.pass_on": (context) => [
+    phrase`transferred ${chat(context)} to ${formatValue(context.detail.group)}`,
   ],
-  "link.open": (facts) => [say`opened ${chat(facts)}`],
-  "link.renew": (facts) => [say`requested a new link to ${chat(facts)}`],
+  "conversation.end_wait": (context) => [phrase`marked ${chat(context)} as not needing a reply`],
+  "conversation.send_now": (context) => [phrase`texted ${customer(context)} at night`],
+  "conversation.edit_contact": (context) => [phrase`updated contact details for ${customer(context)}`],
+  "conversation.close": (context) => [phrase`closed ${chat(context)}`],
+  "conversation.block": (context) => [phrase`blocked ${chat(context)}`],
+  "conversation.reopen": (context) => [phrase`reopened ${chat(context)}`],
+  "conversation.mail": (context) => [phrase`emailed ${chat(context)} to ${formatValue(context.detail.to)}`],
+  "conversation.delete": () => [phrase`deleted a chat`],
+  "conversation.remove_file": (context) => [
+    phrase`removed ${describeFile(context.detail)} from ${chat(context)}`,
+  ],
+  "conversation.revoke_links": (context) => [phrase`revoked links to ${chat(context)}`],
+  "customer.delete": ({ detail: { conversations } }) => [
+    phrase`deleted a customer and ${conversations === 1 ? "their chat" : `${formatValue(conversations)} chats`}`,
+  ],
+  "link.open": (context) => [phrase`opened ${chat(context)}`],
+  "link.renew": (context) => [phrase`requested a new link to ${chat(context)}`],
 };
 
-export const ACTIONS: Readonly<Record<string, Action>> = {
-  ...PEOPLE,
-  ...TEXTS,
-  ...CHATS,
-  ...ROUTING,
-  ...CONNECTIONS,
-  "auto_answers.update": autoAnswers,
-  "quick_replies.update": quickReplies,
+export const ACTIONS: Readonly<Record<string, ActionFormatter>> = {
+  ...TEAM_ACTIONS,
+  ...NOTIFICATION_ACTIONS,
+  ...CHAT_ACTIONS,
+  ...ROUTING_ACTIONS,
+  ...INTEGRATION_ACTIONS,
+  "auto_answers.update": describeAutoReplies,
+  "quick_replies.update": describeQuickReplies,
 };

@@ -1,45 +1,53 @@
 /** An audit log row, linked to the affected chat or page. */
 import { Link } from "@tanstack/react-router";
+import { formatTimestamp } from "../../ui/format-time.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { locale } from "../../ui/locale.ts";
-import { exactly } from "../../ui/when.ts";
 import styles from "./page.module.css";
-import { PLACES, type Row } from "./rows.ts";
+import { type AuditRow, CATEGORIES } from "./rows.ts";
 
-export function Entry({ row }: { row: Row }) {
+export function AuditRowItem({ row }: { row: AuditRow }) {
   const { chat, path } = row;
   if (chat)
     return (
       <Link className={styles.row} to="/inbox/$id" params={{ id: chat }}>
-        <Words row={row} leads />
+        <RowContent row={row} isLink />
       </Link>
     );
   if (path && path !== "/inbox")
     return (
       <Link className={styles.row} to={path}>
-        <Words row={row} leads />
+        <RowContent row={row} isLink />
       </Link>
     );
   return (
     <div className={styles.row}>
-      <Words row={row} leads={false} />
+      <RowContent row={row} isLink={false} />
     </div>
   );
 }
 
-function Words({ row: { at, who, did, how, place }, leads }: { row: Row; leads: boolean }) {
+function RowContent({
+  row: { at, actor, description, source, category },
+  isLink,
+}: {
+  row: AuditRow;
+  isLink: boolean;
+}) {
   return (
     <>
-      <time dateTime={at} title={exactly(at)}>
+      <time dateTime={at} title={formatTimestamp(at)}>
         {new Date(at).toLocaleTimeString(locale(), { timeStyle: "short" })}
       </time>
       <p>
-        <bdi className={styles.who}>{who}</bdi>{" "}
-        {/* biome-ignore lint/suspicious/noArrayIndexKey: the words of a sentence never move */}
-        {did.map(({ words, isFilledIn }, index) => (isFilledIn ? <bdi key={index}>{words}</bdi> : words))}
+        <bdi className={styles.who}>{actor}</bdi>{" "}
+        {description.map(({ text, isInterpolated }, index) =>
+          // biome-ignore lint/suspicious/noArrayIndexKey: sentence parts are never reordered
+          isInterpolated ? <bdi key={index}>{text}</bdi> : text,
+        )}
       </p>
-      <small>{how ?? (place && PLACES[place])}</small>
-      {leads && <Icon name="next" size={16} />}
+      <small>{source ?? (category && CATEGORIES[category])}</small>
+      {isLink && <Icon name="next" size={16} />}
     </>
   );
 }

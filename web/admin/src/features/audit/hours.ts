@@ -1,11 +1,11 @@
 /** Describes changes to business hours and quiet hours, grouping days that changed the same way. */
 import { DAYS, type Day } from "../business/hours.ts";
 import { zoneName } from "../business/time-zones.ts";
-import { called, list, parts, type Teller, value } from "./differences.ts";
-import { say } from "./sentence.ts";
-import { capital, clock, date, fieldsOf, isNothing, itemsOf, listed } from "./values.ts";
+import { type ChangeFormatter, diffFields, diffList, diffValue, settingLabel } from "./diff.ts";
+import { asArray, asRecord, capitalize, formatDate, formatList, formatTime, isBlank } from "./format.ts";
+import { phrase } from "./sentence.ts";
 
-interface Words {
+interface HoursLabels {
   label: string;
   /** Shown for a day with no time slots. */
   empty: string;
@@ -13,41 +13,45 @@ interface Words {
   absent: string;
 }
 
-export const timeZone = value("Time zone", (zone) => zoneName(String(zone)));
+export const diffTimeZone = diffValue("Time zone", (zone) => zoneName(String(zone)));
 
-export function hours({ label, empty, absent }: Words): Teller {
-  const whole = value(label, (all) => week(fieldsOf(all).weekly) || empty, absent);
-  const weekly: Teller = ({ from, to, of }) =>
-    alike((day) => {
-      const [was, is] = [times(from, day) || empty, times(to, day) || empty];
-      return was === is ? "" : `from ${was} to ${is}`;
-    }).map(([days, how]) => say`changed ${called(label, of)} on ${days} ${how}`);
-  const inParts = parts({ weekly, time_zone: timeZone, holidays: list("Holidays", date) });
-  return (change) => (isNothing(change.from) || isNothing(change.to) ? whole : inParts)(change);
+export function diffHours({ label, empty, absent }: HoursLabels): ChangeFormatter {
+  const diffWhole = diffValue(label, (all) => formatWeek(asRecord(all).weekly) || empty, absent);
+  const weekly: ChangeFormatter = ({ from, to, owner }) =>
+    groupDays((day) => {
+      const [before, after] = [formatSlots(from, day) || empty, formatSlots(to, day) || empty];
+      return before === after ? "" : `from ${before} to ${after}`;
+    }).map(([days, description]) => phrase`changed ${settingLabel(label, owner)} on ${days} ${description}`);
+  const diffByField = diffFields({
+    weekly,
+    time_zone: diffTimeZone,
+    holidays: diffList("Holidays", formatDate),
+  });
+  return (change) => (isBlank(change.from) || isBlank(change.to) ? diffWhole : diffByField)(change);
 }
 
-function times(weekly: unknown, day: Day): string {
-  const slots = itemsOf(fieldsOf(weekly)[day]).map(fieldsOf);
-  const read = slots.map(({ from, to }) =>
-    from === "00:00" && to === "24:00" ? "all day" : `${clock(from)}–${clock(to)}`,
+function formatSlots(weekly: unknown, day: Day): string {
+  const slots = asArray(asRecord(weekly)[day]).map(asRecord);
+  const ranges = slots.map(({ from, to }) =>
+    from === "00:00" && to === "24:00" ? "all day" : `${formatTime(from)}–${formatTime(to)}`,
   );
-  return listed(read);
+  return formatList(ranges);
 }
 
-function week(weekly: unknown): string {
-  return alike((day) => times(weekly, day))
+function formatWeek(weekly: unknown): string {
+  return groupDays((day) => formatSlots(weekly, day))
     .map((pair) => pair.join(" "))
     .join(", ");
 }
 
 /** Groups days with the same description into `[days, description]` pairs. */
-function alike(about: (day: Day) => string): readonly (readonly [string, string])[] {
-  const all = [...new Set(DAYS.map(about))].filter((words) => words !== "");
-  return all.map((words) => [daysNamed(DAYS.filter((day) => about(day) === words)), words]);
+function groupDays(describe: (day: Day) => string): readonly (readonly [string, string])[] {
+  const all = [...new Set(DAYS.map(describe))].filter((text) => text !== "");
+  return all.map((text) => [formatDays(DAYS.filter((day) => describe(day) === text)), text]);
 }
 
-function daysNamed(days: readonly Day[]): string {
-  const names = days.map(capital);
-  const isRun = days.length > 2 && DAYS.join().includes(days.join());
-  return isRun ? `${names[0]} to ${names.at(-1)}` : listed(names);
+function formatDays(days: readonly Day[]): string {
+  const names = days.map(capitalize);
+  const isConsecutive = days.length > 2 && DAYS.join().includes(days.join());
+  return isConsecutive ? `${names[0]} to ${names.at(-1)}` : formatList(names);
 }

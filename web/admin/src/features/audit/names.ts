@@ -1,11 +1,11 @@
 /** Resolves the IDs and email addresses in audit entries to names. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { fieldsOf, lookUp } from "./values.ts";
+import { asRecord, lookUp } from "./format.ts";
 
-export type Line = Schemas["AuditLine"];
+export type AuditEntry = Schemas["AuditLine"];
 
 /** Keyed by target, such as `user:…`, and by email address. */
-export type Names = ReadonlyMap<string, string>;
+export type NameIndex = ReadonlyMap<string, string>;
 
 interface Named {
   id: string;
@@ -13,15 +13,15 @@ interface Named {
 }
 
 /** Deleted targets keep their most recently logged name. `entries` must be newest first. */
-export function namesOf(
-  lines: readonly Line[],
+export function buildNameIndex(
+  entries: readonly AuditEntry[],
   users: readonly (Named & { email: string })[],
   recipients: readonly Named[],
-): Names {
+): NameIndex {
   const names = new Map<string, string>();
-  for (const { target, detail } of [...lines].reverse()) {
-    const { name, passkey } = fieldsOf(detail);
-    const latest = fieldsOf(name).to ?? name;
+  for (const { target, detail } of [...entries].reverse()) {
+    const { name, passkey } = asRecord(detail);
+    const latest = asRecord(name).to ?? name;
     if (typeof latest === "string") names.set(passkey ? `passkey:${passkey}` : target, latest);
   }
   for (const { id, name, email } of users) names.set(`user:${id}`, name).set(email, name);
@@ -29,7 +29,7 @@ export function namesOf(
   return names;
 }
 
-const NO_PERSON = {
+const SYSTEM_ACTORS = {
   start: "Deskbell",
   "first start": "Deskbell",
   import: "Server administrator",
@@ -37,12 +37,17 @@ const NO_PERSON = {
   "the command line": "Server administrator",
 };
 
-const WAYS = { "SMS link": "Via text link", SMS: "Via text", call: "Via phone call" };
+const CHANNEL_LABELS = { "SMS link": "Via text link", SMS: "Via text", call: "Via phone call" };
 
-export function actorOf({ actor, actor_id }: Line, names: Names): { who: string; how?: string | undefined } {
-  const [, name, way] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
-  if (name && !actor_id) return { who: name, how: lookUp(WAYS, way) };
-  const [, token, maker] = /^(.*) \(token of (\S+)\)$/s.exec(actor) ?? [];
-  if (maker) return { who: names.get(`user:${actor_id}`) ?? maker, how: `Via API token “${token}”` };
-  return { who: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(NO_PERSON, actor) ?? actor };
+export function resolveActor(
+  { actor, actor_id }: AuditEntry,
+  names: NameIndex,
+): { actor: string; source?: string | undefined } {
+  const [, name, channel] = /^(.*) \(by (SMS link|SMS|call)\)$/s.exec(actor) ?? [];
+  if (name && !actor_id) return { actor: name, source: lookUp(CHANNEL_LABELS, channel) };
+  const [, token, creator] = /^(.*) \(token of (\S+)\)$/s.exec(actor) ?? [];
+  if (creator) return { actor: names.get(`user:${actor_id}`) ?? creator, source: `Via API token “${token}”` };
+  return {
+    actor: names.get(`user:${actor_id}`) ?? names.get(actor) ?? lookUp(SYSTEM_ACTORS, actor) ?? actor,
+  };
 }

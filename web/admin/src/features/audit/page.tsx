@@ -2,28 +2,28 @@
 import { useQuery, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import { Button } from "../../ui/button.tsx";
-import { Empty } from "../../ui/empty.tsx";
+import { EmptyState } from "../../ui/empty-state.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
+import { formatFullDate } from "../../ui/format-time.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Section } from "../../ui/section.tsx";
-import { day } from "../../ui/when.ts";
-import { defaultWordsQuery, recipientsQuery, settingsQuery } from "../notifications/data.ts";
+import { defaultKeywordsQuery, recipientsQuery, settingsQuery } from "../notifications/queries.ts";
 import { teamQuery } from "../team/queries.ts";
-import { Entry } from "./entry.tsx";
-import { type Line, namesOf } from "./names.ts";
+import { AuditRowItem } from "./entry.tsx";
+import { type AuditEntry, buildNameIndex } from "./names.ts";
 import styles from "./page.module.css";
 import { auditQuery } from "./queries.ts";
-import { type Filter, fits, PLACES, type Place, type Row, rowsOf } from "./rows.ts";
+import { type AuditRow, buildRows, CATEGORIES, type Category, type Filter, matchesFilter } from "./rows.ts";
 
-const EVERYTHING: Filter = { place: null, text: "" };
+const NO_FILTER: Filter = { category: null, text: "" };
 
 export function AuditPage() {
   const log = useSuspenseInfiniteQuery(auditQuery);
-  const [filter, setFilter] = useState(EVERYTHING);
+  const [filter, setFilter] = useState(NO_FILTER);
   const rows = useRows(log.data.pages);
-  const found = rows.filter((row) => fits(row, filter));
-  const isFiltered = filter.place !== null || filter.text !== "";
+  const matches = rows.filter((row) => matchesFilter(row, filter));
+  const isFiltered = filter.category !== null || filter.text !== "";
   const oldest = rows.at(-1);
 
   return (
@@ -34,27 +34,27 @@ export function AuditPage() {
         actions={<Filters filter={filter} onChange={setFilter} />}
       />
       <p className="unseen" role="status">
-        {isFiltered ? `${found.length} found` : ""}
+        {isFiltered ? `${matches.length} found` : ""}
       </p>
-      {byDay(found).map(([date, ofDay]) => (
+      {groupByDay(matches).map(([date, dayRows]) => (
         <Section key={date} title={date}>
           <ol className={styles.rows}>
-            {ofDay.map((row) => (
+            {dayRows.map((row) => (
               <li key={row.id}>
-                <Entry row={row} />
+                <AuditRowItem row={row} />
               </li>
             ))}
           </ol>
         </Section>
       ))}
-      {found.length === 0 && (
-        <Empty title={oldest ? "No matching activity" : "No activity yet"}>
+      {matches.length === 0 && (
+        <EmptyState title={oldest ? "No matching activity" : "No activity yet"}>
           {oldest ? (
-            <Button onClick={() => setFilter(EVERYTHING)}>Clear filters</Button>
+            <Button onClick={() => setFilter(NO_FILTER)}>Clear filters</Button>
           ) : (
             <p>Settings changes, invitations, and chat assignments will appear here.</p>
           )}
-        </Empty>
+        </EmptyState>
       )}
       {log.isFetchNextPageError && <Notice kind="bad">{log.error?.message}</Notice>}
       {log.hasNextPage ? (
@@ -62,26 +62,26 @@ export function AuditPage() {
           <Button busy={log.isFetchingNextPage} onClick={() => void log.fetchNextPage()}>
             {log.isFetchingNextPage ? "Loading…" : "Load more"}
           </Button>
-          {isFiltered && oldest && <small>Searched back to {day(oldest.at)}.</small>}
+          {isFiltered && oldest && <small>Searched back to {formatFullDate(oldest.at)}.</small>}
         </div>
       ) : (
-        found.length > 0 && <small>No older activity.</small>
+        matches.length > 0 && <small>No older activity.</small>
       )}
     </main>
   );
 }
 
-function useRows(pages: readonly { entries: readonly Line[] }[]): readonly Row[] {
+function useRows(pages: readonly { entries: readonly AuditEntry[] }[]): readonly AuditRow[] {
   const { users } = useSuspenseQuery(teamQuery).data;
   const recipients = useQuery(recipientsQuery).data;
-  const usualWords = useQuery(defaultWordsQuery).data;
+  const defaultKeywords = useQuery(defaultKeywordsQuery).data;
   const country = useQuery(settingsQuery).data?.country;
   // biome-ignore lint/correctness/useExhaustiveDependencies: times and numbers are written as the country does
   return useMemo(() => {
-    const lines = pages.flatMap((page) => page.entries);
-    const names = namesOf(lines, users, recipients ?? []);
-    return rowsOf(lines, names, usualWords);
-  }, [pages, users, recipients, usualWords, country]);
+    const entries = pages.flatMap((page) => page.entries);
+    const names = buildNameIndex(entries, users, recipients ?? []);
+    return buildRows(entries, names, defaultKeywords);
+  }, [pages, users, recipients, defaultKeywords, country]);
 }
 
 function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filter) => void }) {
@@ -96,12 +96,14 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
       />
       <SelectField
         label={<span className="unseen">Category</span>}
-        value={filter.place ?? ""}
-        onChange={({ target }) => onChange({ ...filter, place: (target.value || null) as Place | null })}
+        value={filter.category ?? ""}
+        onChange={({ target }) =>
+          onChange({ ...filter, category: (target.value || null) as Category | null })
+        }
       >
         <option value="">All activity</option>
-        {Object.entries(PLACES).map(([place, name]) => (
-          <option key={place} value={place}>
+        {Object.entries(CATEGORIES).map(([category, name]) => (
+          <option key={category} value={category}>
             {name}
           </option>
         ))}
@@ -110,12 +112,12 @@ function Filters({ filter, onChange }: { filter: Filter; onChange: (filter: Filt
   );
 }
 
-function byDay(rows: readonly Row[]): readonly [string, readonly Row[]][] {
-  const today = day(new Date().toISOString());
-  const days = new Map<string, Row[]>();
+function groupByDay(rows: readonly AuditRow[]): readonly [string, readonly AuditRow[]][] {
+  const today = formatFullDate(new Date().toISOString());
+  const days = new Map<string, AuditRow[]>();
   for (const row of rows) {
-    const date = day(row.at);
+    const date = formatFullDate(row.at);
     days.set(date, [...(days.get(date) ?? []), row]);
   }
-  return [...days].map(([date, ofDay]) => [date === today ? "Today" : date, ofDay]);
+  return [...days].map(([date, dayRows]) => [date === today ? "Today" : date, dayRows]);
 }

@@ -1,26 +1,30 @@
 /** The server logs only the current titles, so additions and removals are derived from the previous entry. */
-import type { Action } from "./actions.ts";
-import { comeAndGone } from "./differences.ts";
-import { say } from "./sentence.ts";
-import { itemsOf, listed, quoted } from "./values.ts";
+import type { ActionFormatter } from "./actions.ts";
+import { compareLists } from "./diff.ts";
+import { asArray, formatList, quote } from "./format.ts";
+import { phrase } from "./sentence.ts";
 
-const titled = (titles: readonly unknown[]) => listed(titles.map(quoted));
-const replies = (titles: readonly unknown[]) =>
-  titles.length > 1 ? say`the quick replies ${titled(titles)}` : say`the quick reply ${titled(titles)}`;
+const formatTitles = (titles: readonly unknown[]) => formatList(titles.map(quote));
+const describeReplies = (titles: readonly unknown[]) =>
+  titles.length > 1
+    ? phrase`the quick replies ${formatTitles(titles)}`
+    : phrase`the quick reply ${formatTitles(titles)}`;
 
-export const quickReplies: Action = ({ detail, earlier }) => {
-  const [was, is] = [itemsOf(earlier?.titles), itemsOf(detail.titles)];
-  const all = [say`saved the quick replies: ${titled(is) || "none remaining"}`];
-  if (!earlier) return all;
-  const { come, gone } = comeAndGone({ from: was, to: is });
-  if (come.length === 1 && gone.length === 1 && is.indexOf(come[0]) === was.indexOf(gone[0]))
-    return [say`renamed ${replies(gone)} to ${titled(come)}`];
-  if (come.length + gone.length > 0)
+export const describeQuickReplies: ActionFormatter = ({ detail, previous }) => {
+  const [before, after] = [asArray(previous?.titles), asArray(detail.titles)];
+  const fallback = [phrase`saved the quick replies: ${formatTitles(after) || "none remaining"}`];
+  if (!previous) return fallback;
+  const { added, removed } = compareLists({ from: before, to: after });
+  if (added.length === 1 && removed.length === 1 && after.indexOf(added[0]) === before.indexOf(removed[0]))
+    return [phrase`renamed ${describeReplies(removed)} to ${formatTitles(added)}`];
+  if (added.length + removed.length > 0)
     return [
-      ...(come.length > 0 ? [say`added ${replies(come)}`] : []),
-      ...(gone.length > 0 ? [say`removed ${replies(gone)}`] : []),
+      ...(added.length > 0 ? [phrase`added ${describeReplies(added)}`] : []),
+      ...(removed.length > 0 ? [phrase`removed ${describeReplies(removed)}`] : []),
     ];
-  if (was.length !== is.length) return all;
-  const isMoved = is.some((title, index) => title !== was[index]);
-  return [isMoved ? say`reordered quick replies: ${titled(is)}` : say`edited a quick reply`];
+  if (before.length !== after.length) return fallback;
+  const isReordered = after.some((title, index) => title !== before[index]);
+  return [
+    isReordered ? phrase`reordered quick replies: ${formatTitles(after)}` : phrase`edited a quick reply`,
+  ];
 };

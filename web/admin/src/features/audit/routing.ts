@@ -1,93 +1,111 @@
 /** Audit log formatters for routing and time off. */
 import { locale } from "../../ui/locale.ts";
-import { counted } from "../notifications/words.ts";
-import type { Action } from "./actions.ts";
-import { changeIn, list, onOff, parts, type Teller, value } from "./differences.ts";
-import type { Names } from "./names.ts";
-import { say } from "./sentence.ts";
-import { clock, type Fields, fieldsOf, itemsOf, listed, plain, quoted, type Reader } from "./values.ts";
+import { pluralize } from "../notifications/strings.ts";
+import type { ActionFormatter } from "./actions.ts";
+import { type ChangeFormatter, diffFields, diffList, diffToggle, diffValue, parseChange } from "./diff.ts";
+import {
+  asArray,
+  asRecord,
+  type Fields,
+  formatList,
+  formatTime,
+  formatValue,
+  quote,
+  type ValueFormatter,
+} from "./format.ts";
+import type { NameIndex } from "./names.ts";
+import { phrase } from "./sentence.ts";
 
 /** The server omits routing that matches the defaults. */
-const AT_FIRST = {
+const DEFAULT_ROUTING = {
   groups: [],
   urgent: { owner_after_min: 3, everybody_after_min: 10 },
   share: { on: false, most: 4, back_after_min: 2 },
 };
 
-const step = (label: string) =>
-  value(
+const diffEscalationStep = (label: string) =>
+  diffValue(
     label,
-    (minutes) => (minutes === 0 ? "immediately" : `after ${counted(Number(minutes), "minute")}`),
+    (minutes) => (minutes === 0 ? "immediately" : `after ${pluralize(Number(minutes), "minute")}`),
     "never",
   );
 
-const rhythm: Reader = (turns) => {
-  const { every, since, at } = fieldsOf(turns);
+const formatCadence: ValueFormatter = (rotation) => {
+  const { every, since, at } = asRecord(rotation);
   const day = new Date(`${since}T00:00Z`).toLocaleDateString("en", { weekday: "long", timeZone: "UTC" });
-  return `every ${every === "week" ? day : "day"} at ${clock(at)}`;
+  return `every ${every === "week" ? day : "day"} at ${formatTime(at)}`;
 };
 
-const turns: Teller = (change) => {
-  const { from, to, of = "" } = change;
-  if (from && to && rhythm(from) === rhythm(to)) return [say`changed who's on call for ${of}`];
-  return value("Shift frequency", rhythm, "never")(change);
+const diffRotation: ChangeFormatter = (change) => {
+  const { from, to, owner = "" } = change;
+  if (from && to && formatCadence(from) === formatCadence(to))
+    return [phrase`changed who's on call for ${owner}`];
+  return diffValue("Shift frequency", formatCadence, "never")(change);
 };
 
-function groups(names: Names): Teller {
-  const people: Reader = (ids) => listed(itemsOf(ids).map((id) => names.get(`recipient:${id}`) ?? "someone"));
-  const edited = parts({
-    name: ({ from, to }) => [say`renamed the group ${quoted(from)} to ${quoted(to)}`],
-    members: value("Members", people),
-    turns,
-    pages: list("Pages"),
-    words: list("Keywords", quoted),
+function diffGroups(names: NameIndex): ChangeFormatter {
+  const formatMembers: ValueFormatter = (ids) =>
+    formatList(asArray(ids).map((id) => names.get(`recipient:${id}`) ?? "someone"));
+  const diffGroup = diffFields({
+    name: ({ from, to }) => [phrase`renamed the group ${quote(from)} to ${quote(to)}`],
+    members: diffValue("Members", formatMembers),
+    turns: diffRotation,
+    pages: diffList("Pages"),
+    words: diffList("Keywords", quote),
   });
   return ({ from, to }) => {
-    const [was, is] = [itemsOf(from).map(fieldsOf), itemsOf(to).map(fieldsOf)];
-    if (is.length === 0) return [say`reset routing to notify everyone`];
-    const among = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
-    const made = ({ name, members, turns }: Fields) => {
-      if (!turns) return say`created the group ${quoted(name)} with ${people(members)}`;
-      const inTurn = say`created a rotation for ${people(members)}, changing shifts ${rhythm(turns)}`;
-      return is.length > 1 ? say`${inTurn}, in the new group ${quoted(name)}` : inTurn;
+    const [oldGroups, newGroups] = [asArray(from).map(asRecord), asArray(to).map(asRecord)];
+    if (newGroups.length === 0) return [phrase`reset routing to notify everyone`];
+    const findGroup = (all: readonly Fields[], { id }: Fields) => all.find((other) => other.id === id);
+    const describeNewGroup = ({ name, members, turns }: Fields) => {
+      if (!turns) return phrase`created the group ${quote(name)} with ${formatMembers(members)}`;
+      const description = phrase`created a rotation for ${formatMembers(members)}, changing shifts ${formatCadence(turns)}`;
+      return newGroups.length > 1 ? phrase`${description}, in the new group ${quote(name)}` : description;
     };
     return [
-      ...is.flatMap((group) => {
-        const before = among(was, group);
-        return before ? edited({ from: before, to: group, of: quoted(group.name) }) : [made(group)];
+      ...newGroups.flatMap((group) => {
+        const before = findGroup(oldGroups, group);
+        return before
+          ? diffGroup({ from: before, to: group, owner: quote(group.name) })
+          : [describeNewGroup(group)];
       }),
-      ...was.filter((group) => !among(is, group)).map(({ name }) => say`removed the group ${quoted(name)}`),
+      ...oldGroups
+        .filter((group) => !findGroup(newGroups, group))
+        .map(({ name }) => phrase`removed the group ${quote(name)}`),
     ];
   };
 }
 
-const routing: Action = ({ detail, names }) => {
-  const { from, to } = changeIn(detail);
-  const told = parts({
-    groups: groups(names),
-    urgent: parts({
-      owner_after_min: step("Notify the owner"),
-      everybody_after_min: step("Notify everyone"),
-      call_after_min: step("Call"),
+const describeRouting: ActionFormatter = ({ detail, names }) => {
+  const { from, to } = parseChange(detail);
+  const sentences = diffFields({
+    groups: diffGroups(names),
+    urgent: diffFields({
+      owner_after_min: diffEscalationStep("Notify the owner"),
+      everybody_after_min: diffEscalationStep("Notify everyone"),
+      call_after_min: diffEscalationStep("Call"),
     }),
-    share: parts({
-      on: onOff("Auto-assignment"),
-      most: value("Max chats per person"),
-      back_after_min: value("Time to accept (minutes)"),
+    share: diffFields({
+      on: diffToggle("Auto-assignment"),
+      most: diffValue("Max chats per person"),
+      back_after_min: diffValue("Time to accept (minutes)"),
     }),
-  })({ from: fieldsOf(from).routing ?? AT_FIRST, to: fieldsOf(to).routing ?? AT_FIRST });
-  return told.length > 0 ? told : [say`saved routing with no changes`];
+  })({ from: asRecord(from).routing ?? DEFAULT_ROUTING, to: asRecord(to).routing ?? DEFAULT_ROUTING });
+  return sentences.length > 0 ? sentences : [phrase`saved routing with no changes`];
 };
 
-const instant: Reader = (at) =>
+const formatTimestamp: ValueFormatter = (at) =>
   new Date(String(at)).toLocaleString(locale(), { dateStyle: "medium", timeStyle: "short" });
-const span = ({ from, until }: Fields) => say`from ${instant(from)} until ${instant(until)}`;
+const describePeriod = ({ from, until }: Fields) =>
+  phrase`from ${formatTimestamp(from)} until ${formatTimestamp(until)}`;
 
-export const ROUTING: Readonly<Record<string, Action>> = {
-  "routing.update": routing,
+export const ROUTING_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
+  "routing.update": describeRouting,
   "absence.add": ({ detail }) => {
-    const away = say`added time off for ${plain(detail.name)} ${span(detail)}`;
-    return [detail.instead ? say`${away}, covered by ${plain(detail.instead)}` : away];
+    const away = phrase`added time off for ${formatValue(detail.name)} ${describePeriod(detail)}`;
+    return [detail.instead ? phrase`${away}, covered by ${formatValue(detail.instead)}` : away];
   },
-  "absence.remove": ({ detail }) => [say`removed time off for ${plain(detail.name)} ${span(detail)}`],
+  "absence.remove": ({ detail }) => [
+    phrase`removed time off for ${formatValue(detail.name)} ${describePeriod(detail)}`,
+  ],
 };

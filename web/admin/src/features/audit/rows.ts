@@ -1,14 +1,14 @@
 /** Converts audit entries to display rows, one per change. */
 import type { LinkProps } from "@tanstack/react-router";
-import { ACTIONS, type Facts } from "./actions.ts";
-import { changeIn, parts } from "./differences.ts";
-import { actorOf, type Line, type Names } from "./names.ts";
-import { type Sentence, say, textOf } from "./sentence.ts";
-import { OF_HOURS, OF_WINDOW, ofTexts } from "./settings.ts";
-import { type Fields, fieldsOf, lookUp, plain, spaced } from "./values.ts";
+import { ACTIONS, type ActionContext } from "./actions.ts";
+import { diffFields, parseChange } from "./diff.ts";
+import { asRecord, type Fields, formatValue, humanize, lookUp } from "./format.ts";
+import { type AuditEntry, type NameIndex, resolveActor } from "./names.ts";
+import { phrase, type Sentence, toPlainText } from "./sentence.ts";
+import { BUSINESS_FORMATTERS, notificationFormatters, WIDGET_FORMATTERS } from "./settings.ts";
 
 /** Category labels by page path. */
-export const PLACES = {
+export const CATEGORIES = {
   "/inbox": "Live Chat",
   "/notifications": "Mobile Notifications",
   "/business": "Business",
@@ -18,25 +18,25 @@ export const PLACES = {
   "/integrations": "Integrations",
   "/health": "Health",
 } as const;
-export type Place = keyof typeof PLACES;
+export type Category = keyof typeof CATEGORIES;
 /** A page, or one of its tabs. */
-type Path = Extract<LinkProps["to"], `${Place}${string}`>;
+type Path = Extract<LinkProps["to"], `${Category}${string}`>;
 
-export interface Row {
+export interface AuditRow {
   id: string;
   at: string;
-  who: string;
-  did: Sentence;
-  place: Place | undefined;
+  actor: string;
+  description: Sentence;
+  category: Category | undefined;
   path: Path | undefined;
   /** The ID of the conversation to link to. */
   chat: string | undefined;
   /** The channel or IP address the action came from. */
-  how: string | undefined;
+  source: string | undefined;
 }
 
 /** Keyed by the action's prefix, falling back to the target's prefix. */
-const PATH_OF: Readonly<Record<string, Path>> = {
+const ACTION_PATHS: Readonly<Record<string, Path>> = {
   user: "/team",
   invitation: "/team",
   passkey: "/team",
@@ -62,7 +62,7 @@ const PATH_OF: Readonly<Record<string, Path>> = {
 };
 
 /** Settings that are edited somewhere other than their action's page. */
-const PATH_OF_SETTING: Readonly<Record<string, Path>> = {
+const SETTING_PATHS: Readonly<Record<string, Path>> = {
   business_name: "/business",
   country: "/business",
   time_zone: "/business",
@@ -77,68 +77,95 @@ const PATH_OF_SETTING: Readonly<Record<string, Path>> = {
 };
 
 /** Both entries and rows are newest first. */
-export function rowsOf(lines: readonly Line[], names: Names, usualWords?: unknown): readonly Row[] {
+export function buildRows(
+  entries: readonly AuditEntry[],
+  names: NameIndex,
+  defaultKeywords?: unknown,
+): readonly AuditRow[] {
   const latest = new Map<string, Fields>();
-  const rows = lines.toReversed().map((line) => {
-    const what = `${line.action} ${line.target}`;
-    const earlier = latest.get(what);
-    latest.set(what, fieldsOf(line.detail));
-    return rowsOfLine(line, earlier, names, usualWords);
+  const rows = entries.toReversed().map((entry) => {
+    const key = `${entry.action} ${entry.target}`;
+    const previous = latest.get(key);
+    latest.set(key, asRecord(entry.detail));
+    return buildEntryRows(entry, previous, names, defaultKeywords);
   });
   return rows.toReversed().flat();
 }
 
-function rowsOfLine(line: Line, earlier: Fields | undefined, names: Names, usualWords: unknown): Row[] {
-  const detail = fieldsOf(line.detail);
-  const { who, how = detail.address ? `From ${plain(detail.address)}` : undefined } = actorOf(line, names);
-  const [about, id] = line.target.split(":");
-  const defaultPath = lookUp(PATH_OF, line.action.split(".")[0]) ?? lookUp(PATH_OF, about);
-  const chat = about === "conversation" && typeof line.customer === "string" ? id : undefined;
-  // Deduplicate changes that affect several settings, such as the time zone.
-  const once = new Map(
-    told({ line, detail, earlier, names, who }, usualWords).map((one) => [textOf(one.did), one]),
+function buildEntryRows(
+  entry: AuditEntry,
+  previous: Fields | undefined,
+  names: NameIndex,
+  defaultKeywords: unknown,
+): AuditRow[] {
+  const detail = asRecord(entry.detail);
+  const { actor, source = detail.address ? `From ${formatValue(detail.address)}` : undefined } = resolveActor(
+    entry,
+    names,
   );
-  return [...once].map(([text, { did, path = defaultPath }]) => ({
-    id: `${line.id} ${text}`,
-    at: line.at,
-    who,
-    how,
+  const [targetType, id] = entry.target.split(":");
+  const defaultPath = lookUp(ACTION_PATHS, entry.action.split(".")[0]) ?? lookUp(ACTION_PATHS, targetType);
+  const chat = targetType === "conversation" && typeof entry.customer === "string" ? id : undefined;
+  // Deduplicate changes that affect several settings, such as the time zone.
+  const unique = new Map(
+    describeEntry({ entry, detail, previous, names, actor }, defaultKeywords).map((change) => [
+      toPlainText(change.description),
+      change,
+    ]),
+  );
+  return [...unique].map(([text, { description, path = defaultPath }]) => ({
+    id: `${entry.id} ${text}`,
+    at: entry.at,
+    actor,
+    source,
     chat,
-    did,
+    description,
     path,
-    place: (Object.keys(PLACES) as Place[]).find((place) => path?.startsWith(place)),
+    category: (Object.keys(CATEGORIES) as Category[]).find((category) => path?.startsWith(category)),
   }));
 }
 
-function told(facts: Facts, usualWords: unknown): readonly { did: Sentence; path?: Path | undefined }[] {
-  const { line, detail } = facts;
-  if (line.action !== "settings.update" && line.action !== "site.update")
-    return (lookUp(ACTIONS, line.action) ?? unknown)(facts).map((did) => ({ did }));
-  const tell = parts(line.action === "site.update" ? OF_WINDOW : { ...ofTexts(usualWords), ...OF_HOURS });
-  const all = Object.entries(detail).flatMap(([name, both]) =>
-    tell(changeIn({ [name]: both })).map((did) => ({
-      did,
-      path: lookUp(PATH_OF_SETTING, name),
+function describeEntry(
+  context: ActionContext,
+  defaultKeywords: unknown,
+): readonly { description: Sentence; path?: Path | undefined }[] {
+  const { entry, detail } = context;
+  if (entry.action !== "settings.update" && entry.action !== "site.update")
+    return (lookUp(ACTIONS, entry.action) ?? describeUnknown)(context).map((description) => ({
+      description,
+    }));
+  const describe = diffFields(
+    entry.action === "site.update"
+      ? WIDGET_FORMATTERS
+      : { ...notificationFormatters(defaultKeywords), ...BUSINESS_FORMATTERS },
+  );
+  const all = Object.entries(detail).flatMap(([name, change]) =>
+    describe(parseChange({ [name]: change })).map((description) => ({
+      description,
+      path: lookUp(SETTING_PATHS, name),
     })),
   );
-  return all.length > 0 ? all : [{ did: say`saved settings with no changes` }];
+  return all.length > 0 ? all : [{ description: phrase`saved settings with no changes` }];
 }
 
 /** Fallback for actions added by a newer server. */
-function unknown({ line: { action }, detail }: Facts): readonly Sentence[] {
-  const did = say`performed “${spaced(action)}”`;
-  return [Object.keys(detail).length > 0 ? say`${did}: ${plain(detail)}` : did];
+function describeUnknown({ entry: { action }, detail }: ActionContext): readonly Sentence[] {
+  const description = phrase`performed “${humanize(action)}”`;
+  return [Object.keys(detail).length > 0 ? phrase`${description}: ${formatValue(detail)}` : description];
 }
 
 export interface Filter {
-  place: Place | null;
+  category: Category | null;
   /** Case-insensitive search terms. */
   text: string;
 }
 
-export function fits({ who, did, how = "", place }: Row, filter: Filter): boolean {
-  if (filter.place && place !== filter.place) return false;
-  const said = `${who} ${textOf(did)} ${how}`.toLowerCase();
-  const wanted = filter.text.toLowerCase().split(/\s+/);
-  return wanted.every((word) => said.includes(word));
+export function matchesFilter(
+  { actor, description, source = "", category }: AuditRow,
+  filter: Filter,
+): boolean {
+  if (filter.category && category !== filter.category) return false;
+  const rowText = `${actor} ${toPlainText(description)} ${source}`.toLowerCase();
+  const terms = filter.text.toLowerCase().split(/\s+/);
+  return terms.every((word) => rowText.includes(word));
 }

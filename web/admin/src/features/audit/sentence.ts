@@ -1,13 +1,13 @@
 /** Keeps interpolated user text in separate segments, so right-to-left text can't reorder the sentence. */
 
-export type Sentence = readonly { words: string; isFilledIn: boolean }[];
+export type Sentence = readonly { text: string; isInterpolated: boolean }[];
 
-export function say(fixed: TemplateStringsArray, ...filled: readonly (string | Sentence)[]): Sentence {
-  return fixed.flatMap((words, index) => {
-    const next = filled[index] ?? [];
-    const rest = typeof next === "string" ? [{ words: next, isFilledIn: true }] : next;
-    return [{ words, isFilledIn: false }, ...rest];
+export function phrase(literals: TemplateStringsArray, ...values: readonly (string | Sentence)[]): Sentence {
+  return literals.flatMap((text, index) => {
+    const next = values[index] ?? [];
+    const rest = typeof next === "string" ? [{ text: next, isInterpolated: true }] : next;
+    return [{ text, isInterpolated: false }, ...rest];
   });
 }
 
-export const textOf = (sentence: Sentence) => sentence.map(({ words }) => words).join("");
+export const toPlainText = (sentence: Sentence) => sentence.map(({ text }) => text).join("");

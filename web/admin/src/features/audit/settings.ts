@@ -1,136 +1,155 @@
 /** Audit log formatters for settings, using the same labels as the settings pages. */
-import { KINDS } from "../notifications/kinds.ts";
-import { ROLES } from "../team/words.ts";
-import { PRESETS } from "../website/colours.ts";
-import { comeAndGone, list, namesIn, onOff, parts, type Teller, type Tellers, value } from "./differences.ts";
-import { hours, timeZone } from "./hours.ts";
-import { say } from "./sentence.ts";
+import { NOTICE_KINDS } from "../notifications/notice-kinds.ts";
+import { ROLES } from "../team/strings.ts";
+import { PRESETS } from "../widget-settings/colors.ts";
 import {
-  country,
-  duration,
-  fieldsOf,
-  itemsOf,
-  language,
-  listed,
+  type ChangeFormatter,
+  type ChangeFormatters,
+  compareLists,
+  diffFields,
+  diffList,
+  diffToggle,
+  diffValue,
+  uniqueKeys,
+} from "./diff.ts";
+import {
+  asArray,
+  asRecord,
+  enumFormatter,
+  formatCountry,
+  formatDuration,
+  formatLanguage,
+  formatList,
+  formatValue,
+  humanize,
   lookUp,
-  oneOf,
-  plain,
-  quoted,
-  type Reader,
-  spaced,
-} from "./values.ts";
+  quote,
+  type ValueFormatter,
+} from "./format.ts";
+import { diffHours, diffTimeZone } from "./hours.ts";
+import { phrase } from "./sentence.ts";
 
-const kind: Reader = (name) => `“${lookUp<{ title: string }>(KINDS, name)?.title ?? spaced(plain(name))}”`;
+const formatKind: ValueFormatter = (name) =>
+  `“${lookUp<{ title: string }>(NOTICE_KINDS, name)?.title ?? humanize(formatValue(name))}”`;
 
-const kinds: Teller = (change) => {
-  const { come, gone } = comeAndGone(change);
+const diffKinds: ChangeFormatter = (change) => {
+  const { added, removed } = compareLists(change);
   return [
-    ...come.map((name) => say`turned on texts for ${kind(name)}`),
-    ...gone.map((name) => say`turned off texts for ${kind(name)}`),
+    ...added.map((name) => phrase`turned on texts for ${formatKind(name)}`),
+    ...removed.map((name) => phrase`turned off texts for ${formatKind(name)}`),
   ];
 };
 
-const wait =
-  (name: keyof typeof KINDS): Teller =>
-  ({ from, to }) => [say`changed the delay for ${kind(name)} from ${duration(from)} to ${duration(to)}`];
+const diffDelay =
+  (name: keyof typeof NOTICE_KINDS): ChangeFormatter =>
+  ({ from, to }) => [
+    phrase`changed the delay for ${formatKind(name)} from ${formatDuration(from)} to ${formatDuration(to)}`,
+  ];
 
-const businessName: Teller = ({ from, to }) => [
-  say`renamed the business from ${quoted(from)} to ${quoted(to)}`,
+const diffBusinessName: ChangeFormatter = ({ from, to }) => [
+  phrase`renamed the business from ${quote(from)} to ${quote(to)}`,
 ];
 
 /** The built-in keywords aren't logged, so `defaults` supplies them. */
-const urgentWords =
-  (usual: unknown): Teller =>
+const diffUrgentKeywords =
+  (defaults: unknown): ChangeFormatter =>
   ({ from, to }) => {
-    if (!(from ?? usual) || !(to ?? usual)) return [say`changed “Urgent keywords”`];
-    const [was, is] = [fieldsOf(from ?? usual), fieldsOf(to ?? usual)];
-    return namesIn(was, is).flatMap((tag) =>
-      list(`Urgent keywords in ${language(tag)}`, quoted)({ from: was[tag], to: is[tag] }),
+    if (!(from ?? defaults) || !(to ?? defaults)) return [phrase`changed “Urgent keywords”`];
+    const [before, after] = [asRecord(from ?? defaults), asRecord(to ?? defaults)];
+    return uniqueKeys(before, after).flatMap((tag) =>
+      diffList(`Urgent keywords in ${formatLanguage(tag)}`, quote)({ from: before[tag], to: after[tag] }),
     );
   };
 
-export const OF_HOURS: Tellers = {
-  business_name: businessName,
-  time_zone: timeZone,
-  country: value("Country", country),
-  opening_hours: hours({ label: "Business hours", empty: "closed", absent: "always open" }),
+export const BUSINESS_FORMATTERS: ChangeFormatters = {
+  business_name: diffBusinessName,
+  time_zone: diffTimeZone,
+  country: diffValue("Country", formatCountry),
+  opening_hours: diffHours({ label: "Business hours", empty: "closed", absent: "always open" }),
 };
 
-export const ofTexts = (usualWords: unknown): Tellers => ({
-  enabled: ({ to }) => [to ? say`turned on notifications` : say`turned off all notifications`],
-  types: kinds,
-  customer_reply_after_s: wait("customer_reply"),
-  unassigned_after_s: wait("unassigned_chat"),
-  urgent_words: urgentWords(usualWords),
-  other_scripts: onOff("Include non-Latin text", "as_written"),
-  visitor_may_mark_urgent: onOff("Let customers mark messages as urgent"),
-  quiet_hours: hours({ label: "Quiet hours", empty: "none", absent: "off" }),
-  daily_cap_segments: value("Team texts per day"),
-  price_per_segment: value("Price per text", (price) => plain(Number(price))),
-  currency: value("Currency"),
-  mail_customers: onOff("Email unread replies"),
-  acknowledge_texts: onOff("Acknowledge customer texts"),
-  customer_texts: parts({
-    enabled: onOff("Text unread replies"),
-    countries: list("Other countries", country),
-    daily_cap_segments: value("Customer texts per day"),
-    terms_url: value("Terms of service URL"),
-    privacy_url: value("Privacy policy URL"),
+export const notificationFormatters = (defaultKeywords: unknown): ChangeFormatters => ({
+  enabled: ({ to }) => [to ? phrase`turned on notifications` : phrase`turned off all notifications`],
+  types: diffKinds,
+  customer_reply_after_s: diffDelay("customer_reply"),
+  unassigned_after_s: diffDelay("unassigned_chat"),
+  urgent_words: diffUrgentKeywords(defaultKeywords),
+  other_scripts: diffToggle("Include non-Latin text", "as_written"),
+  visitor_may_mark_urgent: diffToggle("Let customers mark messages as urgent"),
+  quiet_hours: diffHours({ label: "Quiet hours", empty: "none", absent: "off" }),
+  daily_cap_segments: diffValue("Team texts per day"),
+  price_per_segment: diffValue("Price per text", (price) => formatValue(Number(price))),
+  currency: diffValue("Currency"),
+  mail_customers: diffToggle("Email unread replies"),
+  acknowledge_texts: diffToggle("Acknowledge customer texts"),
+  customer_texts: diffFields({
+    enabled: diffToggle("Text unread replies"),
+    countries: diffList("Other countries", formatCountry),
+    daily_cap_segments: diffValue("Customer texts per day"),
+    terms_url: diffValue("Terms of service URL"),
+    privacy_url: diffValue("Privacy policy URL"),
   }),
 });
 
-const colour: Reader = (code) => PRESETS.find((one) => one.colour === code)?.name ?? plain(code);
+const formatColor: ValueFormatter = (code) =>
+  PRESETS.find((preset) => preset.colour === code)?.name ?? formatValue(code);
 
-export const OF_WINDOW: Tellers = {
-  business_name: businessName,
-  allowed_origins: list("Allowed websites"),
-  emergency_phone: value("Emergency phone number"),
-  widget: parts({
-    colour: value("Color", colour),
-    position: value("Position", oneOf({ left: "Left", right: "Right", end: "Automatic" })),
-    greeting: value("Greeting", quoted),
-    locale: value("Language", language, "the page's language"),
-    contact_first: onOff("Ask for name and number first"),
-    files_allowed: onOff("Let customers send photos, files, and voice messages"),
-    label: value("Button label", quoted),
-    hidden_on: list("Hidden pages"),
+export const WIDGET_FORMATTERS: ChangeFormatters = {
+  business_name: diffBusinessName,
+  allowed_origins: diffList("Allowed websites"),
+  emergency_phone: diffValue("Emergency phone number"),
+  widget: diffFields({
+    colour: diffValue("Color", formatColor),
+    position: diffValue("Position", enumFormatter({ left: "Left", right: "Right", end: "Automatic" })),
+    greeting: diffValue("Greeting", quote),
+    locale: diffValue("Language", formatLanguage, "the page's language"),
+    contact_first: diffToggle("Ask for name and number first"),
+    files_allowed: diffToggle("Let customers send photos, files, and voice messages"),
+    label: diffValue("Button label", quote),
+    hidden_on: diffList("Hidden pages"),
   }),
 };
 
-export const role = oneOf({
+export const formatRole = enumFormatter({
   admin: ROLES.admin.name,
   agent: ROLES.agent.name,
   owner: "Owner",
   manager: "Manager",
 });
 
-const renamed: Teller = ({ from, to }) => [say`renamed ${plain(from)} to ${plain(to)}`];
+const diffName: ChangeFormatter = ({ from, to }) => [
+  phrase`renamed ${formatValue(from)} to ${formatValue(to)}`,
+];
 
-export const ofUser = (name: string): Tellers => ({
-  name: renamed,
-  email: value("Email"),
-  role: value("Role", role),
-  active: ({ to }) => [to ? say`re-enabled ${name}` : say`disabled ${name}`],
+export const userFormatters = (name: string): ChangeFormatters => ({
+  name: diffName,
+  email: diffValue("Email"),
+  role: diffValue("Role", formatRole),
+  active: ({ to }) => [to ? phrase`re-enabled ${name}` : phrase`disabled ${name}`],
 });
 
-export const ofRecipient = (name: string, user: Reader): Tellers => ({
-  name: renamed,
-  text_after_s: value("Backup text", duration),
-  user_id: value("Linked account", user, "none"),
-  phone: value("Mobile number"),
-  email: value("Email"),
-  email_when: value(
+export const recipientFormatters = (name: string, formatUser: ValueFormatter): ChangeFormatters => ({
+  name: diffName,
+  text_after_s: diffValue("Backup text", formatDuration),
+  user_id: diffValue("Linked account", formatUser, "none"),
+  phone: diffValue("Mobile number"),
+  email: diffValue("Email"),
+  email_when: diffValue(
     "Send email",
-    oneOf({
+    enumFormatter({
       at_once: "“Immediately”",
       if_text_fails: "“Only if the text isn't delivered”",
       never: "“Never”",
     }),
   ),
-  role: value("Role", role),
-  types: value("Notification types", (all) => listed(itemsOf(all).map(kind)) || "none", "all types"),
-  quiet_hours: hours({ label: "Quiet hours", empty: "none", absent: "the business default" }),
-  position: () => [say`moved ${name} in the recipient list`],
-  verified: ({ to }) => [to ? say`confirmed the number for ${name}` : say`stopped texts to ${name}`],
-  disabled_reason: ({ to }) => [to ? say`stopped texts to ${name}` : say`resumed texts to ${name}`],
+  role: diffValue("Role", formatRole),
+  types: diffValue(
+    "Notification types",
+    (all) => formatList(asArray(all).map(formatKind)) || "none",
+    "all types",
+  ),
+  quiet_hours: diffHours({ label: "Quiet hours", empty: "none", absent: "the business default" }),
+  position: () => [phrase`moved ${name} in the recipient list`],
+  verified: ({ to }) => [to ? phrase`confirmed the number for ${name}` : phrase`stopped texts to ${name}`],
+  disabled_reason: ({ to }) => [to ? phrase`stopped texts to ${name}` : phrase`resumed texts to ${name}`],
 });

@@ -6,28 +6,28 @@ export interface Country {
 }
 
 /** Named regions that have no phone numbers. */
-const NO_COUNTRIES = new Set(["EU", "EZ", "UN", "QO", "XA", "XB", "ZZ"]);
+const EXCLUDED_REGIONS = new Set(["EU", "EZ", "UN", "QO", "XA", "XB", "ZZ"]);
 const LETTERS = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
 
-export function countries(): readonly Country[] {
+export function listCountries(): readonly Country[] {
   const names = new Intl.DisplayNames("en", { type: "region", fallback: "none" });
   return LETTERS.flatMap((first) => LETTERS.map((second) => first + second))
-    .filter((id) => !NO_COUNTRIES.has(id) && isCurrent(id))
+    .filter((id) => !EXCLUDED_REGIONS.has(id) && isCanonical(id))
     .map((id) => ({ id, name: names.of(id) ?? "" }))
     .filter(({ name }) => name !== "")
-    .sort((one, next) => one.name.localeCompare(next.name));
+    .sort((a, b) => a.name.localeCompare(b.name));
 }
 
 /** Filters out aliases, such as `UK` for `GB` and `DD` for `DE`. */
-function isCurrent(id: string): boolean {
+function isCanonical(id: string): boolean {
   return new Intl.Locale(`und-${id}`).region === id;
 }
 
 /** Finds the country for a time zone, using `languages` to break ties. Returns `null` if unknown. */
-export function countryOf(timeZone: string, languages: readonly string[]): string | null {
-  const there = countries().filter(({ id }) => zonesOf(id).includes(timeZone));
-  const spoken = languages.map((language) => new Intl.Locale(language).region);
-  return (there.find(({ id }) => spoken.includes(id)) ?? there[0])?.id ?? null;
+export function guessCountry(timeZone: string, languages: readonly string[]): string | null {
+  const candidates = listCountries().filter(({ id }) => getCountryTimeZones(id).includes(timeZone));
+  const languageRegions = languages.map((language) => new Intl.Locale(language).region);
+  return (candidates.find(({ id }) => languageRegions.includes(id)) ?? candidates[0])?.id ?? null;
 }
 
 /** Newer browsers expose a method instead of a property. */
@@ -36,7 +36,7 @@ interface WithTimeZones {
   timeZones?: readonly string[];
 }
 
-function zonesOf(country: string): readonly string[] {
+function getCountryTimeZones(country: string): readonly string[] {
   const locale: Intl.Locale & WithTimeZones = new Intl.Locale(`und-${country}`);
   return locale.getTimeZones?.() ?? locale.timeZones ?? [];
 }

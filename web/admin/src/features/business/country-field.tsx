@@ -1,7 +1,7 @@
 /** Selects the default country for phone numbers. */
 import { useMemo } from "react";
 import { SelectField } from "../../ui/field.tsx";
-import { countries } from "./countries.ts";
+import { listCountries } from "./countries.ts";
 
 interface Props {
   /** `null` uses the server default. */
@@ -11,7 +11,7 @@ interface Props {
 }
 
 export function CountryField({ country, error, onChange }: Props) {
-  const all = useMemo(countries, []);
+  const options = useMemo(listCountries, []);
   return (
     <SelectField
       label="Country"
@@ -21,7 +21,7 @@ export function CountryField({ country, error, onChange }: Props) {
       onChange={({ target }) => onChange(target.value || null)}
     >
       {country === null && <option value="">Server default</option>}
-      {all.map(({ id, name }) => (
+      {options.map(({ id, name }) => (
         <option key={id} value={id}>
           {name}
         </option>

@@ -1,11 +1,11 @@
 /** The emergency phone number on the Business page. The API stores it with the widget's settings. */
 import { useMutation, useSuspenseQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { toast, toastError, toastSaved } from "../../ui/toast.tsx";
-import { siteQuery } from "../website/queries.ts";
+import { siteQuery } from "../widget-settings/queries.ts";
 
 export const EMERGENCY_PHONE = "Emergency phone number";
 
@@ -14,30 +14,32 @@ interface Edit {
   to: string;
 }
 
-class Conflict extends Error {
+class ConflictError extends Error {
   constructor(readonly theirs: string) {
     super(`A teammate just ${theirs ? `changed this to ${theirs}` : "removed this number"}.`);
   }
 }
 
 /** Writes onto the latest settings, so a teammate's changes to other fields are kept. */
-async function store({ from, to }: Edit): Promise<string> {
-  const site = await the(api.GET("/api/v1/site"));
+async function savePhone({ from, to }: Edit): Promise<string> {
+  const site = await unwrap(api.GET("/api/v1/site"));
   const current = site.emergency_phone ?? "";
   if (current !== from && current !== to) {
-    queries.setQueryData(siteQuery.queryKey, site);
-    throw new Conflict(current);
+    queryClient.setQueryData(siteQuery.queryKey, site);
+    throw new ConflictError(current);
   }
-  const saved = await the(api.PUT("/api/v1/site", { body: { ...site, emergency_phone: to.trim() || null } }));
-  queries.setQueryData(siteQuery.queryKey, saved);
-  void queries.invalidateQueries({ queryKey: ["site"] });
+  const saved = await unwrap(
+    api.PUT("/api/v1/site", { body: { ...site, emergency_phone: to.trim() || null } }),
+  );
+  queryClient.setQueryData(siteQuery.queryKey, saved);
+  void queryClient.invalidateQueries({ queryKey: ["site"] });
   return saved.emergency_phone ?? "";
 }
 
 export function useEmergencyPhone() {
   const stored = useSuspenseQuery(siteQuery).data.emergency_phone ?? "";
   const [edit, setEdit] = useState<Edit | null>(null);
-  const { mutate, reset, error, isPending } = useMutation({ mutationFn: store });
+  const { mutate, reset, error, isPending } = useMutation({ mutationFn: savePhone });
   const isChanged = edit !== null && edit.to !== stored;
   const change = (next: Edit | null) => {
     if (error) reset();
@@ -48,7 +50,7 @@ export function useEmergencyPhone() {
     const undo = async (reverse?: Edit) => {
       await undoRest?.().catch((error) => toastError("Couldn't undo", error));
       if (reverse)
-        await store(reverse).catch((error) =>
+        await savePhone(reverse).catch((error) =>
           toastError("Couldn't restore the emergency phone number", error),
         );
     };
@@ -64,7 +66,7 @@ export function useEmergencyPhone() {
             title: "Saved everything except the emergency phone number",
             action: { label: "Undo", run: () => undo() },
           });
-        if (error instanceof Conflict) setEdit((latest) => latest && { ...latest, from: error.theirs });
+        if (error instanceof ConflictError) setEdit((latest) => latest && { ...latest, from: error.theirs });
       },
     });
   };
@@ -72,7 +74,7 @@ export function useEmergencyPhone() {
     value: edit?.to ?? stored,
     error:
       (Problem.is(error) && error.fields.emergency_phone) ||
-      (error instanceof Conflict ? `${error.message} Save again to use yours.` : error?.message),
+      (error instanceof ConflictError ? `${error.message} Save again to use yours.` : error?.message),
     isChanged,
     isPending,
     set: (to: string) => change({ from: edit?.from ?? stored, to }),

@@ -2,9 +2,9 @@
 import { type FormEvent, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
-import { showFault } from "../../ui/faults.ts";
 import { TextField } from "../../ui/field.tsx";
-import { type Stretch, withStretch } from "./holidays.ts";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { addRange, type DateRange } from "./holidays.ts";
 import styles from "./page.module.css";
 
 interface Props {
@@ -15,22 +15,22 @@ interface Props {
 }
 
 export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
-  const [{ first, last }, setStretch] = useState<Stretch>({ first: "", last: "" });
-  const [wrong, setWrong] = useState<Partial<Stretch>>({});
-  const set = (stretch: Stretch) => {
-    setStretch(stretch);
-    setWrong({});
+  const [{ first, last }, setRange] = useState<DateRange>({ first: "", last: "" });
+  const [errors, setErrors] = useState<Partial<DateRange>>({});
+  const set = (range: DateRange) => {
+    setRange(range);
+    setErrors({});
   };
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     // React events bubble through portals, so this would also submit the page's form.
     event.stopPropagation();
-    const added = withStretch(dates, { first, last: last || first }, today);
-    if ("wrong" in added) {
-      setWrong(added.wrong);
-      return showFault(event.currentTarget);
+    const result = addRange(dates, { first, last: last || first }, today);
+    if ("errors" in result) {
+      setErrors(result.errors);
+      return focusFirstInvalid(event.currentTarget);
     }
-    onAdd(added.dates);
+    onAdd(result.dates);
     onClose();
   };
   return (
@@ -40,7 +40,7 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
         type="date"
         min={today}
         value={first}
-        error={wrong.first}
+        error={errors.first}
         onChange={({ target }) => set({ first: target.value, last })}
       />
       <TextField
@@ -49,12 +49,12 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
         type="date"
         min={first || today}
         value={last}
-        error={wrong.last}
+        error={errors.last}
         onChange={({ target }) => set({ first, last: target.value })}
       />
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
-        <Button look="primary" type="submit">
+        <Button variant="primary" type="submit">
           Add
         </Button>
       </DialogActions>

@@ -2,12 +2,12 @@
 import { useState } from "react";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { useNow } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
-import { useNow } from "../../ui/time.tsx";
 import { HolidayForm } from "./holiday-form.tsx";
-import { datesInWords, daysInWords, stretches } from "./holidays.ts";
+import { formatDateRange, formatWeekdayRange, groupIntoRanges } from "./holidays.ts";
 import type { Hours } from "./hours.ts";
-import { local } from "./open-now.ts";
+import { toLocalTime } from "./open-status.ts";
 import styles from "./page.module.css";
 
 interface Props {
@@ -18,42 +18,44 @@ interface Props {
 
 export function HolidaysSection({ hours, canWrite, onChange }: Props) {
   const [adding, setAdding] = useState(false);
-  const { date: today } = local(new Date(useNow()), hours.timeZone);
-  const coming = hours.holidays.filter((one) => one >= today);
-  const past = hours.holidays.length - coming.length;
-  const drop = (gone: (one: string) => boolean) =>
-    onChange({ ...hours, holidays: hours.holidays.filter((one) => !gone(one)) });
+  const { date: today } = toLocalTime(new Date(useNow()), hours.timeZone);
+  const upcoming = hours.holidays.filter((date) => date >= today);
+  const pastCount = hours.holidays.length - upcoming.length;
+  const removeDates = (shouldRemove: (date: string) => boolean) =>
+    onChange({ ...hours, holidays: hours.holidays.filter((date) => !shouldRemove(date)) });
 
   return (
     <Section
       title="Holidays"
       anchor="holidays"
-      text={coming.length === 0 && "No upcoming holidays. Add dates when you're closed all day."}
+      text={upcoming.length === 0 && "No upcoming holidays. Add dates when you're closed all day."}
       actions={canWrite && <IconButton icon="plus" label="Add holiday" onClick={() => setAdding(true)} />}
     >
       {hours.holidays.length > 0 && (
         <ul className="lines">
-          {stretches(coming).map((stretch) => (
-            <li key={stretch.first} className="flush">
+          {groupIntoRanges(upcoming).map((range) => (
+            <li key={range.first} className="flush">
               <span className={styles.words}>
-                {datesInWords(stretch)}
-                <small>{daysInWords(stretch)}</small>
+                {formatDateRange(range)}
+                <small>{formatWeekdayRange(range)}</small>
               </span>
               {canWrite && (
                 <IconButton
                   icon="close"
                   className={styles.shy}
-                  label={`Remove ${datesInWords(stretch)}`}
-                  onClick={() => drop((one) => stretch.first <= one && one <= stretch.last)}
+                  label={`Remove ${formatDateRange(range)}`}
+                  onClick={() => removeDates((date) => range.first <= date && date <= range.last)}
                 />
               )}
             </li>
           ))}
-          {past > 0 && (
+          {pastCount > 0 && (
             <li className="flush">
-              <small className={styles.words}>{past === 1 ? "1 past date" : `${past} past dates`}</small>
+              <small className={styles.words}>
+                {pastCount === 1 ? "1 past date" : `${pastCount} past dates`}
+              </small>
               {canWrite && (
-                <Button look="grey" onClick={() => drop((one) => one < today)}>
+                <Button variant="grey" onClick={() => removeDates((date) => date < today)}>
                   Remove <span className="unseen">past dates</span>
                 </Button>
               )}

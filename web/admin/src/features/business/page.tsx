@@ -2,23 +2,23 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { useMe } from "../../app/session.ts";
-import { showFault } from "../../ui/faults.ts";
 import { TextField } from "../../ui/field.tsx";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
-import { settingsQuery } from "../notifications/data.ts";
-import type { Saving } from "../notifications/settings/saving.tsx";
+import { settingsQuery } from "../notifications/queries.ts";
+import type { SaveFlow } from "../notifications/settings/use-save-flow.tsx";
 import { CountryField } from "./country-field.tsx";
 import { type Draft, useDraft } from "./draft.ts";
 import { EMERGENCY_PHONE, useEmergencyPhone } from "./emergency-phone.ts";
 import { HolidaysSection } from "./holidays-section.tsx";
-import { type Day, dayName, fromWire, mistakes } from "./hours.ts";
-import { OpenNowLine } from "./open-now-line.tsx";
+import { type Day, dayName, fromWire, validateHours } from "./hours.ts";
+import { OpenStatusLabel } from "./open-status-label.tsx";
 import styles from "./page.module.css";
+import { TimeZoneField } from "./time-zone-field.tsx";
 import { WeekEditor } from "./week-editor.tsx";
-import { ZoneField } from "./zone-field.tsx";
 
 export function BusinessPage() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
@@ -26,36 +26,36 @@ export function BusinessPage() {
   const phone = useEmergencyPhone();
   const { draft, set, changed, discard, save, saving } = useDraft(settings, phone.save);
   const saved = settings.opening_hours ? fromWire(settings.opening_hours) : null;
-  const wrong = draft.always ? new Map<string, string>() : mistakes(draft.hours, saved?.week);
-  const noName = draft.name.trim() === "" ? "Enter your business name." : undefined;
-  const fault = firstOf(wrong) ?? noName;
+  const hoursErrors = draft.alwaysOpen ? new Map<string, string>() : validateHours(draft.hours, saved?.week);
+  const nameError = draft.name.trim() === "" ? "Enter your business name." : undefined;
+  const validationError = firstError(hoursErrors) ?? nameError;
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    if (fault) showFault(event.currentTarget);
+    if (validationError) focusFirstInvalid(event.currentTarget);
     else if (changed.length > 0) save();
     else if (phone.isChanged) phone.save();
   };
-  const trouble = troubleOf(saving);
+  const saveError = describeSaveError(saving);
 
   return (
     // Agents have no focusable fields here, so make the page focusable for keyboard scrolling.
     <main className="page" tabIndex={canWrite ? undefined : 0}>
       <PageHeader
         title="Business"
-        text={<OpenNowLine hours={saved} />}
+        text={<OpenStatusLabel hours={saved} />}
         actions={!canWrite && <small>Only administrators can edit these settings.</small>}
       />
       <form className={styles.form} onSubmit={submit} noValidate>
         <fieldset className={styles.all} disabled={!canWrite} aria-label="Business">
-          <Business
+          <BusinessDetails
             draft={draft}
             phone={phone}
-            errors={{ ...saving.problems, ...(noName && { business_name: noName }) }}
+            errors={{ ...saving.fieldErrors, ...(nameError && { business_name: nameError }) }}
             onChange={set}
           />
           <div className="columns">
-            <WeekEditor draft={draft} wrong={wrong} canWrite={canWrite} onChange={set} />
-            {!draft.always && (
+            <WeekEditor draft={draft} errors={hoursErrors} canWrite={canWrite} onChange={set} />
+            {!draft.alwaysOpen && (
               <HolidaysSection
                 hours={draft.hours}
                 canWrite={canWrite}
@@ -66,13 +66,13 @@ export function BusinessPage() {
         </fieldset>
         <SaveBar
           changed={phone.isChanged ? [...changed, EMERGENCY_PHONE] : changed}
-          fault={fault ?? (phone.error && `${EMERGENCY_PHONE}: ${phone.error}`)}
+          validationError={validationError ?? (phone.error && `${EMERGENCY_PHONE}: ${phone.error}`)}
           saving={saving.pending !== null || phone.isPending}
-          onUndo={() => {
+          onDiscard={() => {
             discard();
             phone.discard();
           }}
-          trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
+          saveError={saveError && <Notice kind="bad">{saveError}</Notice>}
         />
       </form>
       {saving.dialog}
@@ -80,14 +80,14 @@ export function BusinessPage() {
   );
 }
 
-interface BusinessProps {
+interface BusinessDetailsProps {
   draft: Draft;
   phone: ReturnType<typeof useEmergencyPhone>;
   errors: Readonly<Record<string, string>>;
   onChange: (draft: Draft) => void;
 }
 
-function Business({ draft, phone, errors, onChange }: BusinessProps) {
+function BusinessDetails({ draft, phone, errors, onChange }: BusinessDetailsProps) {
   return (
     <Section title="Business details" anchor="business">
       <div className={styles.details}>
@@ -105,7 +105,7 @@ function Business({ draft, phone, errors, onChange }: BusinessProps) {
           error={errors.country}
           onChange={(country) => onChange({ ...draft, country })}
         />
-        <ZoneField
+        <TimeZoneField
           zone={draft.hours.timeZone}
           onChange={(timeZone) => onChange({ ...draft, hours: { ...draft.hours, timeZone } })}
         />
@@ -124,16 +124,16 @@ function Business({ draft, phone, errors, onChange }: BusinessProps) {
 }
 
 /** Returns the first validation error, prefixed with its day. */
-function firstOf(wrong: ReadonlyMap<string, string>): string | undefined {
-  const [first] = wrong;
+function firstError(hoursErrors: ReadonlyMap<string, string>): string | undefined {
+  const [first] = hoursErrors;
   if (!first) return undefined;
-  const [where, words] = first;
-  return where === "week" ? words : `${dayName(where.split(".")[0] as Day)}: ${words}`;
+  const [key, message] = first;
+  return key === "week" ? message : `${dayName(key.split(".")[0] as Day)}: ${message}`;
 }
 
 /** Repeats server errors in the save bar, because the field may be scrolled out of view. */
-function troubleOf({ trouble, problems }: Saving): string | undefined {
-  const [field, words] = Object.entries(problems)[0] ?? [];
+function describeSaveError({ formError: saveError, fieldErrors: problems }: SaveFlow): string | undefined {
+  const [field, message] = Object.entries(problems)[0] ?? [];
   const label = field && { business_name: "Business name", country: "Country" }[field];
-  return trouble ?? (label ? `${label}: ${words}` : words);
+  return saveError ?? (label ? `${label}: ${message}` : message);
 }

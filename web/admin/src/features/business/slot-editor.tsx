@@ -2,7 +2,7 @@
 import { useId } from "react";
 import { IconButton } from "../../ui/button.tsx";
 import fieldStyles from "../../ui/field.module.css";
-import { fieldClock, isOvernight, type Slot } from "./hours.ts";
+import { formatInputTime, isOvernight, type Slot } from "./hours.ts";
 import styles from "./week.module.css";
 
 interface Props {
@@ -16,36 +16,36 @@ interface Props {
 
 export function SlotEditor({ day, slot, error, onChange, onRemove }: Props) {
   const id = useId();
-  const words = error ?? (isOvernight(slot) ? "Ends the next day" : undefined);
-  const time = (end: keyof Slot) => (
+  const message = error ?? (isOvernight(slot) ? "Ends the next day" : undefined);
+  const renderTimeInput = (field: keyof Slot) => (
     <input
       type="time"
       className={`${fieldStyles.control} ${styles.time}`}
-      aria-label={`${day} ${end}`}
+      aria-label={`${day} ${field}`}
       aria-invalid={error ? true : undefined}
-      aria-describedby={words && id}
-      value={slot[end]}
-      onChange={({ target }) => onChange({ ...slot, [end]: target.value })}
+      aria-describedby={message && id}
+      value={slot[field]}
+      onChange={({ target }) => onChange({ ...slot, [field]: target.value })}
     />
   );
   return (
     <>
       <div className={styles.times}>
-        {time("from")}
+        {renderTimeInput("from")}
         <span aria-hidden="true">to</span>
-        {time("to")}
+        {renderTimeInput("to")}
         {onRemove && (
           <IconButton
             icon="close"
             className={styles.remove}
-            label={`Remove ${day} ${fieldClock(slot.from)} to ${fieldClock(slot.to)}`}
+            label={`Remove ${day} ${formatInputTime(slot.from)} to ${formatInputTime(slot.to)}`}
             onClick={onRemove}
           />
         )}
       </div>
-      {words && (
+      {message && (
         <p id={id} className={error ? fieldStyles.error : fieldStyles.hint}>
-          {words}
+          {message}
         </p>
       )}
     </>

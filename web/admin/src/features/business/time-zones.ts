@@ -20,11 +20,11 @@ const RENAMED: Readonly<Record<string, string>> = {
   Truk: "Chuuk",
 };
 
-export function timeZones(): readonly string[] {
+export function listTimeZones(): readonly string[] {
   return Intl.supportedValuesOf("timeZone");
 }
 
-export function ownTimeZone(): string {
+export function browserTimeZone(): string {
   return Intl.DateTimeFormat().resolvedOptions().timeZone;
 }
 
@@ -38,8 +38,8 @@ export function zoneName(id: string): string {
 }
 
 /** Labels start with the city for type-ahead. The selected zone is included even if the browser doesn't list it. */
-export function zoneGroups(zones: readonly string[], set: string): readonly ZoneGroup[] {
-  const all = zones.includes(set) ? zones : [set, ...zones];
+export function groupTimeZones(zones: readonly string[], selected: string): readonly ZoneGroup[] {
+  const all = zones.includes(selected) ? zones : [selected, ...zones];
   const groups = new Map<string, { id: string; label: string }[]>();
   for (const id of all) {
     const [first = id, ...rest] = id.split("/");

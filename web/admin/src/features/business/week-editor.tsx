@@ -2,27 +2,27 @@
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { DayLine } from "./day-line.tsx";
+import { DayRow } from "./day-row.tsx";
 import type { Draft } from "./draft.ts";
 import { allDay, DAYS, type Day, nextSlot, type Slot, WORKDAYS } from "./hours.ts";
 import styles from "./week.module.css";
 
 interface Props {
   draft: Draft;
-  wrong: ReadonlyMap<string, string>;
+  errors: ReadonlyMap<string, string>;
   canWrite: boolean;
   onChange: (draft: Draft) => void;
 }
 
-export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
-  const { always, hours } = draft;
+export function WeekEditor({ draft, errors, canWrite, onChange }: Props) {
+  const { alwaysOpen, hours } = draft;
   const { week } = hours;
-  const locked = always || !canWrite;
-  const set = (slots: readonly Slot[], days: readonly Day[]) => {
+  const locked = alwaysOpen || !canWrite;
+  const setSlots = (slots: readonly Slot[], days: readonly Day[]) => {
     const changed = Object.fromEntries(days.map((day) => [day, slots]));
     onChange({ ...draft, hours: { ...hours, week: { ...week, ...changed } } });
   };
-  const usual = DAYS.map((day) => week[day]).find((slots) => slots.length > 0) ?? [nextSlot([])];
+  const defaultSlots = DAYS.map((day) => week[day]).find((slots) => slots.length > 0) ?? [nextSlot([])];
   return (
     <Section
       title="Business hours"
@@ -30,10 +30,10 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
       actions={
         canWrite && (
           <Button
-            look="quiet"
+            variant="quiet"
             className={styles.copy}
-            disabled={always}
-            onClick={() => set(week.monday, WORKDAYS)}
+            disabled={alwaysOpen}
+            onClick={() => setSlots(week.monday, WORKDAYS)}
           >
             Copy Monday to weekdays
           </Button>
@@ -45,23 +45,23 @@ export function WeekEditor({ draft, wrong, canWrite, onChange }: Props) {
           <Switch
             label="Always open"
             hint={
-              always ? "Turn this off to set hours and holidays." : "Customers will see you as open 24/7."
+              alwaysOpen ? "Turn this off to set hours and holidays." : "Customers will see you as open 24/7."
             }
-            checked={always}
+            checked={alwaysOpen}
             disabled={!canWrite}
-            onChange={(on) => onChange({ ...draft, always: on })}
+            onChange={(on) => onChange({ ...draft, alwaysOpen: on })}
           />
         </li>
 
         {DAYS.map((day) => (
-          <DayLine
+          <DayRow
             key={day}
             day={day}
-            slots={always ? allDay() : week[day]}
-            usual={usual}
-            wrong={wrong}
+            slots={alwaysOpen ? allDay() : week[day]}
+            defaultSlots={defaultSlots}
+            errors={errors}
             locked={locked}
-            onChange={(slots, days = [day]) => set(slots, days)}
+            onChange={(slots, days = [day]) => setSlots(slots, days)}
           />
         ))}
       </ul>

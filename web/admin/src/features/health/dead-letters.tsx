@@ -5,28 +5,28 @@ import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { api } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
-import { ForTheServer } from "../../ui/fold.tsx";
+import { OperatorDetails } from "../../ui/disclosure.tsx";
 import { Notice } from "../../ui/notice.tsx";
+import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
-import { Ago } from "../../ui/time.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { kindNamed } from "../notifications/kinds.ts";
+import { getKindInfo } from "../notifications/notice-kinds.ts";
 import type { NoticeKind } from "../notifications/types.ts";
 import styles from "./page.module.css";
 import { deadLettersQuery, healthQuery } from "./queries.ts";
-import { size } from "./words.ts";
+import { formatBytes } from "./strings.ts";
 
-type Letter = Schemas["DeadLetter"];
+type DeadLetter = Schemas["DeadLetter"];
 
-const titleOf = (name: string) => kindNamed(name as NoticeKind)?.title ?? "Event";
+const eventTitle = (name: string) => getKindInfo(name as NoticeKind)?.title ?? "Event";
 
 /** `expected` is the count from the health check. The list refetches when it changes. */
 export function DeadLetters({ expected }: { expected: number }) {
   const { data, error } = useQuery(deadLettersQuery);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new count is the reason to read
-  useEffect(() => void queries.invalidateQueries(deadLettersQuery), [expected]);
+  useEffect(() => void queryClient.invalidateQueries(deadLettersQuery), [expected]);
   const letters = data?.dead_letters ?? [];
   if (letters.length === 0 && !error) return null;
   return (
@@ -38,53 +38,53 @@ export function DeadLetters({ expected }: { expected: number }) {
       {error && <Notice kind="bad">{error.message}</Notice>}
       <ul className="lines">
         {letters.map((letter) => (
-          <Row key={letter.id} letter={letter} />
+          <DeadLetterRow key={letter.id} letter={letter} />
         ))}
       </ul>
     </Section>
   );
 }
 
-function Row({ letter }: { letter: Letter }) {
+function DeadLetterRow({ letter }: { letter: DeadLetter }) {
   const { name, reason, size_bytes, received_at } = letter;
   return (
     <li className={styles.letter}>
       <div className={styles.words}>
         <p>
-          {titleOf(name)}{" "}
+          {eventTitle(name)}{" "}
           <small>
-            <Ago at={received_at} />
+            <TimeAgo at={received_at} />
           </small>
         </p>
-        <ForTheServer>
-          {name}, {size(size_bytes)}: {reason}
-        </ForTheServer>
+        <OperatorDetails>
+          {name}, {formatBytes(size_bytes)}: {reason}
+        </OperatorDetails>
       </div>
       <div className={`${styles.ways} flush`}>
-        <Replay letter={letter} />
-        <Dismiss letter={letter} />
+        <ReplayButton letter={letter} />
+        <DismissButton letter={letter} />
       </div>
     </li>
   );
 }
 
-const readAgain = () =>
-  Promise.all([queries.invalidateQueries(deadLettersQuery), queries.invalidateQueries(healthQuery)]);
+const refetch = () =>
+  Promise.all([queryClient.invalidateQueries(deadLettersQuery), queryClient.invalidateQueries(healthQuery)]);
 
-function Dismiss({ letter: { id, name } }: { letter: Letter }) {
+function DismissButton({ letter: { id, name } }: { letter: DeadLetter }) {
   const dismiss = useMutation({
     mutationFn: () => api.DELETE("/api/v1/dead-letters/{id}", { params: { path: { id } } }),
     onError: (error) => toastError("Couldn't dismiss the event", error),
-    onSettled: readAgain,
+    onSettled: refetch,
   });
   return (
-    <Button look="grey" busy={dismiss.isPending} onClick={() => dismiss.mutate()}>
-      Dismiss <span className="unseen">{titleOf(name)}</span>
+    <Button variant="grey" busy={dismiss.isPending} onClick={() => dismiss.mutate()}>
+      Dismiss <span className="unseen">{eventTitle(name)}</span>
     </Button>
   );
 }
 
-function Replay({ letter: { id, name } }: { letter: Letter }) {
+function ReplayButton({ letter: { id, name } }: { letter: DeadLetter }) {
   const replay = useMutation({
     mutationFn: () => api.POST("/api/v1/dead-letters/{id}/replay", { params: { path: { id } } }),
     onSuccess: () => toast({ title: "Retrying event", text: "If it fails again, it'll reappear here." }),
@@ -92,11 +92,11 @@ function Replay({ letter: { id, name } }: { letter: Letter }) {
       Problem.is(error, "already_replayed")
         ? toast({ title: "Someone already retried this event" })
         : toastError("Couldn't retry the event", error),
-    onSettled: readAgain,
+    onSettled: refetch,
   });
   return (
     <Button busy={replay.isPending} onClick={() => replay.mutate()}>
-      Retry <span className="unseen">{titleOf(name)}</span>
+      Retry <span className="unseen">{eventTitle(name)}</span>
     </Button>
   );
 }

@@ -1,18 +1,18 @@
 /** Runs the `deskbell doctor` checks. They call external services, so they only run on demand. */
 import { useMutation } from "@tanstack/react-query";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
-import { Fold } from "../../ui/fold.tsx";
+import { Disclosure } from "../../ui/disclosure.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Findings } from "./findings.tsx";
-import { findingOf, troublesIn } from "./words.ts";
+import { sortedIssues, toFinding } from "./strings.ts";
 
 export function Doctor() {
-  const run = useMutation({ mutationFn: () => the(api.GET("/api/v1/doctor")) });
-  const all = run.data?.checks.map((check) => findingOf(check.name, check)) ?? [];
-  const troubles = troublesIn(all);
-  const good = all.filter(({ standing }) => standing === "good");
+  const run = useMutation({ mutationFn: () => unwrap(api.GET("/api/v1/doctor")) });
+  const all = run.data?.checks.map((check) => toFinding(check.name, check)) ?? [];
+  const issues = sortedIssues(all);
+  const passed = all.filter(({ severity }) => severity === "good");
   return (
     <Section
       title="Diagnostics"
@@ -26,16 +26,16 @@ export function Doctor() {
       </div>
       <p role="status">
         {run.data &&
-          (troubles.length === 0
+          (issues.length === 0
             ? `All ${all.length} checks passed.`
-            : `Found issues in ${troubles.length} of ${all.length} checks.`)}
+            : `Found issues in ${issues.length} of ${all.length} checks.`)}
       </p>
       {run.error && <Notice kind="bad">{run.error.message}</Notice>}
-      {troubles.length > 0 && <Findings findings={troubles} />}
-      {good.length > 0 && (
-        <Fold title="Passed checks">
-          <Findings findings={good} />
-        </Fold>
+      {issues.length > 0 && <Findings findings={issues} />}
+      {passed.length > 0 && (
+        <Disclosure title="Passed checks">
+          <Findings findings={passed} />
+        </Disclosure>
       )}
     </Section>
   );

@@ -3,22 +3,22 @@ import { useSuspenseQuery } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
+import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
-import { Ago } from "../../ui/time.tsx";
 import { DeadLetters } from "./dead-letters.tsx";
 import { Doctor } from "./doctor.tsx";
 import { Findings } from "./findings.tsx";
 import styles from "./page.module.css";
 import { healthQuery } from "./queries.ts";
-import { findingOf, summaryOf, troublesIn } from "./words.ts";
+import { sortedIssues, summarizeHealth, toFinding } from "./strings.ts";
 
 export function HealthPage() {
   const isAdmin = useMe().role === "admin";
   const { data: health, dataUpdatedAt, error } = useSuspenseQuery(healthQuery);
-  const { standing, text } = summaryOf(health.words);
-  const findings = health.words.map((word) => findingOf(word.part, word));
-  const troubles = troublesIn(findings);
-  const good = findings.filter((finding) => finding.standing === "good");
+  const { severity, text } = summarizeHealth(health.words);
+  const findings = health.words.map((item) => toFinding(item.part, item));
+  const issues = sortedIssues(findings);
+  const passed = findings.filter((finding) => finding.severity === "good");
   return (
     // Agents have no buttons here, so make the page focusable for keyboard scrolling.
     <main className="page" tabIndex={isAdmin ? undefined : 0}>
@@ -26,26 +26,26 @@ export function HealthPage() {
         title="Health"
         text={
           <>
-            Checked <Ago at={new Date(dataUpdatedAt).toISOString()} />. This page updates automatically.
+            Checked <TimeAgo at={new Date(dataUpdatedAt).toISOString()} />. This page updates automatically.
           </>
         }
       />
       {error && <Notice kind="bad">{error.message} The status below may be out of date.</Notice>}
-      <p className={styles.verdict} data-standing={standing} role="status">
-        {standing === "good" && <span className="dot" />}
+      <p className={styles.verdict} data-standing={severity} role="status">
+        {severity === "good" && <span className="dot" />}
         {text}
       </p>
       <div className="columns">
         <div>
-          {troubles.length > 0 && (
+          {issues.length > 0 && (
             <Section title="Issues" anchor="what-to-do">
-              <Findings findings={troubles} />
+              <Findings findings={issues} />
             </Section>
           )}
           {isAdmin && <DeadLetters expected={health.dead_letters} />}
-          {good.length > 0 && (
+          {passed.length > 0 && (
             <Section title="Status" anchor="what-works">
-              <Findings findings={good} />
+              <Findings findings={passed} />
             </Section>
           )}
         </div>

@@ -1,12 +1,12 @@
 import { queryOptions, useQuery } from "@tanstack/react-query";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 
-const LOOK_AGAIN_MS = 15_000;
+const POLL_INTERVAL_MS = 15_000;
 
 export const healthQuery = queryOptions({
   queryKey: ["health"],
-  queryFn: ({ signal }) => the(api.GET("/api/v1/health", { signal })),
-  refetchInterval: LOOK_AGAIN_MS,
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/health", { signal })),
+  refetchInterval: POLL_INTERVAL_MS,
 });
 
 /** Returns null if file storage isn't configured, or undefined while loading. The shell keeps this query fresh. */
@@ -17,5 +17,5 @@ export function useFileStorage() {
 
 export const deadLettersQuery = queryOptions({
   queryKey: ["dead-letters"],
-  queryFn: ({ signal }) => the(api.GET("/api/v1/dead-letters", { signal })),
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/dead-letters", { signal })),
 });

@@ -1,20 +1,20 @@
 /** Conversation actions. Each updates the cache with the server's response. */
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import type { Assign, Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
-import { holdTyping } from "../../app/shortcuts.ts";
-import { nextToAnswer, type Pages } from "../../conversations/lists.ts";
-import { nameOf } from "../../conversations/name.ts";
-import { forget, learn } from "../../live/news.ts";
+import { suspendTyping } from "../../app/shortcuts.ts";
+import { customerName } from "../../conversations/customer-name.ts";
+import { type ConversationPages, findNextWaiting } from "../../conversations/lists.ts";
+import { purgeConversation, updateConversation } from "../../live/cache-updates.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { keeperOf } from "./words.ts";
+import { assigneeName } from "./strings.ts";
 
-const UNDO_MS = 10_000;
+const UNDO_TIMEOUT_MS = 10_000;
 
-export interface Actions {
+export interface ChatActions {
   claim: (conversation: Conversation) => void;
   assign: (conversation: Conversation, to: Assign) => void;
   /** Marks the chat as not needing a reply. */
@@ -34,39 +34,41 @@ export interface Actions {
   busy: boolean;
 }
 
-type Verb =
+type Command =
   | { do: "claim" | "reopen" | "sendNow" }
   /** `seen` is the sequence number of the last message displayed. */
   | { do: "endWait" | "close"; seen: number; ask?: boolean }
   | { do: "assign"; to: Assign };
 
-async function perform(id: string, verb: Verb): Promise<Conversation> {
+async function perform(id: string, command: Command): Promise<Conversation> {
   const params = { path: { id } };
-  switch (verb.do) {
+  switch (command.do) {
     case "claim":
-      return the<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
     case "endWait":
-      return the<Conversation>(
+      return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/end-wait", {
-          params: { ...params, query: { seen: verb.seen } },
+          params: { ...params, query: { seen: command.seen } },
         }),
       );
     case "close":
-      return the<Conversation>(
+      return unwrap<Conversation>(
         api.POST("/api/v1/conversations/{id}/close", {
-          params: { ...params, query: { seen: verb.seen, ...(verb.ask === false && { ask: false }) } },
+          params: { ...params, query: { seen: command.seen, ...(command.ask === false && { ask: false }) } },
         }),
       );
     case "sendNow":
-      return the<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
     case "reopen":
-      return the<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
     case "assign":
-      return the<Conversation>(api.POST("/api/v1/conversations/{id}/assign", { params, body: verb.to }));
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/assign", { params, body: command.to }),
+      );
   }
 }
 
-const FAILED = {
+const ERROR_TITLES = {
   claim: "Couldn't claim the chat",
   endWait: "Couldn't mark the chat as replied",
   sendNow: "Couldn't send the text now",
@@ -75,43 +77,46 @@ const FAILED = {
   assign: "Couldn't assign the chat",
 };
 
-export function useActions(): Actions {
+export function useChatActions(): ChatActions {
   const queries = useQueryClient();
   const me = useMe();
   const router = useRouter();
   const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id }, search: true });
-  const show = (conversation: Conversation) => {
+  const updateCache = (conversation: Conversation) => {
     queries.setQueryData(["conversation", conversation.id], conversation);
-    learn(queries, conversation, me.id);
+    updateConversation(queries, conversation, me.id);
     void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
   };
   const { mutate, isPending } = useMutation({
-    mutationFn: ({ id, verb }: { id: string; verb: Verb }) => perform(id, verb),
+    mutationFn: ({ id, command }: { id: string; command: Command }) => perform(id, command),
     // Handled here because the caller may unmount before the response arrives.
-    onSuccess: (conversation, { verb }) => {
-      show(conversation);
-      const keeper = conversation.assignee?.id === me.id ? null : keeperOf(conversation);
-      if (verb.do === "assign" && keeper) toast({ title: `Assigned to ${keeper}` });
-      if (verb.do !== "close") return;
+    onSuccess: (conversation, { command }) => {
+      updateCache(conversation);
+      const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
+      if (command.do === "assign" && assignee) toast({ title: `Assigned to ${assignee}` });
+      if (command.do !== "close") return;
       offerUndo(conversation);
-      const lists = queries.getQueriesData<Pages>({ queryKey: ["conversations"], type: "active" });
-      const next = nextToAnswer(
+      const lists = queries.getQueriesData<ConversationPages>({
+        queryKey: ["conversations"],
+        type: "active",
+      });
+      const next = findNextWaiting(
         lists.map(([, list]) => list),
         conversation.id,
       );
       if (!next || !router.state.location.pathname.endsWith(conversation.id)) return;
-      holdTyping();
+      suspendTyping();
       open(next.id);
     },
-    onError: (error, { id, verb }) => {
+    onError: (error, { id, command }) => {
       void queries.invalidateQueries({ queryKey: ["conversation", id] });
       if (Problem.is(error, "already_claimed")) toast({ title: "Already claimed", text: error.message });
-      else toastError(FAILED[verb.do], error);
+      else toastError(ERROR_TITLES[command.do], error);
     },
   });
   const revoking = useMutation({
     mutationFn: (id: string) =>
-      the(api.DELETE("/api/v1/conversations/{id}/links", { params: { path: { id } } })),
+      unwrap(api.DELETE("/api/v1/conversations/{id}/links", { params: { path: { id } } })),
     onSuccess: (_, id) => {
       void queries.invalidateQueries({ queryKey: ["timeline", id] });
       toast({ title: "Chat links revoked", text: "The next text will include a new link." });
@@ -122,12 +127,13 @@ export function useActions(): Actions {
     const query = { same_customer: others.length > 0 };
     await api.DELETE("/api/v1/conversations/{id}", { params: { path: { id }, query } });
     await router.navigate({ to: "/inbox", search: true });
-    for (const gone of [id, ...others.map((other) => other.id)]) forget(queries, gone, me.id);
+    for (const deletedId of [id, ...others.map((other) => other.id)])
+      purgeConversation(queries, deletedId, me.id);
   };
-  const reopen = ({ id }: Conversation) => mutate({ id, verb: { do: "reopen" } });
+  const reopen = ({ id }: Conversation) => mutate({ id, command: { do: "reopen" } });
   const offerUndo = (conversation: Conversation) =>
     toast({
-      title: `Chat with ${nameOf(conversation)} closed`,
+      title: `Chat with ${customerName(conversation)} closed`,
       action: {
         label: "Undo",
         run: () => {
@@ -135,20 +141,23 @@ export function useActions(): Actions {
           open(conversation.id);
         },
       },
-      timeoutMs: UNDO_MS,
+      timeoutMs: UNDO_TIMEOUT_MS,
     });
   return {
-    claim: ({ id }) => mutate({ id, verb: { do: "claim" } }),
-    assign: ({ id }, to) => mutate({ id, verb: { do: "assign", to } }),
+    claim: ({ id }) => mutate({ id, command: { do: "claim" } }),
+    assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),
     reopen,
-    endWait: ({ id, last_seq }) => mutate({ id, verb: { do: "endWait", seen: last_seq } }),
-    close: ({ id, last_seq }, options) => mutate({ id, verb: { do: "close", seen: last_seq, ...options } }),
-    sendNow: ({ id }) => mutate({ id, verb: { do: "sendNow" } }),
+    endWait: ({ id, last_seq }) => mutate({ id, command: { do: "endWait", seen: last_seq } }),
+    close: ({ id, last_seq }, options) =>
+      mutate({ id, command: { do: "close", seen: last_seq, ...options } }),
+    sendNow: ({ id }) => mutate({ id, command: { do: "sendNow" } }),
     editContact: async ({ id }, body) => {
-      show(await the(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })));
+      updateCache(
+        await unwrap(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })),
+      );
     },
     block: async ({ id }) =>
-      show(await the(api.POST("/api/v1/conversations/{id}/block", { params: { path: { id } } }))),
+      updateCache(await unwrap(api.POST("/api/v1/conversations/{id}/block", { params: { path: { id } } }))),
     remove,
     revokeLinks: ({ id }) => revoking.mutate(id),
     busy: isPending,

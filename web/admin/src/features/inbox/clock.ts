@@ -12,7 +12,7 @@ function subscribe(listener: () => void): () => void {
     now = Date.now();
     timer = setInterval(() => {
       now = Date.now();
-      for (const one of listeners) one();
+      for (const notify of listeners) notify();
     }, TICK_MS);
   }
   return () => {

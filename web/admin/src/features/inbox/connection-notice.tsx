@@ -4,17 +4,19 @@ import { useIsOffline } from "../../app/network.ts";
 import { useLive } from "../../live/provider.tsx";
 import styles from "./page.module.css";
 
-const TROUBLE_FROM_FAILURE = 2;
+const WARN_AFTER_FAILURES = 2;
 
 export function ConnectionNotice() {
-  const cut = useLive(({ link, failures }) => link !== "live" && failures >= TROUBLE_FROM_FAILURE);
+  const isDisconnected = useLive(
+    ({ connection: link, failures }) => link !== "live" && failures >= WARN_AFTER_FAILURES,
+  );
   // A socket can take minutes to detect that the network is down.
   const offline = useIsOffline();
   const asOf = useLive((state) => state.asOf);
   return (
     <div role="status" className={styles.notice}>
       {asOf && <p>You're offline. Last updated {asOf}.</p>}
-      {!asOf && (cut || offline) && (
+      {!asOf && (isDisconnected || offline) && (
         <p>
           Reconnecting… We'll save your replies and send them when you're back online. If this continues,
           check <Link to="/health">Health</Link>.

@@ -1,10 +1,10 @@
 /** Reply and note drafts for each chat, stored in the browser until sent. */
 import { useState, useSyncExternalStore } from "react";
-import { Kept } from "../../app/kept.ts";
+import { LocalStore } from "../../app/local-store.ts";
 import { useMe } from "../../app/session.ts";
-import { newId } from "../../live/ports.ts";
+import { newId } from "../../live/browser-ports.ts";
 
-export type Kind = "reply" | "note";
+export type DraftKind = "reply" | "note";
 
 export interface Draft {
   text: string;
@@ -13,20 +13,20 @@ export interface Draft {
   writtenAt: number;
 }
 
-const KEPT_MAX = 200;
-const NOTHING: Draft = { text: "", id: "", writtenAt: 0 };
+const DRAFTS_MAX = 200;
+const EMPTY_DRAFT: Draft = { text: "", id: "", writtenAt: 0 };
 
 class DraftStore {
-  #kept: Kept<Draft>;
+  #storage: LocalStore<Draft>;
   #drafts: Map<string, Draft>;
   #listeners = new Set<() => void>();
 
   constructor(userId: string) {
-    this.#kept = new Kept(`deskbell:draft:${userId}:`, (value) => (isDraft(value) ? value : null));
-    const latest = [...this.#kept.all()].sort(([, one], [, next]) => next.writtenAt - one.writtenAt);
-    for (const [name] of latest.splice(KEPT_MAX)) this.#kept.drop(name);
+    this.#storage = new LocalStore(`deskbell:draft:${userId}:`, (value) => (isDraft(value) ? value : null));
+    const latest = [...this.#storage.all()].sort(([, one], [, next]) => next.writtenAt - one.writtenAt);
+    for (const [name] of latest.splice(DRAFTS_MAX)) this.#storage.remove(name);
     this.#drafts = new Map(latest);
-    this.#kept.follow((name, draft) => this.#show(name, draft));
+    this.#storage.subscribe((name, draft) => this.#update(name, draft));
   }
 
   subscribe = (listener: () => void): (() => void) => {
@@ -34,18 +34,18 @@ class DraftStore {
     return () => this.#listeners.delete(listener);
   };
 
-  of(name: string): Draft {
-    return this.#drafts.get(name) ?? NOTHING;
+  get(name: string): Draft {
+    return this.#drafts.get(name) ?? EMPTY_DRAFT;
   }
 
   write(name: string, text: string): void {
     const draft = text ? { text, id: newId(), writtenAt: Date.now() } : null;
-    if (draft) this.#kept.keep(name, draft);
-    else this.#kept.drop(name);
-    this.#show(name, draft);
+    if (draft) this.#storage.set(name, draft);
+    else this.#storage.remove(name);
+    this.#update(name, draft);
   }
 
-  #show(name: string, draft: Draft | null): void {
+  #update(name: string, draft: Draft | null): void {
     if (draft) this.#drafts.set(name, draft);
     else this.#drafts.delete(name);
     for (const listener of this.#listeners) listener();
@@ -61,34 +61,36 @@ function useStore(): DraftStore {
   return store;
 }
 
-interface Writing {
+interface DraftHandle {
   draft: Draft;
   write: (text: string) => void;
   /** Clears the draft unless it has been edited since. */
-  done: (draft: Draft) => void;
+  clearIfUnchanged: (draft: Draft) => void;
 }
 
-export function useDraft(conversationId: string, kind: Kind): Writing {
+export function useDraft(conversationId: string, kind: DraftKind): DraftHandle {
   const store = useStore();
   const name = `${kind}:${conversationId}`;
-  const draft = useSyncExternalStore(store.subscribe, () => store.of(name));
+  const draft = useSyncExternalStore(store.subscribe, () => store.get(name));
   return {
     draft,
     write: (text) => store.write(name, text),
-    done: ({ id }) => {
-      if (store.of(name).id === id) store.write(name, "");
+    clearIfUnchanged: ({ id }) => {
+      if (store.get(name).id === id) store.write(name, "");
     },
   };
 }
 
-const leftAs = new Map<string, Kind>();
+const lastKindByChat = new Map<string, DraftKind>();
 
 /** The composer mode. An unfinished note reopens in note mode so the rest of it isn't sent to the customer. */
-export function useKind(conversationId: string): [Kind, (kind: Kind) => void] {
+export function useDraftKind(conversationId: string): [DraftKind, (kind: DraftKind) => void] {
   const note = useDraft(conversationId, "note").draft;
-  const [kind, setKind] = useState(note.text.trim() ? (leftAs.get(conversationId) ?? "note") : "reply");
-  const choose = (next: Kind) => {
-    leftAs.set(conversationId, next);
+  const [kind, setKind] = useState(
+    note.text.trim() ? (lastKindByChat.get(conversationId) ?? "note") : "reply",
+  );
+  const choose = (next: DraftKind) => {
+    lastKindByChat.set(conversationId, next);
     setKind(next);
   };
   return [kind, choose];
@@ -97,7 +99,7 @@ export function useKind(conversationId: string): [Kind, (kind: Kind) => void] {
 export function useHasDraft(conversationId: string): boolean {
   const store = useStore();
   return useSyncExternalStore(store.subscribe, () =>
-    Boolean(store.of(`reply:${conversationId}`).text.trim()),
+    Boolean(store.get(`reply:${conversationId}`).text.trim()),
   );
 }
 

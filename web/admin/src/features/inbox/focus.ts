@@ -1,5 +1,5 @@
 /** Whether the focused element was removed or hidden. */
 export function isFocusLost(): boolean {
-  const holder = document.activeElement;
-  return !holder || holder === document.body || holder.getClientRects().length === 0;
+  const focused = document.activeElement;
+  return !focused || focused === document.body || focused.getClientRects().length === 0;
 }

@@ -3,7 +3,7 @@ import { Link } from "@tanstack/react-router";
 import { Dialog } from "../../ui/dialog.tsx";
 import styles from "./shortcut-help.module.css";
 
-const HELP = [
+const SHORTCUTS = [
   { keys: ["j", "k"], text: "Go to the next or previous chat" },
   { keys: ["Ctrl", "K"], text: "Find a chat, teammate, or setting" },
   { keys: ["/"], text: "Search, or open quick replies from the reply box" },
@@ -27,7 +27,7 @@ export function ShortcutHelp({ onClose }: { onClose: () => void }) {
   return (
     <Dialog open onOpenChange={onClose} title="Keyboard shortcuts">
       <dl className={styles.help}>
-        {HELP.map(({ keys, text }) => (
+        {SHORTCUTS.map(({ keys, text }) => (
           <div key={text}>
             <dt>
               {keys.map((key) => (

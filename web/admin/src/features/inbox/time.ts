@@ -4,11 +4,11 @@ import { locale } from "../../ui/locale.ts";
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 
-export function time(at: string): string {
+export function formatTime(at: string): string {
   return new Date(at).toLocaleTimeString(locale(), { timeStyle: "short" });
 }
 
-export function exactTime(at: string): string {
+export function formatExactTime(at: string): string {
   return new Date(at).toLocaleTimeString(locale(), { timeStyle: "medium" });
 }
 
@@ -25,7 +25,7 @@ export function tomorrowMorning(): string {
 }
 
 /** For example, `1 min`, `2 hr 5 min`, or `3 days`. */
-export function waited(since: string, now: number): string {
+export function formatWaitTime(since: string, now: number): string {
   const minutes = Math.max(1, Math.floor((now - Date.parse(since)) / MINUTE_MS));
   if (minutes < 60) return `${minutes} min`;
   const hours = Math.floor(minutes / 60);
@@ -35,55 +35,59 @@ export function waited(since: string, now: number): string {
 }
 
 /** Formats a past timestamp: the time if today, the day if this week, otherwise the date. */
-export function when(at: string, now: number): string {
+export function formatRelativeTime(at: string, now: number): string {
   const days = daysBetween(at, now);
-  if (days <= 0) return time(at);
+  if (days <= 0) return formatTime(at);
   if (days === 1) return "Yesterday";
-  if (days < 7) return weekday(at).slice(0, 3);
-  return date(at, now);
+  if (days < 7) return formatWeekday(at).slice(0, 3);
+  return formatDate(at, now);
 }
 
-export function day(at: string, now: number): string {
+export function formatDayHeading(at: string, now: number): string {
   const days = daysBetween(at, now);
   if (days <= 0) return "Today";
   if (days === 1) return "Yesterday";
-  if (days < 7) return weekday(at);
-  return date(at, now);
+  if (days < 7) return formatWeekday(at);
+  return formatDate(at, now);
 }
 
 /** Formats a future timestamp to follow "back": the time if today, otherwise the day. */
-export function coming(at: string, now: number): string {
+export function formatUpcoming(at: string, now: number): string {
   const days = -daysBetween(at, now);
-  if (days <= 0) return `at ${time(at)}`;
+  if (days <= 0) return `at ${formatTime(at)}`;
   if (days === 1) return "tomorrow";
-  return `on ${days < 7 ? weekday(at) : date(at, now)}`;
+  return `on ${days < 7 ? formatWeekday(at) : formatDate(at, now)}`;
 }
 
 /** "Away until Monday", or null unless `at` is after `beyond` (default: now). */
-export function awayUntil(at: string | null | undefined, now: number, beyond?: string | null): string | null {
+export function formatAwayUntil(
+  at: string | null | undefined,
+  now: number,
+  beyond?: string | null,
+): string | null {
   if (!at || Date.parse(at) <= (beyond ? Date.parse(beyond) : now)) return null;
-  return `Away until ${coming(at, now).replace(/^(at|on) /, "")}`;
+  return `Away until ${formatUpcoming(at, now).replace(/^(at|on) /, "")}`;
 }
 
 /** For example, "2:30 PM", "Tomorrow 8:00 AM", or "Nov 3 8:00 AM". */
-export function due(at: string, now: number): string {
+export function formatDueTime(at: string, now: number): string {
   const days = -daysBetween(at, now);
-  if (days === 0) return time(at);
-  return `${days === 1 ? "Tomorrow" : days < 0 ? when(at, now) : date(at, now)} ${time(at)}`;
+  if (days === 0) return formatTime(at);
+  return `${days === 1 ? "Tomorrow" : days < 0 ? formatRelativeTime(at, now) : formatDate(at, now)} ${formatTime(at)}`;
 }
 
-export function sameDay(one: string, other: string): boolean {
-  return new Date(one).toDateString() === new Date(other).toDateString();
+export function isSameDay(a: string, b: string): boolean {
+  return new Date(a).toDateString() === new Date(b).toDateString();
 }
 
-function date(at: string, now: number): string {
+function formatDate(at: string, now: number): string {
   const thisYear = new Date(at).getFullYear() === new Date(now).getFullYear();
   const year = thisYear ? undefined : "numeric";
   return new Date(at).toLocaleDateString(locale(), { day: "numeric", month: "short", year });
 }
 
 /** Always in English, to match "Today" and "Yesterday". */
-function weekday(at: string): string {
+function formatWeekday(at: string): string {
   return new Date(at).toLocaleDateString("en", { weekday: "long" });
 }
 

@@ -6,35 +6,35 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import type { Invited } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import type { InvitationDetails } from "../../api/types.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
-import { Empty } from "../../ui/empty.tsx";
+import { EmptyState } from "../../ui/empty-state.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { needed, newPassword, PASSWORD_HINT, useForm } from "../../ui/form.ts";
+import { PASSWORD_HINT, useForm, validateNewPassword, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
-import styles from "../session/page.module.css";
+import styles from "../login/page.module.css";
 
 export function InvitePage() {
   const token = useLocation().hash;
-  const invited = useQuery({
+  const invitation = useQuery({
     queryKey: ["invited", token],
-    queryFn: ({ signal }) => the(api.POST("/api/v1/invitations/show", { body: { token }, signal })),
+    queryFn: ({ signal }) => unwrap(api.POST("/api/v1/invitations/show", { body: { token }, signal })),
     enabled: token !== "",
     staleTime: Number.POSITIVE_INFINITY,
     gcTime: 0,
   });
-  if (invited.data)
+  if (invitation.data)
     return (
       <main className={styles.page}>
-        <Accept invited={invited.data} token={token} />
+        <AcceptForm invitation={invitation.data} token={token} />
       </main>
     );
-  if (token !== "" && !invited.error)
+  if (token !== "" && !invitation.error)
     return (
       <main className={styles.page}>
         <Spinner label="Checking link…" />
@@ -42,70 +42,70 @@ export function InvitePage() {
     );
   return (
     <main className={styles.page}>
-      {invited.error && Problem.is(invited.error) && invited.error.isPassing ? (
-        <Empty title="Couldn't check this link" level={1}>
-          <p>{invited.error.message}</p>
-          <Button onClick={() => void invited.refetch()}>Try again</Button>
-        </Empty>
+      {invitation.error && Problem.is(invitation.error) && invitation.error.isTransient ? (
+        <EmptyState title="Couldn't check this link" level={1}>
+          <p>{invitation.error.message}</p>
+          <Button onClick={() => void invitation.refetch()}>Try again</Button>
+        </EmptyState>
       ) : (
-        <Gone error={invited.error} />
+        <InvalidLink error={invitation.error} />
       )}
     </main>
   );
 }
 
 /** Keyed by API error code. */
-const GONE: Readonly<Record<string, string>> = {
+const INVALID_LINK_TITLES: Readonly<Record<string, string>> = {
   invitation_used: "This link has already been used",
   invitation_expired: "This link has expired",
 };
 
-function Gone({ error }: { error: Error | null }) {
-  const told = Problem.is(error) ? GONE[error.code] : undefined;
+function InvalidLink({ error }: { error: Error | null }) {
+  const title = Problem.is(error) ? INVALID_LINK_TITLES[error.code] : undefined;
   return (
-    <Empty title={told ?? "This link isn't valid"} level={1}>
-      <p>{told ? "" : "It may be incomplete, expired, or revoked. "}Ask the sender for a new link.</p>
+    <EmptyState title={title ?? "This link isn't valid"} level={1}>
+      <p>{title ? "" : "It may be incomplete, expired, or revoked. "}Ask the sender for a new link.</p>
       <Link to="/login">Go to login</Link>
-    </Empty>
+    </EmptyState>
   );
 }
 
-function isGone(error: Error | null): boolean {
+function isInvalidLink(error: Error | null): boolean {
   return Problem.is(error) && (error.status === 404 || error.status === 410);
 }
 
-function Accept({ invited, token }: { invited: Invited; token: string }) {
+function AcceptForm({ invitation, token }: { invitation: InvitationDetails; token: string }) {
   const navigate = useNavigate();
-  const [name, setName] = useState(invited.name);
+  const [name, setName] = useState(invitation.name);
   const [password, setPassword] = useState("");
-  const isReset = invited.purpose === "reset";
+  const isReset = invitation.purpose === "reset";
   const accept = useMutation({
     mutationFn: () =>
       api.POST("/api/v1/invitations/accept", { body: { token, password, ...(!isReset && { name }) } }),
     onSuccess: async () => {
-      queries.clear();
+      queryClient.clear();
       await navigate({ to: "/inbox", replace: true });
     },
   });
-  const faults = {
-    name: isReset ? undefined : needed(name, "Enter your name."),
-    password: newPassword(password),
+  const errors = {
+    name: isReset ? undefined : validateRequired(name, "Enter your name."),
+    password: validateNewPassword(password),
   };
-  const { form, errorOf, trouble } = useForm(faults, accept.error, accept.mutate);
-  if (isGone(accept.error)) return <Gone error={accept.error} />;
+  const { form, errorOf, formError } = useForm(errors, accept.error, accept.mutate);
+  if (isInvalidLink(accept.error)) return <InvalidLink error={accept.error} />;
   return (
     <form className={styles.form} {...form}>
       <img src="/icon.svg" alt="" width="40" height="40" />
       <div>
-        <h1>{isReset ? "Set a new password" : `Join ${invited.business_name}`}</h1>
+        <h1>{isReset ? "Set a new password" : `Join ${invitation.business_name}`}</h1>
         <p className={styles.text}>
           {isReset
             ? "This logs you out everywhere else, turns off two-factor authentication, and removes your passkeys. You can set them up again in your profile."
             : "Create your account to start replying to customers."}
         </p>
       </div>
-      {trouble && <Notice kind="bad">{trouble}</Notice>}
-      <TextField label="Email" type="email" autoComplete="username" readOnly value={invited.email} />
+      {formError && <Notice kind="bad">{formError}</Notice>}
+      <TextField label="Email" type="email" autoComplete="username" readOnly value={invitation.email} />
       {!isReset && (
         <TextField
           label="Your name"
@@ -127,7 +127,7 @@ function Accept({ invited, token }: { invited: Invited; token: string }) {
         error={errorOf("password")}
         onChange={(event) => setPassword(event.target.value)}
       />
-      <Button look="primary" type="submit" busy={accept.isPending}>
+      <Button variant="primary" type="submit" busy={accept.isPending}>
         {isReset ? "Set password and log in" : "Join"}
       </Button>
     </form>

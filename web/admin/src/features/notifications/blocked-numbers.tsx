@@ -1,19 +1,19 @@
 /** Manages blocked numbers. Changes apply immediately, and agents can make them too. */
 import { queryOptions, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
-import { onEnter } from "./enter.ts";
-import { useWritten } from "./number.ts";
+import { onEnter } from "./on-enter.ts";
 import styles from "./settings/form.module.css";
+import { usePhoneFormatter } from "./use-phone-formatter.ts";
 
 const blockedQuery = queryOptions({
   queryKey: ["blocked-numbers"],
-  queryFn: ({ signal }) => the(api.GET("/api/v1/silenced", { signal })),
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/silenced", { signal })),
   // Blocking from a chat also changes this list.
   staleTime: 0,
 });
@@ -21,14 +21,14 @@ const blockedQuery = queryOptions({
 export function BlockedNumbers() {
   const queries = useQueryClient();
   const { data, error } = useQuery(blockedQuery);
-  const [typed, setTyped] = useState("");
+  const [input, setInput] = useState("");
   const block = useMutation({
     mutationFn: async (number: string) => {
       if (!/\p{Nd}/u.test(number)) throw new Error("Enter a phone number.");
       await api.PUT("/api/v1/silenced/{number}", { params: { path: { number } } });
     },
     onSuccess: () => {
-      setTyped("");
+      setInput("");
       return queries.invalidateQueries(blockedQuery);
     },
   });
@@ -37,8 +37,8 @@ export function BlockedNumbers() {
     onSuccess: () => queries.invalidateQueries(blockedQuery),
     onError: (problem) => toastError("Couldn't unblock the number", problem),
   });
-  const written = useWritten();
-  const submit = () => block.mutate(typed.trim());
+  const formatNumber = usePhoneFormatter();
+  const submit = () => block.mutate(input.trim());
   return (
     <Section
       title="Blocked numbers"
@@ -51,11 +51,11 @@ export function BlockedNumbers() {
           label="Number to block"
           type="tel"
           autoComplete="off"
-          value={typed}
+          value={input}
           onKeyDown={onEnter(submit)}
           error={block.error?.message}
           onChange={({ target }) => {
-            setTyped(target.value);
+            setInput(target.value);
             block.reset();
           }}
         />
@@ -68,11 +68,11 @@ export function BlockedNumbers() {
           {data.numbers.map(({ phone }) => (
             <li key={phone} className="flush">
               <span className={styles.number} dir="ltr">
-                {written(phone)}
+                {formatNumber(phone)}
               </span>
               <Button
-                look="quiet"
-                aria-label={`Unblock ${written(phone)}`}
+                variant="quiet"
+                aria-label={`Unblock ${formatNumber(phone)}`}
                 busy={unblock.isPending && unblock.variables === phone}
                 onClick={() => unblock.mutate(phone)}
               >

@@ -2,23 +2,23 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
 import { createContext, use } from "react";
-import { InsideMain } from "../../app/failures.tsx";
+import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { useMe } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
-import { recipientsQuery, settingsQuery } from "./data.ts";
 import styles from "./page.module.css";
-import { Recipients } from "./recipients/list.tsx";
+import { recipientsQuery, settingsQuery } from "./queries.ts";
+import { RecipientList } from "./recipients/recipient-list.tsx";
+import { SendTestButton, TestSection } from "./send-test/section.tsx";
+import { useTestNotification } from "./send-test/use-test-notification.ts";
+import { DailyLimits } from "./settings/daily-limits.tsx";
 import { SettingsForm } from "./settings/form.tsx";
-import { Kinds } from "./settings/kinds.tsx";
-import { Limits } from "./settings/limits.tsx";
-import { Preview } from "./settings/preview.tsx";
-import { QuietHours } from "./settings/quiet-hours.tsx";
-import { UrgentWords } from "./settings/urgent-words.tsx";
-import { OnSwitch } from "./status/on-switch.tsx";
+import { NotificationTypes } from "./settings/notification-types.tsx";
+import { QuietHoursSection } from "./settings/quiet-hours.tsx";
+import { TextPreview } from "./settings/text-preview.tsx";
+import { UrgentKeywords } from "./settings/urgent-keywords.tsx";
+import { NotificationsSwitch } from "./status/notifications-switch.tsx";
 import { useStatus } from "./status/status.tsx";
-import { useTest } from "./test/run.ts";
-import { SendTest, TestSection } from "./test/section.tsx";
 
 const TABS: readonly Tab[] = [
   ["/notifications", "Recipients"],
@@ -29,14 +29,14 @@ const TABS: readonly Tab[] = [
 ];
 
 /** A test started from a recipient's menu shows its progress above the tabs. */
-const TestContext = createContext<ReturnType<typeof useTest> | null>(null);
+const TestContext = createContext<ReturnType<typeof useTestNotification> | null>(null);
 
 export function NotificationsPage() {
   const { data: settings } = useSuspenseQuery(settingsQuery);
   const { data: recipients } = useSuspenseQuery(recipientsQuery);
   const readOnly = useMe().role !== "admin";
   const status = useStatus(settings, recipients);
-  const test = useTest();
+  const test = useTestNotification();
   return (
     <main className="page narrow">
       <PageHeader
@@ -44,8 +44,8 @@ export function NotificationsPage() {
         text={status.line}
         actions={
           <div className={styles.actions}>
-            {!readOnly && <SendTest recipients={recipients} test={test} />}
-            <OnSwitch isOn={settings.enabled} readOnly={readOnly} />
+            {!readOnly && <SendTestButton recipients={recipients} test={test} />}
+            <NotificationsSwitch isOn={settings.enabled} readOnly={readOnly} />
           </div>
         }
       />
@@ -68,7 +68,7 @@ export function RecipientsTab() {
   const readOnly = useMe().role !== "admin";
   const test = use(TestContext);
   return (
-    <Recipients
+    <RecipientList
       settings={settings}
       recipients={recipients}
       readOnly={readOnly}
@@ -82,12 +82,12 @@ export function RulesTab() {
   const { data: recipients } = useSuspenseQuery(recipientsQuery);
   return (
     <SettingsForm>
-      {(part) => (
+      {(props) => (
         <>
-          <Kinds {...part} />
-          <UrgentWords {...part} />
-          <QuietHours {...part} />
-          <Preview {...part} recipients={recipients} />
+          <NotificationTypes {...props} />
+          <UrgentKeywords {...props} />
+          <QuietHoursSection {...props} />
+          <TextPreview {...props} recipients={recipients} />
         </>
       )}
     </SettingsForm>
@@ -95,5 +95,5 @@ export function RulesTab() {
 }
 
 export function UsageTab() {
-  return <SettingsForm>{(part) => <Limits {...part} />}</SettingsForm>;
+  return <SettingsForm>{(props) => <DailyLimits {...props} />}</SettingsForm>;
 }

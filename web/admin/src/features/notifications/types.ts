@@ -3,7 +3,7 @@ import type { Schemas } from "@deskbell/api-client/admin";
 
 export type Recipient = Schemas["Recipient"];
 export type DisabledReason = Schemas["DisabledReason"];
-export type MailWhen = Schemas["MailWhen"];
+export type EmailWhen = Schemas["MailWhen"];
 export type Senders = Omit<Schemas["Recipients"], "recipients">;
 export type RecipientRole = Schemas["RecipientRole"];
 export type NoticeType = Schemas["NoticeType"];
@@ -12,7 +12,7 @@ export type NoticeKind = Schemas["NoticeKind"];
 export type Delivery = Schemas["Delivery"];
 export type DeliveryPage = Schemas["DeliveryPage"];
 export type Attempt = Schemas["Attempt"];
-export type Step = Schemas["Step"];
+export type DeliveryStep = Schemas["Step"];
 export type QuietHours = Schemas["QuietHours"];
 export type Weekly = Schemas["Weekly"];
 export type Slot = Schemas["Slot"];

@@ -1,7 +1,7 @@
 /** Refetches the current user after an account change. */
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { meQuery } from "../../app/session.ts";
 
-export function readAccountAgain(): Promise<void> {
-  return queries.invalidateQueries(meQuery);
+export function refetchAccount(): Promise<void> {
+  return queryClient.invalidateQueries(meQuery);
 }

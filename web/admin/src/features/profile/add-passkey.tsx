@@ -2,23 +2,23 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
-import { queries } from "../../app/queries.ts";
+import { api, unwrap } from "../../api/client.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { needed, ownPassword, useForm } from "../../ui/form.ts";
+import { useForm, validateCurrentPassword, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { createPasskey, deviceName, PasskeyCancelled } from "../../webauthn/passkeys.ts";
-import { readAccountAgain } from "./account.ts";
+import { createPasskey, deviceName, PasskeyCanceled } from "../../webauthn/passkeys.ts";
+import { refetchAccount } from "./account.ts";
 import styles from "./page.module.css";
 import { passkeysQuery } from "./queries.ts";
 
-async function add(name: string, password: string): Promise<void> {
-  const begun = api.POST("/api/v1/me/passkeys/begin", { body: { password } });
-  const { challenge_id, options } = await the(begun);
+async function registerPasskey(name: string, password: string): Promise<void> {
+  const request = api.POST("/api/v1/me/passkeys/begin", { body: { password } });
+  const { challenge_id, options } = await unwrap(request);
   const credential = await createPasskey(options);
   await api.POST("/api/v1/me/passkeys", { body: { challenge_id, name, credential } });
 }
@@ -36,28 +36,28 @@ export function AddPasskey({ open, onClose }: Props) {
       title="Add a passkey"
       description="Next, your device will ask for your fingerprint, face, or PIN."
     >
-      <NameIt onClose={onClose} />
+      <PasskeyForm onClose={onClose} />
     </Dialog>
   );
 }
 
-function NameIt({ onClose }: { onClose: () => void }) {
+function PasskeyForm({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState(() => deviceName(navigator.userAgent));
   const [password, setPassword] = useState("");
   const adding = useMutation({
-    mutationFn: () => add(name, password),
+    mutationFn: () => registerPasskey(name, password),
     onSuccess: async () => {
       onClose();
       toast({ title: "Passkey added", text: "You can now use it to log in." });
-      await Promise.all([queries.invalidateQueries(passkeysQuery), readAccountAgain()]);
+      await Promise.all([queryClient.invalidateQueries(passkeysQuery), refetchAccount()]);
     },
   });
-  const isCancelled = adding.error instanceof PasskeyCancelled;
-  const faults = {
-    name: needed(name, "Enter a name, such as “Work phone”."),
-    password: ownPassword(password),
+  const isCanceled = adding.error instanceof PasskeyCanceled;
+  const errors = {
+    name: validateRequired(name, "Enter a name, such as “Work phone”."),
+    password: validateCurrentPassword(password),
   };
-  const { form, errorOf, trouble } = useForm(faults, isCancelled ? null : adding.error, adding.mutate);
+  const { form, errorOf, formError } = useForm(errors, isCanceled ? null : adding.error, adding.mutate);
   return (
     <form className={styles.form} {...form}>
       <TextField
@@ -77,11 +77,11 @@ function NameIt({ onClose }: { onClose: () => void }) {
         error={errorOf("password")}
         onChange={(event) => setPassword(event.target.value)}
       />
-      {trouble && <Notice kind="bad">{trouble}</Notice>}
-      {isCancelled && <Notice>No passkey was added. Try again when you're ready.</Notice>}
+      {formError && <Notice kind="bad">{formError}</Notice>}
+      {isCanceled && <Notice>No passkey was added. Try again when you're ready.</Notice>}
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
-        <Button look="primary" icon="key" type="submit" busy={adding.isPending}>
+        <Button variant="primary" icon="key" type="submit" busy={adding.isPending}>
           {adding.isPending ? "Waiting for your device…" : "Continue"}
         </Button>
       </DialogActions>

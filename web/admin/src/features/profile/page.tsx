@@ -1,29 +1,33 @@
 /** Profile page: name, security, sessions, and browser preferences. */
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { useMe } from "../../app/session.ts";
 import { TextField } from "../../ui/field.tsx";
-import { needed, useForm } from "../../ui/form.ts";
+import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError, toastSaved } from "../../ui/toast.tsx";
-import { readAccountAgain } from "./account.ts";
-import { Browser } from "./browser.tsx";
+import { refetchAccount } from "./account.ts";
+import { BrowserPreferences } from "./browser-preferences.tsx";
 import styles from "./page.module.css";
 import { Passkeys } from "./passkeys.tsx";
 import { Password } from "./password.tsx";
 import { Sessions } from "./sessions.tsx";
-import { TwoSteps } from "./two-steps.tsx";
+import { TwoFactor } from "./two-factor.tsx";
 
 export function ProfilePage() {
   const me = useMe();
-  const { name, isChanged, type, save } = useName(me.name);
-  const { form, errorOf, trouble } = useForm({ name: needed(name, "Enter your name.") }, save.error, () => {
-    if (isChanged && !save.isPending) save.mutate({ from: me.name, to: name });
-  });
+  const { name, isChanged, type: setName, save } = useName(me.name);
+  const { form, errorOf, formError } = useForm(
+    { name: validateRequired(name, "Enter your name.") },
+    save.error,
+    () => {
+      if (isChanged && !save.isPending) save.mutate({ from: me.name, to: name });
+    },
+  );
   return (
     <main className="page">
       <PageHeader title="Profile" text={`Logged in as ${me.email}.`} />
@@ -40,27 +44,27 @@ export function ProfilePage() {
                   maxLength={100}
                   value={name}
                   error={errorOf("name")}
-                  onChange={(event) => type(event.target.value)}
+                  onChange={(event) => setName(event.target.value)}
                 />
               </div>
             </Section>
             <Section title="Security" anchor="logging-in">
               <div className="lines">
                 <Password me={me} />
-                <TwoSteps me={me} />
+                <TwoFactor me={me} />
               </div>
             </Section>
             <Passkeys />
             <Sessions />
           </div>
-          <Browser />
+          <BrowserPreferences />
         </div>
         <SaveBar
           changed={isChanged ? ["Your name"] : []}
-          fault={errorOf("name") && "Enter a valid name before saving."}
+          validationError={errorOf("name") && "Enter a valid name before saving."}
           saving={save.isPending}
-          trouble={trouble && <Notice kind="bad">{trouble}</Notice>}
-          onUndo={() => type(null)}
+          saveError={formError && <Notice kind="bad">{formError}</Notice>}
+          onDiscard={() => setName(null)}
         />
       </form>
     </main>
@@ -68,23 +72,23 @@ export function ProfilePage() {
 }
 
 async function rename(name: string): Promise<void> {
-  await the(api.PUT("/api/v1/me", { body: { name } }));
-  await readAccountAgain();
+  await unwrap(api.PUT("/api/v1/me", { body: { name } }));
+  await refetchAccount();
 }
 
 function useName(saved: string) {
-  const [typed, setTyped] = useState<string | null>(null);
+  const [input, setInput] = useState<string | null>(null);
   const save = useMutation({
     mutationFn: ({ to }: { from: string; to: string }) => rename(to),
     onSuccess: (_, { from, to }) => {
       // Keep anything typed while the save was in flight.
-      setTyped((now) => (now === to ? null : now));
+      setInput((current) => (current === to ? null : current));
       toastSaved(() => void rename(from).catch((error) => toastError("Couldn't undo the change", error)));
     },
   });
-  const type = (name: string | null) => {
-    setTyped(name);
+  const setName = (name: string | null) => {
+    setInput(name);
     if (save.isError) save.reset();
   };
-  return { name: typed ?? saved, isChanged: typed !== null && typed !== saved, type, save };
+  return { name: input ?? saved, isChanged: input !== null && input !== saved, type: setName, save };
 }

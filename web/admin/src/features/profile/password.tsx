@@ -4,10 +4,10 @@ import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
 import type { Me } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
-import { newPassword, ownPassword, PASSWORD_HINT, useForm } from "../../ui/form.ts";
+import { PASSWORD_HINT, useForm, validateCurrentPassword, validateNewPassword } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
@@ -18,7 +18,7 @@ export function Password({ me }: { me: Me }) {
   return (
     <div className="flush">
       <span className={styles.what}>Password</span>
-      <Button look="quiet" aria-label="Change password" onClick={() => setOpen(true)}>
+      <Button variant="quiet" aria-label="Change password" onClick={() => setOpen(true)}>
         Change…
       </Button>
       <Dialog
@@ -27,13 +27,13 @@ export function Password({ me }: { me: Me }) {
         title="Change your password"
         description="You'll be logged out on all devices, including this one."
       >
-        <Change me={me} onCancel={() => setOpen(false)} />
+        <ChangePasswordForm me={me} onCancel={() => setOpen(false)} />
       </Dialog>
     </div>
   );
 }
 
-function Change({ me, onCancel }: { me: Me; onCancel: () => void }) {
+function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) {
   const navigate = useNavigate();
   const [current, setCurrent] = useState("");
   const [next, setNext] = useState("");
@@ -41,12 +41,12 @@ function Change({ me, onCancel }: { me: Me; onCancel: () => void }) {
     mutationFn: () => api.PUT("/api/v1/me/password", { body: { current, new: next } }),
     onSuccess: async () => {
       toast({ title: "Password changed", text: "Log in with your new password." });
-      queries.clear();
+      queryClient.clear();
       await navigate({ to: "/login", search: { next: "/profile" } });
     },
   });
-  const faults = { current: ownPassword(current), new: newPassword(next) };
-  const { form, errorOf, trouble } = useForm(faults, change.error, change.mutate);
+  const errors = { current: validateCurrentPassword(current), new: validateNewPassword(next) };
+  const { form, errorOf, formError } = useForm(errors, change.error, change.mutate);
   return (
     <form className={styles.form} {...form}>
       <PasswordField
@@ -75,10 +75,10 @@ function Change({ me, onCancel }: { me: Me; onCancel: () => void }) {
         tabIndex={-1}
         aria-hidden="true"
       />
-      {trouble && <Notice kind="bad">{trouble}</Notice>}
+      {formError && <Notice kind="bad">{formError}</Notice>}
       <DialogActions>
         <Button onClick={onCancel}>Cancel</Button>
-        <Button look="primary" type="submit" busy={change.isPending}>
+        <Button variant="primary" type="submit" busy={change.isPending}>
           Change password
         </Button>
       </DialogActions>

@@ -1,6 +1,6 @@
 /** Renders a QR code as a single SVG path, without injecting markup. */
 import { encode } from "uqr";
-import { pathOf } from "./qr-path.ts";
+import { toSvgPath } from "./qr-path.ts";
 
 interface Props {
   text: string;
@@ -9,12 +9,12 @@ interface Props {
 }
 
 /** Border width in modules, per ISO/IEC 18004. */
-const QUIET = 4;
+const QUIET_ZONE = 4;
 /** Large enough for print. */
 const SAVED_MODULE_PX = 48;
 
 export function QrCode({ text, label, className }: Props) {
-  const { size, data } = encode(text, { ecc: "M", border: QUIET });
+  const { size, data } = encode(text, { ecc: "M", border: QUIET_ZONE });
   return (
     <svg
       viewBox={`0 0 ${size} ${size}`}
@@ -23,22 +23,22 @@ export function QrCode({ text, label, className }: Props) {
       aria-label={label}
       shapeRendering="crispEdges"
     >
-      <path d={pathOf(data)} fill="#000" />
+      <path d={toSvgPath(data)} fill="#000" />
     </svg>
   );
 }
 
 /** Downloads the QR code as a PNG. */
 export function saveQrCode(text: string, fileName: string): void {
-  const { size, data } = encode(text, { ecc: "M", border: QUIET });
+  const { size, data } = encode(text, { ecc: "M", border: QUIET_ZONE });
   const canvas = document.createElement("canvas");
   canvas.width = canvas.height = size * SAVED_MODULE_PX;
-  const pen = canvas.getContext("2d");
-  if (!pen) return;
-  pen.scale(SAVED_MODULE_PX, SAVED_MODULE_PX);
-  pen.fillStyle = "#fff";
-  pen.fillRect(0, 0, size, size);
-  pen.fillStyle = "#000";
-  pen.fill(new Path2D(pathOf(data)));
+  const context = canvas.getContext("2d");
+  if (!context) return;
+  context.scale(SAVED_MODULE_PX, SAVED_MODULE_PX);
+  context.fillStyle = "#fff";
+  context.fillRect(0, 0, size, size);
+  context.fillStyle = "#000";
+  context.fill(new Path2D(toSvgPath(data)));
   Object.assign(document.createElement("a"), { href: canvas.toDataURL(), download: fileName }).click();
 }

@@ -1,7 +1,7 @@
 /** A QR code as one SVG path. */
 
 /** Draws one rectangle for each horizontal run of dark modules. */
-export function pathOf(rows: readonly (readonly boolean[])[]): string {
+export function toSvgPath(rows: readonly (readonly boolean[])[]): string {
   const runs = rows.flatMap((row, y) => {
     const parts: string[] = [];
     for (let x = 0; x < row.length; x += 1) {

@@ -1,7 +1,7 @@
 /** Shows two-factor recovery codes to copy or print. */
 import type { Me } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
-import { CopyButton } from "../../ui/copy.tsx";
+import { CopyButton } from "../../ui/clipboard.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import styles from "./page.module.css";
 import "./print.css";
@@ -28,7 +28,7 @@ export function RecoveryCodes({ me, codes, onDone }: Props) {
         </ul>
       </div>
       <div className={styles.row}>
-        <CopyButton text={codes.join("\n")} what="recovery codes" />
+        <CopyButton text={codes.join("\n")} subject="recovery codes" />
         <Button icon="print" onClick={() => window.print()}>
           Print
         </Button>
@@ -37,7 +37,7 @@ export function RecoveryCodes({ me, codes, onDone }: Props) {
         <b>You won't see these codes again.</b>
       </p>
       <DialogActions>
-        <Button look="primary" onClick={onDone}>
+        <Button variant="primary" onClick={onDone}>
           I've saved my codes
         </Button>
       </DialogActions>

@@ -2,16 +2,16 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import type { Me, TotpSecret } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
-import { CopyBox } from "../../ui/copy.tsx";
+import { CopyBox } from "../../ui/clipboard.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { needed, useForm } from "../../ui/form.ts";
+import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
-import { readAccountAgain } from "./account.ts";
+import { refetchAccount } from "./account.ts";
 import styles from "./page.module.css";
 import { QrCode } from "./qr-code.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
@@ -38,24 +38,24 @@ export function TotpDialog({ me, open, onClose }: Props) {
       {codes ? (
         <RecoveryCodes me={me} codes={codes} onDone={close} />
       ) : (
-        <SetUp onCodes={setCodes} onCancel={close} />
+        <TotpSetup onCodes={setCodes} onCancel={close} />
       )}
     </Dialog>
   );
 }
 
-interface SetUpProps {
+interface TotpSetupProps {
   onCodes: (codes: readonly string[]) => void;
   onCancel: () => void;
 }
 
-function SetUp({ onCodes, onCancel }: SetUpProps) {
+function TotpSetup({ onCodes, onCancel }: TotpSetupProps) {
   const {
     mutate: begin,
     data: secret,
     error,
   } = useMutation({
-    mutationFn: () => the(api.POST("/api/v1/me/totp")),
+    mutationFn: () => unwrap(api.POST("/api/v1/me/totp")),
   });
   useEffect(() => begin(), [begin]);
   if (error)
@@ -68,23 +68,24 @@ function SetUp({ onCodes, onCancel }: SetUpProps) {
       </>
     );
   return secret ? (
-    <Prove secret={secret} onCodes={onCodes} onCancel={onCancel} />
+    <VerifyCodeForm secret={secret} onCodes={onCodes} onCancel={onCancel} />
   ) : (
     <Spinner label="Generating setup key…" />
   );
 }
 
-function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret }) {
+function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret: TotpSecret }) {
   const [code, setCode] = useState("");
   const confirm = useMutation({
-    mutationFn: () => the(api.POST("/api/v1/me/totp/confirm", { body: { code: code.replace(/\s/g, "") } })),
+    mutationFn: () =>
+      unwrap(api.POST("/api/v1/me/totp/confirm", { body: { code: code.replace(/\s/g, "") } })),
     onSuccess: async ({ recovery_codes }) => {
       onCodes(recovery_codes);
-      await readAccountAgain();
+      await refetchAccount();
     },
   });
-  const faults = { code: needed(code, "Enter the 6-digit code from your app.") };
-  const { form, errorOf, trouble } = useForm(faults, confirm.error, confirm.mutate);
+  const errors = { code: validateRequired(code, "Enter the 6-digit code from your app.") };
+  const { form, errorOf, formError } = useForm(errors, confirm.error, confirm.mutate);
   return (
     <form className={styles.form} {...form}>
       <ol className={styles.steps}>
@@ -93,7 +94,7 @@ function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret 
           <QrCode text={secret.otpauth_url} label="QR code for the authenticator app" className={styles.qr} />
           <details className={styles.secret}>
             <summary>Can't scan the code?</summary>
-            <CopyBox text={grouped(secret.secret)} what="setup key" />
+            <CopyBox text={formatSecret(secret.secret)} subject="setup key" />
           </details>
         </li>
         <li>
@@ -109,10 +110,10 @@ function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret 
           />
         </li>
       </ol>
-      {trouble && <Notice kind="bad">{trouble}</Notice>}
+      {formError && <Notice kind="bad">{formError}</Notice>}
       <DialogActions>
         <Button onClick={onCancel}>Cancel</Button>
-        <Button look="primary" type="submit" busy={confirm.isPending}>
+        <Button variant="primary" type="submit" busy={confirm.isPending}>
           Turn on
         </Button>
       </DialogActions>
@@ -121,6 +122,6 @@ function Prove({ secret, onCodes, onCancel }: SetUpProps & { secret: TotpSecret 
 }
 
 /** Groups of four are easier to type. */
-function grouped(secret: string): string {
+function formatSecret(secret: string): string {
   return secret.match(/.{1,4}/g)?.join(" ") ?? secret;
 }

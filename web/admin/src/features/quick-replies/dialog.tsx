@@ -5,16 +5,16 @@ import { Problem } from "../../api/problem.ts";
 import type { QuickReply } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
-import { showFault } from "../../ui/faults.ts";
 import { TextArea, TextField } from "../../ui/field.tsx";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { locale } from "../../ui/locale.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { BODY_CHARS_MAX, chars, faults, put, TITLE_CHARS_MAX } from "./changes.ts";
-import { useChange } from "./data.ts";
+import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, upsertReply, validateReply } from "./changes.ts";
+import { useUpdateQuickReplies } from "./mutations.ts";
 import styles from "./page.module.css";
 
 /** Replaced with the customer's first name when the reply is used. */
-const NAME = "{name}";
+const NAME_PLACEHOLDER = "{name}";
 
 interface FormProps {
   /** Null when adding a reply. */
@@ -42,69 +42,74 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
   const [id] = useState(() => reply?.id ?? crypto.randomUUID());
   const [title, setTitle] = useState(reply?.title ?? "");
   const [body, setBody] = useState(reply?.body ?? "");
-  const [pressed, setPressed] = useState(false);
-  const change = useChange();
+  const [submitted, setSubmitted] = useState(false);
+  const change = useUpdateQuickReplies();
 
-  const wrong = faults({ title, body });
+  const errors = validateReply({ title, body });
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    setPressed(true);
+    setSubmitted(true);
     const form = event.currentTarget;
-    if (Object.keys(wrong).length > 0) return showFault(form);
+    if (Object.keys(errors).length > 0) return focusFirstInvalid(form);
     const onSuccess = () => {
       onClose();
       if (reply) onEdited(reply);
       else onAdded(id);
     };
-    change.mutate(put({ id, title: title.trim(), body: body.trim() }), {
+    change.mutate(upsertReply({ id, title: title.trim(), body: body.trim() }), {
       onSuccess,
-      onError: () => showFault(form),
+      onError: () => focusFirstInvalid(form),
     });
   };
   const insertName = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     const field = currentTarget.form?.elements.namedItem("body");
     if (!(field instanceof HTMLTextAreaElement)) return;
     const { selectionStart: from, selectionEnd: to } = field;
-    flushSync(() => setBody(body.slice(0, from) + NAME + body.slice(to)));
+    flushSync(() => setBody(body.slice(0, from) + NAME_PLACEHOLDER + body.slice(to)));
     field.focus();
-    field.setSelectionRange(from + NAME.length, from + NAME.length);
+    field.setSelectionRange(from + NAME_PLACEHOLDER.length, from + NAME_PLACEHOLDER.length);
   };
-  const refused = Problem.is(change.error) ? fieldsOf(change.error) : {};
-  const isPlain = change.error && !refused.title && !refused.body;
+  const serverErrors = Problem.is(change.error) ? getFieldErrors(change.error) : {};
+  const isFormError = change.error && !serverErrors.title && !serverErrors.body;
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
-      {isPlain && <Notice kind="bad">{change.error.message}</Notice>}
+      {isFormError && <Notice kind="bad">{change.error.message}</Notice>}
       <TextField
         label="Title"
-        hint={`Only your team sees this. ${chars(title)} of ${TITLE_CHARS_MAX} characters.`}
+        hint={`Only your team sees this. ${countChars(title)} of ${TITLE_CHARS_MAX} characters.`}
         placeholder="On my way"
         required
         value={title}
-        error={(pressed || chars(title) > TITLE_CHARS_MAX ? wrong.title : undefined) ?? refused.title}
+        error={
+          (submitted || countChars(title) > TITLE_CHARS_MAX ? errors.title : undefined) ?? serverErrors.title
+        }
         onChange={({ target }) => setTitle(target.value)}
       />
       <TextArea
         label="Message"
         name="body"
-        hint={`${chars(body).toLocaleString(locale())} of ${BODY_CHARS_MAX.toLocaleString(locale())} characters.`}
+        hint={`${countChars(body).toLocaleString(locale())} of ${BODY_CHARS_MAX.toLocaleString(locale())} characters.`}
         placeholder="We're on our way and should be there in about 30 minutes."
         rows={5}
         required
         value={body}
-        error={(pressed || chars(body) > BODY_CHARS_MAX ? wrong.body : undefined) ?? refused.body}
+        error={
+          (submitted || countChars(body) > BODY_CHARS_MAX ? errors.body : undefined) ?? serverErrors.body
+        }
         onChange={({ target }) => setBody(target.value)}
       />
       <div className={`${styles.name} flush`}>
         <small>
-          {NAME} inserts the customer's first name. If it's unknown, the name and its comma are skipped.
+          {NAME_PLACEHOLDER} inserts the customer's first name. If it's unknown, the name and its comma are
+          skipped.
         </small>
-        <Button look="quiet" onClick={insertName}>
-          Insert {NAME}
+        <Button variant="quiet" onClick={insertName}>
+          Insert {NAME_PLACEHOLDER}
         </Button>
       </div>
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
-        <Button look="primary" type="submit" busy={change.isPending}>
+        <Button variant="primary" type="submit" busy={change.isPending}>
           {change.isPending ? "Saving…" : reply ? "Save" : "Add"}
         </Button>
       </DialogActions>
@@ -113,6 +118,8 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
 }
 
 /** Strips the list prefix from API field paths such as `replies/3/title`. */
-function fieldsOf({ fields }: Problem): { title?: string; body?: string } {
-  return Object.fromEntries(Object.entries(fields).map(([name, words]) => [name.split("/").at(-1), words]));
+function getFieldErrors({ fields }: Problem): { title?: string; body?: string } {
+  return Object.fromEntries(
+    Object.entries(fields).map(([name, message]) => [name.split("/").at(-1), message]),
+  );
 }

@@ -5,16 +5,23 @@ import type { QuickReply } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { quickRepliesQuery } from "../../conversations/queries.ts";
 import { Button, buttonClass, IconButton } from "../../ui/button.tsx";
-import { Empty } from "../../ui/empty.tsx";
+import { EmptyState } from "../../ui/empty-state.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { MenuButton } from "../../ui/menu-button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Sortable } from "../../ui/sortable.tsx";
 import { toast, toastError, toastSaved } from "../../ui/toast.tsx";
-import { intoView } from "../notifications/into-view.ts";
-import { type Change, moved, put, REPLIES_MAX, restore, without } from "./changes.ts";
-import { useChange } from "./data.ts";
+import { scrollRowIntoView } from "../notifications/scroll-into-view.ts";
+import {
+  moveReply,
+  REPLIES_MAX,
+  type RepliesUpdate,
+  removeReply,
+  restoreReply,
+  upsertReply,
+} from "./changes.ts";
 import { ReplyDialog } from "./dialog.tsx";
+import { useUpdateQuickReplies } from "./mutations.ts";
 import styles from "./page.module.css";
 
 /** Generous, because users on a job may not notice a mistake right away. */
@@ -23,31 +30,31 @@ const UNDO_MS = 20_000;
 export function QuickRepliesTab() {
   const { replies } = useSuspenseQuery(quickRepliesQuery).data;
   const readOnly = useMe().role !== "admin";
-  const change = useChange();
+  const change = useUpdateQuickReplies();
   // Separate from `open` so the dialog keeps its content while closing.
-  const [asked, setAsked] = useState<QuickReply | null>(null);
+  const [editing, setEditing] = useState<QuickReply | null>(null);
   const [open, setOpen] = useState(false);
   const [addedId, setAddedId] = useState<string>();
   const edit = (reply: QuickReply | null) => {
-    setAsked(reply);
+    setEditing(reply);
     setOpen(true);
   };
 
-  const run = (what: Change, done?: () => void) =>
-    change.mutate(what, {
+  const run = (update: RepliesUpdate, done?: () => void) =>
+    change.mutate(update, {
       ...(done && { onSuccess: done }),
       onError: (error) => toastError("Couldn't update quick replies", error),
     });
   const remove = (reply: QuickReply, at: number) =>
-    run(without(reply.id), () =>
+    run(removeReply(reply.id), () =>
       toast({
         title: `“${reply.title}” removed`,
         timeoutMs: UNDO_MS,
-        action: { label: "Undo", run: () => run(restore(reply, at)) },
+        action: { label: "Undo", run: () => run(restoreReply(reply, at)) },
       }),
     );
-  const add = (
-    <Button look="primary" icon="plus" onClick={() => edit(null)} disabled={replies.length >= REPLIES_MAX}>
+  const addButton = (
+    <Button variant="primary" icon="plus" onClick={() => edit(null)} disabled={replies.length >= REPLIES_MAX}>
       Add quick reply
     </Button>
   );
@@ -56,7 +63,11 @@ export function QuickRepliesTab() {
       title="Quick replies"
       text="Type / in a chat to insert a quick reply. You can edit it before sending."
       actions={
-        readOnly ? <small>Only administrators can edit quick replies.</small> : replies.length > 0 && add
+        readOnly ? (
+          <small>Only administrators can edit quick replies.</small>
+        ) : (
+          replies.length > 0 && addButton
+        )
       }
     >
       {replies.length >= REPLIES_MAX && (
@@ -65,10 +76,10 @@ export function QuickRepliesTab() {
         </p>
       )}
       {replies.length === 0 ? (
-        <Empty title="No quick replies">
+        <EmptyState title="No quick replies">
           <p>Reply faster by saving messages you send often, like “On my way” or “What's your address?”</p>
-          {!readOnly && add}
-        </Empty>
+          {!readOnly && addButton}
+        </EmptyState>
       ) : (
         <div id="replies" className={styles.list}>
           <Sortable
@@ -76,10 +87,10 @@ export function QuickRepliesTab() {
             items={replies}
             keyOf={({ id }) => id}
             nameOf={({ title }) => title}
-            onMove={readOnly ? undefined : (id, to) => run(moved(id, to))}
+            onMove={readOnly ? undefined : (id, to) => run(moveReply(id, to))}
           >
             {(reply, index) => (
-              <div ref={reply.id === addedId ? intoView : undefined} className={styles.reply}>
+              <div ref={reply.id === addedId ? scrollRowIntoView : undefined} className={styles.reply}>
                 <div className={styles.words}>
                   <h3 className={styles.title}>
                     <bdi>{reply.title}</bdi>
@@ -101,13 +112,13 @@ export function QuickRepliesTab() {
                             icon: "up",
                             label: "Move up",
                             disabled: index === 0,
-                            run: () => run(moved(reply.id, index - 1)),
+                            run: () => run(moveReply(reply.id, index - 1)),
                           },
                           {
                             icon: "down",
                             label: "Move down",
                             disabled: index === replies.length - 1,
-                            run: () => run(moved(reply.id, index + 1)),
+                            run: () => run(moveReply(reply.id, index + 1)),
                           },
                         ],
                         [{ icon: "trash", label: "Remove", run: () => remove(reply, index) }],
@@ -124,10 +135,10 @@ export function QuickRepliesTab() {
       )}
       <ReplyDialog
         open={open}
-        reply={asked}
+        reply={editing}
         onClose={() => setOpen(false)}
         onAdded={setAddedId}
-        onEdited={(before) => toastSaved(() => run(put(before)))}
+        onEdited={(before) => toastSaved(() => run(upsertReply(before)))}
       />
     </Section>
   );

@@ -1,14 +1,14 @@
 /** Replies: quick replies, auto-replies, offline replies, and blocked numbers. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
-import { InsideMain } from "../../app/failures.tsx";
+import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { useMe } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
-import { AutoAnswersSection } from "../business/auto-answers/section.tsx";
-import { settingsQuery } from "../notifications/data.ts";
-import { Customers } from "../notifications/settings/customers.tsx";
+import { AutoRepliesSection } from "../auto-replies/section.tsx";
+import { settingsQuery } from "../notifications/queries.ts";
 import { SettingsForm } from "../notifications/settings/form.tsx";
+import { OfflineReplies } from "../notifications/settings/offline-replies.tsx";
 
 const TABS: readonly Tab[] = [
   ["/replies", "Quick replies"],
@@ -34,7 +34,7 @@ export function AutoRepliesTab() {
   const canWrite = useMe().role === "admin";
   return (
     <>
-      <AutoAnswersSection settings={settings} canWrite={canWrite} />
+      <AutoRepliesSection settings={settings} canWrite={canWrite} />
       <AdminsOnly />
     </>
   );
@@ -43,9 +43,9 @@ export function AutoRepliesTab() {
 export function OfflineRepliesTab() {
   return (
     <SettingsForm>
-      {(part) => (
+      {(props) => (
         <>
-          <Customers {...part} />
+          <OfflineReplies {...props} />
           <AdminsOnly />
         </>
       )}

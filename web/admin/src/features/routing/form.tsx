@@ -3,25 +3,25 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { FormEvent } from "react";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
-import { showFault } from "../../ui/faults.ts";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { dutyQuery, routingQuery } from "../duty/data.ts";
-import { settingsQuery } from "../notifications/data.ts";
+import { settingsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
+import { onCallQuery, routingQuery } from "../on-call/queries.ts";
 import { useDraft } from "./draft.ts";
-import { type Faults, faultsOf, refusedBy } from "./faults.ts";
-import { type Edit, type Field, fieldsOf, rebased, type Side } from "./merge.ts";
-import { Clash, save } from "./save.ts";
+import { type Edit, type Field, fieldsOf, rebaseEdit, type Side } from "./merge.ts";
+import { Conflict, saveRouting } from "./save.ts";
 import type { Routing, StoredRouting } from "./types.ts";
+import { type RoutingErrors, serverFieldErrors, validateRouting } from "./validation.ts";
 
-export interface Part {
+export interface RoutingSectionProps {
   stored: StoredRouting;
   /** The routing with unsaved edits applied. */
   value: Routing;
   set: (change: Partial<Routing>) => void;
-  faults: Faults;
+  errors: RoutingErrors;
   recipients: readonly Recipient[];
   readOnly: boolean;
 }
@@ -29,27 +29,27 @@ export interface Part {
 export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
   const queries = useQueryClient();
   const draft = useDraft(stored.routing);
-  const took = (now: StoredRouting) => {
-    queries.setQueryData(routingQuery.queryKey, now);
-    void queries.invalidateQueries({ queryKey: dutyQuery.queryKey });
+  const updateCache = (latest: StoredRouting) => {
+    queries.setQueryData(routingQuery.queryKey, latest);
+    void queries.invalidateQueries({ queryKey: onCallQuery.queryKey });
     // Notification settings share the routing's version.
     void queries.invalidateQueries({ queryKey: settingsQuery.queryKey });
   };
   const saving = useMutation({
-    mutationFn: (edit: Edit) => save(edit, stored),
-    onSuccess: (now, { change }) => {
-      took(now);
-      draft.saved(change, now.routing);
+    mutationFn: (edit: Edit) => saveRouting(edit, stored),
+    onSuccess: (latest, { change }) => {
+      updateCache(latest);
+      draft.markSaved(change, latest.routing);
       toast({ title: "Saved" });
     },
-    onError: (error) => error instanceof Clash && took(error.theirs),
+    onError: (error) => error instanceof Conflict && updateCache(error.theirs),
   });
   const { error } = saving;
-  const clash = error instanceof Clash ? error : null;
+  const conflict = error instanceof Conflict ? error : null;
   const changed = fieldsOf(draft.edit.change);
-  const [own, refused] = [faultsOf(draft.value), refusedBy(error)];
-  const faults = { ...refused, ...own };
-  const [fault] = Object.entries(faults);
+  const [clientErrors, serverErrors] = [validateRouting(draft.value), serverFieldErrors(error)];
+  const errors = { ...serverErrors, ...clientErrors };
+  const [firstError] = Object.entries(errors);
   const labelOf = (field: Field) =>
     field === "groups" && draft.value.groups.length > 1 ? "Groups" : LABELS[field];
 
@@ -58,9 +58,9 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     if (event.target !== event.currentTarget) return;
     event.preventDefault();
     const form = event.currentTarget;
-    if (Object.keys(own).length > 0) return showFault(form);
+    if (Object.keys(clientErrors).length > 0) return focusFirstInvalid(form);
     if (changed.length > 0 && !saving.isPending)
-      saving.mutate(draft.edit, { onError: () => showFault(form) });
+      saving.mutate(draft.edit, { onError: () => focusFirstInvalid(form) });
   };
   const set = (change: Partial<Routing>) => {
     if (error) saving.reset();
@@ -70,42 +70,44 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     saving.reset();
     draft.discard();
   };
-  const settle = (wins: Side) => {
-    if (!clash) return;
-    const edit = rebased(draft.edit, clash.theirs.routing, wins);
+  const resolveConflict = (winner: Side) => {
+    if (!conflict) return;
+    const edit = rebaseEdit(draft.edit, conflict.theirs.routing, winner);
     draft.replace(edit);
-    if (wins === "mine") saving.mutate(edit);
+    if (winner === "mine") saving.mutate(edit);
     else saving.reset();
   };
-  const part: Part = { stored, value: draft.value, set, faults, recipients, readOnly };
-  const bar = (
+  const sectionProps: RoutingSectionProps = { stored, value: draft.value, set, errors, recipients, readOnly };
+  const saveBar = (
     <>
       <SaveBar
         changed={changed.map(labelOf)}
-        fault={fault && `${labelOf(fault[0].split("/")[0] as Field) ?? "Routing"}: ${fault[1]}`}
+        validationError={
+          firstError && `${labelOf(firstError[0].split("/")[0] as Field) ?? "Routing"}: ${firstError[1]}`
+        }
         saving={saving.isPending}
-        onUndo={discard}
-        trouble={error && !clash && !fault && <Notice kind="bad">{error.message}</Notice>}
+        onDiscard={discard}
+        saveError={error && !conflict && !firstError && <Notice kind="bad">{error.message}</Notice>}
       />
       <Dialog
-        open={clash !== null}
+        open={conflict !== null}
         onOpenChange={(open) => !open && saving.reset()}
         title="Conflicting changes"
         description={
-          clash &&
-          `While you were editing, someone else changed “${clash.fields.map(labelOf).join("”, “")}”. Your changes aren't saved yet. Choose which version to keep where they conflict. All other changes will be kept.`
+          conflict &&
+          `While you were editing, someone else changed “${conflict.fields.map(labelOf).join("”, “")}”. Your changes aren't saved yet. Choose which version to keep where they conflict. All other changes will be kept.`
         }
       >
         <DialogActions>
-          <Button onClick={() => settle("theirs")}>Keep theirs</Button>
-          <Button look="primary" onClick={() => settle("mine")}>
+          <Button onClick={() => resolveConflict("theirs")}>Keep theirs</Button>
+          <Button variant="primary" onClick={() => resolveConflict("mine")}>
             Use mine
           </Button>
         </DialogActions>
       </Dialog>
     </>
   );
-  return { part, isDirty: changed.length > 0, submit, bar };
+  return { part: sectionProps, isDirty: changed.length > 0, submit, bar: saveBar };
 }
 
 const LABELS: Record<Field, string> = {

@@ -2,42 +2,44 @@
 import { useRef, useState } from "react";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { Words } from "../../ui/words.tsx";
-import type { Part } from "./form.tsx";
+import { TagInput } from "../../ui/tag-input.tsx";
+import { AdvancedSection } from "./advanced-section.tsx";
+import type { RoutingSectionProps } from "./form.tsx";
 import styles from "./page.module.css";
-import { Rare } from "./rare.tsx";
-import { firstGroup, newGroup } from "./rota.ts";
-import { GroupTurns } from "./taking-turns.tsx";
+import { defaultGroup, newGroup } from "./rotation.ts";
+import { GroupRotation } from "./rotation-section.tsx";
 import type { Group } from "./types.ts";
 
 const GROUPS_MAX = 10;
 
-export function Groups(part: Part) {
-  const { value, set, faults, recipients, readOnly } = part;
+export function GroupsSection(props: RoutingSectionProps) {
+  const { value, set, errors, recipients, readOnly } = props;
   const { groups } = value;
   const [addedId, setAddedId] = useState<string>();
   const intro = useRef<HTMLParagraphElement>(null);
   const add = () => {
     const added = newGroup("", []);
     setAddedId(added.id);
-    set({ groups: [...(groups.length > 0 ? groups : [firstGroup(recipients)]), added] });
+    set({ groups: [...(groups.length > 0 ? groups : [defaultGroup(recipients)]), added] });
   };
   const remove = (group: Group) => {
     intro.current?.focus();
-    const left = groups.filter((other) => other !== group);
-    const [first] = left;
-    if (!first || left.length > 1) return set({ groups: left });
-    const isEverybody = !first.turns && recipients.every(({ id }) => first.members.includes(id));
+    const remaining = groups.filter((other) => other !== group);
+    const [first] = remaining;
+    if (!first || remaining.length > 1) return set({ groups: remaining });
+    const includesEveryone = !first.turns && recipients.every(({ id }) => first.members.includes(id));
     // A sole group's fields are hidden, so they must be valid.
     set({
-      groups: isEverybody ? [] : [{ ...first, name: first.name.trim() || "General", pages: [], words: [] }],
+      groups: includesEveryone
+        ? []
+        : [{ ...first, name: first.name.trim() || "General", pages: [], words: [] }],
     });
   };
   return (
-    <Rare
+    <AdvancedSection
       title={groups.length > 1 ? `Groups: ${groups.length}` : "Groups"}
       anchor="groups"
-      needed={groups.length > 1 && Object.keys(faults).some((path) => path.startsWith("groups/"))}
+      forceOpen={groups.length > 1 && Object.keys(errors).some((path) => path.startsWith("groups/"))}
     >
       <p ref={intro} tabIndex={-1} className={styles.soft}>
         Route chats to groups, like plumbers and electricians, each with its own members and rotation. New
@@ -45,18 +47,18 @@ export function Groups(part: Part) {
         go to the first group.
       </p>
       {groups.length > 1 &&
-        groups.map((group, place) => (
+        groups.map((group, index) => (
           <div
             key={group.id}
             role="group"
             aria-label={group.name || "New group"}
             className={`${styles.stack} ${styles.group}`}
           >
-            <Fields {...part} group={group} place={place} isNew={group.id === addedId} />
-            {place > 0 && <GroupTurns {...part} place={place} />}
+            <GroupFields {...props} group={group} index={index} isNew={group.id === addedId} />
+            {index > 0 && <GroupRotation {...props} index={index} />}
             {!readOnly && (
               <div>
-                <Button small look="quiet" icon="trash" onClick={() => remove(group)}>
+                <Button small variant="quiet" icon="trash" onClick={() => remove(group)}>
                   Remove group
                 </Button>
               </div>
@@ -70,26 +72,26 @@ export function Groups(part: Part) {
           </Button>
         </div>
       )}
-    </Rare>
+    </AdvancedSection>
   );
 }
 
-function Fields({
+function GroupFields({
   value,
   set,
-  faults,
+  errors,
   readOnly,
   group,
-  place,
+  index,
   isNew,
-}: Part & { group: Group; place: number; isNew: boolean }) {
-  const change = (next: Partial<Group>) => set({ groups: value.groups.with(place, { ...group, ...next }) });
+}: RoutingSectionProps & { group: Group; index: number; isNew: boolean }) {
+  const change = (next: Partial<Group>) => set({ groups: value.groups.with(index, { ...group, ...next }) });
   return (
     <>
       <TextField
         label="Name"
         hint={
-          place === 0 &&
+          index === 0 &&
           "This group also gets chats that don't match any other. Manage its members under On-call rotation."
         }
         required
@@ -98,25 +100,25 @@ function Fields({
         maxLength={40}
         readOnly={readOnly}
         value={group.name}
-        error={faults[`groups/${place}/name`]}
+        error={errors[`groups/${index}/name`]}
         onChange={({ target }) => change({ name: target.value })}
       />
-      <Words
+      <TagInput
         label="Pages"
         hint="Matches chats from pages that start with one of these paths, like /electric."
         maxChars={200}
         disabled={readOnly}
-        words={group.pages ?? []}
-        error={faults[`groups/${place}/pages`]}
+        tags={group.pages ?? []}
+        error={errors[`groups/${index}/pages`]}
         onChange={(pages) => change({ pages })}
       />
-      <Words
+      <TagInput
         label="Keywords"
         hint="Matches chats with one of these keywords in the first message, like “outlet” or “breaker.”"
         maxChars={60}
         disabled={readOnly}
-        words={group.words ?? []}
-        error={faults[`groups/${place}/words`]}
+        tags={group.words ?? []}
+        error={errors[`groups/${index}/words`]}
         onChange={(words) => change({ words })}
       />
     </>

@@ -1,5 +1,5 @@
 /** Three-way merge of concurrent routing edits. Groups conflict only on the same field of the same group. */
-import { same } from "../notifications/settings/merge.ts";
+import { isEqual } from "../notifications/settings/merge.ts";
 import type { Group, Routing } from "./types.ts";
 
 export type Field = keyof Routing;
@@ -14,34 +14,42 @@ export interface Edit {
 export const fieldsOf = (change: Partial<Routing>) => Object.keys(change) as Field[];
 
 /** Reapplies the edit on top of `theirs`. `winner` resolves conflicts. */
-export function rebased({ base, change }: Edit, theirs: Routing, wins: Side): Edit {
+export function rebaseEdit({ base, change }: Edit, theirs: Routing, winner: Side): Edit {
   const merged = fieldsOf(change).map((field) => [
     field,
     field === "groups"
-      ? groupsOf(base.groups ?? [], change.groups ?? [], theirs.groups, wins)
-      : oneOf(base[field], change[field], theirs[field], wins),
+      ? mergeGroups(base.groups ?? [], change.groups ?? [], theirs.groups, winner)
+      : mergeValue(base[field], change[field], theirs[field], winner),
   ]);
   return { base: theirs, change: Object.fromEntries(merged) };
 }
 
-export function clashes(edit: Edit, theirs: Routing): Field[] {
-  const [one, other] = [rebased(edit, theirs, "mine"), rebased(edit, theirs, "theirs")];
-  return fieldsOf(edit.change).filter((field) => !same(one.change[field], other.change[field]));
+export function findConflicts(edit: Edit, theirs: Routing): Field[] {
+  const [preferMine, preferTheirs] = [rebaseEdit(edit, theirs, "mine"), rebaseEdit(edit, theirs, "theirs")];
+  return fieldsOf(edit.change).filter(
+    (field) => !isEqual(preferMine.change[field], preferTheirs.change[field]),
+  );
 }
 
-function oneOf<Value>(base: Value, mine: Value, theirs: Value, wins: Side): Value {
-  if (same(mine, base)) return theirs;
-  return same(theirs, base) || wins === "mine" ? mine : theirs;
+function mergeValue<Value>(base: Value, mine: Value, theirs: Value, winner: Side): Value {
+  if (isEqual(mine, base)) return theirs;
+  return isEqual(theirs, base) || winner === "mine" ? mine : theirs;
 }
 
-function groupsOf(base: Group[], mine: Group[], theirs: Group[], wins: Side): Group[] {
+function mergeGroups(base: Group[], mine: Group[], theirs: Group[], winner: Side): Group[] {
   // An empty list means "notify everyone", which can't be merged with another list.
-  if ([base, mine, theirs].some(({ length }) => length === 0)) return oneOf(base, mine, theirs, wins);
+  if ([base, mine, theirs].some(({ length }) => length === 0)) return mergeValue(base, mine, theirs, winner);
   return [...new Set([...base, ...theirs, ...mine].map(({ id }) => id))].flatMap((id) => {
-    const [was, my, their] = [base, mine, theirs].map((groups) => groups.find((one) => one.id === id));
-    if (!was || !my || !their) return oneOf(was, my, their, wins) ?? [];
-    const fields = Object.keys({ ...their, ...my }) as (keyof Group)[];
-    const merged = fields.map((field) => [field, oneOf(was[field], my[field], their[field], wins)]);
+    const [baseGroup, myGroup, theirGroup] = [base, mine, theirs].map((groups) =>
+      groups.find((group) => group.id === id),
+    );
+    if (!baseGroup || !myGroup || !theirGroup)
+      return mergeValue(baseGroup, myGroup, theirGroup, winner) ?? [];
+    const fields = Object.keys({ ...theirGroup, ...myGroup }) as (keyof Group)[];
+    const merged = fields.map((field) => [
+      field,
+      mergeValue(baseGroup[field], myGroup[field], theirGroup[field], winner),
+    ]);
     return Object.fromEntries(merged) as Group;
   });
 }

@@ -1,36 +1,36 @@
 /** The Routing tab: on-call rotation, time off, escalation, groups, auto-assignment, and the routing preview. */
 import { useSuspenseQueries } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
-import { routingQuery } from "../duty/data.ts";
-import { Schedule } from "../duty/schedule.tsx";
-import { recipientsQuery } from "../notifications/data.ts";
-import { Desks } from "./desks.tsx";
-import { Emergency } from "./emergency.tsx";
+import { recipientsQuery } from "../notifications/queries.ts";
+import { routingQuery } from "../on-call/queries.ts";
+import { Schedule } from "../on-call/schedule.tsx";
+import { AutoAssignmentSection } from "./auto-assignment.tsx";
+import { EscalationSection } from "./escalation.tsx";
 import { useRoutingForm } from "./form.tsx";
-import { Groups } from "./groups.tsx";
+import { GroupsSection } from "./groups.tsx";
 import styles from "./page.module.css";
-import { Rehearsal } from "./rehearsal.tsx";
-import { TakingTurns } from "./taking-turns.tsx";
+import { RoutingPreview } from "./preview.tsx";
+import { RotationSection } from "./rotation-section.tsx";
 
 export function RoutingTab() {
   const [{ data: stored }, { data: recipients }] = useSuspenseQueries({
     queries: [routingQuery, recipientsQuery],
   });
   const readOnly = useMe().role !== "admin";
-  const { part, isDirty, submit, bar } = useRoutingForm(stored, recipients, readOnly);
+  const { part: sectionProps, isDirty, submit, bar: saveBar } = useRoutingForm(stored, recipients, readOnly);
   return (
     <>
       <form className={styles.form} noValidate onSubmit={submit}>
-        <TakingTurns {...part} />
+        <RotationSection {...sectionProps} />
         <Schedule />
-        <Emergency {...part} />
+        <EscalationSection {...sectionProps} />
         <div className={styles.rare}>
-          <Groups {...part} />
-          <Desks {...part} />
+          <GroupsSection {...sectionProps} />
+          <AutoAssignmentSection {...sectionProps} />
         </div>
-        {bar}
+        {saveBar}
       </form>
-      <Rehearsal {...part} isDirty={isDirty} />
+      <RoutingPreview {...sectionProps} isDirty={isDirty} />
     </>
   );
 }

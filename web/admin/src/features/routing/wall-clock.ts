@@ -12,12 +12,12 @@ export const WEEKDAYS = [
   "Sunday",
 ] as const;
 
-export function wallClock(instant: number, timeZone: string): number {
+export function toWallClock(instant: number, timeZone: string): number {
   // The Swedish locale formats as "2026-12-27 03:00:00".
   return Date.parse(`${new Date(instant).toLocaleString("sv", { timeZone }).replace(" ", "T")}Z`);
 }
 
-export const reading = (date: string, time = "00:00") => Date.parse(`${date}T${time}Z`);
+export const parseWallClock = (date: string, time = "00:00") => Date.parse(`${date}T${time}Z`);
 export const dateOf = (wall: number) => new Date(wall).toISOString().slice(0, 10);
 
 /** Monday is 0. */
@@ -28,12 +28,12 @@ export function nextDate(weekday: number, now: number): string {
   return dateOf(now + (((weekday - weekdayOf(now) + 6) % 7) + 1) * DAY_MS);
 }
 
-export function timeWords(wall: number): string {
+export function formatWallTime(wall: number): string {
   return new Date(wall).toLocaleTimeString(locale(), { timeStyle: "short", timeZone: "UTC" });
 }
 
 /** "Monday, Dec 28". */
-export function dayWords(wall: number): string {
+export function formatWallDay(wall: number): string {
   const date = new Date(wall).toLocaleDateString(locale(), {
     day: "numeric",
     month: "short",

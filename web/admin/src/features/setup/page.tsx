@@ -5,18 +5,18 @@ import { useState } from "react";
 import { meQuery } from "../../app/session.ts";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
-import { recipientsQuery } from "../notifications/data.ts";
-import { Account } from "./account.tsx";
+import { recipientsQuery } from "../notifications/queries.ts";
+import { AccountStep } from "./account-step.tsx";
 import styles from "./page.module.css";
-import { Phone } from "./phone.tsx";
-import { Stages } from "./stages.tsx";
-import { after, type Step, stepFor } from "./steps.ts";
-import { TryOut } from "./try-out.tsx";
-import { Website } from "./website.tsx";
+import { PhoneStep } from "./phone-step.tsx";
+import { Stepper } from "./stepper.tsx";
+import { nextStep, resolveStep, type Step } from "./steps.ts";
+import { TestStep } from "./test-step.tsx";
+import { WebsiteStep } from "./website-step.tsx";
 
 const route = getRouteApi("/setup");
 
-const WORDS: Record<Step, { title: string; text: string }> = {
+const STEP_HEADERS: Record<Step, { title: string; text: string }> = {
   account: {
     title: "Welcome to Deskbell",
     text: "Get a text when a customer starts a chat on your website. Setup has four steps and takes about three minutes.",
@@ -36,7 +36,7 @@ const WORDS: Record<Step, { title: string; text: string }> = {
 };
 
 export function SetupPage() {
-  const { step: asked } = route.useSearch();
+  const { step: requestedStep } = route.useSearch();
   const navigate = route.useNavigate();
   const { data: me } = useQuery({ ...meQuery, retry: false });
   const loggedIn = me !== undefined;
@@ -49,28 +49,32 @@ export function SetupPage() {
         <Spinner label="Loading" />
       </main>
     );
-  const step = stepFor(asked, { loggedIn, recipients: recipients?.length ?? 0 });
-  const go = (to: Step | null, toChange = false) => {
+  const step = resolveStep(requestedStep, { loggedIn, recipients: recipients?.length ?? 0 });
+  const goToStep = (to: Step | null, toChange = false) => {
     setChanging(toChange);
     void (to ? navigate({ search: { step: to } }) : navigate({ to: "/inbox", replace: true }));
   };
-  const next = () => go(after(step));
+  const next = () => goToStep(nextStep(step));
   return (
     <div className={styles.page}>
       <header className={styles.top}>
         <img src="/icon.svg" alt="" width="34" height="34" />
-        <Stages step={step} onStep={loggedIn ? go : undefined} hasPhone={(recipients?.length ?? 0) > 0} />
+        <Stepper
+          step={step}
+          onStep={loggedIn ? goToStep : undefined}
+          hasPhone={(recipients?.length ?? 0) > 0}
+        />
       </header>
       <main className={styles.main} key={step}>
-        <PageHeader {...WORDS[step]} />
-        {step === "account" && <Account onDone={() => go("phone")} />}
+        <PageHeader {...STEP_HEADERS[step]} />
+        {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
         {step === "phone" && me && (
-          <Phone me={me} recipients={recipients ?? []} isChanging={isChanging} onDone={next} />
+          <PhoneStep me={me} recipients={recipients ?? []} isChanging={isChanging} onDone={next} />
         )}
         {step === "test" && (
-          <TryOut recipients={recipients ?? []} onDone={next} onBack={() => go("phone", true)} />
+          <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />
         )}
-        {step === "website" && <Website onDone={next} />}
+        {step === "website" && <WebsiteStep onDone={next} />}
       </main>
     </div>
   );

@@ -10,24 +10,24 @@ export const STEP_TITLES: Record<Step, string> = {
   website: "Website",
 };
 
-export interface Known {
+export interface SetupState {
   loggedIn: boolean;
   recipients: number;
 }
 
 /** Returns the requested step if it's available, or else the first incomplete one. */
-export function stepFor(asked: Step | undefined, { loggedIn, recipients }: Known): Step {
+export function resolveStep(requested: Step | undefined, { loggedIn, recipients }: SetupState): Step {
   if (!loggedIn) return "account";
-  if (asked === "test" && recipients === 0) return "website";
-  if (asked && asked !== "account") return asked;
+  if (requested === "test" && recipients === 0) return "website";
+  if (requested && requested !== "account") return requested;
   return recipients === 0 ? "phone" : "test";
 }
 
-export function after(step: Step): Step | null {
+export function nextStep(step: Step): Step | null {
   return STEPS[STEPS.indexOf(step) + 1] ?? null;
 }
 
 /** Accepts a bare code or a full `/setup#code` URL. */
-export function codeIn(text: string): string {
+export function parseSetupCode(text: string): string {
   return text.trim().split("#").at(-1)?.trim() ?? "";
 }

@@ -1,8 +1,8 @@
 /** The accounts, webhooks, recipients, and transcript address that a teammate set up. They outlast the teammate's login. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { queryOptions } from "@tanstack/react-query";
-import { api, the } from "../../api/client.ts";
-import { readable } from "../notifications/words.ts";
+import { api, unwrap } from "../../api/client.ts";
+import { formatInternationalPhone } from "../notifications/strings.ts";
 import { setActive } from "./set-active.ts";
 
 type Access = Schemas["UserAccess"];
@@ -19,12 +19,12 @@ const byId = (id: string) => ({ params: { path: { id } } });
 export const accessQuery = (id: string) =>
   queryOptions({
     queryKey: ["user access", id],
-    queryFn: ({ signal }) => the<Access>(api.GET("/api/v1/users/{id}/access", { ...byId(id), signal })),
+    queryFn: ({ signal }) => unwrap<Access>(api.GET("/api/v1/users/{id}/access", { ...byId(id), signal })),
     staleTime: 0,
   });
 
 async function stopCopiesTo(address: string): Promise<void> {
-  const settings = await the<Schemas["AfterChat"]>(api.GET("/api/v1/after-chat"));
+  const settings = await unwrap<Schemas["AfterChat"]>(api.GET("/api/v1/after-chat"));
   if (settings.copies_to === address)
     await api.PUT("/api/v1/after-chat", { body: { ...settings, copies_to: null } });
 }
@@ -52,7 +52,7 @@ export function destinationsOf({ users, webhooks, recipients, copies_to }: Acces
     ...recipients.map(({ id, name, phone, email }) => ({
       id,
       label: `Remove recipient ${name}`,
-      detail: [readable(phone), email].filter(Boolean).join(", "),
+      detail: [formatInternationalPhone(phone), email].filter(Boolean).join(", "),
       remove: () => api.DELETE("/api/v1/notifications/recipients/{id}", byId(id)),
     })),
   ];

@@ -2,14 +2,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Member } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { useMe } from "../../app/session.ts";
 import { Checkbox } from "../../ui/checkbox.tsx";
-import { Confirm } from "../../ui/confirm.tsx";
+import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { recipientsQuery } from "../notifications/data.ts";
-import { readable } from "../notifications/words.ts";
+import { recipientsQuery } from "../notifications/queries.ts";
+import { formatInternationalPhone } from "../notifications/strings.ts";
 import { accessQuery, destinationsOf } from "./destinations.ts";
 import styles from "./disable-dialog.module.css";
 import { setActive } from "./set-active.ts";
@@ -25,7 +25,7 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
   const phone = recipients?.find(({ user_id }) => user_id === id);
   const { data: access, isError } = useQuery({ ...accessQuery(id), enabled: open });
   const me = useMe();
-  const destinations = access ? destinationsOf(access).filter((one) => one.id !== me.id) : [];
+  const destinations = access ? destinationsOf(access).filter((destination) => destination.id !== me.id) : [];
   const [stopsTexts, setStopsTexts] = useState(true);
   // Nothing is selected at first: the business may depend on what they set up.
   const [selected, setSelected] = useState<Record<string, boolean>>({});
@@ -34,12 +34,18 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
     try {
       for (const destination of destinations) if (selected[destination.id]) await destination.remove();
     } finally {
-      void queries.invalidateQueries();
+      void queryClient.invalidateQueries();
     }
     toast({ title: `${name} can no longer log in` });
   };
   return (
-    <Confirm open={open} onClose={onClose} title={`Disable ${name}?`} action="Disable" run={disable}>
+    <ConfirmDialog
+      open={open}
+      onClose={onClose}
+      title={`Disable ${name}?`}
+      action="Disable"
+      onConfirm={disable}
+    >
       <div className={styles.sections}>
         <p>
           {name} will be logged out everywhere, and their chats will be unassigned. Their messages won't be
@@ -48,7 +54,7 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
         {!!access?.tokens.length && <p>Their API tokens will be deleted: {access.tokens.join(", ")}.</p>}
         {phone && (
           <Checkbox
-            label={`Also stop texts to ${readable(phone.phone)}`}
+            label={`Also stop texts to ${formatInternationalPhone(phone.phone)}`}
             hint="Chat links that were sent there will stop working."
             checked={stopsTexts}
             onChange={setStopsTexts}
@@ -80,6 +86,6 @@ export function DisableDialog({ member: { id, name }, open, onClose }: Props) {
           </div>
         )}
       </div>
-    </Confirm>
+    </ConfirmDialog>
   );
 }

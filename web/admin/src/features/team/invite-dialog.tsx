@@ -2,22 +2,22 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import type { Member } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { mailAddress, needed, useForm } from "../../ui/form.ts";
+import { useForm, validateEmail, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { LinkShown } from "./link-shown.tsx";
+import { RadioGroup } from "../../ui/radio-group.tsx";
+import { OneTimeLink } from "./one-time-link.tsx";
 import styles from "./page.module.css";
 import { invitationsQuery } from "./queries.ts";
-import { ROLES } from "./words.ts";
+import { ROLES } from "./strings.ts";
 
 type Role = Member["role"];
-const NOBODY = { name: "", email: "", role: "agent" as Role };
+const EMPTY_FORM = { name: "", email: "", role: "agent" as Role };
 const OPTIONS = (["agent", "admin"] as const).map((id) => ({
   id,
   label: ROLES[id].name,
@@ -25,18 +25,21 @@ const OPTIONS = (["agent", "admin"] as const).map((id) => ({
 }));
 
 export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
-  const [person, setPerson] = useState(NOBODY);
+  const [person, setPerson] = useState(EMPTY_FORM);
   const invite = useMutation({
-    mutationFn: () => the(api.POST("/api/v1/invitations", { body: person })),
-    onSuccess: () => queries.invalidateQueries(invitationsQuery),
+    mutationFn: () => unwrap(api.POST("/api/v1/invitations", { body: person })),
+    onSuccess: () => queryClient.invalidateQueries(invitationsQuery),
   });
-  const faults = { name: needed(person.name, "Enter their name."), email: mailAddress(person.email) };
-  const { form, errorOf, trouble, forget } = useForm(faults, invite.error, invite.mutate);
+  const errors = {
+    name: validateRequired(person.name, "Enter their name."),
+    email: validateEmail(person.email),
+  };
+  const { form, errorOf, formError, resetForm } = useForm(errors, invite.error, invite.mutate);
   const close = () => {
     onClose();
-    setPerson(NOBODY);
+    setPerson(EMPTY_FORM);
     invite.reset();
-    forget();
+    resetForm();
   };
   const link = invite.data;
 
@@ -48,7 +51,7 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
       title={link ? "Invitation link" : "Invite a teammate"}
     >
       {link ? (
-        <LinkShown
+        <OneTimeLink
           link={link}
           name={person.name}
           purpose={`can join your team as ${person.email}`}
@@ -75,17 +78,17 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
             error={errorOf("email")}
             onChange={(event) => setPerson({ ...person, email: event.target.value })}
           />
-          <Choice
+          <RadioGroup
             label="Role"
-            look="cards"
+            variant="cards"
             options={OPTIONS}
             value={person.role}
             onChange={(role) => setPerson({ ...person, role })}
           />
-          {trouble && <Notice kind="bad">{trouble}</Notice>}
+          {formError && <Notice kind="bad">{formError}</Notice>}
           <DialogActions>
             <Button onClick={close}>Cancel</Button>
-            <Button look="primary" type="submit" busy={invite.isPending}>
+            <Button variant="primary" type="submit" busy={invite.isPending}>
               {invite.isPending ? "Creating link…" : "Create link"}
             </Button>
           </DialogActions>

@@ -6,15 +6,15 @@ import { Icon } from "../../ui/icon.tsx";
 import { MenuButton } from "../../ui/menu-button.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import { DisableDialog } from "./disable-dialog.tsx";
-import { ResetDialog } from "./reset-dialog.tsx";
+import { ResetPasswordDialog } from "./reset-password-dialog.tsx";
 import { RoleDialog } from "./role-dialog.tsx";
 import { setActive } from "./set-active.ts";
 
-type Asked = "role" | "reset" | "disable" | null;
+type OpenDialog = "role" | "reset" | "disable" | null;
 
 export function MemberMenu({ member, isMe }: { member: Member; isMe: boolean }) {
-  const [asked, setAsked] = useState<Asked>(null);
-  const close = () => setAsked(null);
+  const [dialog, setDialog] = useState<OpenDialog>(null);
+  const close = () => setDialog(null);
   const enable = () =>
     setActive(member.id, { active: true }).then(
       () =>
@@ -32,12 +32,12 @@ export function MemberMenu({ member, isMe }: { member: Member; isMe: boolean }) 
         align="end"
         entries={[
           [
-            { icon: "person", label: "Edit name and role", run: () => setAsked("role") },
+            { icon: "person", label: "Edit name and role", run: () => setDialog("role") },
             {
               icon: "key",
               label: "Reset password",
               disabled: !member.active || isMe,
-              run: () => setAsked("reset"),
+              run: () => setDialog("reset"),
             },
           ],
           [
@@ -45,16 +45,16 @@ export function MemberMenu({ member, isMe }: { member: Member; isMe: boolean }) 
               icon: member.active ? "lock" : "reopen",
               label: member.active ? "Disable" : "Enable",
               disabled: isMe,
-              run: member.active ? () => setAsked("disable") : enable,
+              run: member.active ? () => setDialog("disable") : enable,
             },
           ],
         ]}
       >
         <Icon name="more" />
       </MenuButton>
-      <RoleDialog member={member} open={asked === "role"} onClose={close} />
-      <ResetDialog member={member} open={asked === "reset"} onClose={close} />
-      <DisableDialog member={member} open={asked === "disable"} onClose={close} />
+      <RoleDialog member={member} open={dialog === "role"} onClose={close} />
+      <ResetPasswordDialog member={member} open={dialog === "reset"} onClose={close} />
+      <DisableDialog member={member} open={dialog === "disable"} onClose={close} />
     </>
   );
 }

@@ -5,24 +5,24 @@ import { useState } from "react";
 import type { Member } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { Avatar } from "../../ui/avatar.tsx";
-import { Away } from "../../ui/away.tsx";
+import { AwayBadge } from "../../ui/away-badge.tsx";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
+import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
-import { Ago } from "../../ui/time.tsx";
 import { InviteDialog } from "./invite-dialog.tsx";
 import { MemberMenu } from "./member-menu.tsx";
 import styles from "./page.module.css";
 import { PendingInvitations } from "./pending-invitations.tsx";
 import { invitationsQuery, teamQuery } from "./queries.ts";
-import { loginOf, ROLES } from "./words.ts";
+import { formatLoginMethods, ROLES } from "./strings.ts";
 
 export function TeamPage() {
   const me = useMe();
   const isAdmin = me.role === "admin";
   const { users } = useSuspenseQuery(teamQuery).data;
-  const waiting = useQuery({ ...invitationsQuery, enabled: isAdmin }).data?.invitations ?? [];
+  const invitations = useQuery({ ...invitationsQuery, enabled: isAdmin }).data?.invitations ?? [];
   const active = users.filter((member) => member.active).length;
 
   return (
@@ -34,18 +34,18 @@ export function TeamPage() {
             ? `${active} people can log in and reply to chats.`
             : "It's just you so far. Invite teammates to help reply to chats."
         }
-        actions={isAdmin && <Invite />}
+        actions={isAdmin && <InviteButton />}
       />
       <div className="columns">
         <Section title="Members" anchor="people">
           <ul className="lines">
             {users.map((member) => (
-              <Person key={member.id} member={member} isMe={member.id === me.id} isManaged={isAdmin} />
+              <MemberRow key={member.id} member={member} isMe={member.id === me.id} canManage={isAdmin} />
             ))}
           </ul>
         </Section>
         <div>
-          {waiting.length > 0 && <PendingInvitations invitations={waiting} />}
+          {invitations.length > 0 && <PendingInvitations invitations={invitations} />}
           <Section title="Phones and on-call schedule">
             <ul className="lines">
               <li>
@@ -79,7 +79,7 @@ export function TeamPage() {
 }
 
 /** `/team#invite` opens the dialog, too. */
-function Invite() {
+function InviteButton() {
   const [pressed, setPressed] = useState(false);
   const isLinked = useLocation().hash === "invite";
   const navigate = useNavigate();
@@ -89,7 +89,7 @@ function Invite() {
   };
   return (
     <>
-      <Button look="primary" icon="plus" onClick={() => setPressed(true)}>
+      <Button variant="primary" icon="plus" onClick={() => setPressed(true)}>
         Invite
       </Button>
       <InviteDialog open={pressed || isLinked} onClose={close} />
@@ -97,7 +97,7 @@ function Invite() {
   );
 }
 
-function Person({ member, isMe, isManaged }: { member: Member; isMe: boolean; isManaged: boolean }) {
+function MemberRow({ member, isMe, canManage }: { member: Member; isMe: boolean; canManage: boolean }) {
   const { name, email, role, active, away_until, last_seen_at } = member;
   return (
     <li className="flush">
@@ -108,18 +108,18 @@ function Person({ member, isMe, isManaged }: { member: Member; isMe: boolean; is
             <bdi>{name}</bdi>
             {isMe && <Badge>You</Badge>}
             {!active && <Badge tone="notice">Disabled</Badge>}
-            <Away until={away_until} />
+            <AwayBadge until={away_until} />
           </span>
           <small>{email}</small>
         </span>
         <span className={styles.facts}>
           {ROLES[role].name}
-          {isManaged && (
+          {canManage && (
             <small>
-              {loginOf(member)} ·{" "}
+              {formatLoginMethods(member)} ·{" "}
               {last_seen_at ? (
                 <>
-                  last active <Ago at={last_seen_at} />
+                  last active <TimeAgo at={last_seen_at} />
                 </>
               ) : (
                 "no activity yet"
@@ -128,7 +128,7 @@ function Person({ member, isMe, isManaged }: { member: Member; isMe: boolean; is
           )}
         </span>
       </span>
-      {isManaged && <MemberMenu member={member} isMe={isMe} />}
+      {canManage && <MemberMenu member={member} isMe={isMe} />}
     </li>
   );
 }

@@ -2,14 +2,14 @@ import { useMutation } from "@tanstack/react-query";
 import { api } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import type { Invitation } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
+import { TimeUntil } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
-import { Until } from "../../ui/time.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import styles from "./page.module.css";
 import { invitationsQuery } from "./queries.ts";
-import { ROLES } from "./words.ts";
+import { ROLES } from "./strings.ts";
 
 export function PendingInvitations({ invitations }: { invitations: readonly Invitation[] }) {
   return (
@@ -21,10 +21,10 @@ export function PendingInvitations({ invitations }: { invitations: readonly Invi
               <bdi>{invitation.name}</bdi>
               <small>{invitation.email}</small>
               <small>
-                {ROLES[invitation.role].name} · link expires <Until at={invitation.expires_at} />
+                {ROLES[invitation.role].name} · link expires <TimeUntil at={invitation.expires_at} />
               </small>
             </span>
-            <Withdraw invitation={invitation} />
+            <RevokeButton invitation={invitation} />
           </li>
         ))}
       </ul>
@@ -32,17 +32,17 @@ export function PendingInvitations({ invitations }: { invitations: readonly Invi
   );
 }
 
-function Withdraw({ invitation: { id, name } }: { invitation: Invitation }) {
-  const withdraw = useMutation({
+function RevokeButton({ invitation: { id, name } }: { invitation: Invitation }) {
+  const revoke = useMutation({
     mutationFn: () => api.DELETE("/api/v1/invitations/{id}", { params: { path: { id } } }),
     onSuccess: () => toast({ title: "Invitation revoked", text: `${name}'s link no longer works.` }),
     onError: (error) => {
       if (!Problem.is(error, "invitation_not_found")) toastError("Couldn't revoke the invitation", error);
     },
-    onSettled: () => queries.invalidateQueries(invitationsQuery),
+    onSettled: () => queryClient.invalidateQueries(invitationsQuery),
   });
   return (
-    <Button look="quiet" busy={withdraw.isPending} onClick={() => withdraw.mutate()}>
+    <Button variant="quiet" busy={revoke.isPending} onClick={() => revoke.mutate()}>
       Revoke <span className="unseen">invitation for {name}</span>
     </Button>
   );

@@ -2,20 +2,20 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
-import { api, the } from "../../api/client.ts";
+import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import type { Member } from "../../api/types.ts";
-import { queries } from "../../app/queries.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { meQuery } from "../../app/session.ts";
 import { Button } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
-import { needed, useForm } from "../../ui/form.ts";
+import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
+import { RadioGroup } from "../../ui/radio-group.tsx";
 import styles from "./page.module.css";
 import { teamQuery } from "./queries.ts";
-import { ROLES } from "./words.ts";
+import { ROLES } from "./strings.ts";
 
 const OPTIONS = (["admin", "agent"] as const).map((id) => ({
   id,
@@ -47,7 +47,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
   const [role, setRole] = useState(member.role);
   const save = useMutation({
     mutationFn: () =>
-      the(
+      unwrap(
         api.PATCH("/api/v1/users/{id}", {
           params: { path: { id: member.id } },
           body: { ...(name !== member.name && { name }), ...(role !== member.role && { role }) },
@@ -55,12 +55,16 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
       ),
     onSuccess: async () => {
       onClose();
-      await Promise.all([queries.invalidateQueries(teamQuery), queries.invalidateQueries(meQuery)]);
+      await Promise.all([queryClient.invalidateQueries(teamQuery), queryClient.invalidateQueries(meQuery)]);
     },
   });
-  const send = () => (name === member.name && role === member.role ? onClose() : save.mutate());
-  const { form, errorOf, trouble } = useForm({ name: needed(name, "Enter their name.") }, save.error, send);
-  const isLast = Problem.is(save.error, "last_admin");
+  const submit = () => (name === member.name && role === member.role ? onClose() : save.mutate());
+  const { form, errorOf, formError } = useForm(
+    { name: validateRequired(name, "Enter their name.") },
+    save.error,
+    submit,
+  );
+  const isLastAdmin = Problem.is(save.error, "last_admin");
   return (
     <form className={styles.form} {...form}>
       <TextField
@@ -72,17 +76,17 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
         error={errorOf("name")}
         onChange={(event) => setName(event.target.value)}
       />
-      <Choice label="Role" look="cards" options={OPTIONS} value={role} onChange={setRole} />
-      {trouble && (
+      <RadioGroup label="Role" variant="cards" options={OPTIONS} value={role} onChange={setRole} />
+      {formError && (
         <Notice kind="bad">
-          {isLast
+          {isLastAdmin
             ? `${member.name} is the only administrator. Make someone else an administrator first.`
-            : trouble}
+            : formError}
         </Notice>
       )}
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
-        <Button look="primary" type="submit" busy={save.isPending}>
+        <Button variant="primary" type="submit" busy={save.isPending}>
           Save
         </Button>
       </DialogActions>

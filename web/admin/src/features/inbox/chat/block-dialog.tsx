@@ -1,28 +1,28 @@
 /** Confirms blocking a chat. */
 import type { Conversation } from "../../../api/types.ts";
-import { nameOf } from "../../../conversations/name.ts";
-import { Confirm } from "../../../ui/confirm.tsx";
-import type { Actions } from "../actions.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
+import type { ChatActions } from "../actions.ts";
 
 interface Props {
   conversation: Conversation;
-  actions: Actions;
+  actions: ChatActions;
   onClose: () => void;
 }
 
 export function BlockDialog({ conversation, actions, onClose }: Props) {
   return (
-    <Confirm
+    <ConfirmDialog
       open
       onClose={onClose}
-      title={`Block the chat with ${nameOf(conversation)}?`}
+      title={`Block the chat with ${customerName(conversation)}?`}
       action="Block"
-      run={() => actions.block(conversation)}
+      onConfirm={() => actions.block(conversation)}
     >
       <p>
         This closes the chat. New messages are saved, but no one is notified. If the chat started by text, the
         phone number is blocked too. To undo this, unblock, claim, or reply to the chat.
       </p>
-    </Confirm>
+    </ConfirmDialog>
   );
 }

@@ -4,54 +4,54 @@ import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-route
 import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
+import { useIsWide } from "../../../app/breakpoints.ts";
 import { useIsOffline } from "../../../app/network.ts";
-import { useIsWide } from "../../../app/screen.ts";
 import { useMe } from "../../../app/session.ts";
-import { useAnswerField, useShortcuts } from "../../../app/shortcuts.ts";
+import { useReplyField, useShortcuts } from "../../../app/shortcuts.ts";
 import { conversationQuery } from "../../../conversations/queries.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
-import { isWatched, onReturn } from "../../../ui/attention.ts";
 import { Button } from "../../../ui/button.tsx";
-import { Empty } from "../../../ui/empty.tsx";
-import { Late, part } from "../../../ui/part.tsx";
+import { EmptyState } from "../../../ui/empty-state.tsx";
+import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { toast, toastMissing } from "../../../ui/toast.tsx";
-import { type Actions, useActions } from "../actions.ts";
-import { type Kind, useDraft, useKind } from "../drafts.ts";
-import { OverChat } from "../files/over-chat.tsx";
-import { handedTo } from "../words.ts";
+import { toast, toastChunkLoadError } from "../../../ui/toast.tsx";
+import { isUserActive, onUserReturn } from "../../../ui/user-activity.ts";
+import { type ChatActions, useChatActions } from "../actions.ts";
+import { type DraftKind, useDraft, useDraftKind } from "../drafts.ts";
+import { FileOverlays } from "../files/file-overlays.tsx";
+import { unseenAssignment } from "../strings.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
-import { Customer } from "./customer.tsx";
-import type { Question } from "./dialogs.tsx";
+import { CustomerDetails } from "./customer-details.tsx";
+import type { ChatDialogName } from "./dialogs.tsx";
 import { ChatHeader } from "./header.tsx";
 import { Messages } from "./messages.tsx";
 
-const Dialogs = lazy(part(() => import("./dialogs.tsx")));
+const ChatDialogs = lazy(lazyImport(() => import("./dialogs.tsx")));
 
 export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });
   const { data, error, refetch } = useQuery(conversationQuery(id));
   if (data) return <Chat key={id} conversation={data} />;
   if (!error) return <Loading key={id} id={id} />;
-  const gone = Problem.is(error) && (error.status === 404 || error.status === 400);
+  const isNotFound = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
     <div className="centred">
-      <Empty title={gone ? "Chat not found" : "Couldn't load this chat"} level={1}>
-        <p>{gone ? "It may have been deleted, or the link may be incomplete." : error.message}</p>
-        {!gone && <Button onClick={() => void refetch()}>Try again</Button>}
+      <EmptyState title={isNotFound ? "Chat not found" : "Couldn't load this chat"} level={1}>
+        <p>{isNotFound ? "It may have been deleted, or the link may be incomplete." : error.message}</p>
+        {!isNotFound && <Button onClick={() => void refetch()}>Try again</Button>}
         <Link to="/inbox" search={true}>
           View all chats
         </Link>
-      </Empty>
+      </EmptyState>
     </div>
   );
 }
 
 /** Text typed while the chat loads goes into its draft. */
 function Loading({ id }: { id: string }) {
-  const { draft, write } = useDraft(id, useKind(id)[0]);
-  useAnswerField(id, (typed) => typed && write(draft.text + typed));
+  const { draft, write } = useDraft(id, useDraftKind(id)[0]);
+  useReplyField(id, (typed) => typed && write(draft.text + typed));
   return (
     <div className="centred">
       <Spinner label="Loading chat…" />
@@ -61,108 +61,111 @@ function Loading({ id }: { id: string }) {
 }
 
 function Chat({ conversation }: { conversation: Conversation }) {
-  const [question, ask] = useState<Question | null>(null);
-  const [kind, setKind] = useKind(conversation.id);
-  const actions = useActions();
+  const [dialog, openDialog] = useState<ChatDialogName | null>(null);
+  const [kind, setKind] = useDraftKind(conversation.id);
+  const actions = useChatActions();
   const navigate = useNavigate();
   const isWide = useIsWide();
-  useFollowing(conversation);
-  useTakingUp(conversation, actions);
-  const write = (next: Kind) => {
+  useChatSubscription(conversation);
+  useClaimOnView(conversation, actions);
+  const focusComposer = (next: DraftKind) => {
     setKind(next);
     document.getElementById("composer")?.focus();
   };
-  useAnswerButton(conversation.id, () => write("reply"));
+  useReplyDeepLink(conversation.id, () => focusComposer("reply"));
   const closeOrReopen = () => {
     if (conversation.status === "closed") return actions.reopen(conversation);
-    if (conversation.waiting_since) return ask("close");
+    if (conversation.waiting_since) return openDialog("close");
     actions.close(conversation);
   };
   const isOffline = useIsOffline();
-  const online = (run: () => void) => (isOffline ? () => void toast({ title: "You're offline" }) : run);
+  const requireOnline = (run: () => void) =>
+    isOffline ? () => void toast({ title: "You're offline" }) : run;
   useShortcuts({
-    r: () => write("reply"),
-    n: () => write("note"),
-    a: online(() => ask("give")),
-    t: online(() => actions.claim(conversation)),
-    e: online(closeOrReopen),
+    r: () => focusComposer("reply"),
+    n: () => focusComposer("note"),
+    a: requireOnline(() => openDialog("give")),
+    t: requireOnline(() => actions.claim(conversation)),
+    e: requireOnline(closeOrReopen),
     Escape: () => void navigate({ to: "/inbox", search: true }),
   });
-  const shared = { conversation, actions, ask };
+  const shared = { conversation, actions, openDialog };
   return (
     <div className={styles.chat}>
       <section className={styles.main} aria-label="Chat">
         <ChatHeader {...shared} closeOrReopen={closeOrReopen} />
-        <OverChat chat={conversation.id}>
+        <FileOverlays chat={conversation.id}>
           <Messages conversation={conversation} />
-        </OverChat>
-        <Composer conversation={conversation} kind={kind} onKind={write} />
+        </FileOverlays>
+        <Composer conversation={conversation} kind={kind} onKind={focusComposer} />
       </section>
       {isWide && (
         <section className={styles.customer} aria-label="Customer">
           <h2>Customer</h2>
-          <Customer {...shared} />
+          <CustomerDetails {...shared} />
         </section>
       )}
-      {question && (
-        <Late
-          onMissing={() => {
-            ask(null);
-            toastMissing();
+      {dialog && (
+        <LazyBoundary
+          onLoadError={() => {
+            openDialog(null);
+            toastChunkLoadError();
           }}
         >
-          <Dialogs {...shared} question={question} />
-        </Late>
+          <ChatDialogs {...shared} dialog={dialog} />
+        </LazyBoundary>
       )}
     </div>
   );
 }
 
 /** The reply action in a push notification links here with `#answer`. */
-function useAnswerButton(id: string, write: () => void): void {
-  const isPressed = useLocation({
+function useReplyDeepLink(id: string, focusComposer: () => void): void {
+  const isRequested = useLocation({
     select: ({ pathname, hash }) => hash === "answer" && pathname.endsWith(id),
   });
   const navigate = useNavigate();
-  const answer = useEffectEvent(() => navigate({ to: ".", search: true, replace: true }).then(write));
+  const startReply = useEffectEvent(() =>
+    navigate({ to: ".", search: true, replace: true }).then(focusComposer),
+  );
   useEffect(() => {
-    if (isPressed) void answer();
-  }, [isPressed]);
+    if (isRequested) void startReply();
+  }, [isRequested]);
 }
 
 /** Subscribes to the open chat and shows teammates that the user is viewing it. */
-function useFollowing(conversation: Conversation): void {
+function useChatSubscription(conversation: Conversation): void {
   const engine = useEngine();
   const { id } = conversation;
   useEffect(() => engine.open(conversation), [engine, conversation]);
   useEffect(() => {
-    const look = () => {
+    const reportViewing = () => {
       const conversationId = document.visibilityState === "visible" ? id : null;
       engine.dispatch({ type: "looked", conversationId });
     };
-    look();
-    document.addEventListener("visibilitychange", look);
+    reportViewing();
+    document.addEventListener("visibilitychange", reportViewing);
     return () => {
-      document.removeEventListener("visibilitychange", look);
+      document.removeEventListener("visibilitychange", reportViewing);
       engine.dispatch({ type: "looked", conversationId: null });
     };
   }, [engine, id]);
 }
 
 /** Claims an assigned chat when the assignee views it, so they aren't texted about it. */
-function useTakingUp(conversation: Conversation, actions: Actions): void {
-  const handOver = handedTo(useMe().id, conversation)?.id;
+function useClaimOnView(conversation: Conversation, actions: ChatActions): void {
+  const assignmentId = unseenAssignment(useMe().id, conversation)?.id;
   const thread = useLive((state) => state.threads[conversation.id]);
-  const isRead = thread?.phase === "ready" && !thread.isKept;
+  const isLoaded = thread?.phase === "ready" && !thread.isCached;
   const claim = useEffectEvent(() => actions.claim(conversation));
   useEffect(() => {
-    if (!handOver || !isRead) return;
-    if (isWatched() && document.hasFocus()) return claim();
-    const stop = onReturn(claim);
+    if (!assignmentId || !isLoaded) return;
+    if (isUserActive() && document.hasFocus()) return claim();
+    const stop = onUserReturn(claim);
     addEventListener("focus", claim);
     return () => {
       stop();
       removeEventListener("focus", claim);
     };
-  }, [handOver, isRead]);
+  }, [assignmentId, isLoaded]);
 }

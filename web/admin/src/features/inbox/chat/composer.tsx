@@ -7,35 +7,35 @@ import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
 import { useIsOffline } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
-import { HAS_KEYBOARD, isTypingHeld, useAnswerField } from "../../../app/shortcuts.ts";
-import { firstName, nameOf } from "../../../conversations/name.ts";
+import { HAS_KEYBOARD, isTypingSuspended, useReplyField } from "../../../app/shortcuts.ts";
+import { customerName, firstName } from "../../../conversations/customer-name.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { Late, part } from "../../../ui/part.tsx";
-import { toastError, toastMissing } from "../../../ui/toast.tsx";
-import { useActions } from "../actions.ts";
-import { type Draft, type Kind, useDraft } from "../drafts.ts";
-import { Intake } from "../files/intake.tsx";
-import { Tray } from "../files/tray.tsx";
-import { useChosen } from "../files/use-chosen.ts";
-import { CHANNEL_NAMES, keeperOf, nextWay, notReached } from "../words.ts";
-import { Away } from "./away.tsx";
+import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
+import { toastChunkLoadError, toastError } from "../../../ui/toast.tsx";
+import { useChatActions } from "../actions.ts";
+import { type Draft, type DraftKind, useDraft } from "../drafts.ts";
+import { AttachmentTray } from "../files/attachment-tray.tsx";
+import { FileInput } from "../files/file-input.tsx";
+import { useDraftAttachments } from "../files/use-draft-attachments.ts";
+import { assigneeName, CHANNEL_NAMES, nextReplyChannel, undeliveredLabel } from "../strings.ts";
 import styles from "./composer.module.css";
-import { HeldUp } from "./held-up.tsx";
+import { ComposerTools } from "./composer-tools.tsx";
 import { QuickReplyList, QuickReplyRow } from "./quick-replies.tsx";
+import { ReplyHint } from "./reply-hint.tsx";
 import { SaveNumber } from "./save-number.tsx";
-import { Tools } from "./tools.tsx";
+import { StatusBanners } from "./status-banners.tsx";
 import { useQuickReplies } from "./use-quick-replies.ts";
 
-const Recorder = lazy(part(() => import("../files/recorder.tsx")));
+const Recorder = lazy(lazyImport(() => import("../files/recorder.tsx")));
 
-const BODY_MAX = 4_000;
-const WARN_FROM = 3_600;
+const MAX_LENGTH = 4_000;
+const WARN_LENGTH = 3_600;
 
 interface Props {
   conversation: Conversation;
-  kind: Kind;
-  onKind: (kind: Kind) => void;
+  kind: DraftKind;
+  onKind: (kind: DraftKind) => void;
 }
 
 export function Composer({ conversation, kind, onKind }: Props) {
@@ -43,63 +43,63 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const engine = useEngine();
   const { draft, write: setText } = useDraft(id, kind);
   const { text } = draft;
-  const box = useRef<HTMLTextAreaElement>(null);
-  const [isHeld, setHeld] = useState(isTypingHeld);
+  const textarea = useRef<HTMLTextAreaElement>(null);
+  const [isSuspended, setSuspended] = useState(isTypingSuspended);
   const isReply = kind === "reply";
-  const note = useNote(id, onKind);
-  const chosen = useChosen(id, isReply);
+  const note = useSaveNote(id, onKind);
+  const attachments = useDraftAttachments(id, isReply);
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
-  const hasFiles = isReply && chosen.forAnswer.length > 0;
+  const hasFiles = isReply && attachments.forAnswer.length > 0;
   const isOffline = useIsOffline();
   const acceptOffer = useAcceptOffer(conversation);
-  const left = BODY_MAX - text.trim().length;
+  const remaining = MAX_LENGTH - text.trim().length;
 
   const write = (next: string) => {
     setText(next);
-    box.current?.focus();
+    textarea.current?.focus();
     if (!isReply || !next || next.startsWith("/")) return;
     engine.dispatch({ type: "typed", conversationId: id });
     acceptOffer();
   };
   const replies = useQuickReplies(conversation, isReply ? text : null, write);
   const canSend =
-    left >= 0 &&
+    remaining >= 0 &&
     !replies.isSearching &&
     !isRecording &&
-    (isReply ? chosen.isReady : !note.busy && !isOffline);
+    (isReply ? attachments.isReady : !note.busy && !isOffline);
   const send = () => {
-    box.current?.focus();
+    textarea.current?.focus();
     if (!canSend || (text.trim() === "" && !hasFiles)) return;
     if (!isReply) {
       // Set attachments aside so an extra Enter doesn't send them to the customer.
-      chosen.setAside();
+      attachments.setAside();
       return note.save(draft);
     }
-    const files = chosen.take();
-    engine.write({
+    const files = attachments.prepareToSend();
+    engine.queueReply({
       conversationId: id,
       body: text.trim(),
-      to: nameOf(conversation),
-      claim: !keeperOf(conversation),
+      to: customerName(conversation),
+      claim: !assigneeName(conversation),
       wasClosed: conversation.status === "closed",
       ...(files.length > 0 && { files }),
     });
     setText("");
   };
-  const onKey = (event: KeyboardEvent) => {
+  const onKeyDown = (event: KeyboardEvent) => {
     if (replies.takesKey(event)) return event.preventDefault();
-    if (event.key === "Escape") box.current?.blur();
+    if (event.key === "Escape") textarea.current?.blur();
     if (event.key !== "Enter") return;
     // On touch keyboards, Enter inserts a newline.
     if (!(event.ctrlKey || event.metaKey) && (event.shiftKey || !HAS_KEYBOARD.matches)) return;
     event.preventDefault();
     send();
   };
-  useAnswerField(id, (typed) => {
+  useReplyField(id, (typed) => {
     if (typed) write(text + typed);
-    box.current?.focus();
-    box.current?.setSelectionRange(BODY_MAX, BODY_MAX);
+    textarea.current?.focus();
+    textarea.current?.setSelectionRange(MAX_LENGTH, MAX_LENGTH);
   });
   const openReplies = () => {
     onKind("reply");
@@ -107,61 +107,63 @@ export function Composer({ conversation, kind, onKind }: Props) {
   };
   const endRecording = () => {
     flushSync(() => setRecording(false));
-    box.current?.focus();
+    textarea.current?.focus();
   };
-  const prompt = hasFiles ? "Add a message (optional)" : invitation(conversation, isHeld);
+  const prompt = hasFiles ? "Add a message (optional)" : replyPlaceholder(conversation, isSuspended);
 
   return (
     <footer className={styles.composer} data-kind={kind}>
-      <HeldUp conversation={conversation} />
+      <StatusBanners conversation={conversation} />
       {!conversation.phone_uri && <SaveNumber conversation={conversation} />}
-      {isReply && <Away conversation={conversation} text={text} />}
-      {isReply && text === "" && chosen.all.length === 0 && !isRecording && !notReached(conversation) && (
-        <QuickReplyRow replies={replies} />
-      )}
-      <Intake picker={picker} onFiles={chosen.choose} />
-      <Tray chosen={chosen} isReply={isReply} />
+      {isReply && <ReplyHint conversation={conversation} text={text} />}
+      {isReply &&
+        text === "" &&
+        attachments.all.length === 0 &&
+        !isRecording &&
+        !undeliveredLabel(conversation) && <QuickReplyRow replies={replies} />}
+      <FileInput picker={picker} onFiles={attachments.addFiles} />
+      <AttachmentTray attachments={attachments} isReply={isReply} />
       {isRecording && (
-        <Late
-          onMissing={() => {
+        <LazyBoundary
+          onLoadError={() => {
             setRecording(false);
-            toastMissing();
+            toastChunkLoadError();
           }}
         >
-          <Recorder chosen={chosen} onEnd={endRecording} />
-        </Late>
+          <Recorder attachments={attachments} onEnd={endRecording} />
+        </LazyBoundary>
       )}
       <div className={styles.box}>
         <QuickReplyList replies={replies} />
         <div className={styles.text} data-text={text}>
           <textarea
-            ref={box}
+            ref={textarea}
             id="composer"
             rows={1}
             dir="auto"
             aria-label={isReply ? "Reply" : "Internal note"}
             placeholder={isReply ? prompt : "Note (only your team sees this)"}
             value={text}
-            {...replies.field}
+            {...replies.inputProps}
             onChange={(event) => write(event.target.value)}
-            onKeyDown={onKey}
-            onFocus={() => setHeld(false)}
+            onKeyDown={onKeyDown}
+            onFocus={() => setSuspended(false)}
           />
         </div>
-        <Tools
+        <ComposerTools
           kind={kind}
           onKind={onKind}
           onQuickReplies={openReplies}
           onPhoto={() => picker.current?.click()}
-          onVoice={() => setRecording(chosen.makeRoom())}
+          onVoice={() => setRecording(attachments.checkCapacity())}
         />
-        {text.length > WARN_FROM && (
-          <small className={styles.count} data-over={left < 0 ? "" : undefined}>
-            {left < 0 ? `${-left} over the limit` : `${left} left`}
+        {text.length > WARN_LENGTH && (
+          <small className={styles.count} data-over={remaining < 0 ? "" : undefined}>
+            {remaining < 0 ? `${-remaining} over the limit` : `${remaining} left`}
           </small>
         )}
         <Button
-          look="primary"
+          variant="primary"
           icon={isReply ? "send" : "check"}
           className={styles.send}
           disabled={!canSend}
@@ -174,18 +176,19 @@ export function Composer({ conversation, kind, onKind }: Props) {
   );
 }
 
-function invitation(conversation: Conversation, isHeld: boolean): string {
-  if (isHeld && HAS_KEYBOARD.matches) return `Click to reply to ${nameOf(conversation)}`;
-  const way = (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextWay(conversation);
+function replyPlaceholder(conversation: Conversation, isSuspended: boolean): string {
+  if (isSuspended && HAS_KEYBOARD.matches) return `Click to reply to ${customerName(conversation)}`;
+  const channel =
+    (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextReplyChannel(conversation);
   const name = firstName(conversation.name);
-  return ["Reply", name && `to ${name}`, way && `by ${CHANNEL_NAMES[way]}`].filter(Boolean).join(" ");
+  return ["Reply", name && `to ${name}`, channel && `by ${CHANNEL_NAMES[channel]}`].filter(Boolean).join(" ");
 }
 
 /** Claims a chat offered to the current user, once per offer. */
 function useAcceptOffer(conversation: Conversation): () => void {
   const { offer } = conversation;
   const me = useMe();
-  const { claim } = useActions();
+  const { claim } = useChatActions();
   const accepted = useRef("");
   return () => {
     if (offer?.to.id !== me.id || accepted.current === offer.until) return;
@@ -195,11 +198,11 @@ function useAcceptOffer(conversation: Conversation): () => void {
 }
 
 /** Saves a note immediately and switches back to reply mode. The draft is kept if saving fails. */
-function useNote(conversationId: string, onKind: Props["onKind"]) {
+function useSaveNote(conversationId: string, onKind: Props["onKind"]) {
   const queries = useQueryClient();
-  const { done } = useDraft(conversationId, "note");
-  const answer = useDraft(conversationId, "reply").draft;
-  const answerBefore = useRef(answer);
+  const { clearIfUnchanged: done } = useDraft(conversationId, "note");
+  const reply = useDraft(conversationId, "reply").draft;
+  const replyAtSave = useRef(reply);
   const { mutate, isPending } = useMutation({
     mutationFn: ({ id, text }: Draft) =>
       api.POST("/api/v1/conversations/{id}/notes", {
@@ -213,11 +216,11 @@ function useNote(conversationId: string, onKind: Props["onKind"]) {
     onError: (error) => {
       toastError("Couldn't save the note. Your draft is still here.", error);
       // Don't switch back if the user has started a reply.
-      if (answer === answerBefore.current) onKind("note");
+      if (reply === replyAtSave.current) onKind("note");
     },
   });
   const save = (note: Draft) => {
-    answerBefore.current = answer;
+    replyAtSave.current = reply;
     mutate(note);
     onKind("reply");
   };

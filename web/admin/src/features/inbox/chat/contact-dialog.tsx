@@ -8,12 +8,12 @@ import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import type { Actions } from "../actions.ts";
-import styles from "./customer.module.css";
+import type { ChatActions } from "../actions.ts";
+import styles from "./customer-details.module.css";
 
 interface Props {
   conversation: Conversation;
-  actions: Actions;
+  actions: ChatActions;
   onClose: () => void;
 }
 
@@ -26,7 +26,7 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
   });
   const send = () => (Object.keys(change).length === 0 ? onClose() : mutate());
   // All fields are optional, and the server validates phone numbers.
-  const { form, errorOf, trouble } = useForm(
+  const { form, errorOf, formError } = useForm(
     { name: undefined, phone: undefined, email: undefined },
     error,
     send,
@@ -39,7 +39,7 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
   return (
     <Dialog open onOpenChange={onClose} title="Edit customer details">
       <form className={styles.form} {...form} autoComplete="off">
-        {trouble && <Notice kind="bad">{trouble}</Notice>}
+        {formError && <Notice kind="bad">{formError}</Notice>}
         <TextField label="Name" {...field("name")} />
         <TextField
           label="Phone number"
@@ -50,7 +50,7 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
         <TextField label="Email" inputMode="email" {...field("email")} />
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
-          <Button look="primary" type="submit" busy={isPending}>
+          <Button variant="primary" type="submit" busy={isPending}>
             {isPending ? "Saving…" : "Save"}
           </Button>
         </DialogActions>

@@ -2,24 +2,24 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { nameOf } from "../../../conversations/name.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
-import { Confirm } from "../../../ui/confirm.tsx";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import type { Actions } from "../actions.ts";
+import type { ChatActions } from "../actions.ts";
 import { useNow } from "../clock.ts";
-import { whenGone } from "../files/words.ts";
-import { when } from "../time.ts";
+import { describeDeletion } from "../files/strings.ts";
+import { formatRelativeTime } from "../time.ts";
 
 /** The maximum number of other chats to list by name. */
-const NAMED = 8;
+const MAX_LISTED = 8;
 /** The server returns at most this many chats, so there may be more. */
-const LISTED = 200;
+const SERVER_LIMIT = 200;
 
 interface Props {
   conversation: Conversation;
-  actions: Actions;
+  actions: ChatActions;
   onClose: () => void;
 }
 
@@ -29,41 +29,41 @@ export function DeleteDialog({ conversation, actions, onClose }: Props) {
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [withOthers, setWithOthers] = useState(false);
   // Anyone can enter someone else's number, so list possible mismatches first.
-  const isDoubtful = (other: Conversation) =>
-    other.status === "waiting" || nameOf(other) !== nameOf(conversation);
-  const named = [...others.filter(isDoubtful), ...others.filter((other) => !isDoubtful(other))]
-    .slice(0, NAMED)
+  const needsReview = (other: Conversation) =>
+    other.status === "waiting" || customerName(other) !== customerName(conversation);
+  const labels = [...others.filter(needsReview), ...others.filter((other) => !needsReview(other))]
+    .slice(0, MAX_LISTED)
     .map((other) => {
-      const waits = other.status === "waiting" ? ", waiting for a reply" : "";
-      return `${nameOf(other)}, ${when(other.last_message_at, now)}${waits}`;
+      const suffix = other.status === "waiting" ? ", waiting for a reply" : "";
+      return `${customerName(other)}, ${formatRelativeTime(other.last_message_at, now)}${suffix}`;
     });
-  if (others.length > NAMED)
-    named.push(others.length < LISTED ? `${others.length - NAMED} more` : "many more");
+  if (others.length > MAX_LISTED)
+    labels.push(others.length < SERVER_LIMIT ? `${others.length - MAX_LISTED} more` : "many more");
   return (
-    <Confirm
+    <ConfirmDialog
       open
       onClose={onClose}
-      title={`Delete the chat with ${nameOf(conversation)}?`}
+      title={`Delete the chat with ${customerName(conversation)}?`}
       action="Delete permanently"
-      run={() => actions.remove(conversation, withOthers ? others : [])}
+      onConfirm={() => actions.remove(conversation, withOthers ? others : [])}
     >
       <p>
         This deletes the chat's messages, notes, texts, and links for both you and the customer. It can't be
         undone. Texts already sent stay on recipients' phones and in Twilio's log.
       </p>
-      {storage && <p>The chat and its files will be {whenGone(storage.backup_days)}.</p>}
+      {storage && <p>The chat and its files will be {describeDeletion(storage.backup_days)}.</p>}
       {others.length > 0 && (
         <Checkbox
           label={
             others.length === 1
               ? "Delete their other chat too"
-              : `Delete ${others.length < LISTED ? `their ${others.length}` : "all their"} other chats too`
+              : `Delete ${others.length < SERVER_LIMIT ? `their ${others.length}` : "all their"} other chats too`
           }
-          hint={`Matched by email or phone number, which anyone can enter. Make sure this is the same person: ${named.join("; ")}`}
+          hint={`Matched by email or phone number, which anyone can enter. Make sure this is the same person: ${labels.join("; ")}`}
           checked={withOthers}
           onChange={setWithOthers}
         />
       )}
-    </Confirm>
+    </ConfirmDialog>
   );
 }

@@ -1,41 +1,41 @@
 /** All chat dialogs, lazy-loaded together on first use. */
 import type { Conversation } from "../../../api/types.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
-import type { Actions } from "../actions.ts";
+import type { ChatActions } from "../actions.ts";
+import { AssignDialog } from "./assign-dialog.tsx";
 import { BlockDialog } from "./block-dialog.tsx";
 import { CloseDialog } from "./close-dialog.tsx";
 import { ContactDialog } from "./contact-dialog.tsx";
-import { Customer } from "./customer.tsx";
+import { CustomerDetails } from "./customer-details.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
-import { GiveDialog } from "./give-dialog.tsx";
-import { MailDialog } from "./mail-dialog.tsx";
+import { TranscriptDialog } from "./transcript-dialog.tsx";
 
 const DIALOGS = {
   block: BlockDialog,
   close: CloseDialog,
   contact: ContactDialog,
   delete: DeleteDialog,
-  give: GiveDialog,
-  mail: MailDialog,
+  give: AssignDialog,
+  mail: TranscriptDialog,
 };
 
-export type Question = keyof typeof DIALOGS | "customer";
+export type ChatDialogName = keyof typeof DIALOGS | "customer";
 
 /** Props shared by the chat's components. */
 export interface ChatProps {
   conversation: Conversation;
-  actions: Actions;
-  ask: (question: Question | null) => void;
+  actions: ChatActions;
+  openDialog: (dialog: ChatDialogName | null) => void;
 }
 
-export default function Dialogs({ question, ...chat }: ChatProps & { question: Question }) {
-  const onClose = () => chat.ask(null);
-  if (question === "customer")
+export default function ChatDialogs({ dialog, ...chat }: ChatProps & { dialog: ChatDialogName }) {
+  const onClose = () => chat.openDialog(null);
+  if (dialog === "customer")
     return (
       <Dialog open onOpenChange={onClose} title="Customer">
-        <Customer {...chat} />
+        <CustomerDetails {...chat} />
       </Dialog>
     );
-  const Asked = DIALOGS[question];
-  return <Asked conversation={chat.conversation} actions={chat.actions} onClose={onClose} />;
+  const ActiveDialog = DIALOGS[dialog];
+  return <ActiveDialog conversation={chat.conversation} actions={chat.actions} onClose={onClose} />;
 }

@@ -4,27 +4,27 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { useIsPhone, useIsWide } from "../../../app/screen.ts";
+import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
 import { useMe } from "../../../app/session.ts";
-import { nameOf } from "../../../conversations/name.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
+import { formatTimeAgo } from "../../../ui/format-time.ts";
 import { Icon } from "../../../ui/icon.tsx";
-import { ago } from "../../../ui/when.ts";
-import { routingQuery } from "../../duty/data.ts";
-import { Offered } from "../../duty/offered.tsx";
+import { OfferBadge } from "../../on-call/offer-badge.tsx";
+import { routingQuery } from "../../on-call/queries.ts";
 import { useNow } from "../clock.ts";
 import { isFocusLost } from "../focus.ts";
-import { waited } from "../time.ts";
-import { keeperOf } from "../words.ts";
+import { assigneeName } from "../strings.ts";
+import { formatWaitTime } from "../time.ts";
 import type { ChatProps } from "./dialogs.tsx";
 import styles from "./header.module.css";
-import { More } from "./more.tsx";
+import { MoreMenu } from "./more-menu.tsx";
 import { OnlineButton } from "./online-button.tsx";
 
 export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
-  const { conversation, ask, closeOrReopen } = props;
+  const { conversation, openDialog, closeOrReopen } = props;
   const { phone, phone_uri, status, blocked } = conversation;
   const isPhone = useIsPhone();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -32,10 +32,10 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
     // Opening a chat focuses its container, so move focus to the heading.
     if (document.activeElement?.contains(heading.current) && !isFocusLost()) heading.current?.focus();
   }, []);
-  const name = <bdi>{nameOf(conversation)}</bdi>;
+  const name = <bdi>{customerName(conversation)}</bdi>;
   return (
     <header className={styles.header}>
-      {isPhone && <Back />}
+      {isPhone && <BackButton />}
       <div className={styles.who}>
         <h1 ref={heading} tabIndex={-1}>
           {useIsWide() ? (
@@ -45,14 +45,14 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
               type="button"
               title="Customer details"
               aria-haspopup="dialog"
-              onClick={() => ask("customer")}
+              onClick={() => openDialog("customer")}
             >
               {name}
               <Icon name="next" size={16} />
             </button>
           )}
         </h1>
-        <State conversation={conversation} />
+        <StatusLine conversation={conversation} />
       </div>
       {phone_uri && (
         <a href={phone_uri} className={`${buttonClass("quiet")} ${styles.call}`} aria-label={`Call ${phone}`}>
@@ -61,11 +61,11 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
         </a>
       )}
       {!isPhone && (
-        <OnlineButton look="grey" onClick={closeOrReopen}>
+        <OnlineButton variant="grey" onClick={closeOrReopen}>
           {status !== "closed" ? "Close" : blocked ? "Unblock" : "Reopen"}
         </OnlineButton>
       )}
-      <More {...props} />
+      <MoreMenu {...props} />
     </header>
   );
 }
@@ -76,7 +76,7 @@ declare module "@tanstack/react-router" {
   }
 }
 
-function Back() {
+function BackButton() {
   if (useLocation({ select: ({ state }) => state.isFromNumbers }))
     return <IconButton icon="back" label="Back to list" onClick={() => history.back()} />;
   return (
@@ -87,41 +87,41 @@ function Back() {
 }
 
 /** Ordered by importance, because phones truncate the line. */
-function State({ conversation }: { conversation: Conversation }) {
+function StatusLine({ conversation }: { conversation: Conversation }) {
   // Cached presence is stale while offline.
-  const isCopy = useLive(({ asOf }) => asOf !== null);
+  const isCached = useLive(({ asOf }) => asOf !== null);
   const now = useNow();
   const me = useMe();
   const { id, assignee, urgent_since, offer, group_id } = conversation;
   const groups = useQuery({ ...routingQuery, enabled: !!group_id }).data?.routing.groups;
-  const lookers = useLive(({ agents }) =>
+  const viewers = useLive(({ agents }) =>
     agents
       .filter((agent) => agent.looking_at === id && agent.id !== me.id)
       .map(({ name }) => name)
       .join(" and "),
   );
-  const keeper = assignee?.id === me.id ? null : keeperOf(conversation);
-  const words = [
-    keeper && `Assigned to ${keeper}`,
+  const assignedTo = assignee?.id === me.id ? null : assigneeName(conversation);
+  const labels = [
+    assignedTo && `Assigned to ${assignedTo}`,
     conversation.known_customer && "Logged in",
     groups?.find((group) => group.id === group_id)?.name,
-    whereabouts({ ...conversation, visitor_online: conversation.visitor_online && !isCopy }, now),
-    lookers && `${lookers} ${lookers.includes(" and ") ? "are" : "is"} also viewing`,
+    describePresence({ ...conversation, visitor_online: conversation.visitor_online && !isCached }, now),
+    viewers && `${viewers} ${viewers.includes(" and ") ? "are" : "is"} also viewing`,
   ];
   return (
     <small>
       {urgent_since && <Badge tone="urgent">Urgent</Badge>}
       {urgent_since && offer && " · "}
-      {offer && <Offered offer={offer} />}
-      {(urgent_since || offer ? " · " : "") + words.filter(Boolean).join(" · ")}
+      {offer && <OfferBadge offer={offer} />}
+      {(urgent_since || offer ? " · " : "") + labels.filter(Boolean).join(" · ")}
     </small>
   );
 }
 
 /** Shows whether the customer is still around to see a reply. */
-function whereabouts(chat: Conversation, now: number): string {
+function describePresence(chat: Conversation, now: number): string {
   if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
   if (chat.visitor_online) return "On the website";
-  if (chat.visitor_left_at) return `Left the website ${ago(chat.visitor_left_at, now)}`;
-  return chat.waiting_since ? `Waiting ${waited(chat.waiting_since, now)}` : "Replied";
+  if (chat.visitor_left_at) return `Left the website ${formatTimeAgo(chat.visitor_left_at, now)}`;
+  return chat.waiting_since ? `Waiting ${formatWaitTime(chat.waiting_since, now)}` : "Replied";
 }

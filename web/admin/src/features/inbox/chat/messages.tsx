@@ -3,37 +3,37 @@ import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import type { Conversation, Message } from "../../../api/types.ts";
-import { nameOf } from "../../../conversations/name.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
-import { before, shown, type Thread } from "../../../live/thread.ts";
-import { isWatched, onReturn } from "../../../ui/attention.ts";
+import { seqBeforeFirst, type Thread, visibleMessages } from "../../../live/thread.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { spoken } from "../files/words.ts";
-import { Entry } from "./entry.tsx";
+import { isUserActive, onUserReturn } from "../../../ui/user-activity.ts";
+import { screenReaderText } from "../files/strings.ts";
 import styles from "./messages.module.css";
-import { type Item, streamOf } from "./stream.ts";
 import { type Timeline, timelineQuery } from "./timeline.ts";
-import { useEndKept } from "./use-end-kept.ts";
+import { buildTimelineItems, type TimelineItem } from "./timeline-items.ts";
+import { TimelineRow } from "./timeline-row.tsx";
+import { useStickToBottom } from "./use-stick-to-bottom.ts";
 
-const NOTHING_YET: Timeline = { entries: [], transcripts: [] };
+const EMPTY_TIMELINE: Timeline = { entries: [], transcripts: [] };
 const NEAR_END_PX = 90;
 /** CSS motion preferences don't apply to scripted scrolling. */
-const calm = matchMedia("(prefers-reduced-motion: reduce)");
-const OLDER_FROM_LINE = 6;
+const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
+const LOAD_OLDER_THRESHOLD = 6;
 
 export function Messages({ conversation }: { conversation: Conversation }) {
   const { id } = conversation;
   const engine = useEngine();
   const thread = useLive((state) => state.threads[id]);
-  const isCut = useLive((state) => state.asOf !== null);
-  if (thread?.phase === "ready") return <Stream conversation={conversation} thread={thread} />;
+  const isOffline = useLive((state) => state.asOf !== null);
+  if (thread?.phase === "ready") return <MessageList conversation={conversation} thread={thread} />;
   return (
     <div className={styles.instead}>
       {thread?.phase === "failed" ? (
         <>
-          <p>Couldn't load messages.{isCut && " You're offline."}</p>
+          <p>Couldn't load messages.{isOffline && " You're offline."}</p>
           <Button onClick={() => engine.dispatch({ type: "reread", conversationId: id })}>Try again</Button>
         </>
       ) : (
@@ -43,45 +43,49 @@ export function Messages({ conversation }: { conversation: Conversation }) {
   );
 }
 
-function Stream({ conversation, thread }: { conversation: Conversation; thread: Thread }) {
+function MessageList({ conversation, thread }: { conversation: Conversation; thread: Thread }) {
   const { id, rating } = conversation;
   const engine = useEngine();
   const outbox = useLive((state) => state.outbox);
-  const { data: timeline = NOTHING_YET } = useQuery(timelineQuery(id));
-  const messages = useMemo(() => shown(thread), [thread]);
-  const hasOlder = before(thread) > 0;
-  const isCut = useLive((state) => state.asOf !== null);
+  const { data: timeline = EMPTY_TIMELINE } = useQuery(timelineQuery(id));
+  const messages = useMemo(() => visibleMessages(thread), [thread]);
+  const hasOlder = seqBeforeFirst(thread) > 0;
+  const isOffline = useLive((state) => state.asOf !== null);
   const items = useMemo(() => {
-    const pending = outbox.filter((one) => one.conversationId === id);
-    return streamOf({ messages, hasOlder, ...timeline, rating, pending });
+    const pending = outbox.filter((reply) => reply.conversationId === id);
+    return buildTimelineItems({ messages, hasOlder, ...timeline, rating, pending });
   }, [messages, hasOlder, timeline, rating, outbox, id]);
 
   const scroller = useRef<HTMLDivElement>(null);
-  const virtual = useVirtualizer({
+  const virtualizer = useVirtualizer({
     count: items.length,
     getScrollElement: () => scroller.current,
-    estimateSize: (index) => estimate(items[index]),
+    estimateSize: (index) => estimateHeight(items[index]),
     getItemKey: useCallback((index: number) => items[index]?.key ?? index, [items]),
     anchorTo: "end",
     followOnAppend: true,
     scrollEndThreshold: NEAR_END_PX,
     overscan: 8,
-    paddingStart: hasOlder && isCut ? 40 : 12,
+    paddingStart: hasOlder && isOffline ? 40 : 12,
     // Leaves room for the typing indicator.
     paddingEnd: 12,
   });
-  useEndKept(scroller, { lines: items.length, nearPx: NEAR_END_PX, toEnd: () => virtual.scrollToEnd() });
+  useStickToBottom(scroller, {
+    rowCount: items.length,
+    thresholdPx: NEAR_END_PX,
+    scrollToEnd: () => virtualizer.scrollToEnd(),
+  });
 
-  const rows = virtual.getVirtualItems();
+  const rows = virtualizer.getVirtualItems();
   const first = rows[0]?.index ?? 0;
   useEffect(() => {
-    if (hasOlder && !isCut && rows.length > 0 && first < OLDER_FROM_LINE)
+    if (hasOlder && !isOffline && rows.length > 0 && first < LOAD_OLDER_THRESHOLD)
       engine.dispatch({ type: "older_wanted", conversationId: id });
-  }, [engine, id, hasOlder, isCut, first, rows.length]);
+  }, [engine, id, hasOlder, isOffline, first, rows.length]);
 
-  const atEnd = virtual.isAtEnd(NEAR_END_PX);
-  useSeen(id, thread.upTo, atEnd && !thread.isKept);
-  useOwnAnswers(outbox.at(-1)?.clientId, () => virtual.scrollToEnd());
+  const atEnd = virtualizer.isAtEnd(NEAR_END_PX);
+  useMarkSeen(id, thread.upTo, atEnd && !thread.isCached);
+  useScrollOnSend(outbox.at(-1)?.clientId, () => virtualizer.scrollToEnd());
 
   return (
     <div className={styles.stage}>
@@ -94,19 +98,19 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
         aria-label="Messages"
         tabIndex={0}
       >
-        <div className={styles.lines} style={{ blockSize: virtual.getTotalSize() }}>
-          {hasOlder && isCut && <small className={styles.older}>Reconnect to see older messages.</small>}
+        <div className={styles.lines} style={{ blockSize: virtualizer.getTotalSize() }}>
+          {hasOlder && isOffline && <small className={styles.older}>Reconnect to see older messages.</small>}
           {rows.map(({ index, key, start }) => (
             <div
               key={key}
-              ref={virtual.measureElement}
+              ref={virtualizer.measureElement}
               data-index={index}
               className={styles.line}
               style={{ transform: `translateY(${start}px)` }}
             >
-              <Entry
+              <TimelineRow
                 item={items[index]}
-                isFollowed={isFollowing(items[index + 1])}
+                isContinued={isContinuation(items[index + 1])}
                 conversation={conversation}
                 thread={thread}
               />
@@ -119,33 +123,33 @@ function Stream({ conversation, thread }: { conversation: Conversation; thread: 
           <Spinner label="Loading older messages…" />
         </div>
       )}
-      {thread.visitorTypes && <p className={styles.typing}>{nameOf(conversation)} is typing…</p>}
-      {thread.agentTypes && <p className={styles.typing}>{thread.agentTypes.name} is typing a reply…</p>}
+      {thread.isVisitorTyping && <p className={styles.typing}>{customerName(conversation)} is typing…</p>}
+      {thread.typingAgent && <p className={styles.typing}>{thread.typingAgent.name} is typing a reply…</p>}
       {!atEnd && (
         <button
           type="button"
           className={styles.latest}
-          onClick={() => virtual.scrollToEnd({ behavior: calm.matches ? "auto" : "smooth" })}
+          onClick={() => virtualizer.scrollToEnd({ behavior: reducedMotion.matches ? "auto" : "smooth" })}
         >
           <Icon name="down" size={18} />
           Latest
         </button>
       )}
-      <Announcer messages={messages} name={nameOf(conversation)} />
+      <Announcer messages={messages} name={customerName(conversation)} />
     </div>
   );
 }
 
-const isFollowing = (item: Item | undefined) => item?.kind === "message" && item.follows;
+const isContinuation = (item: TimelineItem | undefined) => item?.kind === "message" && item.follows;
 
-function estimate(item: Item | undefined): number {
+function estimateHeight(item: TimelineItem | undefined): number {
   switch (item?.kind) {
     case "message":
     case "pending": {
       const { files = [] } = item.kind === "message" ? item.message : item.pending;
       return files.reduce(
         (sum, { kind }) => sum + (kind === "photo" ? 168 : 56),
-        isFollowing(item) ? 50 : 80,
+        isContinuation(item) ? 50 : 80,
       );
     }
     case "note":
@@ -156,44 +160,44 @@ function estimate(item: Item | undefined): number {
 }
 
 /** Marks messages as seen while the user is viewing the end of the chat, or on return at any scroll position. */
-function useSeen(id: string, upTo: number, atEnd: boolean): void {
+function useMarkSeen(id: string, upTo: number, atEnd: boolean): void {
   const engine = useEngine();
-  const link = useLive((state) => state.link);
-  const linkBefore = useRef(link);
+  const connection = useLive((state) => state.connection);
+  const previousConnection = useRef(connection);
   useEffect(() => {
-    const look = () => {
-      if (link === "live" && isWatched()) engine.seen(id, upTo);
+    const markSeen = () => {
+      if (connection === "live" && isUserActive()) engine.markSeen(id, upTo);
     };
-    if (atEnd || link !== linkBefore.current) look();
-    linkBefore.current = link;
-    return onReturn(look);
-  }, [engine, id, upTo, atEnd, link]);
+    if (atEnd || connection !== previousConnection.current) markSeen();
+    previousConnection.current = connection;
+    return onUserReturn(markSeen);
+  }, [engine, id, upTo, atEnd, connection]);
 }
 
 /** Scrolls to the user's reply after they send it. */
-function useOwnAnswers(last: string | undefined, show: () => void): void {
-  const known = useRef(last);
+function useScrollOnSend(last: string | undefined, scrollToEnd: () => void): void {
+  const previous = useRef(last);
   useEffect(() => {
-    if (last && last !== known.current) show();
-    known.current = last;
+    if (last && last !== previous.current) scrollToEnd();
+    previous.current = last;
   });
 }
 
 /** Announces each new customer message once. */
 function Announcer({ messages, name }: { messages: readonly Message[]; name: string }) {
   const last = messages.at(-1);
-  const told = useRef(last?.seq ?? 0);
-  const [said, setSaid] = useState<readonly Message[]>([]);
+  const announcedSeq = useRef(last?.seq ?? 0);
+  const [announced, setAnnounced] = useState<readonly Message[]>([]);
   useEffect(() => {
-    const fresh = messages.filter(({ seq, author }) => seq > told.current && author === "visitor");
-    told.current = Math.max(told.current, last?.seq ?? 0);
-    if (fresh.length > 0) setSaid((before) => [...before.slice(-4), ...fresh]);
+    const fresh = messages.filter(({ seq, author }) => seq > announcedSeq.current && author === "visitor");
+    announcedSeq.current = Math.max(announcedSeq.current, last?.seq ?? 0);
+    if (fresh.length > 0) setAnnounced((before) => [...before.slice(-4), ...fresh]);
   }, [messages, last]);
   return (
     <div className="unseen" aria-live="polite" aria-relevant="additions">
-      {said.map((message) => (
+      {announced.map((message) => (
         <p key={message.id}>
-          {name}: {spoken(message)}
+          {name}: {screenReaderText(message)}
         </p>
       ))}
     </div>

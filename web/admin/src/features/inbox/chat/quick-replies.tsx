@@ -5,8 +5,8 @@ import styles from "./quick-replies.module.css";
 import { LIST_ID, type QuickReplies } from "./use-quick-replies.ts";
 
 /** A row of quick reply buttons for phones. */
-export function QuickReplyRow({ replies: { all, found, take } }: { replies: QuickReplies }) {
-  if (all.length === 0 || found) return null;
+export function QuickReplyRow({ replies: { all, matches, take: insert } }: { replies: QuickReplies }) {
+  if (all.length === 0 || matches) return null;
   return (
     <div
       className={styles.row}
@@ -16,7 +16,7 @@ export function QuickReplyRow({ replies: { all, found, take } }: { replies: Quic
       onFocus={({ target }) => target.scrollIntoView({ block: "nearest", inline: "nearest" })}
     >
       {all.map(({ id, title, body }) => (
-        <button key={id} type="button" onClick={() => take(body)}>
+        <button key={id} type="button" onClick={() => insert(body)}>
           {title}
         </button>
       ))}
@@ -25,19 +25,19 @@ export function QuickReplyRow({ replies: { all, found, take } }: { replies: Quic
 }
 
 export function QuickReplyList({
-  replies: { found, areRead, place, isSearching, take },
+  replies: { matches, isLoaded, place: activeIndex, isSearching, take: insert },
 }: {
   replies: QuickReplies;
 }) {
   const isAdmin = useMe().role === "admin";
-  if (!found) return null;
+  if (!matches) return null;
   return (
     <div className={styles.list}>
       <p>
         <small role="status">
-          {found.length > 0
+          {matches.length > 0
             ? "Quick replies"
-            : !areRead
+            : !isLoaded
               ? "Quick replies haven't loaded yet."
               : isSearching
                 ? "No matching quick replies."
@@ -49,18 +49,18 @@ export function QuickReplyList({
           </Link>
         )}
       </p>
-      {found.length > 0 && (
+      {matches.length > 0 && (
         <div id={LIST_ID} role="listbox" aria-label="Quick replies">
-          {found.map(({ id, body }, index) => (
+          {matches.map(({ id, body }, index) => (
             <button
               key={id}
               id={`${LIST_ID}-${index}`}
               type="button"
               role="option"
-              aria-selected={index === place}
+              aria-selected={index === activeIndex}
               tabIndex={-1}
               dir="auto"
-              onClick={() => take(body)}
+              onClick={() => insert(body)}
             >
               {body}
             </button>

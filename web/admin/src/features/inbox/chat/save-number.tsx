@@ -4,10 +4,10 @@ import { useMemo } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { toastError } from "../../../ui/toast.tsx";
-import { useActions } from "../actions.ts";
-import styles from "./held-up.module.css";
-import { piecesOf } from "./links.ts";
+import { useChatActions } from "../actions.ts";
+import { linkify } from "./linkify.ts";
 import { OnlineButton } from "./online-button.tsx";
+import styles from "./status-banners.module.css";
 
 const MESSAGES_MAX = 30;
 
@@ -17,11 +17,11 @@ export function SaveNumber({ conversation }: { conversation: Conversation }) {
     () =>
       messages
         ?.slice(-MESSAGES_MAX)
-        .flatMap(({ author, body }) => (author === "visitor" ? piecesOf(body) : []))
+        .flatMap(({ author, body }) => (author === "visitor" ? linkify(body) : []))
         .findLast(({ href }) => href?.startsWith("tel:"))?.text,
     [messages],
   );
-  const { editContact } = useActions();
+  const { editContact } = useChatActions();
   const save = useMutation({
     mutationFn: (phone: string) => editContact(conversation, { phone }),
     onError: (error) => toastError("Couldn't save the number", error),
@@ -30,7 +30,7 @@ export function SaveNumber({ conversation }: { conversation: Conversation }) {
   return (
     <div className={styles.line}>
       <OnlineButton
-        look="quiet"
+        variant="quiet"
         busy={save.isPending}
         onClick={() => save.mutate(number)}
       >{`Save ${number} as their number`}</OnlineButton>

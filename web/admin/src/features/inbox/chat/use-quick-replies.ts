@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { useShortcuts } from "../../../app/shortcuts.ts";
-import { withName } from "../../../conversations/name.ts";
+import { interpolateName } from "../../../conversations/customer-name.ts";
 import { quickRepliesQuery } from "../../../conversations/queries.ts";
 
 export const LIST_ID = "quick-replies";
@@ -13,43 +13,45 @@ export type QuickReplies = ReturnType<typeof useQuickReplies>;
 /** `text` is the current reply draft, or `null` while writing a note. */
 export function useQuickReplies({ name }: Conversation, text: string | null, write: (text: string) => void) {
   const { data } = useQuery(quickRepliesQuery);
-  const all = (data?.replies ?? []).map((reply) => ({ ...reply, body: withName(reply.body, name) }));
+  const all = (data?.replies ?? []).map((reply) => ({ ...reply, body: interpolateName(reply.body, name) }));
   /** Opened with the button, so the selected reply is appended to the draft. */
   const [isOpened, setOpened] = useState(false);
   /** Dismissed with Escape, so the leading slash is literal text. */
   const [isDismissed, setDismissed] = useState(false);
-  const [chosen, choose] = useState({ text, place: 0 });
+  const [selection, setSelection] = useState({ text, place: 0 });
   const hasSlash = text?.startsWith("/") === true;
   if (isDismissed && !hasSlash) setDismissed(false);
-  if (chosen.text !== text) {
-    choose({ text, place: 0 });
-    if (chosen.text !== null) setOpened(false);
+  if (selection.text !== text) {
+    setSelection({ text, place: 0 });
+    if (selection.text !== null) setOpened(false);
   }
   const isSearching = hasSlash && !isDismissed;
   const words = isSearching ? text.slice(1).toLowerCase().split(/\s+/) : [];
-  const found = all.filter(({ title, body }) =>
+  const matches = all.filter(({ title, body }) =>
     words.every((word) => `${title} ${body}`.toLowerCase().includes(word)),
   );
-  const isListed = isSearching || (isOpened && text !== null);
-  const place = Math.min(chosen.place, found.length - 1);
+  const isListOpen = isSearching || (isOpened && text !== null);
+  const activeIndex = Math.min(selection.place, matches.length - 1);
 
-  const take = (body: string) => {
+  const insert = (body: string) => {
     setOpened(false);
     write(isSearching || !text?.trim() ? body : `${text.trimEnd()} ${body}`);
   };
-  const withKeys = text === "" ? all.slice(0, 9) : [];
-  useShortcuts(Object.fromEntries(withKeys.map(({ body }, index) => [`${index + 1}`, () => take(body)])));
+  const shortcutReplies = text === "" ? all.slice(0, 9) : [];
+  useShortcuts(
+    Object.fromEntries(shortcutReplies.map(({ body }, index) => [`${index + 1}`, () => insert(body)])),
+  );
 
-  const takesKey = ({ key }: KeyboardEvent): boolean => {
-    if (!isListed) return false;
-    const by = { ArrowDown: 1, ArrowUp: -1 }[key];
-    if (by && found.length > 0) {
-      const next = (place + by + found.length) % found.length;
-      choose({ text, place: next });
+  const handleKey = ({ key }: KeyboardEvent): boolean => {
+    if (!isListOpen) return false;
+    const step = { ArrowDown: 1, ArrowUp: -1 }[key];
+    if (step && matches.length > 0) {
+      const next = (activeIndex + step + matches.length) % matches.length;
+      setSelection({ text, place: next });
       document.getElementById(`${LIST_ID}-${next}`)?.scrollIntoView({ block: "nearest" });
     } else if (key === "Enter") {
       // Swallow Enter even with no match, so the search isn't sent to the customer.
-      if (found[place]) take(found[place].body);
+      if (matches[activeIndex]) insert(matches[activeIndex].body);
     } else if (key === "Escape") {
       setOpened(false);
       if (text === "/") write("");
@@ -59,17 +61,17 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
   };
   return {
     all,
-    areRead: data !== undefined,
-    found: isListed ? found : null,
-    place,
+    isLoaded: data !== undefined,
+    matches: isListOpen ? matches : null,
+    place: activeIndex,
     isSearching,
-    take,
-    takesKey,
+    take: insert,
+    takesKey: handleKey,
     open: () => setOpened(!isOpened),
     /** ARIA attributes for the composer input. */
-    field:
-      isListed && place >= 0
-        ? { "aria-controls": LIST_ID, "aria-activedescendant": `${LIST_ID}-${place}` }
+    inputProps:
+      isListOpen && activeIndex >= 0
+        ? { "aria-controls": LIST_ID, "aria-activedescendant": `${LIST_ID}-${activeIndex}` }
         : {},
   };
 }

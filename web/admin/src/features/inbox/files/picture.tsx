@@ -1,33 +1,33 @@
 /** An image that refreshes its URL when it expires. */
 import { useEffect, useState } from "react";
 import { useLive } from "../../../live/provider.tsx";
-import type { Renew } from "./use-renew.ts";
+import type { RefreshFile } from "./use-refresh-file.ts";
 
 interface Props {
-  address: string | undefined;
+  url: string | undefined;
   alt: string;
-  renew: Renew;
+  refresh: RefreshFile;
 }
 
-export function Picture({ address, alt, renew }: Props) {
+export function Picture({ url, alt, refresh }: Props) {
   const [failed, setFailed] = useState<string>();
   const [loaded, setLoaded] = useState<string>();
   useEffect(() => {
-    const again = () => setFailed(undefined);
-    addEventListener("online", again);
-    return () => removeEventListener("online", again);
+    const retry = () => setFailed(undefined);
+    addEventListener("online", retry);
+    return () => removeEventListener("online", retry);
   }, []);
-  const isCut = useLive((state) => state.asOf !== null);
+  const isOffline = useLive((state) => state.asOf !== null);
   useEffect(() => {
-    if (!isCut) setFailed(undefined);
-  }, [isCut]);
-  const mend = async () => {
-    await renew().catch(() => undefined);
+    if (!isOffline) setFailed(undefined);
+  }, [isOffline]);
+  const handleError = async () => {
+    await refresh().catch(() => undefined);
     // Has no effect if the refresh produced a new URL.
-    setFailed(address);
+    setFailed(url);
   };
   // On a stalled network, the image would neither load nor fail.
-  if (isCut && loaded !== address) return <span>Reconnect to view this photo.</span>;
-  if (failed === address) return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
-  return <img src={address} alt={alt} draggable={false} onLoad={() => setLoaded(address)} onError={mend} />;
+  if (isOffline && loaded !== url) return <span>Reconnect to view this photo.</span>;
+  if (failed === url) return <span>Couldn't load this photo. Try opening it again in a moment.</span>;
+  return <img src={url} alt={alt} draggable={false} onLoad={() => setLoaded(url)} onError={handleError} />;
 }

@@ -10,17 +10,24 @@ import {
 } from "../../../../../files/record.js";
 import { Button } from "../../../ui/button.tsx";
 import styles from "./recorder.module.css";
-import type { Chosen } from "./use-chosen.ts";
+import type { DraftAttachments } from "./use-draft-attachments.ts";
 
 const WARN_FROM_MS = RECORDING_MAX_MS - 10_000;
-const DENIED = "Microphone access is blocked. Allow it in your browser settings, or type your message.";
-const MISSING = "No microphone is available. Connect one, close other apps using it, or type your message.";
+const MIC_DENIED = "Microphone access is blocked. Allow it in your browser settings, or type your message.";
+const MIC_UNAVAILABLE =
+  "No microphone is available. Connect one, close other apps using it, or type your message.";
 
-export default function Recorder({ chosen, onEnd }: { chosen: Chosen; onEnd: () => void }) {
+export default function Recorder({
+  attachments,
+  onEnd,
+}: {
+  attachments: DraftAttachments;
+  onEnd: () => void;
+}) {
   const [ms, setMs] = useState<number | null>(null);
   const recording = useRef<Recording>(null);
   const stop = useRef<HTMLButtonElement>(null);
-  const begin = useEffectEvent(() => start(chosen, setMs, onEnd, recording));
+  const begin = useEffectEvent(() => startRecording(attachments, setMs, onEnd, recording));
   useEffect(() => {
     stop.current?.focus();
     return begin();
@@ -38,13 +45,13 @@ export default function Recorder({ chosen, onEnd }: { chosen: Chosen; onEnd: () 
           {minutes(ms)} <span>of {minutes(RECORDING_MAX_MS)}</span>
         </p>
       )}
-      <Button look="quiet" onClick={cancel}>
+      <Button variant="quiet" onClick={cancel}>
         Cancel
       </Button>
       <Button
         ref={stop}
         id="stop-recording"
-        look="primary"
+        variant="primary"
         busy={ms === null}
         onClick={() => recording.current?.stop()}
       >
@@ -55,37 +62,37 @@ export default function Recorder({ chosen, onEnd }: { chosen: Chosen; onEnd: () 
 }
 
 /** Returns a cleanup function to call when the user leaves the chat. */
-function start(
-  chosen: Chosen,
+function startRecording(
+  attachments: DraftAttachments,
   tick: (ms: number) => void,
   onEnd: () => void,
   recording: { current: Recording | null },
 ): () => void {
-  let isLeft = false;
-  const ended = (draft: Draft | undefined, why: Ending) => {
-    const unasked = isLeft || why !== "stopped";
-    if (!draft) chosen.say("Nothing was recorded. Speak first, then press Stop.");
-    else chosen.addRecording(draft, unasked ? endedAt(draft, why) : undefined);
-    if (!isLeft) onEnd();
+  let isUnmounted = false;
+  const onRecorded = (draft: Draft | undefined, reason: Ending) => {
+    const wasInterrupted = isUnmounted || reason !== "stopped";
+    if (!draft) attachments.say("Nothing was recorded. Speak first, then press Stop.");
+    else attachments.addRecording(draft, wasInterrupted ? interruptionMessage(draft, reason) : undefined);
+    if (!isUnmounted) onEnd();
   };
-  record(tick, ended).then(
-    (begun) => {
-      if (isLeft) return begun.cancel();
-      recording.current = begun;
+  record(tick, onRecorded).then(
+    (started) => {
+      if (isUnmounted) return started.cancel();
+      recording.current = started;
       tick(0);
     },
     (error: Error) => {
-      if (isLeft) return;
-      chosen.say(error.name === "NotAllowedError" ? DENIED : MISSING);
+      if (isUnmounted) return;
+      attachments.say(error.name === "NotAllowedError" ? MIC_DENIED : MIC_UNAVAILABLE);
       onEnd();
     },
   );
   return () => {
-    isLeft = true;
+    isUnmounted = true;
     recording.current?.stop();
   };
 }
 
-function endedAt({ duration_ms = 0 }: Draft, why: Ending): string {
-  return `Recording ended at ${minutes(duration_ms)}${why === "full" ? ", the maximum length" : ""}. Send it?`;
+function interruptionMessage({ duration_ms = 0 }: Draft, reason: Ending): string {
+  return `Recording ended at ${minutes(duration_ms)}${reason === "full" ? ", the maximum length" : ""}. Send it?`;
 }

@@ -4,10 +4,10 @@ import { useEffect, useRef } from "react";
 import { api } from "../../../api/client.ts";
 import type { ChatFile } from "../../../api/types.ts";
 import { useEngine } from "../../../live/provider.tsx";
-import { Confirm } from "../../../ui/confirm.tsx";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import { FILE_NOUNS } from "../words.ts";
-import { titleOf, whenGone } from "./words.ts";
+import { FILE_NOUNS } from "../strings.ts";
+import { describeDeletion, fileKindTitle } from "./strings.ts";
 
 interface Props {
   chat: string;
@@ -17,7 +17,7 @@ interface Props {
 
 const focusMessages = () => document.querySelector<HTMLElement>("[role=log]")?.focus();
 
-export default function RemoveDialog({ chat, file, onClose }: Props) {
+export default function RemoveFileDialog({ chat, file, onClose }: Props) {
   const engine = useEngine();
   const queries = useQueryClient();
   const storage = useFileStorage();
@@ -32,15 +32,15 @@ export default function RemoveDialog({ chat, file, onClose }: Props) {
     void queries.invalidateQueries({ queryKey: ["timeline", chat] });
   };
   return (
-    <Confirm
+    <ConfirmDialog
       open
       onClose={onClose}
       title={`Remove this ${FILE_NOUNS[file.kind]}?`}
       action="Remove permanently"
-      run={remove}
+      onConfirm={remove}
     >
-      You and the customer will see “{titleOf(file.kind)} removed” instead. The file will be{" "}
-      {whenGone(storage?.backup_days ?? 0)}.
-    </Confirm>
+      You and the customer will see “{fileKindTitle(file.kind)} removed” instead. The file will be{" "}
+      {describeDeletion(storage?.backup_days ?? 0)}.
+    </ConfirmDialog>
   );
 }

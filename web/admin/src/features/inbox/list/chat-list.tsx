@@ -3,55 +3,56 @@ import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { lazy, useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { NEED_ANSWER } from "../../../conversations/lists.ts";
-import { Empty } from "../../../ui/empty.tsx";
-import { Late, part } from "../../../ui/part.tsx";
+import { NEEDS_REPLY } from "../../../conversations/lists.ts";
+import { EmptyState } from "../../../ui/empty-state.tsx";
+import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { installationsQuery, snippetQuery } from "../../website/queries.ts";
+import { installationsQuery, snippetQuery } from "../../widget-settings/queries.ts";
 import styles from "./chat-list.module.css";
 import { ChatRow } from "./chat-row.tsx";
-import type { Inbox, Part } from "./inbox.ts";
-import { useSteady } from "./use-steady.ts";
-import { useWayBack } from "./use-way-back.ts";
+import type { Inbox, InboxSection } from "./use-inbox.ts";
+import { useRestoreFocus } from "./use-restore-focus.ts";
+import { useStableOrder } from "./use-stable-order.ts";
 
-const NotInstalled = lazy(part(() => import("./not-installed.tsx")));
+const NotInstalled = lazy(lazyImport(() => import("./not-installed.tsx")));
 
-type Line =
+type ListItem =
   | { kind: "title"; key: string; title: string }
   | { kind: "chat"; key: string; conversation: Conversation }
-  | { kind: "more"; key: string; part: Part };
+  | { kind: "more"; key: string; part: InboxSection };
 
 const HEIGHTS = { title: 40, chat: 60, more: 56 };
 
 export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | null }) {
   const scroller = useRef<HTMLElement>(null);
-  const lines = useSteady(scroller, linesOf(inbox));
-  const virtual = useVirtualizer({
-    count: lines.length,
+  const items = useStableOrder(scroller, buildListItems(inbox));
+  const virtualizer = useVirtualizer({
+    count: items.length,
     getScrollElement: () => scroller.current,
-    estimateSize: (index) => HEIGHTS[lines[index]?.kind ?? "chat"],
-    getItemKey: (index) => lines[index]?.key ?? index,
+    estimateSize: (index) => HEIGHTS[items[index]?.kind ?? "chat"],
+    getItemKey: (index) => items[index]?.key ?? index,
     overscan: 8,
   });
-  const rows = virtual.getVirtualItems();
+  const rows = virtualizer.getVirtualItems();
 
-  const coming = rows.map(({ index }) => lines[index]).find((line) => line?.kind === "more");
+  const loadMoreItem = rows.map(({ index }) => items[index]).find((item) => item?.kind === "more");
   useEffect(() => {
-    if (coming?.kind === "more") coming.part.loadMore();
+    if (loadMoreItem?.kind === "more") loadMoreItem.part.loadMore();
   });
 
-  const placeOf = (id: string | null) => lines.findIndex((line) => line.kind === "chat" && line.key === id);
-  const place = placeOf(openId);
+  const indexOfChat = (id: string | null) =>
+    items.findIndex((item) => item.kind === "chat" && item.key === id);
+  const openIndex = indexOfChat(openId);
   const shownId = useRef(openId);
   useEffect(() => {
-    if (place < 0 || shownId.current === openId) return;
+    if (openIndex < 0 || shownId.current === openId) return;
     shownId.current = openId;
-    virtual.scrollToIndex(place, { align: "auto" });
-  }, [place, openId, virtual]);
+    virtualizer.scrollToIndex(openIndex, { align: "auto" });
+  }, [openIndex, openId, virtualizer]);
 
-  useWayBack(scroller, openId, (id) => {
-    const row = placeOf(id);
-    if (row >= 0) virtual.scrollToIndex(row, { align: "auto" });
+  useRestoreFocus(scroller, openId, (id) => {
+    const row = indexOfChat(id);
+    if (row >= 0) virtualizer.scrollToIndex(row, { align: "auto" });
     return row >= 0;
   });
 
@@ -62,17 +63,17 @@ export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | nul
       aria-label={`${inbox.conversations.length} chats`}
       tabIndex={-1}
     >
-      <Instead inbox={inbox} />
-      <div className={styles.lines} style={{ blockSize: virtual.getTotalSize() }}>
+      <ListPlaceholder inbox={inbox} />
+      <div className={styles.lines} style={{ blockSize: virtualizer.getTotalSize() }}>
         {rows.map(({ index, key, start }) => (
           <div
             key={key}
-            ref={virtual.measureElement}
+            ref={virtualizer.measureElement}
             data-index={index}
             className={styles.line}
             style={{ transform: `translateY(${start}px)` }}
           >
-            <LineOf line={lines[index]} openId={openId} />
+            <ListRow item={items[index]} openId={openId} />
           </div>
         ))}
       </div>
@@ -80,28 +81,29 @@ export function ChatList({ inbox, openId }: { inbox: Inbox; openId: string | nul
   );
 }
 
-function linesOf({ parts, waiting }: Inbox): readonly Line[] {
-  let above = "";
-  return parts.flatMap((part, index): Line[] => {
+function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
+  let previousTitle = "";
+  return sections.flatMap((part, index): ListItem[] => {
     if (part.conversations.length === 0) return [];
-    const chats = part.conversations.map((conversation): Line => {
+    const chats = part.conversations.map((conversation): ListItem => {
       return { kind: "chat", key: conversation.id, conversation };
     });
-    const title = part.title === NEED_ANSWER && waiting ? `${NEED_ANSWER} (${waiting})` : part.title;
-    const lines: Line[] = title === above ? [] : [{ kind: "title", key: `title:${index}`, title }];
-    above = title;
-    lines.push(...chats);
-    if (part.hasMore) lines.push({ kind: "more", key: `more:${index}`, part });
-    return lines;
+    const title = part.title === NEEDS_REPLY && waiting ? `${NEEDS_REPLY} (${waiting})` : part.title;
+    const items: ListItem[] =
+      title === previousTitle ? [] : [{ kind: "title", key: `title:${index}`, title }];
+    previousTitle = title;
+    items.push(...chats);
+    if (part.hasMore) items.push({ kind: "more", key: `more:${index}`, part });
+    return items;
   });
 }
 
-function LineOf({ line, openId }: { line: Line | undefined; openId: string | null }) {
-  switch (line?.kind) {
+function ListRow({ item, openId }: { item: ListItem | undefined; openId: string | null }) {
+  switch (item?.kind) {
     case "title":
-      return <h2 className={styles.title}>{line.title}</h2>;
+      return <h2 className={styles.title}>{item.title}</h2>;
     case "chat":
-      return <ChatRow conversation={line.conversation} open={line.key === openId} />;
+      return <ChatRow conversation={item.conversation} open={item.key === openId} />;
     case "more":
       return (
         <div className={styles.more}>
@@ -119,19 +121,19 @@ function NoChats() {
   const { data: snippet } = useQuery({ ...snippetQuery, enabled: !isInstalled });
   if (isInstalled || !snippet)
     return (
-      <Empty title="No open chats">
+      <EmptyState title="No open chats">
         <p>When a customer starts a chat on your website, it appears here and we text your recipients.</p>
-      </Empty>
+      </EmptyState>
     );
   return (
-    <Late>
+    <LazyBoundary>
       <NotInstalled html={snippet.html} isLocal={snippet.local_only} />
-    </Late>
+    </LazyBoundary>
   );
 }
 
 /** Loading, error, and empty states. */
-function Instead({ inbox }: { inbox: Inbox }) {
+function ListPlaceholder({ inbox }: { inbox: Inbox }) {
   if (inbox.conversations.length > 0) return null;
   if (inbox.state === "loading")
     return (
@@ -141,29 +143,29 @@ function Instead({ inbox }: { inbox: Inbox }) {
     );
   if (inbox.state === "failed")
     return (
-      <Empty title="Couldn't load chats">
+      <EmptyState title="Couldn't load chats">
         <p>{inbox.error?.message}</p>
-      </Empty>
+      </EmptyState>
     );
   if (inbox.q)
     return (
-      <Empty title="No results">
+      <EmptyState title="No results">
         <p>No names, phone numbers, emails, messages, or notes match “{inbox.q}”.</p>
-      </Empty>
+      </EmptyState>
     );
   if (inbox.view === "all") return <NoChats />;
-  const { title, text } = EMPTY[inbox.view] ?? {
+  const { title, text } = EMPTY_STATES[inbox.view] ?? {
     title: "No chats in this view",
     text: "Select All to see other chats.",
   };
   return (
-    <Empty title={title}>
+    <EmptyState title={title}>
       <p>{text}</p>
-    </Empty>
+    </EmptyState>
   );
 }
 
-const EMPTY: Record<Inbox["view"], { title: string; text: string }> = {
+const EMPTY_STATES: Record<Inbox["view"], { title: string; text: string }> = {
   mine: {
     title: "No chats assigned to you",
     text: "Pick one from All. A chat goes to the first person who claims it or replies.",

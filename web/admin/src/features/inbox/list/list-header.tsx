@@ -1,15 +1,15 @@
 /** Search, filters, and view tabs above the chat list. */
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
-import { openGoTo } from "../../../app/go-to/go-to.tsx";
+import { openCommandPalette } from "../../../app/go-to/command-palette.tsx";
 import { useMe } from "../../../app/session.ts";
 import type { View } from "../../../conversations/lists.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import type { Inbox } from "./inbox.ts";
 import styles from "./list-header.module.css";
+import type { Inbox } from "./use-inbox.ts";
 
 const TABS: Readonly<Record<View, string>> = {
   all: "All",
@@ -22,25 +22,33 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
   const navigate = useNavigate();
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
-  const colleagues = users.filter(({ id, active }) => active && id !== me.id);
+  const teammates = users.filter(({ id, active }) => active && id !== me.id);
   const show = (next: View) => void navigate({ to: ".", search: { view: next, ...(q && { q }) } });
-  const choice = (of: View) => ({ checked: view === of, run: () => show(view === of ? "all" : of) });
-  const whose = `Assigned to ${users.find(({ id }) => id === view)?.name ?? "a teammate"}`;
-  const narrowed = [TABS[view] ? "" : view === "urgent" ? "Urgent only" : whose, q && `“${q}”`].filter(
-    Boolean,
-  );
+  const viewOption = (target: View) => ({
+    checked: view === target,
+    run: () => show(view === target ? "all" : target),
+  });
+  const assigneeLabel = `Assigned to ${users.find(({ id }) => id === view)?.name ?? "a teammate"}`;
+  const activeFilters = [
+    TABS[view] ? "" : view === "urgent" ? "Urgent only" : assigneeLabel,
+    q && `“${q}”`,
+  ].filter(Boolean);
   return (
     <header className={styles.header}>
       <div className={styles.top}>
         <h1>Live Chat</h1>
-        <IconButton icon="search" label="Search chats" onClick={openGoTo} />
+        <IconButton icon="search" label="Search chats" onClick={openCommandPalette} />
         <MenuButton
           label="Filter"
           className={buttonClass("icon")}
           align="end"
           entries={[
-            [{ icon: "alert", label: "Urgent only", ...choice("urgent") }],
-            colleagues.map(({ id, name }) => ({ face: name, label: `Assigned to ${name}`, ...choice(id) })),
+            [{ icon: "alert", label: "Urgent only", ...viewOption("urgent") }],
+            teammates.map(({ id, name }) => ({
+              avatarName: name,
+              label: `Assigned to ${name}`,
+              ...viewOption(id),
+            })),
           ]}
         >
           <Icon name="filter" />
@@ -53,9 +61,9 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
           </button>
         ))}
       </div>
-      {narrowed.length > 0 && (
+      {activeFilters.length > 0 && (
         <p className={styles.narrowed}>
-          <bdi>{narrowed.join(" · ")}</bdi>
+          <bdi>{activeFilters.join(" · ")}</bdi>
           <IconButton
             icon="close"
             label="Show all chats"

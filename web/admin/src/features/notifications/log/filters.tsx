@@ -5,96 +5,100 @@ import { buttonClass } from "../../../ui/button.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import { recipientsQuery } from "../data.ts";
-import { onEnter } from "../enter.ts";
-import { KIND_NAMES, KINDS } from "../kinds.ts";
-import { type NotificationsSearch, notificationsSearch, SEARCH_CHARS_MAX } from "../search.ts";
-import { useSettled } from "../settled.ts";
-import { STEP_WORDS, STEPS } from "../words.ts";
-import { dateOf, daysLabel, isOneDay, SPANS } from "./days.ts";
-import styles from "./log.module.css";
+import { KIND_NAMES, NOTICE_KINDS } from "../notice-kinds.ts";
+import { onEnter } from "../on-enter.ts";
+import { recipientsQuery } from "../queries.ts";
+import { type NotificationsSearch, parseNotificationsSearch, SEARCH_CHARS_MAX } from "../search-params.ts";
+import { DELIVERY_STEPS, STEP_LABELS } from "../strings.ts";
+import { useDebounced } from "../use-debounced.ts";
+import { DATE_PRESETS, dateRangeLabel, isSingleDay, toDateInputValue } from "./date-ranges.ts";
+import styles from "./delivery-log.module.css";
 
 /** An empty value clears that filter. */
-export type Narrow = (change: { [Key in keyof NotificationsSearch]?: string | boolean }) => void;
+export type SetFilter = (change: { [Key in keyof NotificationsSearch]?: string | boolean }) => void;
 
 interface Props {
   search: NotificationsSearch;
-  narrow: Narrow;
+  setFilter: SetFilter;
 }
 
-export function DaysMenu({ search: { days, missed }, narrow }: Props) {
-  const span = (id: string) => ({
-    label: daysLabel(id),
+export function DateRangeMenu({ search: { days, missed }, setFilter }: Props) {
+  const presetEntry = (id: string) => ({
+    label: dateRangeLabel(id),
     checked: id === (days ?? ""),
-    run: () => narrow({ days: id }),
+    run: () => setFilter({ days: id }),
   });
   const oneDay = {
     label: "Choose a date…",
-    checked: isOneDay(days),
-    run: () => narrow({ days: isOneDay(days) ? days : dateOf(Date.now()) }),
+    checked: isSingleDay(days),
+    run: () => setFilter({ days: isSingleDay(days) ? days : toDateInputValue(Date.now()) }),
   };
   return (
     <MenuButton
       className={buttonClass("quiet")}
       align="end"
       entries={[
-        [...Object.keys(SPANS).map(span), oneDay, span("")],
+        [...Object.keys(DATE_PRESETS).map(presetEntry), oneDay, presetEntry("")],
         [
-          { label: "All notifications", checked: !missed, run: () => narrow({ missed: false }) },
+          { label: "All notifications", checked: !missed, run: () => setFilter({ missed: false }) },
           {
             label: "Undelivered only",
             checked: missed === true,
-            run: () => narrow({ missed: true }),
+            run: () => setFilter({ missed: true }),
           },
         ],
       ]}
     >
-      {daysLabel(days)}
+      {dateRangeLabel(days)}
       {missed && " · undelivered"}
       <Icon name="down" size={16} />
     </MenuButton>
   );
 }
 
-export function DayField({ search: { days }, narrow }: Props) {
+export function DateField({ search: { days }, setFilter }: Props) {
   // A partly typed date isn't a valid filter yet.
-  const [unfinished, setUnfinished] = useState<string | null>(null);
-  if (!isOneDay(days)) return null;
+  const [partialDate, setPartialDate] = useState<string | null>(null);
+  if (!isSingleDay(days)) return null;
   return (
     <div className={styles.choices}>
       <TextField
         label="Date"
         type="date"
-        value={unfinished ?? days}
+        value={partialDate ?? days}
         onKeyDown={onEnter()}
-        onBlur={() => setUnfinished(null)}
+        onBlur={() => setPartialDate(null)}
         onChange={({ target: { value } }) => {
-          setUnfinished(value);
-          if (notificationsSearch({ days: value }).days) narrow({ days: value });
+          setPartialDate(value);
+          if (parseNotificationsSearch({ days: value }).days) setFilter({ days: value });
         }}
       />
     </div>
   );
 }
 
-const SEARCHED_AFTER_MS = 300;
+const SEARCH_DEBOUNCE_MS = 300;
 
-export function SearchFields({ search, narrow, autoFocus }: Props & { autoFocus: boolean }) {
+export function SearchFields({ search, setFilter, autoFocus }: Props & { autoFocus: boolean }) {
   const { data: recipients = [] } = useQuery(recipientsQuery);
-  const [typed, setTyped] = useState(search.q ?? "");
-  const settled = useSettled(typed.trim(), SEARCHED_AFTER_MS);
-  const look = useEffectEvent((q: string) => q !== (search.q ?? "") && narrow({ q }));
-  useEffect(() => void look(settled), [settled]);
-  const choice = (label: string, key: "step" | "kind" | "recipient_id", options: [string, string][]) => (
+  const [input, setInput] = useState(search.q ?? "");
+  const debounced = useDebounced(input.trim(), SEARCH_DEBOUNCE_MS);
+  const applySearch = useEffectEvent((q: string) => q !== (search.q ?? "") && setFilter({ q }));
+  useEffect(() => void applySearch(debounced), [debounced]);
+  const renderSelect = (
+    label: string,
+    key: "step" | "kind" | "recipient_id",
+    options: [string, string][],
+  ) => (
     <SelectField
       label={label}
       value={search[key] ?? ""}
-      onChange={({ target }) => narrow({ [key]: target.value })}
+      onChange={({ target }) => setFilter({ [key]: target.value })}
     >
       <option value="">All</option>
-      {options.map(([value, words]) => (
+      {options.map(([value, text]) => (
         <option key={value} value={value}>
-          {words}
+          {text}
         </option>
       ))}
     </SelectField>
@@ -107,22 +111,22 @@ export function SearchFields({ search, narrow, autoFocus }: Props & { autoFocus:
         autoComplete="off"
         autoFocus={autoFocus}
         maxLength={SEARCH_CHARS_MAX}
-        value={typed}
+        value={input}
         onKeyDown={onEnter()}
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={({ target }) => setInput(target.value)}
       />
       <div className={styles.choices}>
-        {choice(
+        {renderSelect(
           "Status",
           "step",
-          STEPS.map((step) => [step, STEP_WORDS[step].title]),
+          DELIVERY_STEPS.map((step) => [step, STEP_LABELS[step].title]),
         )}
-        {choice(
+        {renderSelect(
           "Type",
           "kind",
-          KIND_NAMES.map((kind) => [kind, KINDS[kind].title]),
+          KIND_NAMES.map((kind) => [kind, NOTICE_KINDS[kind].title]),
         )}
-        {choice(
+        {renderSelect(
           "Sent to",
           "recipient_id",
           recipients.map(({ id, name }) => [id, name]),

@@ -3,9 +3,9 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import { TextField } from "../../../ui/field.tsx";
-import { useSettled } from "../settled.ts";
-import { countryName, readable } from "../words.ts";
-import { parsePhone } from "./changes.ts";
+import { countryName, formatInternationalPhone } from "../strings.ts";
+import { useDebounced } from "../use-debounced.ts";
+import { parsePhone } from "./mutations.ts";
 
 interface Props {
   value: string;
@@ -13,31 +13,34 @@ interface Props {
   /** Error from the last save attempt. */
   error?: string | undefined;
   /** After submit, incomplete numbers show an error too. */
-  pressed: boolean;
+  submitted: boolean;
   label?: string;
   autoFocus?: boolean;
 }
 
-const LOOKED_AT_AFTER_MS = 350;
-const FEW_DIGITS = 6;
+const VALIDATE_DEBOUNCE_MS = 350;
+const PARTIAL_DIGITS_MAX = 6;
 
-export function PhoneField({ value, onChange, error, pressed, label = "Mobile number", autoFocus }: Props) {
-  const [left, setLeft] = useState(false);
-  const looked = useSettled(value.trim(), LOOKED_AT_AFTER_MS);
-  const { data, error: refusal } = useQuery({
-    queryKey: ["phone", looked],
-    queryFn: ({ signal }) => parsePhone(looked, signal),
-    enabled: looked !== "",
+export function PhoneField({ value, onChange, error, submitted, label = "Mobile number", autoFocus }: Props) {
+  const [blurred, setBlurred] = useState(false);
+  const debounced = useDebounced(value.trim(), VALIDATE_DEBOUNCE_MS);
+  const { data, error: rejection } = useQuery({
+    queryKey: ["phone", debounced],
+    queryFn: ({ signal }) => parsePhone(debounced, signal),
+    enabled: debounced !== "",
     staleTime: Number.POSITIVE_INFINITY,
     retry: false,
   });
-  const isCurrent = looked === value.trim();
+  const isCurrent = debounced === value.trim();
   // Don't show an error while the user is typing the first few digits.
-  const mayComplain = pressed || left || value.replace(/\D/g, "").length > FEW_DIGITS;
-  const wrong =
-    isCurrent && mayComplain && Problem.is(refusal) && refusal.status === 422 ? wordsOf(refusal) : undefined;
+  const canShowError = submitted || blurred || value.replace(/\D/g, "").length > PARTIAL_DIGITS_MAX;
+  const validationError =
+    isCurrent && canShowError && Problem.is(rejection) && rejection.status === 422
+      ? phoneErrorMessage(rejection)
+      : undefined;
   const country = data && countryName(data.country ?? null);
-  const good = isCurrent && data ? `${readable(data.e164)}${country ? ` · ${country}` : ""}` : null;
+  const formatted =
+    isCurrent && data ? `${formatInternationalPhone(data.e164)}${country ? ` · ${country}` : ""}` : null;
   return (
     <TextField
       label={label}
@@ -49,13 +52,15 @@ export function PhoneField({ value, onChange, error, pressed, label = "Mobile nu
       maxLength={64}
       value={value}
       onChange={({ target }) => onChange(target.value)}
-      onBlur={() => setLeft(true)}
-      error={error ?? wrong}
-      hint={<span role="status">{good ?? "For international numbers, include + and the country code."}</span>}
+      onBlur={() => setBlurred(true)}
+      error={error ?? validationError}
+      hint={
+        <span role="status">{formatted ?? "For international numbers, include + and the country code."}</span>
+      }
     />
   );
 }
 
-function wordsOf(refusal: Problem): string {
-  return refusal.fields.phone ?? refusal.message;
+function phoneErrorMessage(rejection: Problem): string {
+  return rejection.fields.phone ?? rejection.message;
 }

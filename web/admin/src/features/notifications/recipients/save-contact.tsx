@@ -1,16 +1,18 @@
 /** Offers Deskbell's numbers as a contact card, with steps for bypassing silent mode. */
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../../ui/button.tsx";
-import { routingQuery } from "../../duty/data.ts";
-import { settingsQuery } from "../data.ts";
-import { contactCard } from "./contact-card.ts";
+import { routingQuery } from "../../on-call/queries.ts";
+import { settingsQuery } from "../queries.ts";
+import { buildContactCard } from "./contact-card.ts";
 
 export function SaveContact({ textNumber }: { textNumber: string | null | undefined }) {
-  const company = useQuery(settingsQuery).data?.business_name ?? "";
+  const business = useQuery(settingsQuery).data?.business_name ?? "";
   const { data: routing, isPending } = useQuery(routingQuery);
-  const numbers = [...new Set([textNumber, routing?.call_number])].filter((one) => typeof one === "string");
+  const numbers = [...new Set([textNumber, routing?.call_number])].filter(
+    (value) => typeof value === "string",
+  );
   const save = () => {
-    const href = URL.createObjectURL(new Blob([contactCard(company, numbers)], { type: "text/vcard" }));
+    const href = URL.createObjectURL(new Blob([buildContactCard(business, numbers)], { type: "text/vcard" }));
     Object.assign(document.createElement("a"), { href, download: "Deskbell.vcf" }).click();
   };
   return (

@@ -2,108 +2,119 @@
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { type FormEvent, type ReactNode, useEffect, useRef, useState } from "react";
 import { useMe } from "../../../app/session.ts";
-import { showFault } from "../../../ui/faults.ts";
+import { focusFirstInvalid } from "../../../ui/focus-invalid.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { SaveBar } from "../../../ui/save-bar.tsx";
 import { toastError, toastSaved } from "../../../ui/toast.tsx";
-import { settingsQuery } from "../data.ts";
+import { settingsQuery } from "../queries.ts";
 import type { Settings } from "../types.ts";
-import { useDraft } from "./draft.ts";
-import { type Faults, faultsOf } from "./faults.ts";
-import { nameOf } from "./field-words.ts";
+import { fieldLabel } from "./field-labels.ts";
 import styles from "./form.module.css";
-import type { Change, Field } from "./merge.ts";
-import { type Nights, wrong } from "./nights.ts";
-import { useSave } from "./save.ts";
-import { useSaving } from "./saving.tsx";
+import type { SettingsField, SettingsPatch } from "./merge.ts";
+import { type QuietSchedule, validateSchedule } from "./quiet-schedule.ts";
+import { useSaveSettings } from "./save.ts";
+import { useSaveFlow } from "./use-save-flow.tsx";
+import { useSettingsDraft } from "./use-settings-draft.ts";
+import { type SettingsErrors, validateSettings } from "./validation.ts";
 
-export interface Part {
+export interface SettingsSectionProps {
   stored: Settings;
   /** The stored settings with edits applied. */
   value: Settings;
-  set: (change: Change) => void;
-  faults: Faults;
+  set: (change: SettingsPatch) => void;
+  errors: SettingsErrors;
   readOnly: boolean;
   /** Quiet hours input that isn't valid yet, such as with a missing day or time. */
-  unfinished: Nights | null;
-  setUnfinished: (nights: Nights | null) => void;
+  invalidSchedule: QuietSchedule | null;
+  setInvalidSchedule: (nights: QuietSchedule | null) => void;
 }
 
 /** Fields whose label on the page differs from `fieldLabel`. */
-const LABELS: Record<string, string> = {
+const LABEL_OVERRIDES: Record<string, string> = {
   customer_reply_after_s: "Customer reply",
   unassigned_after_s: "Unanswered chat",
   daily_cap_segments: "Team texts per day",
 };
 
-function labelOf(path: string): string {
+function labelForPath(path: string): string {
   const [field = path] = path.split("/");
-  return LABELS[field] ?? nameOf(field as Field) ?? "Settings";
+  return LABEL_OVERRIDES[field] ?? fieldLabel(field as SettingsField) ?? "Settings";
 }
 
-export function SettingsForm({ children }: { children: (part: Part) => ReactNode }) {
+export function SettingsForm({ children }: { children: (sectionProps: SettingsSectionProps) => ReactNode }) {
   const { data: stored } = useSuspenseQuery(settingsQuery);
   const readOnly = useMe().role !== "admin";
-  const draft = useDraft(stored);
-  const [unfinished, setUnfinished] = useState<Nights | null>(null);
+  const draft = useSettingsDraft(stored);
+  const [invalidSchedule, setInvalidSchedule] = useState<QuietSchedule | null>(null);
   // Server errors apply only until the form is edited again.
-  const [isAsSent, setAsSent] = useState(false);
-  const saving = useSavingWithUndo(draft.saved);
-  const [nightsFault] = Object.values(unfinished ? wrong(unfinished) : {});
-  const own: Faults = { ...faultsOf(draft.value), ...(nightsFault && { quiet_hours: nightsFault }) };
-  const faults = { ...(isAsSent && saving.problems), ...own };
-  const [fault] = Object.entries(faults);
+  const [showServerErrors, setShowServerErrors] = useState(false);
+  const saving = useSavingWithUndo(draft.markSaved);
+  const [scheduleError] = Object.values(invalidSchedule ? validateSchedule(invalidSchedule) : {});
+  const clientErrors: SettingsErrors = {
+    ...validateSettings(draft.value),
+    ...(scheduleError && { quiet_hours: scheduleError }),
+  };
+  const errors = { ...(showServerErrors && saving.fieldErrors), ...clientErrors };
+  const [firstError] = Object.entries(errors);
   const form = useRef<HTMLElement>(null);
-  const isRefused = Object.keys(saving.problems).length > 0;
+  const isRejected = Object.keys(saving.fieldErrors).length > 0;
   useEffect(() => {
-    if (isRefused && form.current) showFault(form.current);
-  }, [isRefused]);
+    if (isRejected && form.current) focusFirstInvalid(form.current);
+  }, [isRejected]);
 
   const submit = (event: FormEvent<HTMLElement>) => {
     // React bubbles submit events from forms inside dialogs.
     if (event.target !== event.currentTarget) return;
     event.preventDefault();
     form.current = event.currentTarget;
-    if (Object.keys(own).length > 0) return showFault(event.currentTarget);
+    if (Object.keys(clientErrors).length > 0) return focusFirstInvalid(event.currentTarget);
     if (!draft.dirty || saving.pending) return;
-    setAsSent(true);
+    setShowServerErrors(true);
     saving.save(draft.change, draft.base);
   };
-  const set = (change: Change) => {
-    setAsSent(false);
+  const set = (change: SettingsPatch) => {
+    setShowServerErrors(false);
     draft.set(change);
   };
   const discard = () => {
-    setAsSent(false);
-    setUnfinished(null);
+    setShowServerErrors(false);
+    setInvalidSchedule(null);
     draft.discard();
   };
-  const changed = [...Object.keys(draft.change), ...(unfinished ? ["quiet_hours"] : [])];
-  const part: Part = { stored, value: draft.value, set, faults, readOnly, unfinished, setUnfinished };
+  const changed = [...Object.keys(draft.change), ...(invalidSchedule ? ["quiet_hours"] : [])];
+  const sectionProps: SettingsSectionProps = {
+    stored,
+    value: draft.value,
+    set,
+    errors,
+    readOnly,
+    invalidSchedule,
+    setInvalidSchedule,
+  };
   return (
     <form className={styles.form} noValidate onSubmit={submit}>
-      {children(part)}
+      {children(sectionProps)}
       <SaveBar
-        changed={[...new Set(changed.map(labelOf))]}
-        fault={fault && `${labelOf(fault[0])}: ${fault[1]}`}
+        changed={[...new Set(changed.map(labelForPath))]}
+        validationError={firstError && `${labelForPath(firstError[0])}: ${firstError[1]}`}
         saving={saving.pending !== null}
-        onUndo={discard}
-        trouble={isAsSent && saving.trouble && <Notice kind="bad">{saving.trouble}</Notice>}
+        onDiscard={discard}
+        saveError={showServerErrors && saving.formError && <Notice kind="bad">{saving.formError}</Notice>}
       />
       {saving.dialog}
     </form>
   );
 }
 
-function useSavingWithUndo(onSaved: (settled: Change, now: Settings) => void) {
-  const undoing = useSave();
-  return useSaving((settled, now, earlier) => {
-    onSaved(settled, now);
-    if (!earlier) return;
+function useSavingWithUndo(onSaved: (resolved: SettingsPatch, latest: Settings) => void) {
+  const undoMutation = useSaveSettings();
+  return useSaveFlow((resolved, latest, undo) => {
+    onSaved(resolved, latest);
+    if (!undo) return;
     // The toast may outlive the page.
     toastSaved(() =>
-      undoing
-        .mutateAsync({ change: earlier, base: now })
+      undoMutation
+        .mutateAsync({ change: undo, base: latest })
         .catch((error) => toastError("Couldn't undo", error)),
     );
   });

@@ -1,10 +1,10 @@
 /** Languages and limits for urgent keywords. */
 
-export const WORDS_MAX = 1_000;
-export const WORD_CHARS_MAX = 60;
+export const KEYWORDS_MAX = 1_000;
+export const KEYWORD_CHARS_MAX = 60;
 
 /** Offered in the picker. Other saved languages are still shown. */
-export const MORE_LANGUAGES = [
+export const SUGGESTED_LANGUAGES = [
   "en",
   "es",
   "fr",

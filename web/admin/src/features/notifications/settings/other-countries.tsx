@@ -2,43 +2,45 @@
 import { useMemo, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { SelectField } from "../../../ui/field.tsx";
-import { countries } from "../../business/countries.ts";
-import { countryName } from "../words.ts";
+import { listCountries } from "../../business/countries.ts";
+import { countryName } from "../strings.ts";
 import styles from "./other-countries.module.css";
 
 const COUNTRIES_MAX = 50;
 
 interface Props {
-  own: string | null | undefined;
-  chosen: readonly string[];
+  homeCountry: string | null | undefined;
+  selected: readonly string[];
   readOnly: boolean;
   error: string | undefined;
   onChange: (countries: string[]) => void;
 }
 
-export function OtherCountries({ own, chosen, readOnly, error, onChange }: Props) {
-  const offered = useMemo(countries, []).filter(({ id }) => id !== own && !chosen.includes(id));
+export function OtherCountries({ homeCountry, selected, readOnly, error, onChange }: Props) {
+  const available = useMemo(listCountries, []).filter(
+    ({ id }) => id !== homeCountry && !selected.includes(id),
+  );
   // Adding needs a button because arrow keys fire a change for every option they pass.
-  const [picked, pick] = useState("");
+  const [picked, setPicked] = useState("");
   const add = () => {
-    onChange([...chosen, picked]);
-    pick("");
+    onChange([...selected, picked]);
+    setPicked("");
   };
-  const isFull = chosen.length >= COUNTRIES_MAX;
+  const isFull = selected.length >= COUNTRIES_MAX;
   return (
     <>
       <SelectField
         label="Other countries"
-        hint={`Texts only go to numbers in your country${own ? ` (${countryName(own)})` : ""} and any countries you add. International texts may cost more.`}
+        hint={`Texts only go to numbers in your country${homeCountry ? ` (${countryName(homeCountry)})` : ""} and any countries you add. International texts may cost more.`}
         disabled={readOnly || isFull}
         value={picked}
         error={error}
-        onChange={({ target }) => pick(target.value)}
+        onChange={({ target }) => setPicked(target.value)}
       >
         <option value="">
           {isFull ? `Limit of ${COUNTRIES_MAX} countries reached` : "Choose a country…"}
         </option>
-        {offered.map(({ id, name }) => (
+        {available.map(({ id, name }) => (
           <option key={id} value={id}>
             {name}
           </option>
@@ -50,14 +52,14 @@ export function OtherCountries({ own, chosen, readOnly, error, onChange }: Props
             Add {countryName(picked)}
           </Button>
         )}
-        {chosen.map((id) => (
+        {selected.map((id) => (
           <Button
             key={id}
             small
             icon="close"
             aria-label={`Remove ${countryName(id)}`}
             disabled={readOnly}
-            onClick={() => onChange(chosen.filter((other) => other !== id))}
+            onClick={() => onChange(selected.filter((other) => other !== id))}
           >
             {countryName(id)}
           </Button>

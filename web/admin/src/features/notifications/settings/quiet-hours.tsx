@@ -2,25 +2,40 @@
 import { Button } from "../../../ui/button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
-import { ownTimeZone } from "../../business/time-zones.ts";
+import { browserTimeZone } from "../../business/time-zones.ts";
 import type { QuietHours as Hours } from "../types.ts";
-import { faultIn } from "./faults.ts";
 import styles from "./form.module.css";
-import type { Part } from "./form.tsx";
-import { type Nights, nightsOf, summary, USUAL, weeklyOf, wrong } from "./nights.ts";
-import { NightsForm } from "./nights-form.tsx";
+import type { SettingsSectionProps } from "./form.tsx";
+import {
+  DEFAULT_SCHEDULE,
+  formatQuietHours,
+  type QuietSchedule,
+  scheduleFromWeekly,
+  scheduleToWeekly,
+  validateSchedule,
+} from "./quiet-schedule.ts";
+import { QuietScheduleForm } from "./quiet-schedule-form.tsx";
+import { findFieldError } from "./validation.ts";
 
-export function QuietHours({ stored, value, set, faults, readOnly, unfinished, setUnfinished }: Part) {
+export function QuietHoursSection({
+  stored,
+  value,
+  set,
+  errors,
+  readOnly,
+  invalidSchedule,
+  setInvalidSchedule,
+}: SettingsSectionProps) {
   const hours = value.quiet_hours ?? null;
-  const nights = hours && (unfinished ?? nightsOf(hours.weekly));
-  const refusal = faultIn(faults, "quiet_hours");
-  const choose = (quiet_hours: Hours | null) => {
-    setUnfinished(null);
+  const schedule = hours && (invalidSchedule ?? scheduleFromWeekly(hours.weekly));
+  const serverError = findFieldError(errors, "quiet_hours");
+  const setHours = (quiet_hours: Hours | null) => {
+    setInvalidSchedule(null);
     set({ quiet_hours });
   };
-  const type = (next: Nights) => {
-    if (Object.keys(wrong(next)).length > 0) setUnfinished(next);
-    else if (hours) choose({ ...hours, weekly: weeklyOf(next) });
+  const handleScheduleChange = (next: QuietSchedule) => {
+    if (Object.keys(validateSchedule(next)).length > 0) setInvalidSchedule(next);
+    else if (hours) setHours({ ...hours, weekly: scheduleToWeekly(next) });
   };
   return (
     <Section title="Quiet hours" anchor="quiet-hours">
@@ -31,22 +46,35 @@ export function QuietHours({ stored, value, set, faults, readOnly, unfinished, s
           checked={hours !== null}
           disabled={readOnly}
           onChange={(on) =>
-            choose(on ? (stored.quiet_hours ?? { time_zone: ownTimeZone(), weekly: weeklyOf(USUAL) }) : null)
+            setHours(
+              on
+                ? (stored.quiet_hours ?? {
+                    time_zone: browserTimeZone(),
+                    weekly: scheduleToWeekly(DEFAULT_SCHEDULE),
+                  })
+                : null,
+            )
           }
         />
-        {hours && (readOnly || !nights) && <p>{summary(hours)}</p>}
-        {hours && !readOnly && nights && (
-          <NightsForm
+        {hours && (readOnly || !schedule) && <p>{formatQuietHours(hours)}</p>}
+        {hours && !readOnly && schedule && (
+          <QuietScheduleForm
             hours={hours}
-            nights={nights}
-            faults={unfinished ? wrong(unfinished) : { ...(refusal && { time: refusal }) }}
-            onNights={type}
-            onZone={(time_zone) => set({ quiet_hours: { ...hours, time_zone } })}
+            schedule={schedule}
+            errors={
+              invalidSchedule
+                ? validateSchedule(invalidSchedule)
+                : { ...(serverError && { time: serverError }) }
+            }
+            onScheduleChange={handleScheduleChange}
+            onZoneChange={(time_zone) => set({ quiet_hours: { ...hours, time_zone } })}
           />
         )}
-        {hours && !readOnly && !nights && (
+        {hours && !readOnly && !schedule && (
           <div>
-            <Button onClick={() => type(USUAL)}>Use the same hours every day</Button>
+            <Button onClick={() => handleScheduleChange(DEFAULT_SCHEDULE)}>
+              Use the same hours every day
+            </Button>
           </div>
         )}
       </div>

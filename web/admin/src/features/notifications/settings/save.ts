@@ -1,56 +1,60 @@
 /** Saves a settings patch, merging it with concurrent edits to other fields. */
 import { type QueryClient, useMutation, useQueryClient } from "@tanstack/react-query";
-import { api, the } from "../../../api/client.ts";
+import { api, unwrap } from "../../../api/client.ts";
 import { Problem } from "../../../api/problem.ts";
 import { setCountry } from "../../../ui/locale.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { settingsQuery } from "../data.ts";
+import { settingsQuery } from "../queries.ts";
 import type { Settings } from "../types.ts";
-import { type Change, clashes, type Field, merged, reverse } from "./merge.ts";
+import { applyPatch, findConflicts, invertPatch, type SettingsField, type SettingsPatch } from "./merge.ts";
 
-const TRIES_MAX = 4;
+const ATTEMPTS_MAX = 4;
 
 /** Thrown when someone else changed the same field. */
-export class Clash extends Error {
+export class ConflictError extends Error {
   constructor(
     readonly theirs: Settings,
-    readonly change: Change,
-    readonly fields: readonly Field[],
+    readonly change: SettingsPatch,
+    readonly fields: readonly SettingsField[],
   ) {
     super("Someone else changed this while you were editing.");
     this.name = "Clash";
   }
 }
 
-interface Saved {
+interface SaveResult {
   settings: Settings;
   /** Whether someone else's concurrent change was merged in. */
-  together: boolean;
+  wasMerged: boolean;
   /** The patch that reverts this save. */
-  earlier: Change;
+  undo: SettingsPatch;
 }
 
 /** Applies the change to the latest known settings. `base` is the version the user edited. */
-export async function save(base: Settings, change: Change, known = base): Promise<Saved> {
-  let onto = known.version > base.version ? known : base;
-  for (let tries = 1; ; tries += 1) {
-    const fields = clashes(base, onto, change);
-    if (fields.length > 0) throw new Clash(onto, change, fields);
+export async function saveSettings(
+  base: Settings,
+  change: SettingsPatch,
+  cached = base,
+): Promise<SaveResult> {
+  let current = cached.version > base.version ? cached : base;
+  for (let attempt = 1; ; attempt += 1) {
+    const fields = findConflicts(base, current, change);
+    if (fields.length > 0) throw new ConflictError(current, change, fields);
     try {
-      const settings = await the<Settings>(
-        api.PUT("/api/v1/notifications/settings", { body: merged(onto, change) }),
+      const settings = await unwrap<Settings>(
+        api.PUT("/api/v1/notifications/settings", { body: applyPatch(current, change) }),
       );
-      return { settings, together: tries > 1, earlier: reverse(onto, change) };
+      return { settings, wasMerged: attempt > 1, undo: invertPatch(current, change) };
     } catch (error) {
-      if (!Problem.is(error) || error.status !== 409 || tries === TRIES_MAX) throw error;
-      onto = await the<Settings>(api.GET("/api/v1/notifications/settings"));
+      if (!Problem.is(error) || error.status !== 409 || attempt === ATTEMPTS_MAX) throw error;
+      current = await unwrap<Settings>(api.GET("/api/v1/notifications/settings"));
     }
   }
 }
 
-export function took(queries: QueryClient, settings: Settings): void {
-  const known = queries.getQueryData(settingsQuery.queryKey);
-  const latest = known && known.version > settings.version ? known : settings;
+export function updateSettingsCache(queries: QueryClient, settings: Settings): void {
+  const cached = queries.getQueryData(settingsQuery.queryKey);
+  const latest = cached && cached.version > settings.version ? cached : settings;
   setCountry(latest.country);
   queries.setQueryData(settingsQuery.queryKey, latest);
   void queries.invalidateQueries({ queryKey: ["spend"] });
@@ -58,19 +62,19 @@ export function took(queries: QueryClient, settings: Settings): void {
   void queries.invalidateQueries({ queryKey: ["business"] });
 }
 
-export function useSave() {
+export function useSaveSettings() {
   const queries = useQueryClient();
   return useMutation({
     // Serialized so that two quick toggles don't conflict with each other.
     scope: { id: "notification-settings" },
-    mutationFn: ({ change, base }: { change: Change; base?: Settings }) => {
-      const known = queries.getQueryData(settingsQuery.queryKey);
-      if (!known) throw new Error("Settings haven't loaded yet. Try again.");
-      return save(base ?? known, change, known);
+    mutationFn: ({ change, base }: { change: SettingsPatch; base?: Settings }) => {
+      const cached = queries.getQueryData(settingsQuery.queryKey);
+      if (!cached) throw new Error("Settings haven't loaded yet. Try again.");
+      return saveSettings(base ?? cached, change, cached);
     },
-    onSuccess: ({ settings, together }) => {
-      took(queries, settings);
-      if (together)
+    onSuccess: ({ settings, wasMerged }) => {
+      updateSettingsCache(queries, settings);
+      if (wasMerged)
         toast({ title: "Saved", text: "Someone else updated other settings. Their changes were kept too." });
     },
   });

@@ -2,14 +2,14 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { Fold } from "../../../ui/fold.tsx";
+import { Disclosure } from "../../../ui/disclosure.tsx";
 import { healthQuery } from "../../health/queries.ts";
-import { findingOf } from "../../health/words.ts";
-import { latestDeliveriesQuery, sendersQuery } from "../data.ts";
-import { took, when } from "../log/when.ts";
+import { toFinding } from "../../health/strings.ts";
+import { isForCustomer, isText } from "../channel.ts";
+import { formatLatency, formatLogTime } from "../log/format.ts";
+import { latestDeliveriesQuery, sendersQuery } from "../queries.ts";
 import type { Delivery, Recipient, Settings } from "../types.ts";
-import { isForCustomer, isText } from "../way.ts";
-import { reachOf } from "./reach.ts";
+import { getReachability } from "./reachability.ts";
 import styles from "./status.module.css";
 
 interface Status {
@@ -18,19 +18,19 @@ interface Status {
   remedy?: ReactNode;
 }
 
-const resting = (words: string): Status => ({ line: <Resting>{words}</Resting> });
+const idleStatus = (message: string): Status => ({ line: <IdleLine>{message}</IdleLine> });
 
 export function useStatus(settings: Settings, recipients: readonly Recipient[]): Status {
-  const reach = reachOf(settings, recipients, useQuery(sendersQuery).data);
-  const trouble = useQuery(healthQuery).data?.words.find(({ part, remedy }) => part === "sms" && remedy);
+  const reachability = getReachability(settings, recipients, useQuery(sendersQuery).data);
+  const problem = useQuery(healthQuery).data?.words.find(({ part, remedy }) => part === "sms" && remedy);
   const { data, error } = useQuery(latestDeliveriesQuery);
-  if (reach.by === "nothing") return resting(reach.words);
-  if (trouble)
+  if (reachability.by === "nothing") return idleStatus(reachability.message);
+  if (problem)
     return {
       line: (
-        <Wrong what={findingOf(trouble.part, trouble).title}>
+        <ErrorLine title={toFinding(problem.part, problem).title}>
           {/* The Health page would only link back here. */}
-          {trouble.code === "recipient_unreachable" ? (
+          {problem.code === "recipient_unreachable" ? (
             <Link to="/notifications" hash="people">
               How to fix
             </Link>
@@ -39,48 +39,48 @@ export function useStatus(settings: Settings, recipients: readonly Recipient[]):
               How to fix
             </Link>
           )}
-        </Wrong>
+        </ErrorLine>
       ),
     };
-  if (reach.by === "mail") return resting(reach.words);
-  if (data) return lastText(data.deliveries);
-  return resting(error ? "Couldn't load delivery status. Reload the page." : "Checking delivery status…");
+  if (reachability.by === "mail") return idleStatus(reachability.message);
+  if (data) return lastTextStatus(data.deliveries);
+  return idleStatus(error ? "Couldn't load delivery status. Reload the page." : "Checking delivery status…");
 }
 
-function lastText(deliveries: readonly Delivery[]): Status {
-  if (deliveries.length === 0) return resting("No texts sent yet. Send a test to check delivery.");
+function lastTextStatus(deliveries: readonly Delivery[]): Status {
+  if (deliveries.length === 0) return idleStatus("No texts sent yet. Send a test to check delivery.");
   // A failed text to a customer's landline doesn't mean staff texts are failing.
-  const texts = deliveries.filter((one) => !isForCustomer(one) && isText(one));
+  const texts = deliveries.filter((delivery) => !isForCustomer(delivery) && isText(delivery));
   const last = texts.find(({ step }) => step === "delivered" || step === "failed");
-  if (!last) return resting("No recent texts are confirmed as delivered. Send a test to check delivery.");
+  if (!last) return idleStatus("No recent texts are confirmed as delivered. Send a test to check delivery.");
   const who = <bdi>{last.recipient?.name ?? "a removed recipient"}</bdi>;
-  const at = when(last.updated_at, Date.now());
+  const at = formatLogTime(last.updated_at, Date.now());
   if (last.step === "failed")
     return {
       line: (
-        <Wrong what="The last text wasn't delivered.">
+        <ErrorLine title="The last text wasn't delivered.">
           It was for {who} ({at}).
-        </Wrong>
+        </ErrorLine>
       ),
       remedy: (
-        <Fold title="How to fix">
+        <Disclosure title="How to fix">
           <p>
             {last.explanation?.title} {last.explanation?.remedy ?? "Send a test."}
           </p>
-        </Fold>
+        </Disclosure>
       ),
     };
   return {
     line: (
       <>
         <span className="dot" />
-        Texts are working. The last one reached {who} in {took(last, "long")} ({at}).
+        Texts are working. The last one reached {who} in {formatLatency(last, "long")} ({at}).
       </>
     ),
   };
 }
 
-function Resting({ children }: { children: ReactNode }) {
+function IdleLine({ children }: { children: ReactNode }) {
   return (
     <>
       <span className="dot" data-off />
@@ -89,12 +89,12 @@ function Resting({ children }: { children: ReactNode }) {
   );
 }
 
-function Wrong({ what, children }: { what: string; children: ReactNode }) {
+function ErrorLine({ title, children }: { title: string; children: ReactNode }) {
   return (
     <>
       <span className={styles.wrong}>
         <span className="dot" />
-        {what}
+        {title}
       </span>{" "}
       {children}
     </>

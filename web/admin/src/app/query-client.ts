@@ -1,0 +1,18 @@
+/** The shared cache of server data. */
+import { QueryClient } from "@tanstack/react-query";
+import { NO_NETWORK, Problem } from "../api/problem.ts";
+
+const MAX_RETRIES = 3;
+const STALE_TIME_MS = 5_000;
+
+export const queryClient = new QueryClient({
+  defaultOptions: {
+    queries: {
+      staleTime: STALE_TIME_MS,
+      retry: (failures, error) =>
+        failures < MAX_RETRIES && Problem.is(error) && error.isTransient && error.code !== NO_NETWORK,
+      networkMode: "always",
+    },
+    mutations: { networkMode: "always" },
+  },
+});

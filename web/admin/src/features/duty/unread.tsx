@@ -1,8 +1,0 @@
-/** Loading and error states for the schedule. */
-import { Notice } from "../../ui/notice.tsx";
-import { Spinner } from "../../ui/spinner.tsx";
-
-export function Unread({ error }: { error: Error | null }) {
-  if (!error) return <Spinner label="Loading schedule…" />;
-  return <Notice kind="bad">Couldn't load the schedule. {error.message}</Notice>;
-}

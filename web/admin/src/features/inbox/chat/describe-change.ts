@@ -1,0 +1,54 @@
+/** Describes a timeline event, such as "Luis Ortega claimed the chat". */
+import { describeFile } from "../strings.ts";
+
+export function describeChange(
+  action: string,
+  actor: string,
+  detail: unknown,
+  names: ReadonlyMap<string, string>,
+): string {
+  const actorName = names.get(actor) ?? actor;
+  const to = (detail as { to?: unknown } | null)?.to;
+  const targetName = typeof to === "string" ? (names.get(to) ?? to) : null;
+  switch (action) {
+    case "link.open":
+      return `${actorName} opened the chat`;
+    case "link.renew":
+      return `${actorName} requested a new link`;
+    case "conversation.claim":
+      return `${actorName} claimed the chat`;
+    case "conversation.take_up":
+      return `${actorName} claimed the chat`;
+    case "conversation.assign":
+      if (!targetName) return `${actorName} unassigned the chat`;
+      return targetName === actorName
+        ? `${actorName} claimed the chat`
+        : `${actorName} assigned the chat to ${targetName}`;
+    case "conversation.pass_on":
+      return `${actorName} transferred the chat to ${(detail as { group: string }).group}`;
+    case "conversation.end_wait":
+      return `${actorName} marked the chat “No reply needed”`;
+    case "conversation.send_now":
+      return `${actorName} sent the scheduled text early`;
+    case "conversation.edit_contact":
+      return `${actorName} updated the customer's details`;
+    case "conversation.close":
+      return `${actorName} closed the chat`;
+    case "conversation.block":
+      return `${actorName} blocked the chat`;
+    case "number.block":
+      return `${actorName} blocked the number`;
+    case "number.unblock":
+      return `${actorName} unblocked the number`;
+    case "conversation.reopen":
+      return `${actorName} reopened the chat`;
+    case "conversation.remove_file":
+      return `${actorName} removed ${describeFile(detail)}`;
+    case "conversation.mail":
+      return `${actorName} emailed the transcript to ${targetName}`;
+    case "conversation.revoke_links":
+      return `${actorName} revoked the chat links`;
+    default:
+      return `${actorName}: ${action.replace(/^conversation\./, "").replaceAll("_", " ")}`;
+  }
+}

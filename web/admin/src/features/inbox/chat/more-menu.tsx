@@ -1,0 +1,90 @@
+/** Overflow menu for less common chat actions. */
+
+import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
+import { useDisabledWhenOffline } from "../../../app/network.ts";
+import { useMe } from "../../../app/session.ts";
+import { buttonClass } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { MenuButton } from "../../../ui/menu-button.tsx";
+import { assigneeName } from "../strings.ts";
+import { formatTime, inHours, tomorrowMorning } from "../time.ts";
+import { useFollowUp } from "../use-follow-up.ts";
+import type { ChatProps } from "./dialogs.tsx";
+import { usePostChat } from "./use-post-chat.ts";
+
+export function MoreMenu({
+  conversation: chat,
+  actions,
+  openDialog: ask,
+  closeOrReopen,
+}: ChatProps & { closeOrReopen: () => void }) {
+  const isAdmin = useMe().role === "admin";
+  const [isPhone, isWide] = [useIsPhone(), useIsWide()];
+  const remind = useFollowUp(chat.id).set;
+  const online = useDisabledWhenOffline();
+  const { hasEmail, willAskForRating: wouldAsk } = usePostChat(chat);
+  const isOpen = chat.status !== "closed";
+  const reopenLabel = chat.blocked ? "Unblock" : "Reopen chat";
+  return (
+    <MenuButton
+      label="More"
+      className={buttonClass("icon")}
+      align="end"
+      entries={[
+        [
+          isPhone && {
+            icon: isOpen ? "check" : "reopen",
+            label: isOpen ? "Close chat" : reopenLabel,
+            run: closeOrReopen,
+            ...online,
+          },
+          // If the customer is waiting, the close dialog offers this option instead.
+          wouldAsk &&
+            !chat.waiting_since && {
+              icon: "check",
+              label: "Close without asking for a rating",
+              run: () => actions.close(chat, { ask: false }),
+              ...online,
+            },
+          !isWide && { icon: "person", label: "Customer details", run: () => ask("customer") },
+          isOpen &&
+            !assigneeName(chat) && {
+              icon: "forward",
+              label: "Claim chat",
+              run: () => actions.claim(chat),
+              ...online,
+            },
+          isOpen && { icon: "people", label: "Assign…", run: () => ask("give"), ...online },
+          !!chat.waiting_since && {
+            icon: "archive",
+            label: "No reply needed",
+            run: () => actions.endWait(chat),
+            ...online,
+          },
+          { icon: "clock", label: "Remind me in an hour", run: () => remind(inHours(1)), ...online },
+          {
+            icon: "sun",
+            label: "Remind me tomorrow",
+            hint: formatTime(tomorrowMorning()),
+            run: () => remind(tomorrowMorning()),
+            ...online,
+          },
+        ],
+        [
+          hasEmail && { icon: "mail", label: "Email transcript…", run: () => ask("mail"), ...online },
+          !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block"), ...online },
+          { icon: "link", label: "Revoke chat links", run: () => actions.revokeLinks(chat), ...online },
+          isAdmin && {
+            icon: "trash",
+            label: "Delete chat…",
+            danger: true,
+            run: () => ask("delete"),
+            ...online,
+          },
+        ],
+      ]}
+    >
+      <Icon name="more" />
+    </MenuButton>
+  );
+}

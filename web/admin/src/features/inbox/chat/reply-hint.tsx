@@ -1,0 +1,60 @@
+/** Warns when a reply may not reach the customer, and offers ways to contact them directly. */
+import type { Conversation } from "../../../api/types.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
+import { nextReplyChannel, undeliveredLabel } from "../strings.ts";
+import styles from "./composer.module.css";
+
+interface Props {
+  conversation: Conversation;
+  /** The draft reply. */
+  text: string;
+}
+
+export function ReplyHint({ conversation, text }: Props) {
+  const { status, blocked, reach, visitor_left_at, phone_uri: phoneUri, email_uri: emailUri } = conversation;
+  if (status === "closed")
+    return (
+      <p className={styles.hint}>
+        {blocked
+          ? "This chat is blocked and won't notify anyone. Replying unblocks it."
+          : "This chat is closed. Replying reopens it."}
+      </p>
+    );
+  const { next } = reach;
+  if (next?.by === "text" && [...text.trim()].length > next.max_chars)
+    return (
+      <p className={styles.hint}>
+        Texts include only the first {next.max_chars} characters, with a link to the rest.
+      </p>
+    );
+  if (next?.text_only && !undeliveredLabel(conversation))
+    return (
+      <p className={styles.hint}>
+        {next.by
+          ? "This number has texted you, so replies go by text and are hidden on the website."
+          : `Replies can only go by text, and can't be delivered. ${next.why}`}
+      </p>
+    );
+  if (
+    !visitor_left_at ||
+    reach.state === "night" ||
+    undeliveredLabel(conversation) ||
+    nextReplyChannel(conversation)
+  )
+    return null;
+  const { why } = next ?? reach;
+  const mustCall = ["silenced", "not_textable", "bad_number"].includes(next?.reason ?? "");
+  const body = text && `?body=${encodeURIComponent(text)}`;
+  return (
+    <p className={styles.hint}>
+      <span>
+        <bdi>{customerName(conversation)}</bdi> has left the website
+        {phoneUri || emailUri ? "." : " and will see your reply if they return."}
+        {why && ` ${why}`}
+      </span>
+      {phoneUri && mustCall && <a href={phoneUri}>Call them</a>}
+      {phoneUri && !mustCall && <a href={`${phoneUri.replace("tel:", "sms:")}${body}`}>Text them yourself</a>}
+      {emailUri && !phoneUri && <a href={`${emailUri}${body}`}>Email them yourself</a>}
+    </p>
+  );
+}

@@ -1,0 +1,155 @@
+/** Renders one item in a chat's timeline. User content is always rendered as text. */
+import { useQuery } from "@tanstack/react-query";
+import { lazy, memo } from "react";
+import type { Conversation, Message, Note } from "../../../api/types.ts";
+import { useMe } from "../../../app/session.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
+import { usersQuery } from "../../../conversations/queries.ts";
+import type { Thread } from "../../../live/thread.ts";
+import { Icon } from "../../../ui/icon.tsx";
+import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
+import { useNow } from "../clock.ts";
+import { Attachments } from "../files/attachments.tsx";
+import { replyStatusLabel } from "../strings.ts";
+import { formatDayHeading, formatExactTime, formatTime } from "../time.ts";
+import { describeChange } from "./describe-change.ts";
+import { LinkifiedText } from "./linkified-text.tsx";
+import { Notices } from "./notices.tsx";
+import { PendingReplyRow } from "./pending-reply.tsx";
+import type { TimelineItem } from "./timeline-items.ts";
+import styles from "./timeline-row.module.css";
+
+const PostChatEntry = lazy(lazyImport(() => import("./post-chat-entry.tsx")));
+
+interface Props {
+  item: TimelineItem | undefined;
+  /** The next message has the same author and shows the timestamp for both. */
+  isContinued: boolean;
+  conversation: Conversation;
+  thread: Thread;
+}
+
+export const TimelineRow = memo(function TimelineRow({ item, isContinued, conversation, thread }: Props) {
+  switch (item?.kind) {
+    case "day":
+      return <DayDivider at={item.at} />;
+    case "message":
+      if (item.message.automatic) return <AutoReplyEntry message={item.message} />;
+      return (
+        <MessageBubble
+          message={item.message}
+          isContinued={isContinued}
+          conversation={conversation}
+          thread={thread}
+        />
+      );
+    case "pending":
+      return <PendingReplyRow pending={item.pending} />;
+    case "note":
+      return <NoteEntry note={item.note} />;
+    case "notices":
+      return <Notices deliveries={item.deliveries} />;
+    case "change":
+      return <ChangeEntry item={item} />;
+    case "rating":
+    case "transcript":
+      return (
+        <LazyBoundary>
+          <PostChatEntry item={item} conversation={conversation} />
+        </LazyBoundary>
+      );
+    default:
+      return null;
+  }
+});
+
+function DayDivider({ at }: { at: string }) {
+  return <p className={styles.day}>{formatDayHeading(at, useNow())}</p>;
+}
+
+function AutoReplyEntry({ message: { body, created_at } }: { message: Message }) {
+  return (
+    <p className={styles.change}>
+      Auto-reply: <bdi>{body}</bdi>
+      <time dateTime={created_at}>{formatTime(created_at)}</time>
+    </p>
+  );
+}
+
+interface MessageBubbleProps {
+  message: Message;
+  isContinued: boolean;
+  conversation: Conversation;
+  thread: Thread;
+}
+
+function MessageBubble({ message, isContinued, conversation, thread }: MessageBubbleProps) {
+  const me = useMe();
+  const { author, agent, by_link, body, created_at, files, seq, via } = message;
+  const isOutgoing = author === "agent";
+  const senderName = isOutgoing
+    ? agent?.id === me.id
+      ? "You"
+      : (agent?.name ?? (by_link ? `${by_link} (by text)` : "By text"))
+    : customerName(conversation);
+  // Don't show a delivery status until all files have uploaded.
+  const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
+  // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
+  const progress = conversation.last_seq >= seq ? replyStatusLabel(conversation) : "Sent";
+  return (
+    <div className={`${styles.message} ${isOutgoing ? styles.ours : ""}`}>
+      <p className="unseen">
+        <bdi>{senderName}</bdi>
+      </p>
+      {body && (
+        <div className={styles.bubble} dir="auto">
+          <LinkifiedText text={body} />
+        </div>
+      )}
+      {files && (
+        <Attachments
+          files={files}
+          ours={isOutgoing}
+          from={senderName}
+          stored={{ chat: conversation.id, seq, at: created_at }}
+        />
+      )}
+      <p className={isContinued && !via ? "unseen" : styles.meta}>
+        {isOutgoing && agent?.id !== me.id && <bdi aria-hidden="true">{`${senderName} · `}</bdi>}
+        <time dateTime={created_at} title={formatExactTime(created_at)}>
+          {formatTime(created_at)}
+        </time>
+        {via === "text" && <span> · by text</span>}
+        {isOutgoing && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
+      </p>
+    </div>
+  );
+}
+
+function NoteEntry({ note }: { note: Note }) {
+  return (
+    <div className={styles.note}>
+      <p className={styles.noteHead}>
+        <Icon name="note" size={16} />
+        <strong>
+          <bdi>{note.author.name}</bdi>
+        </strong>
+        <span>internal note, {formatTime(note.created_at)}</span>
+      </p>
+      <div className={styles.noteBody} dir="auto">
+        <LinkifiedText text={note.body} />
+      </div>
+    </div>
+  );
+}
+
+function ChangeEntry({ item }: { item: Extract<TimelineItem, { kind: "change" }> }) {
+  const { data: users = [] } = useQuery(usersQuery);
+  const names = new Map(users.map(({ email, name }) => [email, name]));
+  return (
+    <p className={styles.change}>
+      <bdi>{describeChange(item.action, item.actor, item.detail, names)}</bdi>
+      <time dateTime={item.at}>{formatTime(item.at)}</time>
+    </p>
+  );
+}

@@ -1,0 +1,60 @@
+/** Emails a chat transcript to one address. */
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import { api } from "../../../api/client.ts";
+import type { Conversation } from "../../../api/types.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { useForm, validateEmail } from "../../../ui/form.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { toast } from "../../../ui/toast.tsx";
+import styles from "./customer-details.module.css";
+
+interface Props {
+  conversation: Conversation;
+  onClose: () => void;
+}
+
+export function TranscriptDialog({ conversation: { id, email }, onClose }: Props) {
+  const queries = useQueryClient();
+  const [input, setInput] = useState(email ?? "");
+  const { mutate, error, isPending } = useMutation({
+    mutationFn: (address: string) =>
+      api.POST("/api/v1/conversations/{id}/transcript", {
+        params: { path: { id } },
+        body: { address },
+        // The response has no body.
+        parseAs: "text",
+      }),
+    onSuccess: (_, address) => {
+      void queries.invalidateQueries({ queryKey: ["timeline", id] });
+      toast({ title: `Sending transcript to ${address}` });
+      onClose();
+    },
+  });
+  const errors = { address: validateEmail(input) };
+  const { form, errorOf, formError } = useForm(errors, error, () => mutate(input.trim()));
+  return (
+    <Dialog open onOpenChange={onClose} title="Email transcript">
+      <form className={styles.form} {...form}>
+        <TextField
+          label="To"
+          hint="Includes messages and customer details, but not notes or attachments."
+          inputMode="email"
+          required
+          value={input}
+          error={errorOf("address")}
+          onChange={({ target }) => setInput(target.value)}
+        />
+        {formError && <Notice kind="bad">{formError}</Notice>}
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button variant="primary" type="submit" busy={isPending}>
+            Send
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,158 @@
+/** The photos, PDFs and voice messages of one message, each with its own state. */
+import { use } from "react";
+import type { Upload } from "../../../../../files/uploads.js";
+import type { ChatFile } from "../../../api/types.ts";
+import { useDisabledWhenOffline, useIsOffline } from "../../../app/network.ts";
+import { useMe } from "../../../app/session.ts";
+import { isWithinUploadWindow } from "../../../live/thread-sync.ts";
+import { Button, buttonClass } from "../../../ui/button.tsx";
+import { Icon } from "../../../ui/icon.tsx";
+import { MenuButton } from "../../../ui/menu-button.tsx";
+import { useNow } from "../clock.ts";
+import { FILE_NOUNS } from "../strings.ts";
+import { formatTime } from "../time.ts";
+import styles from "./attachments.module.css";
+import { OpenOverlayContext } from "./file-overlays.tsx";
+import { Picture } from "./picture.tsx";
+import { fileKindTitle, formatFileSize, uploadErrorMessage } from "./strings.ts";
+import { useFileStore } from "./use-file-store.ts";
+import { downloadFile, type MessageRef, useRefreshFile } from "./use-refresh-file.ts";
+import { VoicePlayer } from "./voice-player.tsx";
+
+interface AttachmentSource {
+  from: string;
+  /** Undefined until the server has stored the message. */
+  stored?: MessageRef;
+}
+
+export function Attachments({
+  files,
+  ours,
+  ...origin
+}: AttachmentSource & { files: readonly ChatFile[]; ours: boolean }) {
+  const fileStore = useFileStore();
+  const open = use(OpenOverlayContext);
+  const isAdmin = useMe().role === "admin";
+  const online = useDisabledWhenOffline();
+  return (
+    <div className={styles.files} data-ours={ours ? "" : undefined}>
+      {files.map((file) => {
+        const upload = file.state === "coming" ? fileStore.upload(file.id) : undefined;
+        const noun = FILE_NOUNS[file.kind];
+        const run = () => open({ removing: file });
+        return (
+          <div key={file.id} className={styles.file}>
+            <div className={styles.frame} data-kind={file.kind}>
+              {file.state === "here" || upload ? (
+                <AttachmentContent file={file} {...origin} />
+              ) : (
+                <AttachmentPlaceholder file={file} ours={ours} {...origin} />
+              )}
+            </div>
+            {isAdmin && file.state === "here" && (
+              <MenuButton
+                label={`Options for this ${noun}`}
+                className={`${buttonClass("icon")} ${styles.options}`}
+                entries={[[{ icon: "trash", label: `Remove ${noun}…`, danger: true, run, ...online }]]}
+              >
+                <Icon name="more" />
+              </MenuButton>
+            )}
+            {upload && <UploadProgress upload={upload} />}
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
+/** Renders the server's copy, or the local copy until the upload finishes. */
+function AttachmentContent({ file, from, stored }: AttachmentSource & { file: ChatFile }) {
+  const fileStore = useFileStore();
+  const open = use(OpenOverlayContext);
+  const refresh = useRefreshFile(stored, file.id);
+  const isUploaded = file.state === "here";
+  const localUrl = isUploaded ? undefined : fileStore.objectUrl(file.id);
+  if (file.kind === "voice")
+    return (
+      <VoicePlayer
+        url={localUrl ?? file.url}
+        durationMs={file.duration_ms}
+        refresh={isUploaded ? refresh : undefined}
+      />
+    );
+  if (file.kind === "photo") {
+    const label = from === "You" ? "Your photo" : `Photo from ${from}`;
+    const alt = stored ? `${label}, ${formatTime(stored.at)}` : label;
+    return (
+      <button
+        type="button"
+        className={styles.photo}
+        disabled={!isUploaded}
+        onClick={() => open({ viewing: file.id })}
+      >
+        {localUrl ? (
+          <img src={localUrl} alt={alt} draggable={false} />
+        ) : (
+          <Picture url={file.small_url} alt={alt} refresh={refresh} />
+        )}
+      </button>
+    );
+  }
+  const bytes = file.bytes || fileStore.upload(file.id)?.draft.blob.size;
+  return (
+    <button
+      type="button"
+      className={styles.document}
+      disabled={!isUploaded}
+      title="Download"
+      onClick={() => void downloadFile(refresh)}
+    >
+      <Icon name="file" size={24} />
+      <span>
+        <bdi>{file.name ?? "Document"}</bdi> <small>PDF{bytes ? ` · ${formatFileSize(bytes)}` : ""}</small>
+      </span>
+    </button>
+  );
+}
+
+function AttachmentPlaceholder({
+  file: { id, kind, state, refused },
+  stored,
+  ours,
+}: AttachmentSource & { file: ChatFile; ours: boolean }) {
+  const isAbandoned = useFileStore().entries.get(id)?.stage === "given_up";
+  const isLate = useNow((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
+  if (state === "removed") return <p className={styles.absent}>{fileKindTitle(kind)} removed</p>;
+  const noun = FILE_NOUNS[kind];
+  if (!(isLate || isAbandoned || refused)) return <p className={styles.absent}>A {noun} is uploading…</p>;
+  return (
+    <p className={styles.absent}>
+      The {noun} didn't upload. {ours ? "Send" : "Ask for"} it again.
+    </p>
+  );
+}
+
+function UploadProgress({ upload: { draft, state, code, chat } }: { upload: Upload }) {
+  const fileStore = useFileStore();
+  const isOffline = useIsOffline();
+  const noun = FILE_NOUNS[draft.kind];
+  if (state === "sent") return null;
+  if (state === "failed")
+    return (
+      <p className={styles.failed} role="alert">
+        Couldn't send this {noun}. {uploadErrorMessage(code)}
+        <span>
+          <Button small variant="quiet" onClick={() => fileStore.retry(draft.id)}>
+            Try again
+          </Button>
+          <Button small variant="quiet" onClick={() => fileStore.setStage([draft.id], "given_up")}>
+            Remove
+          </Button>
+        </span>
+      </p>
+    );
+  if (isOffline) return <p className={styles.progress}>We'll send the {noun} when you're back online.</p>;
+  // Before the upload starts, the pending message shows the status.
+  return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
+}

@@ -1,0 +1,60 @@
+/** Setup problems that affect every chat, above the list. */
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
+import { useState } from "react";
+import { useMe } from "../../../app/session.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Notice } from "../../../ui/notice.tsx";
+import { healthQuery } from "../../health/queries.ts";
+import { recipientsQuery } from "../../notifications/queries.ts";
+import { useOwnPhone } from "../../notifications/recipients/use-own-phone.ts";
+import { formatInternationalPhone } from "../../notifications/strings.ts";
+import styles from "./setup-warnings.module.css";
+
+export default function SetupWarnings() {
+  const reachability = useQuery({ ...healthQuery, refetchInterval: false, staleTime: 0 }).data?.staff_reach;
+  const isSetting = reachability?.obstacle === "turned_off" || reachability?.obstacle === "no_recipients";
+  return (
+    <div className={styles.warnings}>
+      {reachability?.why && (
+        <Notice kind="warning">
+          <p>
+            <b>No one is notified of new chats.</b> {reachability.why}{" "}
+            <Link to={isSetting ? "/notifications" : "/health"}>Fix this</Link>
+          </p>
+        </Notice>
+      )}
+      <LinkPhonePrompt />
+    </div>
+  );
+}
+
+function LinkPhonePrompt() {
+  const me = useMe();
+  const { wasAsked, setOwn, decline, isPending } = useOwnPhone(me.id);
+  const [isDeclined, setDeclined] = useState(wasAsked);
+  const shouldAsk = me.role === "admin" && !isDeclined;
+  const { data: recipients = [] } = useQuery({ ...recipientsQuery, enabled: shouldAsk });
+  const owner = recipients.find(({ role, user_id }) => role === "owner" && !user_id);
+  if (!shouldAsk || !owner || recipients.some(({ user_id }) => user_id === me.id)) return null;
+  const handleDecline = () => {
+    decline();
+    setDeclined(true);
+  };
+  return (
+    <Notice>
+      <p>
+        Is <b dir="ltr">{formatInternationalPhone(owner.phone)}</b> your phone? Link it so that chats you
+        handle by text count as yours.
+      </p>
+      <div className={styles.actions}>
+        <Button small busy={isPending} onClick={() => setOwn(owner, true)}>
+          Link phone
+        </Button>
+        <Button small variant="quiet" onClick={handleDecline}>
+          Not my phone
+        </Button>
+      </div>
+    </Notice>
+  );
+}

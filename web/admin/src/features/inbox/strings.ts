@@ -1,0 +1,98 @@
+/** Labels for chat state. */
+import type { ChatFile, Conversation } from "../../api/types.ts";
+import { formatTime } from "./time.ts";
+
+/** The assigned teammate, or the person who claimed the chat from a text link. */
+export function assigneeName({ assignee, taker }: Conversation): string | null {
+  return assignee?.name ?? taker ?? null;
+}
+
+/** The chat's assignment to this user, until they view it. */
+export function unseenAssignment(
+  userId: string,
+  { assignee, hand_over }: Conversation,
+): Conversation["hand_over"] {
+  return assignee?.id === userId ? hand_over : undefined;
+}
+
+/** Warning for an unresolved undelivered reply. A customer who is online may still see the reply. */
+export function undeliveredLabel({
+  reach,
+  waiting_since,
+  phone_uri,
+  visitor_online,
+}: Conversation): string | null {
+  if (reach.state !== "not_reached" || !waiting_since) return null;
+  if (visitor_online) return "Reply not seen";
+  return phone_uri ? "Not delivered: call them" : "Not delivered";
+}
+
+/** Replaces the preview of an undelivered reply, but never a newer customer message. */
+export const previewWarning = (chat: Conversation) =>
+  chat.preview?.author === "visitor" ? null : undeliveredLabel(chat);
+
+export const CHANNEL_NAMES = { text: "text", mail: "email" } as const;
+
+/** The channel used if the next reply goes unread. `reach.by` may refer to the previous reply. */
+export function nextReplyChannel({ reach }: Conversation): "text" | "mail" | null {
+  if (reach.next) return reach.next.by ?? null;
+  // A chat that an earlier release cached for offline use.
+  if (reach.can_text) return "text";
+  return reach.by === "mail" && !reach.why ? "mail" : null;
+}
+
+/** Delivery status of the latest reply, until the customer sees it. */
+export function replyStatusLabel({ reach, visitor_left_at, visitor_online }: Conversation): string {
+  const at = (reach.at ? ` ${formatTime(reach.at)}` : "") + (reach.shortened ? " (shortened)" : "");
+  const channel = CHANNEL_NAMES[reach.by ?? "text"];
+  switch (reach.state) {
+    case "follows":
+      if (reach.next && !reach.next.by) return "Not seen";
+      if (reach.next?.text_only) return "Sending by text…";
+      return visitor_left_at
+        ? `They left the website. We'll ${channel} them.`
+        : `We'll ${channel} them if they don't see it.`;
+    case "night":
+      return "Text scheduled for the morning";
+    case "sending":
+      return `Sending by ${channel}…`;
+    case "sent":
+      return `Sent by ${channel}${at}`;
+    case "delivered":
+      return `Delivered by text${at}`;
+    case "simulated":
+      return "Logged only, not texted";
+    case "not_reached":
+      return visitor_online ? "Not seen" : "Not delivered";
+    default:
+      return visitor_left_at ? "Not seen" : "Sent";
+  }
+}
+
+/** Sanitizes an untrusted URL, allowing only absolute HTTP and HTTPS. */
+export function safeHttpUrl(text: string | null | undefined): string | null {
+  if (!text || !URL.canParse(text)) return null;
+  const { protocol, href } = new URL(text);
+  return protocol === "http:" || protocol === "https:" ? href : null;
+}
+
+/** Turns "/services/water-heaters" into "Water heaters". Falls back to the hostname. */
+export function pageName(url: string): string {
+  const { hostname, pathname, searchParams } = new URL(url);
+  const last = pathname.split("/").findLast((part) => /\p{L}/u.test(part) && !part.startsWith("index."));
+  if (!last || last.includes("%")) return hostname + (last ? pathname : "");
+  const words = last.replace(/\.\w+$/, "").replace(/[-_+]+/g, " ");
+  const from = searchParams.get("from");
+  return words.charAt(0).toUpperCase() + words.slice(1) + (from ? ` (${from})` : "");
+}
+
+export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
+  photo: "photo",
+  document: "PDF",
+  voice: "voice message",
+};
+
+/** Names the file in a change entry, such as "a photo". */
+export function describeFile(detail: unknown): string {
+  return `a ${FILE_NOUNS[(detail as ChatFile | null)?.kind as ChatFile["kind"]] ?? "file"}`;
+}

@@ -1,0 +1,62 @@
+/** Admin-only queries for integrations. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
+import { api, unwrap } from "../../api/client.ts";
+import { queryClient } from "../../app/query-client.ts";
+import { nextPollDelay } from "./outbound-jobs.ts";
+
+export type Webhook = Schemas["Hook"];
+export type WebhookEvent = Schemas["HookEvent"];
+export type ApiToken = Schemas["ApiToken"];
+export type Identity = Schemas["Identity"];
+
+const LOG_PAGE_SIZE = 10;
+const LOG_POLL_INTERVAL_MS = 5_000;
+const MAX_FAILED_EMAILS = 5;
+
+export const webhooksQuery = queryOptions({
+  queryKey: ["hooks"],
+  queryFn: async ({ signal }) => (await unwrap(api.GET("/api/v1/hooks", { signal }))).hooks,
+});
+
+export const tokensQuery = queryOptions({
+  queryKey: ["tokens"],
+  queryFn: async ({ signal }) => (await unwrap(api.GET("/api/v1/tokens", { signal }))).tokens,
+});
+
+export const identityQuery = queryOptions({
+  queryKey: ["identity"],
+  queryFn: ({ signal }) => unwrap<Identity>(api.GET("/api/v1/identity", { signal })),
+});
+
+/** Polls while the log is open, because deliveries have no live events. */
+export const webhookLogQuery = (webhookId: string, failed: boolean, isOpen: boolean) =>
+  infiniteQueryOptions({
+    queryKey: ["outgoing", webhookId, failed],
+    queryFn: ({ pageParam: cursor, signal }) =>
+      unwrap<Schemas["OutgoingPage"]>(
+        api.GET("/api/v1/outgoing", {
+          params: { query: { hook: webhookId, failed, limit: LOG_PAGE_SIZE, ...(cursor && { cursor }) } },
+          signal,
+        }),
+      ),
+    initialPageParam: "",
+    getNextPageParam: (page) => page.next_cursor ?? undefined,
+    refetchOnMount: isOpen ? "always" : true,
+    refetchInterval: ({ state }) => {
+      const next = nextPollDelay(state.data?.pages.flatMap((page) => page.outgoing) ?? [], Date.now());
+      return isOpen ? Math.min(next || LOG_POLL_INTERVAL_MS, LOG_POLL_INTERVAL_MS) : next;
+    },
+  });
+
+export const failedEmailsQuery = queryOptions({
+  queryKey: ["outgoing", "failed mails"],
+  queryFn: async ({ signal }) => {
+    const query = { transcripts: true, failed: true, limit: MAX_FAILED_EMAILS };
+    return (await unwrap(api.GET("/api/v1/outgoing", { params: { query }, signal }))).outgoing;
+  },
+});
+
+export const refetchWebhooks = () => queryClient.invalidateQueries({ queryKey: webhooksQuery.queryKey });
+export const refetchTokens = () => queryClient.invalidateQueries({ queryKey: tokensQuery.queryKey });
+export const refetchLogs = () => queryClient.invalidateQueries({ queryKey: ["outgoing"] });

@@ -1,6 +1,0 @@
-/** Ref callback that scrolls a new row into view, clear of the bottom bars. */
-export function intoView(row: HTMLElement | null): void {
-  if (!row) return;
-  row.style.scrollMarginBlockEnd = "10rem";
-  row.scrollIntoView({ block: "nearest" });
-}

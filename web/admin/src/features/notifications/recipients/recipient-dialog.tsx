@@ -1,0 +1,231 @@
+/** Dialog for adding or editing a recipient. */
+import { useQuery } from "@tanstack/react-query";
+import { type FormEvent, useState } from "react";
+import { Problem } from "../../../api/problem.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
+import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { OperatorDetails } from "../../../ui/disclosure.tsx";
+import { SelectField, TextField } from "../../../ui/field.tsx";
+import { focusFirstInvalid } from "../../../ui/focus-invalid.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { RadioGroup } from "../../../ui/radio-group.tsx";
+import { toast } from "../../../ui/toast.tsx";
+import { teamQuery } from "../../team/queries.ts";
+import { NOTICE_KINDS, NOTICE_TYPES } from "../notice-kinds.ts";
+import { recipientsQuery, sendersQuery } from "../queries.ts";
+import { EMAIL_NOT_CONFIGURED } from "../strings.ts";
+import type { EmailWhen, NoticeType, Recipient, RecipientRole } from "../types.ts";
+import { useAddRecipient, useEditRecipient } from "./mutations.ts";
+import { PhoneField } from "./phone-field.tsx";
+import { QuietHoursField, useRecipientQuietHours } from "./quiet-hours-field.tsx";
+import styles from "./recipient-dialog.module.css";
+
+interface FormProps {
+  /** Null when adding a recipient. */
+  recipient: Recipient | null;
+  suggestOwner: boolean;
+  onAdded: (id: string) => void;
+  onClose: () => void;
+}
+
+/** Closing the dialog discards its input. */
+export function RecipientDialog({ open, ...rest }: FormProps & { open: boolean }) {
+  return (
+    <Dialog
+      open={open}
+      onOpenChange={(next) => !next && rest.onClose()}
+      title={rest.recipient ? `Edit ${rest.recipient.name}` : "Add a phone number"}
+    >
+      <RecipientForm {...rest} />
+    </Dialog>
+  );
+}
+
+const NAME_CHARS_MAX = 60;
+
+function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps) {
+  const [name, setName] = useState(recipient?.name ?? "");
+  const [phone, setPhone] = useState(recipient?.phone ?? "");
+  const [email, setEmail] = useState(recipient?.email ?? "");
+  const [emailWhen, setEmailWhen] = useState<EmailWhen>(
+    recipient?.email ? recipient.email_when : "if_text_fails",
+  );
+  const address = email.trim() || null;
+  const { data: senders } = useQuery(sendersQuery);
+  const [chosenUser, setUserId] = useState(recipient?.user_id);
+  const team = useQuery(teamQuery).data?.users ?? [];
+  const others = useQuery(recipientsQuery).data ?? [];
+  // Default to the account with the same name, so the person isn't listed twice when assigning chats.
+  const matchingUser = team.find(
+    (user) =>
+      !recipient &&
+      user.active &&
+      user.name.toLowerCase() === name.trim().toLowerCase() &&
+      !others.some(({ user_id }) => user_id === user.id),
+  );
+  const userId = chosenUser === undefined ? (matchingUser?.id ?? null) : chosenUser;
+  const [role, setRole] = useState<RecipientRole>(recipient?.role ?? (suggestOwner ? "owner" : "manager"));
+  const [types, setTypes] = useState<readonly NoticeType[] | null>(recipient?.types ?? null);
+  const [verified, setVerified] = useState(recipient?.verified ?? false);
+  const hours = useRecipientQuietHours(recipient?.quiet_hours);
+  const [submitted, setSubmitted] = useState(false);
+  const add = useAddRecipient();
+  const edit = useEditRecipient();
+  const mutation = recipient ? edit : add;
+  const isNewNumber = recipient !== null && phone.trim() !== recipient.phone;
+
+  const submit = (event: FormEvent<HTMLElement>) => {
+    event.preventDefault();
+    setSubmitted(true);
+    const isInvalid = name.trim() === "" || phone.trim() === "" || Object.keys(hours.errors).length > 0;
+    if (isInvalid) return focusFirstInvalid(event.currentTarget);
+    const values = {
+      name: name.trim(),
+      phone: phone.trim(),
+      email: address,
+      email_when: address ? emailWhen : "never",
+      user_id: userId,
+      role,
+      types: types && [...types],
+      quiet_hours: hours.value,
+      verified,
+    };
+    const done = { onSuccess: onClose };
+    if (recipient) return edit.mutate({ id: recipient.id, change: values }, done);
+    add.mutate(values, {
+      onSuccess: ({ id }) => {
+        onClose();
+        onAdded(id);
+        toast({
+          title: `${values.name} was added`,
+          text: verified
+            ? "Send a test to check delivery."
+            : "They'll only get test texts until you confirm their number.",
+        });
+      },
+    });
+  };
+  const { error } = mutation;
+  const fields = Problem.is(error) ? error.fields : {};
+  const isFormError = error !== null && !fields.name && !fields.phone && !fields.email;
+  return (
+    <form className={styles.form} onSubmit={submit} noValidate>
+      {isFormError && <Notice kind="bad">{error.message}</Notice>}
+      <TextField
+        label="Name"
+        autoComplete={recipient ? "off" : "name"}
+        required
+        maxLength={NAME_CHARS_MAX}
+        value={name}
+        onChange={({ target }) => setName(target.value)}
+        error={submitted && name.trim() === "" ? "Enter a name." : fields.name}
+      />
+      <PhoneField
+        value={phone}
+        submitted={submitted}
+        error={submitted && phone.trim() === "" ? "Enter a phone number." : fields.phone}
+        onChange={(next) => {
+          setPhone(next);
+          if (recipient && next.trim() !== recipient.phone) setVerified(false);
+          mutation.reset();
+        }}
+      />
+      <Checkbox
+        label="This is their number, and they agreed to receive texts"
+        hint={
+          verified
+            ? "They'll get texts about customer chats."
+            : isNewNumber
+              ? "Confirm the new number. Links sent to the old number will stop working."
+              : "Unconfirmed numbers only get test texts."
+        }
+        checked={verified}
+        onChange={setVerified}
+      />
+      <TextField
+        label="Email"
+        type="email"
+        autoComplete="off"
+        hint={senders?.can_mail === false ? EMAIL_NOT_CONFIGURED : "Optional."}
+        value={email}
+        error={fields.email}
+        onChange={({ target }) => {
+          setEmail(target.value);
+          mutation.reset();
+        }}
+      />
+      {address && senders?.can_mail === false && (
+        <OperatorDetails>Set MAIL_URL to turn on email.</OperatorDetails>
+      )}
+      {address && (
+        <RadioGroup
+          label="Send email"
+          variant="cards"
+          options={[
+            { id: "at_once", label: "Immediately" },
+            { id: "if_text_fails", label: "Only if the text isn't delivered" },
+            { id: "never", label: "Never" },
+          ]}
+          value={emailWhen}
+          onChange={setEmailWhen}
+        />
+      )}
+      <SelectField
+        label="Linked account"
+        hint="We'll text this number about the account's assigned chats and reminders. The account can also get push notifications."
+        value={userId ?? ""}
+        onChange={({ target }) => setUserId(target.value || null)}
+      >
+        <option value="">None</option>
+        {team.map(({ id, name: member }) => {
+          const linkedRecipient = others.find((other) => other.user_id === id && other.id !== recipient?.id);
+          return (
+            <option key={id} value={id}>
+              {linkedRecipient ? `${member} (will be unlinked from “${linkedRecipient.name}”)` : member}
+            </option>
+          );
+        })}
+      </SelectField>
+      <RadioGroup
+        label="Role"
+        options={[
+          { id: "owner", label: "Owner" },
+          { id: "manager", label: "Manager" },
+        ]}
+        value={role}
+        onChange={setRole}
+      />
+      <RadioGroup
+        label="Texts"
+        options={[
+          { id: "all", label: "All types" },
+          { id: "some", label: "Selected types" },
+        ]}
+        value={types ? "some" : "all"}
+        onChange={(option) => setTypes(option === "all" ? null : (recipient?.types ?? NOTICE_TYPES))}
+      />
+      {types && (
+        <CheckboxGroup label="Notification types">
+          {NOTICE_TYPES.map((type) => (
+            <Checkbox
+              key={type}
+              label={NOTICE_KINDS[type].title}
+              checked={types.includes(type)}
+              onChange={(on) =>
+                setTypes(NOTICE_TYPES.filter((other) => (other === type ? on : types.includes(other))))
+              }
+            />
+          ))}
+        </CheckboxGroup>
+      )}
+      <QuietHoursField hours={hours} submitted={submitted} />
+      <DialogActions>
+        <Button onClick={onClose}>Cancel</Button>
+        <Button variant="primary" type="submit" busy={mutation.isPending}>
+          {mutation.isPending ? "Saving…" : recipient ? "Save" : "Add"}
+        </Button>
+      </DialogActions>
+    </form>
+  );
+}

@@ -1,0 +1,122 @@
+/** Labels and formatters for delivery statuses, prices, and phone numbers. */
+import { locale } from "../../ui/locale.ts";
+import { isCall, isEmail, isForCustomer, isPush, isUnanswered } from "./channel.ts";
+import type { Delivery, DeliveryStep, Money } from "./types.ts";
+
+export const EMAIL_NOT_CONFIGURED = "Email isn't set up yet. Contact your server administrator.";
+
+export const DELIVERY_STEPS: readonly DeliveryStep[] = [
+  "delivered",
+  "failed",
+  "sent",
+  "sending",
+  "queued",
+  "unknown",
+  "not_sent",
+  "simulated",
+];
+
+export const STEP_LABELS: Record<DeliveryStep, { title: string }> = {
+  queued: { title: "Queued" },
+  sending: { title: "Sending" },
+  sent: { title: "Sent" },
+  delivered: { title: "Delivered" },
+  failed: { title: "Failed" },
+  unknown: { title: "Status unknown" },
+  not_sent: { title: "Not sent" },
+  simulated: { title: "Logged only" },
+};
+
+const CALL_STEP_LABELS: Partial<Record<DeliveryStep, string>> = {
+  sending: "Calling",
+  sent: "Calling",
+  delivered: "Pressed 1",
+  not_sent: "Not called",
+};
+
+export function stepTitle(delivery: Delivery): string {
+  const { step, reason } = delivery;
+  if (isUnanswered(delivery)) return reason === "no_key" ? "No one pressed 1" : "Busy or no answer";
+  return (isCall(delivery) && CALL_STEP_LABELS[step]) || STEP_LABELS[step].title;
+}
+
+/** "$0.0083", "€12.40". */
+export function formatPrice({ amount, currency }: Money): string {
+  const number = Number(amount);
+  try {
+    const digits = (amount.split(".")[1] ?? "").replace(/0+$/, "").length;
+    return new Intl.NumberFormat(locale(), {
+      style: "currency",
+      currency,
+      minimumFractionDigits: 2,
+      maximumFractionDigits: Math.min(Math.max(2, digits), number < 1 ? 6 : 2),
+    }).format(number);
+  } catch {
+    return `${amount} ${currency}`;
+  }
+}
+
+/** Rounds to cents, unless the total is under one cent. */
+export function formatTotal(money: Money): string {
+  const number = Number(money.amount);
+  return formatPrice(number >= 0.01 ? { ...money, amount: number.toFixed(2) } : money);
+}
+
+/** Uses integer math to avoid floating-point error. */
+export function multiplyMoney({ amount, currency }: Money, count: number): Money {
+  const [whole = "0", fraction = ""] = amount.split(".");
+  const millionths =
+    (BigInt(whole) * 1_000_000n + BigInt(fraction.padEnd(6, "0").slice(0, 6))) * BigInt(count);
+  const digits = String(millionths % 1_000_000n).padStart(6, "0");
+  return { amount: `${millionths / 1_000_000n}.${digits}`, currency };
+}
+
+const PLURALS = new Intl.PluralRules("en");
+
+/** "1 text", "2 texts". */
+export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
+  return `${count.toLocaleString(locale())} ${PLURALS.select(count) === "one" ? singular : plural}`;
+}
+
+/** "12 texts, $0.10". */
+export function formatUsage({ segments, cost }: { segments: number; cost?: Money | null }): string {
+  return `${pluralize(segments, "text")}${cost ? `, ${formatTotal(cost)}` : ""}`;
+}
+
+/** Includes the channel, since one person may get several. Omits customer names, which could match a teammate's. */
+export function recipientLabel(delivery: Delivery): string {
+  const name = isForCustomer(delivery) ? "Customer" : (delivery.recipient?.name ?? "No recipient");
+  if (isPush(delivery)) return `Push · ${name}`;
+  if (isCall(delivery)) return `${name}, by phone call`;
+  return isEmail(delivery) ? `${name}, by email` : name;
+}
+
+/** Adds spaces to an E.164 number: "+1 415 555 2671". */
+export function formatInternationalPhone(phone: string): string {
+  const us = /^\+1(\d{3})(\d{3})(\d{4})$/.exec(phone);
+  return us ? `+1 ${us[1]} ${us[2]} ${us[3]}` : phone;
+}
+
+const NORTH_AMERICAN = [/^\+1(\d{3})(\d{3})(\d{4})$/, "($1) $2-$3"] as const;
+const NATIONAL_FORMATS: Record<string, readonly [RegExp, string]> = {
+  US: NORTH_AMERICAN,
+  CA: NORTH_AMERICAN,
+  GB: [/^\+44(7\d{3})(\d{6})$/, "0$1 $2"],
+  IE: [/^\+353(8\d)(\d{3})(\d{4})$/, "0$1 $2 $3"],
+  AU: [/^\+61(4\d{2})(\d{3})(\d{3})$/, "0$1 $2 $3"],
+};
+
+/** Uses the national format for domestic numbers. Others keep their country code. */
+export function formatNationalPhone(phone: string, country: string | null | undefined): string {
+  const format = NATIONAL_FORMATS[country ?? ""];
+  return format?.[0].test(phone) ? phone.replace(...format) : formatInternationalPhone(phone);
+}
+
+export function countryName(code: string | null): string {
+  if (!code) return "";
+  return new Intl.DisplayNames("en", { type: "region" }).of(code) ?? code;
+}
+
+export function formatDuration(seconds: number): string {
+  return seconds % 60 === 0 ? pluralize(seconds / 60, "minute") : pluralize(seconds, "second");
+}

@@ -1,0 +1,20 @@
+/** Shows who a chat is offered to, with a countdown if it's the current user. */
+import type { Conversation } from "../../api/types.ts";
+import { useMe } from "../../app/session.ts";
+import { Badge } from "../../ui/badge.tsx";
+import { useNow } from "../inbox/clock.ts";
+
+export function OfferBadge({ offer: { to, until } }: { offer: NonNullable<Conversation["offer"]> }) {
+  const me = useMe();
+  const secondsLeft = Math.floor((Date.parse(until) - useNow()) / 1_000);
+  if (to.id !== me.id) return <Badge>Offered to {to.name.split(" ")[0]}</Badge>;
+  return (
+    <Badge tone="accent">
+      For you
+      {/* Hidden so screen readers don't repeat the focused row every second. */}
+      {secondsLeft > 0 && (
+        <span aria-hidden="true">{` · ${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, "0")}`}</span>
+      )}
+    </Badge>
+  );
+}

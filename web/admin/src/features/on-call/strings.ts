@@ -1,0 +1,91 @@
+/** Formats shifts for display. */
+import { DAY_MS } from "./business-clock.ts";
+import { changedShifts, hasStarted, type Shift, type TimeOff } from "./shifts.ts";
+import type { OnCallSchedule } from "./use-schedule.ts";
+
+export const SHIFT_TOAST_MS = 20_000;
+const MAX_LISTED_SHIFTS = 3;
+
+/** Includes the time only if it differs from the usual handoff time or the shift is shorter than a day. */
+export function formatShiftRange(shift: Shift, schedule: OnCallSchedule): string {
+  const { clock, shifts, groups, now } = schedule;
+  const { from, until, group_id } = shift;
+  const rotation = groups.find(({ id }) => id === group_id)?.turns;
+  const isDaily = rotation?.every === "day";
+  const isNow = hasStarted(shift, schedule);
+  const start = isNow ? now : Date.parse(from);
+  const length = Date.parse(until) - start;
+  const isHandoffTime = (at: string) => clock.toWallTime(at).endsWith(`T${rotation?.at}`);
+  const isOneDay = !isNow && isHandoffTime(from) && isHandoffTime(until) && length < 1.5 * DAY_MS;
+  const isShort = !isOneDay && length < DAY_MS;
+  const formatBoundary = (at: string) =>
+    `${isDaily ? `${clock.formatWeekday(at, "short")} ` : ""}${clock.formatDay(at)}${isHandoffTime(at) && !isShort ? "" : `, ${clock.formatTime(at)}`}`;
+  const startLabel = isNow ? "Now" : formatBoundary(from);
+  // The loaded schedule ends here, so the real end is unknown.
+  if (until === shifts.at(-1)?.until) return isNow ? "From now on" : `From ${startLabel}`;
+  if (isDaily && isOneDay) return startLabel;
+  return `${startLabel} – ${isShort && clock.formatDay(start) === clock.formatDay(until) ? clock.formatTime(until) : formatBoundary(until)}`;
+}
+
+/** Explains why no one can be reached during a shift, and who's notified instead. */
+export function describeCoverageGap(
+  { recipient, from }: Shift,
+  { recipients, absences, now }: OnCallSchedule,
+): string | undefined {
+  const reachable = recipients.filter((item) => item.verified && !item.disabled_reason && !item.texts_fail);
+  if (reachable.some(({ id }) => id === recipient?.id)) return undefined;
+  if (reachable.length === 0) return "no one can be texted";
+  const at = Math.max(now, Date.parse(from));
+  const away = absences.filter((item) => Date.parse(item.from) <= at && at < Date.parse(item.until));
+  const hasOwner = reachable.some(
+    ({ id, role }) => role === "owner" && !away.some((item) => item.recipient.id === id),
+  );
+  return `${recipient ? "can't receive texts" : "all members are away"}, so ${hasOwner ? "the owner" : "everyone"} is notified`;
+}
+
+/** `shifts` are the group's changed shifts. The user's own time off may cut the coverage short. */
+export function describeCover(
+  shifts: readonly Shift[],
+  { ownRecipient, clock, now }: OnCallSchedule,
+): { title: string; text: string } {
+  const other = shifts.findIndex(({ recipient }) => recipient?.id !== ownRecipient?.id);
+  const rest = other < 0 ? [] : shifts.slice(other);
+  const until = shifts[shifts.length - rest.length - 1]?.until;
+  const then = rest.map(({ recipient, until }) => {
+    const who = recipient?.id === ownRecipient?.id ? "you" : (recipient?.name ?? "no one");
+    return `${who} until ${clock.formatUpcoming(until, now)}`;
+  });
+  return {
+    title: until
+      ? `You're covering until ${clock.formatUpcoming(until, now)}`
+      : "You're not on call right now",
+    text:
+      rest.length > 0
+        ? `You have time off${until ? " after that" : ""}. On call: ${then.join(", then ")}.`
+        : "",
+  };
+}
+
+/** `schedule` is the state before the removal, and `shifts` the state after. */
+export function describeTimeOffRemoval(
+  { recipient, instead }: TimeOff,
+  schedule: OnCallSchedule,
+  shifts: Shift[],
+): string {
+  const { absences, groups, clock, now } = schedule;
+  const changed = changedShifts(schedule.shifts, shifts);
+  const labels = changed.slice(0, MAX_LISTED_SHIFTS).map((shift) => {
+    const group = groups.length > 1 ? `${groups.find(({ id }) => id === shift.group_id)?.name}, ` : "";
+    return `${shift.recipient?.name ?? "no one"} (${group}${formatShiftRange(shift, { ...schedule, shifts })})`;
+  });
+  const more = changed.length > MAX_LISTED_SHIFTS ? ` and ${changed.length - MAX_LISTED_SHIFTS} more` : "";
+  const summary = changed.length > 0 ? `On call: ${labels.join(", ")}${more}.` : "No shifts changed.";
+  const counterpart = absences.find(
+    (other) =>
+      other.recipient.id === instead?.id &&
+      other.instead?.id === recipient.id &&
+      Date.parse(other.until) > now,
+  );
+  if (!counterpart) return summary;
+  return `${summary} The other half of the swap still applies: ${recipient.name} is covering for ${counterpart.recipient.name} until ${clock.formatDateTime(counterpart.until)}.`;
+}

@@ -1,0 +1,78 @@
+/** Turns two-factor authentication on or off. */
+
+import { useMutation } from "@tanstack/react-query";
+import { useState } from "react";
+import { api } from "../../api/client.ts";
+import type { Me } from "../../api/types.ts";
+import { Badge } from "../../ui/badge.tsx";
+import { Button } from "../../ui/button.tsx";
+import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { useForm, validateCurrentPassword } from "../../ui/form.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { PasswordField } from "../../ui/password-field.tsx";
+import { toast } from "../../ui/toast.tsx";
+import { refetchAccount } from "./account.ts";
+import styles from "./page.module.css";
+import { TotpDialog } from "./totp-dialog.tsx";
+
+export function TwoFactor({ me }: { me: Me }) {
+  const [dialog, setDialog] = useState<"on" | "off" | null>(null);
+  return (
+    <div className="flush">
+      <span className={styles.what}>
+        <span className={styles.title}>
+          Two-factor authentication {me.totp ? <Badge tone="good">On</Badge> : <Badge>Off</Badge>}
+        </span>
+        <small>Require a code from an authenticator app along with your password.</small>
+      </span>
+      <Button variant="quiet" onClick={() => setDialog(me.totp ? "off" : "on")}>
+        {me.totp ? "Turn off…" : "Set up…"}
+      </Button>
+      <TotpDialog open={dialog === "on"} onClose={() => setDialog(null)} me={me} />
+      <Dialog
+        open={dialog === "off"}
+        onOpenChange={(open) => !open && setDialog(null)}
+        title="Turn off two-factor authentication?"
+        description="You'll only need your password to log in. Your recovery codes will stop working."
+      >
+        <DisableForm onClose={() => setDialog(null)} />
+      </Dialog>
+    </div>
+  );
+}
+
+function DisableForm({ onClose }: { onClose: () => void }) {
+  const [password, setPassword] = useState("");
+  const disable = useMutation({
+    mutationFn: () => api.DELETE("/api/v1/me/totp", { body: { password } }),
+    onSuccess: async () => {
+      await refetchAccount();
+      onClose();
+      toast({ title: "Two-factor authentication turned off" });
+    },
+  });
+  const { form, errorOf, formError } = useForm(
+    { password: validateCurrentPassword(password) },
+    disable.error,
+    disable.mutate,
+  );
+  return (
+    <form className={styles.form} {...form}>
+      <PasswordField
+        label="Your password"
+        autoComplete="current-password"
+        required
+        value={password}
+        error={errorOf("password")}
+        onChange={(event) => setPassword(event.target.value)}
+      />
+      {formError && <Notice kind="bad">{formError}</Notice>}
+      <DialogActions>
+        <Button onClick={onClose}>Cancel</Button>
+        <Button variant="danger" type="submit" busy={disable.isPending}>
+          Turn off
+        </Button>
+      </DialogActions>
+    </form>
+  );
+}

@@ -1,0 +1,41 @@
+/** Queries for the user's push notification settings and devices. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import { queryOptions, useMutation, useQuery } from "@tanstack/react-query";
+import { api, unwrap } from "../../api/client.ts";
+import { queryClient } from "../../app/query-client.ts";
+import { settingsQuery } from "../notifications/queries.ts";
+
+export type PushSettings = Schemas["Alerts"];
+export type Device = PushSettings["devices"][number];
+export type OwnRecipient = NonNullable<PushSettings["recipient"]>;
+
+export const pushSettingsQuery = queryOptions({
+  queryKey: ["alerts"],
+  queryFn: ({ signal }) => unwrap<PushSettings>(api.GET("/api/v1/me/alerts", { signal })),
+  staleTime: 0,
+});
+
+export const refetchPushSettings = () =>
+  queryClient.invalidateQueries({ queryKey: pushSettingsQuery.queryKey });
+
+export const currentDevice = ({ devices }: PushSettings) => devices.find(({ current }) => current);
+
+/** Whether texts and push notifications are off for the whole business. */
+export const useAreTextsOff = () => useQuery(settingsQuery).data?.enabled === false;
+
+/** Whether the user gets no push notifications, regardless of device setup. */
+export function useIsPushSuppressed({ recipient }: PushSettings): boolean {
+  return useAreTextsOff() || !recipient?.verified;
+}
+
+export function useEditPushSettings() {
+  return useMutation({
+    mutationFn: (body: Schemas["EditAlerts"]) =>
+      unwrap<PushSettings>(api.PATCH("/api/v1/me/alerts", { body })),
+    onSuccess: async (pushSettings) => {
+      await queryClient.cancelQueries({ queryKey: pushSettingsQuery.queryKey });
+      queryClient.setQueryData(pushSettingsQuery.queryKey, pushSettings);
+      void queryClient.invalidateQueries({ queryKey: ["recipients"] });
+    },
+  });
+}

@@ -1,0 +1,148 @@
+/** Lists the chats behind a metric, with links to Live Chat. */
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
+import type { Conversation } from "../../api/types.ts";
+import { useIsOffline } from "../../app/network.ts";
+import { customerName } from "../../conversations/customer-name.ts";
+import { Button, buttonClass } from "../../ui/button.tsx";
+import { EmptyState } from "../../ui/empty-state.tsx";
+import { formatFullDate } from "../../ui/format-time.ts";
+import { Icon } from "../../ui/icon.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { PageHeader } from "../../ui/page-header.tsx";
+import { formatWaitTime } from "../inbox/time.ts";
+import { settingsQuery } from "../notifications/queries.ts";
+import { BusinessClock } from "../on-call/business-clock.ts";
+import styles from "./chats-page.module.css";
+import { LoadStatus } from "./load-status.tsx";
+import { reportChatsQuery } from "./queries.ts";
+import { parseChatsFilter, parseDays } from "./search-params.ts";
+import { filterHeading, SLOW_WAITS } from "./strings.ts";
+import type { ReportChatsFilter } from "./types.ts";
+
+const ROUND_UP_MS = 59_999;
+
+const route = getRouteApi("/shell/reports/chats");
+
+/** Pages share a scroll container, and the metric may have been far down the report. */
+const scrollToTop = (page: HTMLElement | null) => void page?.scrollIntoView();
+
+export function ReportChatsPage() {
+  const search = route.useSearch();
+  const days = parseDays(search);
+  const filter = parseChatsFilter({ ...search });
+  if (!filter) return <Navigate to="/reports" replace />;
+  const back = (
+    <Link
+      to="/reports"
+      search={{ days }}
+      hash={reportAnchor(filter)}
+      activeOptions={{ exact: true }}
+      className={buttonClass("icon")}
+      aria-label="Back to Reports"
+    >
+      <Icon name="back" />
+    </Link>
+  );
+  const dates = `${formatFullDate(`${filter.from}T00:00`)} to ${formatFullDate(`${filter.to}T00:00`)}`;
+  const related = relatedFilter(filter);
+  return (
+    <main ref={scrollToTop} className="page">
+      <PageHeader title={filterHeading(filter)} text={dates} back={back} />
+      {related && (
+        <Link to="/reports/chats" search={{ days, ...related.filter }} className={styles.next}>
+          {related.label}
+        </Link>
+      )}
+      <ChatList filter={filter} />
+    </main>
+  );
+}
+
+/** The report section that contains the metric. */
+function reportAnchor({ weekday, reached, stopped_at, page }: ReportChatsFilter): string {
+  if (weekday !== undefined) return "when";
+  if (page !== undefined) return "pages";
+  return reached || stopped_at ? "steps" : "numbers";
+}
+
+/** A related filter that has no link of its own in the report. */
+function relatedFilter(filter: ReportChatsFilter): { label: string; filter: ReportChatsFilter } | null {
+  if (filter.weekday !== undefined && !filter.waited)
+    return { label: "Show only waits over 15 minutes", filter: { ...filter, waited: SLOW_WAITS } };
+  if (filter.rating === "good" || filter.rating === "bad")
+    return { label: "Show all rated chats", filter: { ...filter, rating: "good,bad" } };
+  return null;
+}
+
+function ChatList({ filter }: { filter: ReportChatsFilter }) {
+  const isOffline = useIsOffline();
+  const list = useInfiniteQuery({ ...reportChatsQuery(filter), enabled: !isOffline });
+  const clock = new BusinessClock(useQuery(settingsQuery).data?.local_time_zone);
+  if (!list.data) return <LoadStatus error={list.error} onRetry={() => void list.refetch()} />;
+  const chats = list.data.pages.flatMap((page) => page.conversations);
+  if (chats.length === 0)
+    return (
+      <EmptyState title="No matching chats">
+        <p>Go back to Reports and select another metric.</p>
+      </EmptyState>
+    );
+  return (
+    <>
+      <ul className={styles.chats} aria-label="Chats">
+        {chats.map((chat) => (
+          <li key={chat.id}>
+            <ChatRow chat={chat} startedAt={clock.formatDateTime(chat.created_at)} />
+          </li>
+        ))}
+      </ul>
+      {list.isFetchNextPageError && <Notice kind="bad">{list.error?.message}</Notice>}
+      {list.hasNextPage && (
+        <Button
+          className={styles.more}
+          busy={list.isFetchingNextPage}
+          onClick={() => void list.fetchNextPage()}
+        >
+          Show more
+        </Button>
+      )}
+    </>
+  );
+}
+
+function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string }) {
+  const { id, created_at, first_reply_at, preview, rating } = chat;
+  return (
+    <Link to="/inbox/$id" params={{ id }} state={{ isFromNumbers: true }} className={styles.row}>
+      <span className={styles.first}>
+        <b>
+          <bdi>{customerName(chat)}</bdi>
+        </b>{" "}
+        <small>
+          <time dateTime={created_at}>{startedAt}</time>
+        </small>
+      </span>
+      <span>
+        {first_reply_at
+          ? `Replied within ${formatWaitTime(created_at, Date.parse(first_reply_at) + ROUND_UP_MS)}`
+          : `No reply for ${formatWaitTime(created_at, Date.now())}`}
+      </span>
+      {preview && (
+        <span className={styles.preview}>
+          {preview.by && <bdi>{preview.by}: </bdi>}
+          <bdi>{preview.body}</bdi>
+        </span>
+      )}
+      {rating && (
+        <span>
+          {rating.rating === "good" ? "Helpful" : "Not helpful"}
+          {rating.words && (
+            <>
+              : “<bdi>{rating.words}</bdi>”
+            </>
+          )}
+        </span>
+      )}
+    </Link>
+  );
+}

@@ -1,0 +1,95 @@
+/** Fields for the shift schedule and the current shift. */
+import { SelectField, TextField } from "../../ui/field.tsx";
+import { zoneLabel } from "../business/time-zones.ts";
+import { type GroupEditorProps, recipientName } from "./group-members.tsx";
+import styles from "./page.module.css";
+import { assignCurrentShift, shiftAt, updateGroup, withStartWeekday } from "./rotation.ts";
+import type { Rotation } from "./types.ts";
+import { formatWallDay, formatWallTime, parseWallClock, WEEKDAYS, weekdayOf } from "./wall-clock.ts";
+
+interface Props extends GroupEditorProps {
+  turns: Rotation;
+  zone: string | null | undefined;
+  /** Only unsaved rotations are summarized here. The schedule below shows saved ones, with time off. */
+  isChanged: boolean;
+  timeError: string | undefined;
+}
+
+export function ShiftFields(props: Props) {
+  const { group, turns, recipients, readOnly, now, zone, isChanged, timeError, onChange } = props;
+  const { members } = group;
+  if (members.length === 0) return null;
+  const set = (next: Rotation) => onChange(updateGroup(group, { turns: next }, now));
+  const { index, until } = shiftAt(turns, members.length, now);
+  const name = (at: number) => <bdi>{recipientName(members[at % members.length], recipients)}</bdi>;
+  return (
+    <>
+      <div className={styles.fields}>
+        <SelectField
+          label="Shift frequency"
+          disabled={readOnly}
+          value={turns.every}
+          onChange={({ target }) =>
+            set(
+              target.value === "day"
+                ? { ...turns, every: "day" }
+                : withStartWeekday({ ...turns, every: "week" }, 0),
+            )
+          }
+        >
+          <option value="week">Weekly</option>
+          <option value="day">Daily</option>
+        </SelectField>
+        {turns.every === "week" && (
+          <SelectField
+            label="On"
+            disabled={readOnly}
+            value={weekdayOf(parseWallClock(turns.since))}
+            onChange={({ target }) => set(withStartWeekday(turns, Number(target.value)))}
+          >
+            {WEEKDAYS.map((day, index) => (
+              <option key={day} value={index}>
+                {day}
+              </option>
+            ))}
+          </SelectField>
+        )}
+        <TextField
+          label="At"
+          type="time"
+          readOnly={readOnly}
+          value={turns.at}
+          error={timeError}
+          onChange={({ target }) => set({ ...turns, at: target.value })}
+        />
+        <SelectField
+          label="Current shift"
+          disabled={readOnly}
+          value={members[index]}
+          onChange={({ target }) => onChange(assignCurrentShift(group, target.value, now))}
+        >
+          {members.map((id) => (
+            <option key={id} value={id}>
+              {recipientName(id, recipients)}
+            </option>
+          ))}
+        </SelectField>
+      </div>
+      <p role="status">
+        {isChanged && turns.at && (
+          <>
+            <b>{name(index)}</b> is on call now, unless they have time off
+            {members.length > 1 && (
+              <>
+                . {name(index + 1)} takes over on {formatWallDay(until)} at {formatWallTime(until)},{" "}
+                {zoneLabel(zone ?? "UTC")}
+              </>
+            )}
+            .{" "}
+          </>
+        )}
+        Each person gets a text when their shift starts.
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+/** Collects the owner's phone number. */
+
+import { type FormEvent, useState } from "react";
+import { Problem } from "../../api/problem.ts";
+import type { Me } from "../../api/types.ts";
+import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/checkbox.tsx";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { useAddRecipient, useEditRecipient } from "../notifications/recipients/mutations.ts";
+import { PhoneField } from "../notifications/recipients/phone-field.tsx";
+import { useOwnPhone } from "../notifications/recipients/use-own-phone.ts";
+import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
+import { formatInternationalPhone } from "../notifications/strings.ts";
+import type { Recipient } from "../notifications/types.ts";
+import styles from "./page.module.css";
+
+interface Props {
+  me: Me;
+  recipients: readonly Recipient[];
+  /** Whether the user came back to correct their number. */
+  isChanging: boolean;
+  onDone: () => void;
+}
+
+export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
+  const own = recipients.find(({ user_id }) => user_id === me.id) ?? recipients[0];
+  const [editing, setEditing] = useState(isChanging ? own : undefined);
+  const [phone, setPhone] = useState(editing ? formatInternationalPhone(editing.phone) : "");
+  const [submitted, setSubmitted] = useState(false);
+  const [add, edit] = [useAddRecipient(), useEditRecipient()];
+  const test = useTestNotification();
+  const { setOwn } = useOwnPhone(me.id);
+  const saving = editing ? edit : add;
+  const hasRecipients = recipients.length > 0 && !editing;
+  const startEditing = (recipient: Recipient) => {
+    setEditing(recipient);
+    setPhone(formatInternationalPhone(recipient.phone));
+  };
+  const submit = (event: FormEvent<HTMLElement>) => {
+    event.preventDefault();
+    if (phone.trim() === "" && hasRecipients) return onDone();
+    setSubmitted(true);
+    if (phone.trim() === "") return focusFirstInvalid(event.currentTarget);
+    const role = hasRecipients ? "manager" : "owner";
+    // Users don't need to verify their own number.
+    const number = { phone: phone.trim(), verified: true };
+    const onSuccess = () => {
+      // The last test went to a different number.
+      test.dismiss();
+      onDone();
+    };
+    const element = event.currentTarget;
+    const callbacks = { onSuccess, onError: () => focusFirstInvalid(element) };
+    if (editing) edit.mutate({ id: editing.id, change: number }, callbacks);
+    else add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
+  };
+  const phoneError = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
+  return (
+    <form className={styles.step} onSubmit={submit} noValidate>
+      {saving.error && !phoneError && <Notice kind="bad">{saving.error.message}</Notice>}
+      {hasRecipients && (
+        <ul className="lines" aria-label="Current recipients">
+          {recipients.map((recipient) => (
+            <li key={recipient.id} className="flush">
+              <span className={styles.known}>
+                <bdi>{recipient.name}</bdi>
+                <small dir="ltr">{formatInternationalPhone(recipient.phone)}</small>
+              </span>
+              <Button
+                variant="quiet"
+                aria-label={`Change number for ${recipient.name}`}
+                onClick={() => startEditing(recipient)}
+              >
+                Change
+              </Button>
+            </li>
+          ))}
+        </ul>
+      )}
+      {hasRecipients && own && (
+        <Checkbox
+          label={`${formatInternationalPhone(own.phone)} is my phone`}
+          hint="Chats you handle by text will be linked to your account."
+          checked={own.user_id === me.id}
+          onChange={(isOwn) => setOwn(own, isOwn)}
+        />
+      )}
+      <PhoneField
+        key={editing?.id}
+        label={
+          editing
+            ? `Mobile number for ${editing.name}`
+            : hasRecipients
+              ? "Another number (optional)"
+              : "Your mobile number"
+        }
+        autoFocus={!hasRecipients}
+        value={phone}
+        submitted={submitted}
+        error={submitted && phone.trim() === "" && !hasRecipients ? "Enter a phone number." : phoneError}
+        onChange={(next) => {
+          setPhone(next);
+          saving.reset();
+        }}
+      />
+      <div className={styles.actions}>
+        {!hasRecipients && (
+          <Button variant="quiet" onClick={onDone}>
+            {editing ? "Keep current number" : "Skip for now"}
+          </Button>
+        )}
+        <Button variant="primary" type="submit" busy={saving.isPending}>
+          {saving.isPending ? "Saving…" : "Continue"}
+        </Button>
+      </div>
+    </form>
+  );
+}

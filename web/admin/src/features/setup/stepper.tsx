@@ -1,0 +1,47 @@
+/** Shows setup progress. Available steps are clickable. */
+import { Icon } from "../../ui/icon.tsx";
+import styles from "./page.module.css";
+import { STEP_TITLES, STEPS, type Step } from "./steps.ts";
+
+interface Props {
+  step: Step;
+  hasPhone: boolean;
+  onStep: ((step: Step) => void) | undefined;
+}
+
+export function Stepper({ step, hasPhone, onStep }: Props) {
+  const currentIndex = STEPS.indexOf(step);
+  return (
+    <nav aria-label="Steps">
+      <ol className={styles.stages}>
+        {STEPS.map((item, index) => {
+          const isDone = index < currentIndex;
+          const isClickable = onStep && item !== "account" && item !== step && (item !== "test" || hasPhone);
+          const mark = (
+            <span className={styles.mark}>{isDone ? <Icon name="check" size={14} /> : index + 1}</span>
+          );
+          const title = <span className={styles.title}>{STEP_TITLES[item]}</span>;
+          return (
+            <li
+              key={item}
+              className={item === step ? styles.now : ""}
+              aria-current={item === step ? "step" : undefined}
+            >
+              {isClickable ? (
+                <button type="button" onClick={() => onStep(item)}>
+                  {mark}
+                  {title}
+                </button>
+              ) : (
+                <span>
+                  {mark}
+                  {title}
+                </span>
+              )}
+            </li>
+          );
+        })}
+      </ol>
+    </nav>
+  );
+}

@@ -1,0 +1,56 @@
+/** Sends a test text to the owner's phone. */
+import { Button } from "../../ui/button.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { TestProgress } from "../notifications/send-test/progress.tsx";
+import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
+import { formatInternationalPhone } from "../notifications/strings.ts";
+import type { Recipient } from "../notifications/types.ts";
+import { LocalLinksWarning } from "../widget-settings/localhost-warnings.tsx";
+import styles from "./page.module.css";
+
+interface Props {
+  recipients: readonly Recipient[];
+  onDone: () => void;
+  onBack: () => void;
+}
+
+export function TestStep({ recipients, onDone, onBack }: Props) {
+  const test = useTestNotification();
+  const [first] = recipients;
+  const target =
+    recipients.length === 1 && first
+      ? formatInternationalPhone(first.phone)
+      : `all ${recipients.length} numbers`;
+  return (
+    <div className={styles.step}>
+      <div>
+        <Button
+          className={styles.send}
+          variant={test.last ? "plain" : "primary"}
+          icon="send"
+          busy={test.isStarting}
+          onClick={() => test.start(null)}
+        >
+          {test.last ? (
+            "Send another"
+          ) : (
+            <>
+              Send a test to <span>{target}</span>
+            </>
+          )}
+        </Button>
+      </div>
+      {test.error && <Notice kind="bad">{test.error.message}</Notice>}
+      {test.last && <TestProgress key={test.last.eventId} test={test.last} />}
+      <LocalLinksWarning />
+      <div className={styles.actions}>
+        <Button variant="quiet" onClick={onBack}>
+          Change number
+        </Button>
+        <Button variant={test.last ? "primary" : "quiet"} onClick={onDone}>
+          {test.last ? "Continue" : "Skip for now"}
+        </Button>
+      </div>
+    </div>
+  );
+}

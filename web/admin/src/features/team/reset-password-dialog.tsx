@@ -1,0 +1,55 @@
+/** Creates a password reset link for a teammate. */
+import { useMutation } from "@tanstack/react-query";
+import { api, unwrap } from "../../api/client.ts";
+import type { Member } from "../../api/types.ts";
+import { Button } from "../../ui/button.tsx";
+import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { OneTimeLink } from "./one-time-link.tsx";
+
+interface Props {
+  member: Member;
+  open: boolean;
+  onClose: () => void;
+}
+
+export function ResetPasswordDialog({ member: { id, name }, open, onClose }: Props) {
+  const createLink = useMutation({
+    mutationFn: () => unwrap(api.POST("/api/v1/users/{id}/reset", { params: { path: { id } } })),
+  });
+  const close = () => {
+    onClose();
+    createLink.reset();
+  };
+  return (
+    <Dialog
+      open={open}
+      sticky={createLink.data !== undefined}
+      onOpenChange={(next) => !next && close()}
+      title={`Reset password for ${name}`}
+    >
+      {createLink.data ? (
+        <OneTimeLink
+          link={createLink.data}
+          name={name}
+          purpose="can set a new password for this account"
+          onDone={close}
+        />
+      ) : (
+        <>
+          <p>
+            Create a reset link to send to {name}. Using it logs them out everywhere, turns off two-factor
+            authentication, and removes their passkeys. Nothing changes until the link is used.
+          </p>
+          {createLink.error && <Notice kind="bad">{createLink.error.message}</Notice>}
+          <DialogActions>
+            <Button onClick={close}>Cancel</Button>
+            <Button variant="primary" busy={createLink.isPending} onClick={() => createLink.mutate()}>
+              Create link
+            </Button>
+          </DialogActions>
+        </>
+      )}
+    </Dialog>
+  );
+}

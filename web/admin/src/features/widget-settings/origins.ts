@@ -1,0 +1,38 @@
+export type ParsedOrigin = { origin: string } | { wrong: string };
+
+/** Parses user input: "www.shop.example/contact" becomes `https://www.shop.example`. */
+export function parseOrigin(input: string): ParsedOrigin {
+  const text = input.trim();
+  if (text === "") return { wrong: "Enter a website URL, such as https://www.shop.example." };
+  if (text === "*") return { wrong: "You can't allow all websites. Add each one separately." };
+  const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
+  // `*.shop.example` matches all subdomains. Parse the rest as usual.
+  const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
+  if (parent) {
+    const parsed = parseOrigin(`${scheme}${parent}`);
+    return "origin" in parsed ? { origin: parsed.origin.replace("://", "://*.") } : parsed;
+  }
+  const url = parseUrl(address);
+  if (!url || url.username || url.password)
+    return { wrong: "Enter a valid URL, such as https://www.shop.example." };
+  if (url.protocol !== "https:" && url.protocol !== "http:")
+    return { wrong: "The URL must start with https:// or http://." };
+  if (!isLocalhost(url.hostname) && !url.hostname.includes("."))
+    return { wrong: "Enter the full domain, such as https://www.shop.example." };
+  if (/[*_\s]/.test(url.hostname))
+    return { wrong: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
+  return { origin: url.origin };
+}
+
+function parseUrl(text: string): URL | null {
+  return URL.canParse(text) ? new URL(text) : null;
+}
+
+/** Whether traffic would cross the network unencrypted. */
+export function isInsecure(origin: string): boolean {
+  return origin.startsWith("http:") && !isLocalhost(new URL(origin.replace("*.", "")).hostname);
+}
+
+export function isLocalhost(hostname: string): boolean {
+  return hostname === "localhost" || hostname.endsWith(".localhost") || /^(127\.|\[)/.test(hostname);
+}

@@ -1,0 +1,108 @@
+/** The Chat widget page: installation, appearance, and allowed websites. */
+import { useSuspenseQuery } from "@tanstack/react-query";
+import { Outlet } from "@tanstack/react-router";
+import { type FormEvent, useEffect, useRef } from "react";
+import { Problem } from "../../api/problem.ts";
+import { InsideMain } from "../../app/route-fallbacks.tsx";
+import { useMe } from "../../app/session.ts";
+import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { PageHeader } from "../../ui/page-header.tsx";
+import { SaveBar } from "../../ui/save-bar.tsx";
+import { Section } from "../../ui/section.tsx";
+import { type Tab, Tabs } from "../../ui/tabs.tsx";
+import { ChatLinkSection } from "./chat-link.tsx";
+import { CustomButtonHelp } from "./custom-button.tsx";
+import { useDraft } from "./draft.ts";
+import { firstFieldError, validateSettings } from "./form-fields.ts";
+import { HiddenPages } from "./hidden-pages.tsx";
+import { InstallStatus, InstallSummary } from "./install-status.tsx";
+import { InstallSteps } from "./install-steps.tsx";
+import { OriginsEditor } from "./origins-editor.tsx";
+import styles from "./page.module.css";
+import { WidgetPreview } from "./preview.tsx";
+import { siteQuery } from "./queries.ts";
+import { SaveError } from "./save-error.tsx";
+import { AppearanceSection, AttachmentsSection, PreChatSection, withWidget } from "./sections.tsx";
+
+const TABS: readonly Tab[] = [
+  ["/widget", "Setup"],
+  ["/widget/ratings", "Ratings and transcripts"],
+];
+
+export function WidgetPage() {
+  const { data: site } = useSuspenseQuery(siteQuery);
+  const isAdmin = useMe().role === "admin";
+  return (
+    <main className="page">
+      <PageHeader
+        title="Chat widget"
+        text={<InstallSummary site={site} />}
+        actions={!isAdmin && <small>Only administrators can edit these settings.</small>}
+      />
+      {isAdmin && <Tabs tabs={TABS} />}
+      <InsideMain value>
+        <Outlet />
+      </InsideMain>
+    </main>
+  );
+}
+
+export function SetupTab() {
+  const { data: site } = useSuspenseQuery(siteQuery);
+  const readOnly = useMe().role !== "admin";
+  const { draft, set, changed, reset, save, allow, isSaving, error } = useDraft(site);
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    if (error && form.current) focusFirstInvalid(form.current);
+  }, [error]);
+  const errors = { ...(Problem.is(error) && error.fields), ...validateSettings(draft) };
+  const firstError = firstFieldError(errors);
+  const submit = (event: FormEvent<HTMLElement>) => {
+    event.preventDefault();
+    if (firstFieldError(validateSettings(draft))) focusFirstInvalid(event.currentTarget);
+    else if (changed.length > 0) save();
+  };
+
+  return (
+    <form ref={form} className={styles.form} onSubmit={submit} noValidate>
+      <Section title="Installation" anchor="install">
+        <InstallStatus site={site} allow={allow} />
+        <InstallSteps />
+        <CustomButtonHelp />
+      </Section>
+
+      <div className="columns">
+        <fieldset className={styles.all} disabled={readOnly} aria-label="Widget design">
+          <AppearanceSection draft={draft} errors={errors} onChange={set} />
+        </fieldset>
+        <WidgetPreview site={draft} />
+        <div>
+          <fieldset className={styles.all} disabled={readOnly} aria-label="Widget behavior">
+            <PreChatSection draft={draft} onChange={set} disabled={readOnly} />
+            <AttachmentsSection draft={draft} onChange={set} disabled={readOnly} />
+          </fieldset>
+          <fieldset className={styles.all} disabled={readOnly} aria-label="Widget visibility">
+            <HiddenPages
+              pages={draft.widget.hidden_on ?? []}
+              errors={errors}
+              onChange={(hidden_on) => set(withWidget(draft, { hidden_on }))}
+            />
+            <OriginsEditor
+              origins={draft.allowed_origins}
+              errors={errors}
+              onChange={(allowed_origins) => set({ ...draft, allowed_origins })}
+            />
+          </fieldset>
+        </div>
+        <ChatLinkSection />
+      </div>
+      <SaveBar
+        changed={changed}
+        validationError={firstError}
+        saving={isSaving}
+        onDiscard={() => reset(site)}
+        saveError={error && !firstError && <SaveError error={error} onTheirs={reset} onMine={save} />}
+      />
+    </form>
+  );
+}

@@ -1,0 +1,21 @@
+import { queryOptions } from "@tanstack/react-query";
+import { api, unwrap } from "../../api/client.ts";
+
+export const siteQuery = queryOptions({
+  queryKey: ["site"],
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/site", { signal })),
+});
+
+export const snippetQuery = queryOptions({
+  queryKey: ["site", "snippet"],
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/site/snippet", { signal })),
+});
+
+const POLL_INTERVAL_MS = 10_000;
+
+/** Polled, so a new installation shows up without a reload. */
+export const installationsQuery = queryOptions({
+  queryKey: ["site", "installations"],
+  queryFn: ({ signal }) => unwrap(api.GET("/api/v1/site/installations", { signal })),
+  refetchInterval: POLL_INTERVAL_MS,
+});

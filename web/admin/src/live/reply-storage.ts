@@ -1,0 +1,12 @@
+/** Persists unconfirmed replies in browser storage. */
+import { LocalStore } from "../app/local-store.ts";
+import type { StoredReply } from "./state.ts";
+
+export const replyStorage = (userId: string) =>
+  new LocalStore(`deskbell:answer:${userId}:`, (value) => (isStoredReply(value) ? value : null));
+
+function isStoredReply(value: unknown): value is StoredReply {
+  const { clientId, conversationId, body, files = [], writtenAt } = (value ?? {}) as Record<string, unknown>;
+  const hasStrings = [clientId, conversationId, body].every((text) => typeof text === "string");
+  return hasStrings && Array.isArray(files) && typeof writtenAt === "number";
+}

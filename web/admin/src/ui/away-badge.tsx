@@ -1,0 +1,7 @@
+import { Badge } from "./badge.tsx";
+import { useNow } from "./relative-time.tsx";
+
+export function AwayBadge({ until }: { until?: string | null | undefined }) {
+  const now = useNow();
+  return until && Date.parse(until) > now ? <Badge tone="notice">Away</Badge> : null;
+}

@@ -1,0 +1,37 @@
+/** Confirms a destructive action. Errors appear in the dialog. */
+import { useMutation } from "@tanstack/react-query";
+import type { ReactNode } from "react";
+import { Button } from "./button.tsx";
+import { Dialog, DialogActions } from "./dialog.tsx";
+import { Notice } from "./notice.tsx";
+
+interface Props {
+  open: boolean;
+  onClose: () => void;
+  title: string;
+  /** Explains the consequences. */
+  children: ReactNode;
+  /** The confirm button's label. */
+  action: string;
+  onConfirm: () => Promise<unknown>;
+}
+
+export function ConfirmDialog({ open, onClose, title, children, action, onConfirm }: Props) {
+  const mutation = useMutation({ mutationFn: onConfirm, onSuccess: onClose });
+  const close = () => {
+    mutation.reset();
+    onClose();
+  };
+  return (
+    <Dialog open={open} onOpenChange={(next) => !next && close()} title={title}>
+      <div>{children}</div>
+      {mutation.error && <Notice kind="bad">{mutation.error.message}</Notice>}
+      <DialogActions>
+        <Button onClick={close}>Cancel</Button>
+        <Button variant="danger" busy={mutation.isPending} onClick={() => mutation.mutate()}>
+          {action}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

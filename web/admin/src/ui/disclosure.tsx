@@ -1,0 +1,36 @@
+/** A collapsible section for rarely needed content. */
+import { type ReactNode, useState } from "react";
+import styles from "./disclosure.module.css";
+import { Icon } from "./icon.tsx";
+
+interface Props {
+  title: string;
+  /** Keeps the section open, such as when it contains an invalid field. */
+  forceOpen?: boolean;
+  /** Mounts children only while open, for content that fetches data. */
+  lazy?: boolean;
+  children: ReactNode;
+}
+
+export function Disclosure({ title, forceOpen = false, lazy = false, children }: Props) {
+  const [open, setOpen] = useState(forceOpen);
+  if (forceOpen && !open) setOpen(true);
+  return (
+    <details className={styles.fold} open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
+      <summary onClick={(event) => forceOpen && event.preventDefault()}>
+        {title}
+        <Icon name="next" size={16} />
+      </summary>
+      <div className={styles.within}>{(open || !lazy) && children}</div>
+    </details>
+  );
+}
+
+export function OperatorDetails({ children }: { children: ReactNode }) {
+  return (
+    <Disclosure title="For your server administrator">
+      <div className={styles.small}>{children}</div>
+    </Disclosure>
+  );
+}

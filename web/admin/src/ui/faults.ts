@@ -1,4 +1,0 @@
-/** Focuses the first invalid field after its error renders. */
-export function showFault(form: HTMLElement): void {
-  requestAnimationFrame(() => form.querySelector<HTMLElement>("[aria-invalid=true]")?.focus());
-}

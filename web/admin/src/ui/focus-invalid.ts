@@ -1,0 +1,4 @@
+/** Focuses the first invalid field after its error renders. */
+export function focusFirstInvalid(form: HTMLElement): void {
+  requestAnimationFrame(() => form.querySelector<HTMLElement>("[aria-invalid=true]")?.focus());
+}

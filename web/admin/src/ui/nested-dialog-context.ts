@@ -1,0 +1,4 @@
+import { createContext, type ReactNode } from "react";
+
+/** A prompt that can open on top of any dialog. */
+export const NestedDialogContext = createContext<ReactNode>(null);

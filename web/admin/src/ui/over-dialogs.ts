@@ -1,4 +1,0 @@
-import { createContext, type ReactNode } from "react";
-
-/** A prompt that can open on top of any dialog. */
-export const OverDialogs = createContext<ReactNode>(null);

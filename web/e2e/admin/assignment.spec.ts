@@ -1,0 +1,51 @@
+/** Assigning chats and receiving assignments. */
+import { randomUUID } from "node:crypto";
+import { noticesOf } from "../fake/admin/notice-state.ts";
+import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
+import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
+import { seedChats } from "./sample-data.ts";
+
+test("assignee is notified, and the chat stays highlighted until opened", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const { tom, jonas } = seedChats(desk);
+  desk.addAgentReply(tom, "My colleague takes over.", desk.teammate);
+  await spyOnNotifications(context, "granted");
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await expect(chatPane(page).locator("h1")).toHaveText("Jonas");
+  await expect.poll(() => desk.live.connections).toBe(1);
+
+  const { id, name } = desk.me;
+  desk.update(tom, { assignee: { id, name }, hand_over: { id: randomUUID(), by: desk.teammate } });
+  desk.markSeenByVisitor(tom);
+  const message = "Luis Ortega assigned you the chat with Tom Baker";
+  await expect.poll(() => getNotifications(page)).toEqual([`Tom Baker: ${message}`, "sound"]);
+  await expect(page.getByRole("dialog", { name: message })).toHaveCount(1);
+  const row = page.getByRole("link", { name: "Tom Baker" });
+  await expect(row).toContainText("From Luis");
+  await expect(row.locator("bdi").first()).toHaveCSS("font-weight", "600");
+  await expectAccessible(page);
+
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  await expect(chatPane(page).locator("h1")).toHaveText("Tom Baker");
+  await expect(row).not.toContainText("From Luis");
+  expect(desk.find(tom).hand_over).toBeUndefined();
+});
+
+test("phone-only recipients can be assigned if they receive texts", async ({ page, server, desk }) => {
+  const { jonas } = seedChats(desk);
+  const notices = noticesOf(desk);
+  notices.addRecipient("Sam", "+14155552671");
+  notices.addRecipient("Luis's phone", "+14155552672", { user_id: desk.teammate.id });
+  notices.addRecipient("Uli", "+14155552673", { verified: false });
+  await page.goto(`${server.url}/inbox/${jonas}`);
+  await page.getByRole("button", { name: "Assign…" }).click();
+  const choices = page.getByRole("dialog").getByRole("button").filter({ hasText: /./ });
+  await expect(choices).toHaveText([/Luis OrtegaAvailable$/, /SamWill be texted$/, /UnassignedAnyone/]);
+  await expectAccessible(page);
+  await choices.nth(1).click();
+  await expect(chatPane(page).locator("header")).toContainText("Assigned to Sam");
+});

@@ -1,0 +1,82 @@
+/** Auto-replies in the chat log and in settings. */
+import { autoRepliesOf } from "../fake/admin/auto-replies.ts";
+import { orgOf } from "../fake/admin/organization.ts";
+import { expect, test } from "./fixtures.ts";
+import { expectAccessibleEverywhere } from "./page-helpers.ts";
+
+test("auto-reply is labeled in the chat", async ({ page, server, desk }) => {
+  const { id } = desk.startChat("Ada", "My tap drips.");
+  desk.addAutoReply(id, "We are closed now.");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(page.getByRole("log")).toContainText("Auto-reply: We are closed now.");
+  await expect(page.getByRole("log")).not.toContainText("By text");
+});
+
+test("auto-replies can be disabled, edited, and reset to the default", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
+  await page.goto(`${server.url}/replies/auto`);
+  const card = page.getByRole("region", { name: "Auto-replies" });
+  await card.getByRole("switch", { name: "No reply yet" }).click();
+  await expect.poll(() => autoRepliesOf(desk).late.on).toBe(false);
+
+  const editButton = card.getByRole("button", { name: "Edit Urgent chat" });
+  const dialog = page.getByRole("dialog", { name: "Urgent chat" });
+  const save = dialog.getByRole("button", { name: "Save" });
+  await editButton.click();
+  await dialog.getByLabel("English").fill("Hello {name}");
+  await save.click();
+  await expect(
+    dialog.getByText("Can fill in only {phone}: write the rest without curly brackets"),
+  ).toBeVisible();
+  await expectAccessibleEverywhere(page);
+  await dialog.getByLabel("English").fill("We are woken. Turn off the valve.");
+  await save.click();
+  await expect(dialog).toBeHidden();
+  await expect(card).toContainText("We are woken. Turn off the valve.");
+  await expect(card).toContainText("Customers who write in Spanish, French");
+
+  await editButton.click();
+  await dialog.getByRole("button", { name: "Reset to default" }).click();
+  await save.click();
+  await expect(card).toContainText("We are being texted now");
+  expect(autoRepliesOf(desk).urgent.texts).toEqual({});
+});
+
+test("page warns about missing business hours and emergency number", async ({ page, server, desk }) => {
+  orgOf(desk).settings.opening_hours = null;
+  await page.goto(`${server.url}/replies/auto`);
+  const card = page.getByRole("region", { name: "Auto-replies" });
+  await expect(card).toContainText("won't be sent until you set business hours");
+  await expect(card).not.toContainText("will be answered");
+  await card.getByRole("link", { name: "Add a number" }).click();
+  await expect(page.getByLabel("Emergency phone number")).toBeVisible();
+});
+
+test("teammate's concurrent edit is shown before it's overwritten", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const other = await context.newPage();
+  for (const tab of [page, other]) {
+    await tab.goto(`${server.url}/replies/auto`);
+    await tab.getByRole("button", { name: "Edit Urgent chat" }).click();
+  }
+  await other.getByLabel("English").fill("Theirs.");
+  await other.getByLabel("German").fill("Ihres.");
+  await other.getByRole("dialog").getByRole("button", { name: "Save" }).click();
+  await expect(other.getByRole("dialog")).toBeHidden();
+
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("English").fill("Mine.");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(dialog).toContainText(/Someone else saved.*Theirs/);
+  expect(autoRepliesOf(desk).urgent.texts.en).toBe("Theirs.");
+  await dialog.getByRole("button", { name: "Save" }).click();
+  await expect(dialog).toBeHidden();
+  expect(autoRepliesOf(desk).urgent.texts).toEqual({ en: "Mine.", de: "Ihres." });
+});

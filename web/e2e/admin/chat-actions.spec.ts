@@ -1,0 +1,171 @@
+import { ago } from "../fake/admin/desk.ts";
+import { chatPane, closeAnyway, expect, test } from "./fixtures.ts";
+import { assigneeSection, assignTo, chooseChatAction } from "./live-chat.ts";
+import { expectAccessibleEverywhere } from "./page-helpers.ts";
+import { seedChats } from "./sample-data.ts";
+
+test("losing a claim race shows who claimed the chat", { tag: "@quick" }, async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  const claimButton = page.getByRole("button", { name: "Claim chat" });
+  await expect(claimButton).toBeVisible();
+  // A teammate claims the chat just before the request arrives.
+  await page.route("**/claim", (route) => {
+    desk.conversations.set(maria, { ...desk.find(maria), assignee: desk.teammate });
+    return route.continue();
+  });
+  await claimButton.click();
+  await expect(
+    page.getByText("Luis Ortega has already claimed this chat", { exact: false }).first(),
+  ).toBeVisible();
+  await expect(chatPane(page).locator("header")).toContainText("Assigned to Luis Ortega");
+  await expect(claimButton).toBeHidden();
+});
+
+test("chat claimed by text shows its assignee and can be reassigned", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  const claimButton = page.getByRole("button", { name: "Claim chat" });
+  await expect(claimButton).toBeVisible();
+  desk.update(maria, { taker: "Olga", status: "open", urgent_since: null });
+  await expect(chatPane(page).locator("header")).toContainText("Assigned to Olga");
+  await expect(claimButton).toBeHidden();
+  desk.addLinkReply(maria, "On my way", "Olga");
+  await expect(chatPane(page)).toContainText("Olga (by text)On my way");
+  await assignTo(page, "You");
+  await expect(assigneeSection(page)).toContainText("You");
+});
+
+test("chat can be claimed, assigned, closed, restored with Undo, and reopened", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await page.getByRole("button", { name: "Claim chat" }).click();
+  await expect(assigneeSection(page)).toContainText("You");
+  await assignTo(page, "Luis Ortega");
+  await expect(chatPane(page).locator("header")).toContainText("Assigned to Luis Ortega");
+
+  const name = chatPane(page).locator("h1");
+  await closeAnyway(page);
+  await expect(name, "the next one who waits").toHaveText("Customer");
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect(name).toHaveText("Maria Keller");
+  await expect.poll(() => desk.find(maria).status).toBe("waiting");
+  await closeAnyway(page);
+  await expect(name).toHaveText("Customer");
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await page.getByRole("button", { name: "Reopen" }).click();
+  await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
+});
+
+test("“No reply needed” clears the waiting state", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await expect(chatPane(page).locator("header")).toContainText("Waiting");
+  await chooseChatAction(page, "No reply needed");
+  await expect(chatPane(page).locator("header")).toContainText("Replied");
+  await chatPane(page).getByRole("button", { name: "More" }).click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: "No reply needed" })).toHaveCount(0);
+});
+
+test("replying reopens a closed chat", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  desk.update(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await expect(page.getByText("Replying reopens it.")).toBeVisible();
+  await page.getByRole("textbox", { name: "Reply" }).fill("Is the tap still dry?");
+  await page.getByRole("button", { name: "Send" }).click();
+  await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
+  await expect(page.getByText("Replying reopens it.")).toBeHidden();
+});
+
+test("chat shows customer presence and offers to text the draft after they leave", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { maria, jonas } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  const away = page.getByText("has left the website");
+  const header = chatPane(page).locator("header");
+  await expect(header).toContainText("Maria Keller");
+  desk.update(maria, { visitor_online: true });
+  await expect(header).toContainText("On the website");
+  await expect(away).toBeHidden();
+  desk.update(maria, { visitor_online: false, visitor_left_at: ago(4) });
+  await expect(header).toContainText("Left the website 4 min ago");
+  await page.getByRole("textbox", { name: "Reply" }).fill("On my way & soon there");
+  const text = page.getByRole("link", { name: "Text them yourself" });
+  await expect(text).toHaveAttribute("href", "sms:+14155552671?body=On%20my%20way%20%26%20soon%20there");
+  await expectAccessibleEverywhere(page);
+
+  desk.update(jonas, { visitor_left_at: ago(4), email_uri: null });
+  await page.getByRole("link", { name: /^Jonas/ }).click();
+  await expect(page.getByText("and will see your reply if they return")).toBeVisible();
+});
+
+test("deleting a chat is admin-only and removes it from every tab", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const { maria } = seedChats(desk);
+  const other = await context.newPage();
+  for (const tab of [page, other]) await tab.goto(`${server.url}/inbox/${maria}`);
+  await chooseChatAction(page, "Delete chat…");
+  const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
+  await expectAccessibleEverywhere(page);
+  await dialog.getByRole("button", { name: "Delete permanently" }).click();
+  await expect(page).toHaveURL(/\/inbox$/);
+  for (const tab of [page, other])
+    await expect(tab.getByRole("link", { name: /^Maria Keller/ })).toHaveCount(0);
+  await expect(other.getByText("Chat not found")).toBeVisible();
+
+  desk.me = { ...desk.me, role: "agent" };
+  await page.reload();
+  await page.getByRole("link", { name: /^Tom Baker/ }).click();
+  await chatPane(page).getByRole("button", { name: "More" }).click();
+  await expect(page.getByRole("menuitem", { name: "Revoke chat links" })).toBeVisible();
+  await expect(page.getByRole("menuitem", { name: /Delete/ })).toHaveCount(0);
+});
+
+test("deleting a chat can include the customer's other chats", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  desk.startChat("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await chooseChatAction(page, "Delete chat…");
+  const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
+  await expect(dialog).toContainText("M. Keller");
+  await expectAccessibleEverywhere(page);
+  await dialog.getByRole("checkbox", { name: "Delete their other chat too" }).check();
+  await dialog.getByRole("button", { name: "Delete permanently" }).click();
+  await expect(page.getByRole("link", { name: /Keller/ })).toHaveCount(0);
+  await expect(page.getByRole("link", { name: /^Tom Baker/ })).toBeVisible();
+});
+
+test("chat links can be revoked", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await chooseChatAction(page, "Revoke chat links");
+  await expect(page.getByText("Chat links revoked")).toBeVisible();
+  await expect(page.getByRole("log")).toContainText("revoked the chat links");
+});
+
+test("closing a chat can be undone from another chat", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await expect(page.getByRole("button", { name: "Claim chat" })).toBeVisible();
+  await page.route("**/close?*", async (route) => {
+    await expect(chatPane(page).locator("h1")).toHaveText("Customer");
+    await route.continue();
+  });
+  await closeAnyway(page);
+  await page.getByRole("link", { name: "do you work weekends" }).click();
+  await page.getByRole("button", { name: "Undo" }).click();
+  await expect.poll(() => desk.find(maria).status).toBe("waiting");
+});

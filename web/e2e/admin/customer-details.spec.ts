@@ -1,0 +1,74 @@
+/** The customer sidebar and "Remind me". */
+import { ago } from "../fake/admin/desk.ts";
+import { chatPane, expect, test } from "./fixtures.ts";
+import { chooseChatAction, customerPane } from "./live-chat.ts";
+import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
+import { seedChats } from "./sample-data.ts";
+
+const LIST_LABELS = "nav[aria-label$=chats] :is(h2, a bdi)";
+
+test("agent sees previous chats, and phone numbers and addresses are linked", async ({
+  page,
+  server,
+  desk,
+}) => {
+  desk.me.role = "agent";
+  const email = "ada@example.org";
+  desk.addAgentReply(
+    desk.startChat("A. Whitcombe", "Bath tap drips", { email, minutesAgo: 90_000 }).id,
+    "Done",
+    desk.teammate,
+  );
+  const { id } = desk.startChat("Ada", "I am at 12 Mill Road, ring 0117 496 0163.", { email });
+  await page.goto(`${server.url}/inbox/${id}`);
+  const log = page.getByRole("log");
+  await expect(log.getByRole("link", { name: "0117 496 0163" })).toHaveAttribute("href", "tel:01174960163");
+  await expect(log.getByRole("link", { name: "12 Mill Road" })).toHaveAttribute(
+    "href",
+    /maps.*12%20Mill%20Road$/,
+  );
+  await expect(customerPane(page)).toContainText("LeaksWhere Ada started the chat");
+  const earlier = customerPane(page).getByRole("link", { name: "Bath tap drips" });
+  await expect(earlier).toContainText("as A. Whitcombe · Luis Ortega");
+  await earlier.click();
+  await expect(chatPane(page).locator("h1")).toHaveText("A. Whitcombe");
+});
+
+test("reminder is listed under Later, notifies when due, and syncs across devices", async ({
+  page,
+  context,
+  server,
+  desk,
+}) => {
+  const { id } = desk.startChat("Wei", "Hello", { minutesAgo: 5 });
+  const other = desk.startChat("Tom", "Hello", { minutesAgo: 9 }).id;
+  for (const chat of [other, id]) desk.addAgentReply(chat, "I will ask.", desk.me, undefined, ago(4));
+  await spyOnNotifications(context, "granted");
+  await page.clock.install();
+  await page.goto(`${server.url}/inbox/${id}`);
+  await chooseChatAction(page, "Remind me in an hour");
+  await expect(chatPane(page)).toContainText(/We'll remind you .* You'll only see it here/);
+  await expect(page.locator(LIST_LABELS)).toHaveText(["Replied", "Tom", "Later", "Wei"]);
+  await page.getByRole("link", { name: /^Tom\b/ }).click();
+  await page.clock.fastForward("59:00");
+  await expect(page.locator(LIST_LABELS)).toHaveText(["Replied", "Tom", "Later", "Wei"]);
+  await page.clock.fastForward("01:05");
+  await expect(page.locator(LIST_LABELS)).toHaveText(["Reminders", "Wei", "Replied", "Tom"]);
+  await expect.poll(() => getNotifications(page)).toEqual(["Wei: Reminder: follow up with Wei", "sound"]);
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  await expect(chatPane(page)).toContainText("Reminder: follow up on this chat.");
+  desk.followUps.delete(id);
+  desk.update(id, {});
+  await expect(page.locator(LIST_LABELS)).toHaveText(["Replied", /Wei|Tom/, /Wei|Tom/]);
+});
+
+test("reminder doesn't move a waiting chat to Later", async ({ page, server, desk }) => {
+  const { maria } = seedChats(desk);
+  await page.goto(`${server.url}/inbox/${maria}`);
+  await chooseChatAction(page, "Remind me tomorrow");
+  await expect(chatPane(page)).toContainText(/We'll remind you (tomorrow )?at 8:00/);
+  await expect(page.locator(LIST_LABELS).nth(1)).toHaveText("Maria Keller");
+  await expect(page.getByRole("heading", { name: "Later" })).toBeHidden();
+  await chatPane(page).getByRole("button", { name: "Cancel" }).click();
+  await expect.poll(() => desk.followUps.size).toBe(0);
+});

@@ -1,0 +1,247 @@
+/** Replies written while the admin panel is offline. */
+import { chooseFiles, draftAttachments, fileStates, PDF, replyBox } from "./attachments.ts";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+import {
+  button,
+  dumpStorage,
+  messageBodies,
+  openChat,
+  restoreNetwork,
+  row,
+  sendBackdatedReplies,
+  sendReplies,
+  waitForToastChunk,
+} from "./offline-helpers.ts";
+
+const SAM = { id: "0198c0de-0000-7000-8000-000000000001", name: "Sam" };
+const CONFLICT_PROMPT = "Sam already replied: We come at 3.";
+
+test("offline replies queue, can be canceled, then send once in order and claim the chat", {
+  tag: "@quick",
+}, async ({ page, server, desk, context }) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  await openChat(page, server, id);
+  await context.setOffline(true);
+  await sendReplies(page, "one");
+  await expect(row(page, "Ada")).toContainText("1 reply pending");
+  await sendReplies(page, "two", "three");
+  await expect(row(page, "Ada")).toContainText("3 replies pending");
+  await expect(page.getByText("Waiting for connection")).toHaveCount(3);
+  await button(page, "Cancel send").click();
+  await expect(replyBox(page)).toHaveValue("three");
+  await context.setOffline(false);
+  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(row(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
+  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
+  expect(desk.find(id).assignee?.id).toBe(desk.me.id);
+});
+
+test("new customer message holds queued replies, and editing keeps their order", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.startChat("Ada", "Tuesday?");
+  await openChat(page, server, id);
+  server.crash();
+  await sendBackdatedReplies(page, "Tuesday is fine", "It costs 90");
+  desk.addVisitorMessage(id, "Make that Friday");
+  await restoreNetwork(page, server);
+  await expect(page.getByText("Ada sent a new message: Make that Friday")).toBeVisible();
+  await button(page, "Edit reply").click();
+  await expect(replyBox(page)).toHaveValue("Tuesday is fine\n\nIt costs 90");
+  await sendReplies(page, "Friday, for 90");
+  await expect
+    .poll(() => messageBodies(desk, id))
+    .toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
+});
+
+test("queued replies survive closing the app, and legacy entries send without a prompt", async ({
+  page,
+  server,
+  desk,
+  context,
+}) => {
+  const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
+  await openChat(page, server, ada);
+  server.crash();
+  await sendBackdatedReplies(page, "one", "two", "three");
+  const old = JSON.stringify({ clientId: SAM.id, conversationId: bob, body: "old", writtenAt: 1 });
+  await page.evaluate(
+    ([key = "", value = ""]) => localStorage.setItem(key, value),
+    [`deskbell:answer:${desk.me.id}:${SAM.id}`, old],
+  );
+  await page.close();
+  desk.addAgentReply(bob, "We come at 3.", SAM);
+  server.down = false;
+  await (await context.newPage()).goto(`${server.url}/team`);
+  await expect.poll(() => messageBodies(desk, ada)).toEqual(["Hello?", "one", "two", "three"]);
+  await expect.poll(() => messageBodies(desk, bob)).toEqual(["Hi", "We come at 3.", "old"]);
+});
+
+test("lost response causes no duplicate message or conflict prompt", async ({ page, server, desk }) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  await openChat(page, server, id);
+  server.crash();
+  await sendBackdatedReplies(page, "one");
+  await expect(page.getByText("Waiting for connection")).toBeVisible();
+  await page.goto("about:blank");
+  const statuses: number[] = [];
+  await page.route("**/messages", async (route) => {
+    const response = await route.fetch();
+    if (statuses.push(response.status()) > 1) return route.fulfill({ response });
+    desk.addAgentReply(id, "We come at 3.", SAM);
+    await route.abort();
+  });
+  server.down = false;
+  await page.goto(`${server.url}/team`);
+  await expect.poll(() => dumpStorage(page)).not.toContain('"one');
+  expect(statuses).toEqual([201, 201]);
+  expect(messageBodies(desk, id)).toEqual(["Hello?", "one", "We come at 3."]);
+});
+
+test("reply queued in two tabs is sent once", async ({ page, server, desk, context }) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  const other = await context.newPage();
+  for (const tab of [other, page]) await openChat(tab, server, id);
+  server.crash();
+  await sendReplies(page, "one");
+  // Must appear before the other tab makes its own attempt.
+  await expect(other.getByText("Waiting for connection")).toBeVisible({ timeout: 9_000 });
+  await Promise.all([page, other].map((tab) => restoreNetwork(tab, server)));
+  for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
+  expect(messageBodies(desk, id)).toEqual(["Hello?", "one"]);
+});
+
+test("teammate's reply holds only that chat's queue until reviewed, even after a reload", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
+  const toasts = waitForToastChunk(page);
+  await openChat(page, server, ada);
+  await row(page, "Bob").click();
+  await expect(page.getByRole("log")).toContainText("Hi");
+  await toasts;
+  server.crash();
+  await sendBackdatedReplies(page, "Soon");
+  await row(page, "Ada").click();
+  await expect(page.getByRole("log")).toContainText("Hello?");
+  await sendBackdatedReplies(page, "We come at 5.", "Is that fine?");
+  await row(page, "Bob").click();
+  await expect(page.getByRole("log")).toContainText("Soon");
+  desk.addAgentReply(ada, "We come at 3.", SAM);
+  await restoreNetwork(page, server);
+  await expect.poll(() => messageBodies(desk, bob)).toEqual(["Hi", "Soon"]);
+  await expect(page.getByText("Sam already replied to Ada.").first()).toBeVisible();
+  await button(page, "Review").click();
+  await expect(page.getByText(CONFLICT_PROMPT)).toBeVisible();
+  await page.reload();
+  await expect(page.getByText(CONFLICT_PROMPT)).toBeVisible();
+  await expect(page.getByText("On hold until you review the reply above")).toBeVisible();
+  await expectAccessible(page);
+  expect(messageBodies(desk, ada)).toEqual(["Hello?", "We come at 3."]);
+  await button(page, "Send mine too").click();
+  await expect.poll(() => messageBodies(desk, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
+});
+
+test("Edit reply restores text and files to the draft, and Discard reply deletes them", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  await openChat(page, server, id);
+  await chooseFiles(page, { ...PDF, name: "Old.pdf" });
+  await expect(draftAttachments(page)).toHaveCount(1);
+  server.crash();
+  await sendBackdatedReplies(page, "Never mind");
+  await chooseFiles(page, PDF);
+  await expect(draftAttachments(page)).toHaveCount(1);
+  await sendBackdatedReplies(page, "We come at 5.");
+  await replyBox(page).fill("And also");
+  desk.addLinkReply(id, "We come at 3.", "Sam");
+  await restoreNetwork(page, server);
+  await button(page, "Discard reply").click();
+  await button(page, "Edit reply").click();
+  await expect(replyBox(page)).toHaveValue("We come at 5.\n\nAnd also");
+  await expect(replyBox(page)).toBeFocused();
+  await expect(page.getByRole("log")).toContainText("We come at 3.");
+  await expect(draftAttachments(page)).toHaveCount(1);
+  await expect.poll(() => dumpStorage(page)).not.toMatch(/Old\.pdf|Never mind/);
+  await sendReplies(page, "Here is the quote.");
+  await expect.poll(() => fileStates(desk, id)).toEqual(["document here"]);
+  expect(messageBodies(desk, id)).toEqual(["Hello?", "We come at 3.", "Here is the quote."]);
+});
+
+for (const [actor, prompt] of [
+  ["luis@harbor.example", "Luis Ortega closed this chat in the meantime."],
+  ["system", "This chat was closed in the meantime."],
+] as const)
+  test(`prompts before sending: ${prompt}`, async ({ page, server, desk }) => {
+    const { id } = desk.startChat("Ada", "Hello?");
+    await openChat(page, server, id);
+    await chooseFiles(page, PDF);
+    await expect(draftAttachments(page)).toHaveCount(1);
+    server.crash();
+    await sendBackdatedReplies(page, "one", "two");
+    desk.recordActivity(id, { type: "change", actor, action: "conversation.close", detail: {} });
+    desk.update(id, { status: "closed" });
+    await restoreNetwork(page, server);
+    await expect(page.getByText(prompt)).toBeVisible();
+    await button(page, "Send mine too").click();
+    await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
+    await expect.poll(() => fileStates(desk, id)).toEqual(["document here"]);
+  });
+
+test("logout is blocked offline, and the login page mentions the unsent reply", async ({
+  page,
+  server,
+  desk,
+  context,
+}) => {
+  const toasts = waitForToastChunk(page);
+  await openChat(page, server, desk.startChat("Ada", "Hello?").id);
+  await page.route("**/messages", (route) => route.abort());
+  await sendReplies(page, "one");
+  await page.getByRole("button", { name: /Available: more/ }).click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await toasts;
+  await context.setOffline(true);
+  await page.getByRole("menuitem", { name: "Log out" }).click();
+  await expect(page.getByText("You can't log out while offline.").first()).toBeVisible();
+  await context.setOffline(false);
+  await page.route("**/api/v1/me", (route) => route.fulfill({ status: 401, json: { code: "unauthorized" } }));
+  await page.goto(`${server.url}/login`);
+  await expect(page.getByText("This device has an unsent reply.")).toBeVisible();
+});
+
+test("reply to an already closed chat sends without a prompt", async ({ page, server, desk }) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  desk.update(id, { status: "closed" });
+  await openChat(page, server, id);
+  server.crash();
+  await sendBackdatedReplies(page, "One more thing");
+  await restoreNetwork(page, server);
+  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "One more thing"]);
+});
+
+test("rejected reply shows an error and doesn't block later replies", async ({ page, server, desk }) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  await openChat(page, server, id);
+  server.crash();
+  await sendBackdatedReplies(page, "long", "short");
+  await page.route("**/messages", (route) =>
+    route.continue({
+      postData: route
+        .request()
+        .postData()
+        ?.replace('"long"', `"${"o".repeat(4001)}"`),
+    }),
+  );
+  await restoreNetwork(page, server);
+  await expect(page.getByText("Not sent: Must have 1 to 4000 characters.")).toBeVisible();
+  await expect(row(page, "Ada")).toContainText("Not sent");
+  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "short"]);
+});

@@ -1,0 +1,62 @@
+/** Inserting quick replies in the composer. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import { expect, expectAccessible, test } from "./fixtures.ts";
+
+const replyField = (page: Page) => page.getByRole("textbox", { name: "Reply" });
+
+test("slash search fills in the customer's name, Enter inserts, and a second Enter sends", async ({
+  page,
+  server,
+  desk,
+}) => {
+  desk.quickReplies.replies.push({
+    id: randomUUID(),
+    title: "Late",
+    body: "Sorry {name}, we are on our way.",
+  });
+  const { id } = desk.startChat("Ada Whitcombe", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(replyField(page)).toBeFocused();
+  await page.keyboard.type("/WAY on");
+  await expect(page.getByRole("option")).toHaveText([/^On my way/, "Sorry Ada, we are on our way."]);
+  await expectAccessible(page);
+  expect(
+    desk.live.received.filter(({ type }) => type === "typing"),
+    "a search is no writing",
+  ).toEqual([]);
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await expect(replyField(page)).toHaveValue("Sorry Ada, we are on our way.");
+  expect(desk.messagesOf(id)).toHaveLength(1);
+  await page.keyboard.press("Enter");
+  await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("Sorry Ada, we are on our way.");
+});
+
+test("unmatched search isn't sent until Escape turns it into a reply", async ({ page, server, desk }) => {
+  const { id } = desk.startChat("Ada", "Where are your prices?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await expect(replyField(page)).toBeFocused();
+  await page.keyboard.type("/prices\n");
+  await expect(page.getByText("No matching quick replies.")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await page.keyboard.type(" on our website\n");
+  await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("/prices on our website");
+});
+
+test("button appends a quick reply to the draft and links admins to the editor", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { id } = desk.startChat("Ada", "Hello?");
+  await page.goto(`${server.url}/inbox/${id}`);
+  await replyField(page).fill("Good morning.");
+  await page.getByRole("button", { name: "Quick replies" }).click();
+  await page.getByRole("option", { name: "What is the address" }).click();
+  await expect(replyField(page)).toHaveValue("Good morning. What is the address, please?");
+  await expect(replyField(page)).toBeFocused();
+  await page.getByRole("button", { name: "Quick replies" }).click();
+  await page.getByRole("link", { name: "Edit quick replies" }).click();
+  await expect(page).toHaveURL(/\/replies$/);
+});

@@ -1,0 +1,188 @@
+/** The Routing tab, and how calls appear alongside other deliveries. */
+import { readFile } from "node:fs/promises";
+import type { Page } from "@playwright/test";
+import type { Desk } from "../fake/admin/desk.ts";
+import { noticesOf } from "../fake/admin/notice-state.ts";
+import { orgOf } from "../fake/admin/organization.ts";
+import { routingOf } from "../fake/admin/routing.ts";
+import { expect, test } from "./fixtures.ts";
+
+const PATH = "/notifications/routing";
+const clickButton = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+function seedRecipients(desk: Desk) {
+  const notices = noticesOf(desk);
+  return {
+    sam: notices.addRecipient("Sam", "+14155550101", { role: "owner" }),
+    ana: notices.addRecipient("Ana", "+14155550102"),
+    ben: notices.addRecipient("Ben", "+14155550103"),
+  };
+}
+
+test("rotations, calls, and groups are previewed before saving", { tag: "@quick" }, async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { sam, ana, ben } = seedRecipients(desk);
+  await page.goto(`${server.url}${PATH}`);
+  const preview = page.getByRole("region", { name: "Routing preview" });
+  await expect(preview).toContainText(
+    "Urgent, based on the keyword “burst pipe”. Everyone is notified immediately.",
+  );
+  await expect(preview.getByRole("listitem")).toHaveText([
+    /3:00.*Text to Sam, Ana, and Ben.*5 more times until Mon 10:05/,
+  ]);
+
+  await clickButton(page, "Set up rotation");
+  await page.getByLabel("Call", { exact: true }).selectOption("After 3 minutes");
+  await expect(preview.getByRole("listitem")).toHaveText([
+    /Text to SamSkips Ana and Ben: Sam is on duty/,
+    /3:03.*Call to Sam/,
+    /3:10.*Text to Sam, Ana, and Ben/,
+  ]);
+  await expect(preview).toContainText("claims the chat, or presses 1");
+  await page.getByRole("button", { name: "Move Sam", exact: true }).press("ArrowDown");
+  await page.getByLabel("On", { exact: true }).selectOption("Friday");
+  await expect(page.getByText("is on call now")).toContainText(
+    /^Sam is on call now.*Ben takes over on Friday/,
+  );
+
+  await page.locator("summary", { hasText: "Groups" }).click();
+  await clickButton(page, "Add a group");
+  await page.keyboard.type("Electricians");
+  const added = page.getByRole("group", { name: "Electricians" });
+  await added.getByRole("textbox", { name: "Pages" }).fill("/electric");
+  await clickButton(page, "Save");
+  await expect(added).toContainText("Add at least one person.");
+  await added.getByRole("button", { name: "Add Ben" }).click();
+  await page.getByLabel("Scenario").selectOption("Custom scenario…");
+  await page.getByLabel("Page", { exact: true }).fill("/electric/fuses");
+  await expect(preview).toContainText("Routed to Electricians.");
+  expect(routingOf(desk).routing.groups).toEqual([]);
+
+  await clickButton(page, "Save");
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+  expect(routingOf(desk).routing).toMatchObject({
+    groups: [
+      { members: [ana.id, sam.id, ben.id], turns: { every: "week", at: "08:00" } },
+      { name: "Electricians", members: [ben.id], pages: ["/electric"] },
+    ],
+    urgent: { call_after_min: 3 },
+  });
+});
+
+test("teammate's change is merged, with a prompt only on conflict", async ({ page, server, desk }) => {
+  seedRecipients(desk);
+  const stored = routingOf(desk);
+  const saveAsTeammate = (change: Partial<typeof stored.routing>) => {
+    stored.routing = { ...stored.routing, ...change };
+    orgOf(desk).settings.version += 1;
+  };
+  const call = page.getByLabel("Call", { exact: true });
+  await page.goto(`${server.url}${PATH}`);
+  await call.selectOption("Immediately");
+  saveAsTeammate({ share: { on: true, most: 2, back_after_min: 2 } });
+  await clickButton(page, "Save");
+  await expect(page.getByText("Auto-assignment: on")).toBeVisible();
+  expect(stored.routing).toMatchObject({ urgent: { call_after_min: 0 }, share: { on: true } });
+
+  await call.selectOption("After 3 minutes");
+  saveAsTeammate({ urgent: { ...stored.routing.urgent, call_after_min: 30 } });
+  await clickButton(page, "Save");
+  await clickButton(page, "Keep theirs");
+  await expect(call).toHaveValue("30");
+
+  await call.selectOption("Never");
+  saveAsTeammate({ urgent: { ...stored.routing.urgent, call_after_min: 10 } });
+  await clickButton(page, "Save");
+  await clickButton(page, "Use mine");
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+  expect(stored.routing.urgent.call_after_min).toBeNull();
+
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  const saved = page.waitForResponse((response) => response.request().method() === "PUT");
+  await page.getByRole("switch", { name: "Notifications on" }).click();
+  expect((await saved).status()).toBe(200);
+});
+
+test("rotation requires a shift time and is mentioned on the Recipients tab", async ({
+  page,
+  server,
+  desk,
+}) => {
+  seedRecipients(desk);
+  await page.goto(`${server.url}${PATH}`);
+  await clickButton(page, "Set up rotation");
+  await page.getByLabel("At", { exact: true }).fill("");
+  await clickButton(page, "Save");
+  await expect(page.getByText("Enter a shift change time.", { exact: true })).toBeVisible();
+  expect(routingOf(desk).routing.groups).toEqual([]);
+  await page.getByLabel("At", { exact: true }).fill("07:00");
+  await expect(page.getByText("unless they have time off")).toBeVisible();
+  await clickButton(page, "Save");
+  await expect(page.getByText("Saved", { exact: true })).toBeVisible();
+  await expect(page.getByText("unless they have time off")).toBeHidden();
+
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  await expect(page.getByText("3 people can be texted")).toContainText(
+    "the person on call is notified first",
+  );
+  await clickButton(page, "More actions for Sam");
+  await page.getByRole("menuitem", { name: "Remove" }).click();
+  await expect(page.getByRole("dialog", { name: "Remove Sam?" })).toContainText(
+    "Sam is on call now and is in a rotation. The next person in the rotation will cover.",
+  );
+});
+
+test("missing calling setup and time zone show warnings", async ({ page, server, desk }) => {
+  seedRecipients(desk);
+  Object.assign(routingOf(desk), { can_call: false, time_zone: null });
+  await page.goto(`${server.url}${PATH}`);
+  await expect(page.getByLabel("Call", { exact: true })).toBeDisabled();
+  await expect(page.getByText("Calling isn't set up")).toBeVisible();
+  await clickButton(page, "Set up rotation");
+  await expect(page.getByText("Shift times are in UTC")).toBeVisible();
+  await clickButton(page, "Notify everyone instead");
+  await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
+});
+
+test("calls can be tested, saved as a contact, and aren't counted as texts", async ({
+  page,
+  server,
+  desk,
+}) => {
+  const { sam, ana } = seedRecipients(desk);
+  const notices = noticesOf(desk);
+  notices.businessNumber = "+14155550111";
+  orgOf(desk).settings.business_name = "Pipes, Taps; Co";
+  const event = { event_id: crypto.randomUUID(), customer: "Maria" };
+  notices.addDelivery("urgent_chat", sam, 5, event);
+  notices.addDelivery("urgent_chat", ana, 5, { ...event, step: "not_sent", reason: "not_in_turn" });
+  notices.addDelivery("urgent_chat", sam, 4, {
+    ...event,
+    provider: "call",
+    step: "failed",
+    reason: "no_key",
+  });
+  await page.goto(`${server.url}/notifications/log`);
+  await expect(page.getByText("Texts are working. The last one reached Sam")).toBeVisible();
+  await page.getByRole("button", { name: /delivered to Sam in 3 sec · called Sam/ }).click();
+  await expect(page.getByText("No one pressed 1", { exact: true })).toBeVisible();
+
+  await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
+  await clickButton(page, "More actions for Ana");
+  await page.getByRole("menuitem", { name: "Place test call" }).click();
+  const result = page.getByRole("region", { name: "Ana, by phone call" });
+  await expect(result).toContainText("Calling");
+  notices.advanceTest("Ana", "delivered");
+  await expect(result).toContainText("Pressed 1. This phone can receive calls.");
+
+  await clickButton(page, "More actions for Ana");
+  await page.getByRole("menuitem", { name: "Save as contact" }).click();
+  const download = page.waitForEvent("download");
+  await clickButton(page, "Save as contact");
+  expect(await readFile(await (await download).path(), "utf8")).toContain(
+    "ORG:Pipes\\, Taps\\; Co\r\nTEL;TYPE=CELL:+14155550111\r\nTEL;TYPE=CELL:+14155550100\r\n",
+  );
+});

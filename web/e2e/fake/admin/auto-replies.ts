@@ -1,0 +1,50 @@
+/** Fake auto-reply endpoints. Placeholders aren't filled in. */
+import type { Schemas } from "@deskbell/api-client/admin";
+import type { Desk } from "./desk.ts";
+import { ok, problem, route } from "./route.ts";
+
+type AutoReplies = Required<Schemas["AutoAnswers"]>;
+
+const STATES = new WeakMap<Desk, AutoReplies>();
+
+const standard = (en: string) => ({ on: true, texts: {}, standard: { en } });
+const withPreview = (reply: AutoReplies["late"]) => ({
+  ...reply,
+  reads_now: { ...reply.standard, ...reply.texts },
+});
+
+export function autoRepliesOf(desk: Desk): AutoReplies {
+  const { closed, urgent, late, safety, ...rest } = STATES.get(desk) ?? {
+    version: 0,
+    closed: standard("Your message is here and will be answered in the morning."),
+    urgent: standard("We are being texted now, day or night."),
+    late: standard("Nobody could answer yet, sorry."),
+    safety: standard("Get everyone outside now."),
+    late_after_min: 10,
+  };
+  return {
+    ...rest,
+    closed: withPreview(closed),
+    urgent: withPreview(urgent),
+    late: withPreview(late),
+    safety: withPreview(safety),
+  };
+}
+
+export const AUTO_REPLY_ROUTES = [
+  route("GET", "/auto-answers", ({ desk }) => ok(autoRepliesOf(desk))),
+  route("PUT", "/auto-answers", ({ desk, body }) => {
+    const replies = body as AutoReplies;
+    if (replies.version !== autoRepliesOf(desk).version)
+      return problem(409, "auto_answers_changed", "somebody has changed the automatic answers meanwhile");
+    if (replies.urgent.texts.en?.includes("{name}"))
+      return problem(
+        422,
+        "invalid_body",
+        "can fill in only {phone}: write the rest without curly brackets",
+        "/urgent/texts/en",
+      );
+    STATES.set(desk, { ...replies, version: replies.version + 1 });
+    return ok(autoRepliesOf(desk));
+  }),
+];

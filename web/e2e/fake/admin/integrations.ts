@@ -1,0 +1,174 @@
+/** Fake post-chat, webhook, API token, and identity endpoints. Nothing is sent: tests set each job's result. */
+import { randomBytes, randomUUID } from "node:crypto";
+import type { Schemas } from "@deskbell/api-client/admin";
+import { ago, type Desk } from "./desk.ts";
+import { created, type FakeRequest, type FakeResponse, noContent, ok, problem, route } from "./route.ts";
+
+type Webhook = Schemas["Hook"];
+type OutboundJob = Schemas["Outgoing"];
+
+const MINUTES_PER_DAY = 1_440;
+
+class IntegrationState {
+  postChat: Schemas["AfterChat"] = {
+    version: 0,
+    ask_rating: false,
+    review_url: null,
+    customer_transcripts: false,
+    copies_to: null,
+    has_mail: false,
+  };
+  webhooks: Webhook[] = [];
+  tokens: Schemas["ApiToken"][] = [];
+  identity: Schemas["Identity"] = { secret: null, old_secret_until: null };
+  /** Newest first. */
+  outboundJobs: OutboundJob[] = [];
+
+  enqueue(fields: Partial<OutboundJob> & { event: string }): OutboundJob {
+    const now = ago(0);
+    const job: OutboundJob = {
+      id: randomUUID(),
+      state: "waiting",
+      attempts: 0,
+      next_at: now,
+      created_at: now,
+      ...fields,
+    };
+    this.outboundJobs.unshift(job);
+    return job;
+  }
+
+  /** Completes every due job with this result. A `last_error` marks them as failed. */
+  settle(result: Pick<OutboundJob, "last_status" | "last_error"> = {}): void {
+    const state = result.last_error ? "failed" : "done";
+    const ended = { state, attempts: 1, next_at: null, last_at: ago(0), last_ms: 300, last_error: null };
+    for (const item of this.outboundJobs)
+      if (item.next_at && item.next_at <= ago(0)) Object.assign(item, ended, result);
+  }
+}
+
+const STATES = new WeakMap<Desk, IntegrationState>();
+
+export function integrationsOf(desk: Desk): IntegrationState {
+  const existing = STATES.get(desk) ?? new IntegrationState();
+  STATES.set(desk, existing);
+  return existing;
+}
+
+const reauthRequired = () => problem(403, "confirm_first", "log in again, or confirm with your password");
+const accepted: FakeResponse = { status: 202 };
+const secret = (prefix: string) => prefix + randomBytes(32).toString("base64url");
+
+const webhookRoute = (
+  method: string,
+  path: string,
+  handle: (webhook: Webhook, request: FakeRequest) => FakeResponse,
+) =>
+  route(method, `/hooks/{id}${path}`, (request) => {
+    const webhook = integrationsOf(request.desk).webhooks.find(({ id }) => id === request.params.id);
+    return webhook ? handle(webhook, request) : problem(404, "hook_not_found");
+  });
+
+const POST_CHAT_ROUTES = [
+  route("GET", "/after-chat", ({ desk }) => ok(integrationsOf(desk).postChat)),
+  route("PUT", "/after-chat", ({ desk, body }) => {
+    const state = integrationsOf(desk);
+    const next = body as Schemas["AfterChat"];
+    if (next.version !== state.postChat.version) return problem(409, "settings_changed");
+    if (next.copies_to && next.copies_to !== state.postChat.copies_to && !desk.recentlyAuthenticated)
+      return reauthRequired();
+    state.postChat = { ...next, version: next.version + 1 };
+    return ok(state.postChat);
+  }),
+  route("POST", "/conversations/{id}/transcript", ({ desk, params, body }) => {
+    const [id, address] = [params.id ?? "", String(body.address)];
+    const email = integrationsOf(desk).enqueue({ event: "transcript.agent", conversation_id: id, address });
+    const change = { actor: desk.me.email, action: "conversation.mail", detail: {} };
+    desk.recordActivity(id, { type: "change", ...change }, email.created_at);
+    return accepted;
+  }),
+];
+
+const WEBHOOK_ROUTES = [
+  route("GET", "/hooks", ({ desk }) => ok<Schemas["Hooks"]>({ hooks: integrationsOf(desk).webhooks })),
+  route("POST", "/hooks", ({ desk, body }) => {
+    if (!desk.recentlyAuthenticated) return reauthRequired();
+    const { url, events } = body as Schemas["NewHook"];
+    if (!url.startsWith("https://"))
+      return problem(422, "address_not_allowed", "The address must begin with https://.", "/url");
+    const webhook: Webhook = {
+      id: randomUUID(),
+      url,
+      events,
+      secret: secret("whsec_"),
+      sentence_only: new URL(url).host === "hooks.slack.com",
+      created_at: ago(0),
+    };
+    integrationsOf(desk).webhooks.push(webhook);
+    return created(webhook);
+  }),
+  webhookRoute("PATCH", "", (webhook, { body: { on, ...rest } }) => {
+    if (on !== undefined) webhook.off_reason = on ? null : "by_hand";
+    return ok(Object.assign(webhook, rest));
+  }),
+  webhookRoute("DELETE", "", (webhook, { desk }) => {
+    const state = integrationsOf(desk);
+    state.webhooks = state.webhooks.filter((item) => item !== webhook);
+    return noContent;
+  }),
+  webhookRoute("POST", "/secret", (webhook) =>
+    ok(Object.assign(webhook, { secret: secret("whsec_"), old_secret_until: ago(-MINUTES_PER_DAY) })),
+  ),
+  webhookRoute("POST", "/test", (webhook, { desk }) => {
+    const { id } = integrationsOf(desk).enqueue({ event: "test", hook_id: webhook.id });
+    return { ...accepted, body: { id } };
+  }),
+  route("GET", "/outgoing", ({ desk, query }) => {
+    const rows = integrationsOf(desk)
+      .outboundJobs.filter(({ hook_id }) => (hook_id ?? null) === query.get("hook"))
+      .filter(({ last_error }) => query.get("failed") !== "true" || last_error);
+    const from = Number(query.get("cursor") ?? 0);
+    const upTo = from + Number(query.get("limit") ?? 50);
+    const next_cursor = upTo < rows.length ? String(upTo) : null;
+    return ok<Schemas["OutgoingPage"]>({ outgoing: rows.slice(from, upTo), next_cursor });
+  }),
+  route("POST", "/outgoing/{id}/again", ({ desk, params }) => {
+    const existing = integrationsOf(desk).outboundJobs.find(({ id }) => id === params.id);
+    if (!existing) return problem(404, "not_found", "it is older than 30 days");
+    Object.assign(existing, { state: "waiting", attempts: 0, next_at: ago(0), last_error: null });
+    return accepted;
+  }),
+];
+
+const SECRET_ROUTES = [
+  route("GET", "/tokens", ({ desk }) => ok<Schemas["ApiTokens"]>({ tokens: integrationsOf(desk).tokens })),
+  route("POST", "/tokens", ({ desk, body }) => {
+    if (!desk.recentlyAuthenticated) return reauthRequired();
+    const { name, role, days } = body as Schemas["NewApiToken"];
+    const issued = { id: randomUUID(), expires_at: ago(-days * MINUTES_PER_DAY) };
+    const made_by = { id: desk.me.id, name: desk.me.name };
+    integrationsOf(desk).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
+    return created<Schemas["ApiTokenMade"]>({ ...issued, token: secret("deskbell_") });
+  }),
+  route("DELETE", "/tokens/{id}", ({ desk, params }) => {
+    const state = integrationsOf(desk);
+    state.tokens = state.tokens.filter(({ id }) => id !== params.id);
+    return noContent;
+  }),
+  route("GET", "/identity", ({ desk }) => ok(integrationsOf(desk).identity)),
+  route("POST", "/identity", ({ desk }) => {
+    const state = integrationsOf(desk);
+    state.identity = {
+      secret: secret(""),
+      old_secret_until: state.identity.secret ? ago(-MINUTES_PER_DAY) : null,
+    };
+    return ok(state.identity);
+  }),
+  route("DELETE", "/identity", ({ desk }) => {
+    const state = integrationsOf(desk);
+    state.identity = { secret: null, old_secret_until: null };
+    return ok(state.identity);
+  }),
+];
+
+export const INTEGRATION_ROUTES = [...POST_CHAT_ROUTES, ...WEBHOOK_ROUTES, ...SECRET_ROUTES];

@@ -1,0 +1,45 @@
+/** Fake widget settings endpoints. */
+import { unescape as decoded } from "node:querystring";
+import { orgOf } from "./organization.ts";
+import { ok, problem, route } from "./route.ts";
+
+/** "checkout" and "https://example.com/Checkout/?x=1" both become `/checkout`. */
+function normalizePath(input: string): string {
+  const path = input.replace(/^https?:\/\/[^/]*|[?#].*/g, "").replace(/^\/|\/$/g, "");
+  return `/${decoded(path).toLowerCase()}`;
+}
+
+const QUERY_ONLY_ERROR =
+  "a page with a path of its own, such as /checkout: with only ? or # it cannot be told from the home page";
+
+export const WIDGET_SETTINGS_ROUTES = [
+  route("GET", "/site", ({ desk }) => ok(orgOf(desk).site)),
+  route("PUT", "/site", ({ desk, body }) => {
+    const org = orgOf(desk);
+    if (body.version !== org.site.version)
+      return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
+    const site = body as typeof org.site;
+    const hidden_on = (site.widget.hidden_on ?? []).map(normalizePath);
+    const bad = hidden_on.findIndex((path) => path.length > 200);
+    if (bad >= 0)
+      return problem(422, "invalid_body", "write a page like /checkout", `/widget/hidden_on/${bad}`);
+    const home = hidden_on.findIndex(
+      (path, index) => path === "/" && /[?#]/.test(site.widget.hidden_on?.[index] ?? ""),
+    );
+    if (home >= 0) return problem(422, "invalid_body", QUERY_ONLY_ERROR, `/widget/hidden_on/${home}`);
+    org.site = { ...site, widget: { ...site.widget, hidden_on }, version: org.site.version + 1 };
+    return ok(org.site);
+  }),
+  route("GET", "/site/installations", ({ desk }) => ok({ installations: orgOf(desk).installations })),
+  route("GET", "/site/snippet", ({ desk }) => {
+    const { chatUrl } = orgOf(desk);
+    const attributes = `src="${chatUrl}/widget.js"`;
+    return ok({
+      html: `<script ${attributes} async></script>`,
+      react: `import { DeskbellChat } from "@deskbell/react";\n\n<DeskbellChat ${attributes} />`,
+      react_install: `curl -fO ${chatUrl}/deskbell-react.tgz\nnpm install ./deskbell-react.tgz`,
+      page_url: `${chatUrl}/chat`,
+      local_only: new URL(chatUrl).hostname === "localhost",
+    });
+  }),
+];

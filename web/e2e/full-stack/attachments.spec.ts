@@ -1,0 +1,99 @@
+/** Photos and voice messages between a customer on a poor connection and the team. */
+
+import type { Locator, Page } from "@playwright/test";
+import { FULL_BROWSER } from "../browser.ts";
+import { Visitor } from "../fixtures.ts";
+import { chooseFiles, clickButton, makeJpeg, withExif } from "../widget-attachments.ts";
+import { expect, test } from "./harness.ts";
+import {
+  collectErrors,
+  expectMobileFriendly,
+  logIn,
+  openIsolatedPage,
+  PHONE,
+  uniqueMarker,
+  waitForSmsLink,
+} from "./helpers.ts";
+
+test.use({
+  network: "slow",
+  launchOptions: FULL_BROWSER,
+});
+
+const WITH_MICROPHONE = { ...PHONE, permissions: ["microphone"] };
+
+/** About 100 kB of noise, with the EXIF data of a portrait phone photo. */
+async function createNoisyPhoto(page: Page): Promise<Buffer> {
+  const dataUrl = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 480, height: 320 });
+    const noise = Uint8ClampedArray.from({ length: 480 * 320 * 4 }, () => 128 + Math.random() * 127);
+    canvas.getContext("2d")?.putImageData(new ImageData(noise, 480), 0, 0);
+    return canvas.toDataURL("image/jpeg");
+  });
+  return withExif(Buffer.from(dataUrl.split(",")[1] ?? "", "base64"), "12 Harbor Street");
+}
+
+async function recordVoice(page: Page, buttonName: string): Promise<void> {
+  await clickButton(page, buttonName);
+  await expect(page.getByRole("timer")).toContainText(/0:0[2-9] of 2:00/);
+  await clickButton(page, "Stop");
+}
+
+const expectSize = (picture: Locator, size: number[]) =>
+  expect
+    .poll(() =>
+      picture.evaluate(({ naturalWidth, naturalHeight }: HTMLImageElement) => [naturalWidth, naturalHeight]),
+    )
+    .toEqual(size);
+
+test("photo survives a dropped connection and a reload, and the owner replies with photo and voice", {
+  tag: "@quick",
+}, async ({ page, browser, harness }) => {
+  const [[, visitorPage], [, phone]] = [
+    await openIsolatedPage(browser, WITH_MICROPHONE),
+    await openIsolatedPage(browser, WITH_MICROPHONE),
+  ];
+  const [visitor, marker, errors] = [
+    new Visitor(visitorPage),
+    uniqueMarker(),
+    [visitorPage, phone, page].map(collectErrors),
+  ];
+  await visitorPage.goto(`${harness.config.chat}/chat`);
+  await chooseFiles(visitorPage, await createNoisyPhoto(visitorPage));
+  await visitorPage.locator("#body").fill(`${marker} Water under the sink`);
+  const uploadStarted = visitorPage.waitForRequest((request) => request.method() === "PUT");
+  await clickButton(visitorPage, "Send");
+  await uploadStarted;
+  await visitorPage.goto("about:blank");
+
+  await phone.goto(await waitForSmsLink(harness, `(photo) ${marker}`));
+  await clickButton(phone, "Open chat");
+  await expect(phone.getByText("A photo is on its way.")).toBeVisible();
+  await visitorPage.goto(`${harness.config.chat}/chat`);
+  await expectSize(phone.getByRole("img", { name: /^Photo from/ }), [320, 480]);
+
+  await recordVoice(visitorPage, "Voice message");
+  await clickButton(visitorPage, "Send");
+  const player = phone.getByLabel(/^Voice message from/);
+  await expect
+    .poll(() => player.evaluate(({ duration }: HTMLAudioElement) => duration > 1 && duration < 30))
+    .toBe(true);
+  await player.evaluate((audio: HTMLAudioElement) => Object.assign(audio, { loop: true }).play());
+
+  await phone.locator("#chooser").setInputFiles({ name: "tap", mimeType: "", buffer: await makeJpeg(phone) });
+  await recordVoice(phone, "Record a voice message");
+  await expect(phone.getByRole("button", { name: /^Remove (photo|voice message)$/ })).toHaveCount(2);
+  await expectMobileFriendly(phone);
+  expect(await player.evaluate(({ paused }: HTMLAudioElement) => paused)).toBe(false);
+  await clickButton(phone, "Send");
+  await expectSize(phone.getByRole("img", { name: /^Photo from You/ }), [400, 300]);
+  await expect(phone.getByLabel(/^Voice message from You/)).toBeVisible();
+  expect(await player.first().evaluate(({ paused }: HTMLAudioElement) => paused), "it plays on").toBe(false);
+  await expect(visitor.log.getByRole("link", { name: /^Photo from/ })).toHaveAttribute("href", /\/files\//);
+
+  await logIn(page, harness);
+  await page.getByRole("link", { name: /\(photo, voice 0:0/ }).click();
+  await expectSize(page.getByRole("img", { name: /^Photo from/ }).first(), [320, 480]);
+  await expect(page.getByRole("img", { name: /^Photo from/ })).toHaveCount(2);
+  expect(errors.flat()).toEqual([]);
+});

@@ -1,0 +1,185 @@
+/** The standalone `/chat` page, and chat links in texts and emails. */
+import { randomUUID } from "node:crypto";
+import type { Page } from "@playwright/test";
+import { expectAccessible } from "../accessibility.ts";
+import type { FakeServer } from "../fake/server.ts";
+import { expect, test } from "../fixtures.ts";
+
+const MESSAGES = ["My sink is leaking", "Tomorrow at ten"] as const;
+
+const tap = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
+
+/** Seeds an answered chat from another device and returns its link. */
+function createChatLink({ chat, url, linkToken: link }: FakeServer): string {
+  chat.start({ visitor_token: "key", client_message_id: randomUUID(), body: MESSAGES[0] });
+  chat.changeContact({ phone: "(415) 555-2671", agrees_to_texts: true });
+  chat.addAgentReply(MESSAGES[1]);
+  return `${url}/c/${link}`;
+}
+
+test.use({ viewport: { width: 360, height: 720 } });
+test.beforeEach(({ server }) => {
+  Object.assign(server.chat.info, { contact_first: false, answers_by: ["text"] });
+});
+
+test("page shows an always-open widget and records the source URL", { tag: "@quick" }, async ({
+  page,
+  server,
+  visitor,
+}) => {
+  const consoleMessages: string[] = [];
+  page.on("console", (message) => consoleMessages.push(message.text()));
+  await page.goto(`${server.url}/chat?from=van`);
+  await visitor.sendFirstMessage();
+  await page.keyboard.press("Escape");
+  await expect(page.getByText("Thanks. We got your message.")).toBeVisible();
+  await expect(visitor.button).toBeHidden();
+  await expect(page.getByLabel("Minimize chat")).toHaveCount(0);
+  expect(server.chat.started?.page_url).toBe(`${server.url}/chat?from=van`);
+  expect(consoleMessages).toEqual([]);
+  expect(await visitor.panel.boundingBox()).toEqual({ x: 0, y: 0, width: 360, height: 720 });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await expect.poll(() => visitor.panel.boundingBox()).toEqual({ x: 300, y: 0, width: 680, height: 800 });
+  await expectAccessible(page);
+});
+
+for (const file of ["*.js", "widget.js", "window-*"])
+  test(`page shows a call link if ${file} fails to load`, async ({ page, server }) => {
+    await page.route(`**/${file}`, (route) => route.abort());
+    await page.goto(`${server.url}/chat`);
+    await expect(page.getByRole("link")).toHaveAttribute("href", "tel:+14155550100");
+  });
+
+test("link ignores trailing punctuation and makes no API calls before the tap", async ({ page, server }) => {
+  server.linkLocale = "de-AT";
+  await page.goto(`${createChatLink(server)}).%E2%80%9D`, { waitUntil: "networkidle" });
+  await expect(page.getByText("New reply from Harbor Plumbing")).toBeVisible();
+  expect(server.requests.join()).not.toContain("/api/");
+  await tap(page, "Open chat");
+  await expect(page.locator(".bubble")).toHaveText(MESSAGES);
+  await expect(page).toHaveURL(`${server.url}/chat`);
+  await page.reload();
+  await expect(page.locator(".bubble")).toHaveText(MESSAGES);
+  await tap(page, "Chat beenden");
+  await tap(page, "Diesen Chat von diesem Gerät entfernen?");
+  await expect(page.locator("#body")).toBeVisible();
+  expect(await page.evaluate(() => localStorage.length)).toBe(0);
+});
+
+test("link opens the chat when storage is blocked", async ({ page, server, visitor }) => {
+  await page.addInitScript(
+    `Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked") } })`,
+  );
+  await page.goto(createChatLink(server));
+  await tap(page, "Open chat");
+  await visitor.send("Fine");
+  await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...MESSAGES, "Fine"]);
+});
+
+test("another chat's draft and outbox don't leak into the linked chat, even across tabs", async ({
+  page,
+  context,
+  server,
+  visitor,
+}) => {
+  await context.route("**/conversations", (route) => route.abort());
+  await page.goto(`${server.url}/chat`);
+  await visitor.sendFirstMessage("Unsent");
+  await visitor.composer.fill("A draft");
+  const other = await context.newPage();
+  await other.goto(createChatLink(server));
+  await tap(other, "Open chat");
+  for (const tab of [other, page]) {
+    await expect(tab.locator(".bubble")).toHaveText(MESSAGES);
+    await expect(tab.locator(".composer textarea")).toHaveValue("");
+  }
+  expect(server.chat.log).toHaveLength(2);
+});
+
+test("reopening a link to the same chat keeps the draft", async ({ page, server, visitor }) => {
+  const link = createChatLink(server);
+  await page.goto(link);
+  await tap(page, "Open chat");
+  await visitor.composer.fill("A draft");
+  await page.goto(link);
+  await tap(page, "Open chat");
+  await expect(visitor.composer).toHaveValue("A draft");
+});
+
+test("failed link can be retried, and an invalid link offers a new chat", async ({ page, server }) => {
+  server.rejections.push({ status: 503, body: { code: "storage_unavailable" } });
+  await page.goto(`${server.url}/c/Ab3`);
+  await tap(page, "Open chat");
+  await expect(page.getByRole("alert")).toContainText("Please try again");
+  await tap(page, "Open chat");
+  await expect(page.getByText("This link isn't valid.")).toBeVisible();
+  await tap(page, "Start a new chat");
+  await expect(page.locator("#body")).toBeFocused();
+  await expect(page).toHaveURL(`${server.url}/chat`);
+});
+
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" }))
+  test(`"${label}" requires confirmation`, async ({ page, server }) => {
+    await page.goto(createChatLink(server));
+    await tap(page, label);
+    await tap(page, "Back");
+    await page.getByRole("button", { name: label }).dblclick();
+    await expectAccessible(page);
+    expect(server.revocations).toEqual([]);
+    await tap(page, "Yes, stop texts");
+    await expect(page.getByText(/You won't get any more texts from us\.$/)).toBeFocused();
+    expect(server.revocations).toEqual([reason]);
+  });
+
+for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" }))
+  test(`"${label}" uses email wording for an emailed link`, async ({ page, server }) => {
+    await page.goto(`${createChatLink(server)}?by=mail).`);
+    await tap(page, label);
+    await expect(page.locator("#step")).not.toContainText(/text|number/);
+    await tap(page, "Yes, stop emails");
+    await expect(page.getByText(/You won't get any more emails from us\.$/)).toBeFocused();
+    expect(server.revocations).toEqual([reason]);
+  });
+
+for (const [locale, colorScheme] of [
+  ["de", "light"],
+  ["ar", "dark"],
+] as const)
+  test(`no axe violations in ${locale}, ${colorScheme}: link, chat, contact prompt`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    server.chatPage.locale = locale;
+    server.chat.info.text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
+    await page.emulateMedia({ colorScheme });
+    await page.goto(createChatLink(server));
+    await expectAccessible(page);
+    await page.getByRole("button").first().click();
+    await expect(visitor.replyChannelHint).toContainText("(415) 555-2671");
+    await expect(page.locator(".bubble")).toHaveText(MESSAGES);
+    await page.locator(".reach button").click();
+    await expect(page.locator("#phone")).toHaveValue("(415) 555-2671");
+    await expect(page.locator("#phone")).toBeInViewport();
+    await expectAccessible(page);
+  });
+
+test("tab doesn't restore a chat that another tab is still clearing", async ({
+  page,
+  context,
+  server,
+  visitor,
+}) => {
+  await context.route("**/conversations", (route) => route.abort());
+  await page.goto(`${server.url}/chat`);
+  await visitor.sendFirstMessage("Unsent");
+  await page.evaluate(async () => {
+    dispatchEvent(new StorageEvent("storage", { key: "deskbell:visitor" }));
+    await new Promise((resolve) => {
+      new BroadcastChannel("deskbell").onmessage = resolve;
+      new BroadcastChannel("deskbell").postMessage(0);
+    });
+    await new Promise(requestAnimationFrame);
+  });
+  expect(await visitor.bubbles()).toEqual([]);
+});

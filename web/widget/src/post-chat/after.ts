@@ -1,0 +1,22 @@
+/** Entry point for ratings and transcripts, loaded after an agent first replies. */
+import type { ChunkProps, LaterHost, PostChatPart } from "../later/contract.ts";
+import { setJsxFactory } from "../part.ts";
+import css from "./post-chat.css?inline";
+import { PostChatPanel } from "./post-chat-panel.tsx";
+import { PostChatSession } from "./session.ts";
+
+export function start(host: LaterHost): PostChatPart {
+  setJsxFactory(host);
+  host.style(css);
+  let current: PostChatSession | undefined;
+  /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
+  const getSession = ({ identity }: ChunkProps["state"]) => {
+    if (!current || current.identity?.token !== identity?.token)
+      current = new PostChatSession(host, identity);
+    return current;
+  };
+  return {
+    After: (props) => PostChatPanel(host, props, getSession(props.state)),
+    hasField: ({ identity }) => !!current && current.identity?.token === identity?.token && current.hasField,
+  };
+}

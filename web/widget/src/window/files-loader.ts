@@ -1,0 +1,93 @@
+/** Loads the attachments chunk on first use, and buffers selected files until it's ready. */
+
+import { ACCEPT } from "../../../files/prepare.js";
+import type { ChatState } from "../chat/state.ts";
+import { FILES_KEY, type Launcher } from "../contract.ts";
+import type { FilesPart } from "../files/contract.ts";
+import type { ChunkHost } from "../part.ts";
+import { readStorage } from "../ports/storage.ts";
+import { type LazyChunk, lazyChunk } from "./lazy-chunk.ts";
+import { getConnectionError } from "./view-props.ts";
+
+/** Filled in by the build. */
+declare const FILES_HASH: string;
+
+export interface FilesLoader extends LazyChunk<FilesPart> {
+  /** The visitor has clicked an attachment button or added a file. */
+  requested?: boolean;
+  choose(): void;
+  record(): void;
+  /** Call before each render. */
+  sync(state: ChatState, open: boolean): void;
+  clear(): void;
+}
+
+export function createFilesLoader(
+  { frame, host, options }: Launcher,
+  chunkHost: ChunkHost,
+  onUse: () => void,
+): FilesLoader {
+  let selected: File[] = [];
+  let allowed: boolean | undefined;
+  const addFiles = (added: Iterable<File>) => {
+    selected = [...selected, ...added];
+    files.requested = true;
+    onUse();
+    chunkHost.redraw();
+  };
+
+  const input = Object.assign(document.createElement("input"), {
+    type: "file",
+    accept: ACCEPT,
+    multiple: true,
+    hidden: true,
+    onchange() {
+      addFiles(input.files as FileList);
+      input.value = "";
+    },
+  });
+  frame.append(input);
+  const handlePasteOrDrop = (event: Event) => {
+    const data = (event as ClipboardEvent).clipboardData ?? (event as DragEvent).dataTransfer;
+    if (event.target !== host || !allowed || !data) return;
+    if (!data.types.some((type) => type === "Files")) return;
+    // Office apps put an image of the copied text on the clipboard too.
+    if (event.type === "paste" && data.getData("text/html") && data.getData("text")) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    addFiles(data.files);
+  };
+  for (const type of ["paste", "dragover", "drop"]) window.addEventListener(type, handlePasteOrDrop, true);
+
+  const files: FilesLoader = Object.assign(lazyChunk<FilesPart>(`./files-${FILES_HASH}.js`, chunkHost), {
+    choose() {
+      // Safari only opens the picker during a user gesture.
+      input.click();
+      addFiles([]);
+    },
+    record() {
+      addFiles([]);
+      void files.load().then(() => files.part?.record());
+    },
+    sync(state: ChatState, open: boolean) {
+      const { info, timeline, outbox, paused } = state;
+      const messages = [...timeline.messages, ...outbox].filter((message) => message.files);
+      allowed = open && info?.files_allowed;
+      if (!paused && (files.requested || messages.length || readStorage(FILES_KEY))) void files.load();
+      if (!files.part) return;
+      files.part.see(state, {
+        messages,
+        open,
+        locale: options.locale,
+        offline: getConnectionError(state) === "offline",
+      });
+      files.part.take(selected);
+      selected = [];
+    },
+    clear() {
+      selected = [];
+      files.part?.clear();
+    },
+  });
+  return files;
+}

@@ -1,0 +1,72 @@
+/** Wraps the message field with the attachment buttons, urgent checkbox, and Send button. */
+
+import type { ComponentChildren, TargetedEvent } from "preact";
+import { canRecord } from "../../../files/record.js";
+import { Icon } from "./icons.tsx";
+import { EmergencyLink } from "./notices.tsx";
+import type { ViewProps } from "./view-props.ts";
+import { urgentStatus } from "./view-props.ts";
+
+const HEIGHT_MAX_PX = 140;
+
+/** Fits the field's height to its content. */
+export function autoResize(field: HTMLTextAreaElement): void {
+  field.style.height = "auto";
+  field.style.height = `${Math.min(HEIGHT_MAX_PX, field.scrollHeight)}px`;
+}
+
+/** Enter sends. With Shift or on a touch keyboard, it inserts a newline. */
+export const onEnter = (send: (event: Event) => void) => (event: KeyboardEvent) => {
+  if (event.key === "Enter" && !event.shiftKey && !matchMedia("(pointer: coarse)").matches) send(event);
+};
+
+interface Props extends ViewProps {
+  urgent: boolean;
+  setUrgent: (urgent: boolean) => void;
+  /** Disables Send when there's nothing to send. */
+  idle?: boolean;
+  /** The message field. */
+  children: ComponentChildren;
+}
+
+export function MessageBox({ state: { info }, words, files, urgent, setUrgent, idle, children }: Props) {
+  const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
+    setUrgent(!urgent);
+    // After a tap, refocus the field so the phone's keyboard stays open.
+    if (!currentTarget.matches(":focus-visible")) currentTarget.form?.querySelector("textarea")?.focus();
+  };
+  return (
+    <>
+      <p class="hint" role="status">
+        {urgent && urgentStatus({ info, presence: null }, words)}{" "}
+        {urgent && <EmergencyLink {...{ info, words }} />}{" "}
+        {files?.loadFailed && files.requested && words.filesWait}
+      </p>
+      <div class="box">
+        {files?.part?.tray()}
+        {children}
+        {info?.files_allowed && files && (
+          <>
+            <button type="button" class="icon" aria-label={words.attach} onClick={files.choose}>
+              <Icon name="camera" />
+            </button>
+            {canRecord() && (
+              <button type="button" class="icon" aria-label={words.voice} onClick={files.record}>
+                <Icon name="microphone" />
+              </button>
+            )}
+          </>
+        )}
+        {info?.urgent_allowed && (
+          <label>
+            <input type="checkbox" name="urgent" checked={urgent} onChange={toggleUrgent} />
+            {words.urgent}
+          </label>
+        )}
+        <button type="submit" class="primary" aria-disabled={idle}>
+          {words.send}
+        </button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,88 @@
+/** Renders a pending or stored message. */
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { formatTime } from "./format.ts";
+import type { MessageItem } from "./message-items.ts";
+import type { ViewProps } from "./view-props.ts";
+
+interface Props extends ViewProps {
+  item: MessageItem;
+  /** Whether this is the visitor's latest message, the only one that shows a delivery status. */
+  newest: boolean;
+  agent: string;
+  focusComposer: () => void;
+}
+
+export function MessageBubble({
+  item,
+  newest,
+  words,
+  options,
+  act,
+  files,
+  later,
+  agent,
+  focusComposer,
+}: Props) {
+  const { author, body, at, phase, seen } = item;
+  const showRetry = useRef(false);
+  const retryClicked = useRef(false);
+  /** If screen readers announced a failure, announce the recovery too. */
+  const announceStatus = useRef(false);
+  const failed = phase === "unsent" || phase === "refused";
+  if (failed) showRetry.current = announceStatus.current = true;
+  if (phase === "stored") showRetry.current = false;
+
+  // Retry disappears once the message is stored, so keep focus from falling back to the host page.
+  useLayoutEffect(() => {
+    if (phase !== "stored" || !retryClicked.current) return;
+    retryClicked.current = false;
+    focusComposer();
+  }, [phase]);
+
+  const retry = () => {
+    retryClicked.current = true;
+    if (failed) act.retry(item.key);
+  };
+  const state = phase === "stored" ? (seen ? words.seen : words.sent) : failed ? undefined : words.sending;
+  return (
+    <div class={`item ${author}${failed ? " failed" : ""}`}>
+      {author === "auto" ? (
+        <p class="meta">{words.automatic}</p>
+      ) : (
+        <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
+      )}
+      {(body || !item.files) && (
+        <p class="bubble" dir="auto">
+          {body ? (
+            (later?.linked(body, author === "visitor") ?? body)
+          ) : (
+            <i>{author === "visitor" ? words.byText : words.textOnly}</i>
+          )}
+        </p>
+      )}
+      {item.files &&
+        (files?.part?.show(item.files, at, author === "agent" && agent) ?? (
+          <p class="bubble">
+            <i>
+              {item.files[0]?.kind === "voice" ? words.voice : words.attach} ·{" "}
+              {files?.loadFailed ? words.offline : words.connecting}
+            </i>
+          </p>
+        ))}
+      {showRetry.current && (
+        <p class="meta trouble row">
+          {phase === "refused" ? words.refused : words.failed}
+          <button type="button" class="link" aria-disabled={!failed} onClick={retry}>
+            {failed ? words.retry : words.sending}
+          </button>
+        </p>
+      )}
+      {!showRetry.current && (item.last || newest) && (
+        <p class="meta">
+          <time dateTime={at.toISOString()}>{formatTime(at, options.locale)}</time>
+          {author === "visitor" && newest && <span aria-hidden={!announceStatus.current}> · {state}</span>}
+        </p>
+      )}
+    </div>
+  );
+}

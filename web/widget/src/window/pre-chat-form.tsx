@@ -1,0 +1,47 @@
+/** Collects the first message and, if the business requires them up front, contact details. */
+import { useLayoutEffect, useState } from "preact/hooks";
+import { Greeting } from "./greeting.tsx";
+import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
+import { Notices } from "./notices.tsx";
+import { useFields } from "./use-fields.tsx";
+import type { ViewProps } from "./view-props.ts";
+import { pickContactFields } from "./visitor-matching.ts";
+
+export function PreChatForm(view: ViewProps) {
+  const { state, words, draft, act, files, later } = view;
+  const { info } = state;
+  const [urgent, setUrgent] = useState(false);
+  // Never collect a number without the consent text. If that hasn't loaded, ask after the message.
+  const canAskForContact = !info?.text_terms || later;
+  // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
+  const contactFirst = info ? canAskForContact && info.contact_first !== false : state.unreachable;
+  const { form, field, problem, contact, otherWay, known } = useFields(view, true, (details, body) => {
+    if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? details : pickContactFields(known));
+  });
+
+  useLayoutEffect(() => {
+    autoResize(form.ref.current?.querySelector("textarea") as HTMLTextAreaElement);
+  }, [draft, info]);
+
+  return (
+    <form {...form} class="stranger">
+      <div class={info || contactFirst ? "scroll" : "scroll early"}>
+        <Greeting {...view} />
+        <Notices {...view} />
+        {contactFirst && contact()}
+        {contactFirst && otherWay}
+      </div>
+      {problem("body")}
+      <MessageBox {...{ ...view, urgent, setUrgent }}>
+        <textarea
+          {...field("body")}
+          rows={1}
+          aria-label={words.message}
+          placeholder={files?.part?.hint() ?? words.write}
+          defaultValue={draft}
+          onKeyDown={onEnter(form.onSubmit)}
+        />
+      </MessageBox>
+    </form>
+  );
+}

@@ -1,0 +1,70 @@
+/** Props shared by all widget components. */
+import type { ChatState, ContactInput } from "../chat/state.ts";
+import type { Options } from "../contract.ts";
+import type { LaterPart } from "../later/contract.ts";
+import type { FilesLoader } from "./files-loader.ts";
+import type { Strings } from "./strings.ts";
+
+export interface ViewProps {
+  state: ChatState;
+  options: Options;
+  words: Strings;
+  draft: string;
+  /** Unsubmitted form input, kept across closing and reopening the widget. */
+  typed: Contact;
+  sound: boolean;
+  /** False when the widget reopened automatically after navigation. */
+  takesFocus: boolean;
+  act: Actions;
+  /** Unset while the previous visitor's chat is hidden. */
+  files?: FilesLoader;
+  /** Undefined until loaded. */
+  later: LaterPart | undefined;
+}
+
+export interface Contact {
+  name?: string;
+  phone?: string;
+  email?: string;
+}
+
+export interface Actions {
+  send(body: string, urgent: boolean, contact?: ContactInput): void;
+  /** Submits contact details. With no argument, dismisses the prompt. */
+  give(given?: ContactInput): void;
+  readContact(): void;
+  retry(clientId: string): void;
+  typed(text: string): void;
+  markSeen(): void;
+  /** Clears the chat from this device. */
+  end(): void;
+  close(): void;
+  toggleSound(): void;
+}
+
+/** Fewer failures than this aren't shown to the visitor. */
+const OFFLINE_AFTER_FAILURES = 3;
+
+/** Returns the string key for why messages can't be sent, if any. */
+export function getConnectionError({ unreachable, busy, gone, connection, failures, outbox }: ChatState) {
+  if (unreachable && connection !== "live") return "down";
+  if (busy) return "busy";
+  const isStuck = !gone && outbox.some(({ phase }) => phase === "unsent");
+  return isStuck || (connection !== "live" && failures >= OFFLINE_AFTER_FAILURES) ? "offline" : undefined;
+}
+
+export const BODY_MAX_CHARS = 4_000;
+
+/** Counts code points, as the server does. */
+export function charsOverLimit(text: string): number {
+  return Math.max(0, [...text.trim()].length - BODY_MAX_CHARS);
+}
+
+/** Returns the status text for an urgent chat. */
+export function urgentStatus(
+  { info, presence }: Pick<ViewProps["state"], "info" | "presence">,
+  words: ViewProps["words"],
+): string {
+  if (presence?.alerted && presence.claimed) return words.claimed;
+  return (presence ?? info)?.can_notify === false ? words.notNotified : words.urgentHint;
+}
