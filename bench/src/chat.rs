@@ -18,30 +18,30 @@ pub struct Chat {
 }
 
 /// Starts `count` conversations, each with a first message.
-pub async fn begin(stack: &Stack, server: SocketAddr, count: u64) -> Result<Vec<Chat>> {
-    let waiting: Vec<(u64, String)> =
-        (0..count).map(|number| (number, stack.beginning(server, number))).collect();
-    let waiting = Rc::new(RefCell::new(waiting));
-    let asking: Vec<_> = (0..CONNECTIONS)
+pub async fn start_many(stack: &Stack, server: SocketAddr, count: u64) -> Result<Vec<Chat>> {
+    let pending: Vec<(u64, String)> =
+        (0..count).map(|number| (number, stack.start_chat_request(server, number))).collect();
+    let pending = Rc::new(RefCell::new(pending));
+    let workers: Vec<_> = (0..CONNECTIONS)
         .map(|_| {
-            let waiting = Rc::clone(&waiting);
+            let pending = Rc::clone(&pending);
             spawn_local(async move {
                 let mut connection = Connection::open(server).await?;
-                let mut answers = Vec::new();
+                let mut responses = Vec::new();
                 loop {
-                    let next = waiting.borrow_mut().pop();
-                    let Some((number, request)) = next else { return anyhow::Ok(answers) };
-                    let answer = connection.exchange(request.as_bytes()).await?;
-                    ensure!(answer.status == 201, "starting a chat returned {}", answer.head);
-                    answers.push((number, answer.body.to_vec()));
+                    let next = pending.borrow_mut().pop();
+                    let Some((number, request)) = next else { return anyhow::Ok(responses) };
+                    let response = connection.exchange(request.as_bytes()).await?;
+                    ensure!(response.status == 201, "starting a chat returned {}", response.head);
+                    responses.push((number, response.body.to_vec()));
                 }
             })
         })
         .collect();
     let mut chats = Vec::new();
-    for asking in asking {
-        for (number, answer) in asking.await?? {
-            chats.push(stack.begun(number, &answer)?);
+    for worker in workers {
+        for (number, response) in worker.await?? {
+            chats.push(stack.parse_chat(number, &response)?);
         }
     }
     Ok(chats)

@@ -15,7 +15,7 @@ pub struct Connection {
 }
 
 #[derive(Debug)]
-pub struct Answer<'a> {
+pub struct Response<'a> {
     pub status: u16,
     /// Status line and header lines.
     pub head: &'a str,
@@ -36,11 +36,11 @@ impl Connection {
     }
 
     /// Sends the beginning of a request; `exchange` sends the rest.
-    pub async fn begin(&mut self, head: &[u8]) -> Result<()> {
+    pub async fn send_head(&mut self, head: &[u8]) -> Result<()> {
         Ok(self.stream.write_all(head).await?)
     }
 
-    pub async fn exchange(&mut self, request: &[u8]) -> Result<Answer<'_>> {
+    pub async fn exchange(&mut self, request: &[u8]) -> Result<Response<'_>> {
         self.received.clear();
         self.stream.write_all(request).await?;
         loop {
@@ -49,7 +49,7 @@ impl Connection {
                 let (head, body) = self.received[..size.head + size.body].split_at(size.head);
                 let head = std::str::from_utf8(head)?;
                 let status = head.get(9..12).and_then(|status| status.parse().ok());
-                return Ok(Answer { status: status.context("not an HTTP/1.1 response")?, head, body });
+                return Ok(Response { status: status.context("not an HTTP/1.1 response")?, head, body });
             }
         }
     }
@@ -97,11 +97,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_message_is_whole_when_its_body_is_there() {
-        let answer = b"HTTP/1.1 201 Created\r\nContent-length:  4\r\n\r\nbody";
-        assert_eq!(message_size(answer).unwrap(), Some(MessageSize { head: 44, body: 4 }));
-        for part in 0..answer.len() {
-            assert_eq!(message_size(&answer[..part]).unwrap(), None);
+    fn message_size_is_none_until_body_is_complete() {
+        let response = b"HTTP/1.1 201 Created\r\nContent-length:  4\r\n\r\nbody";
+        assert_eq!(message_size(response).unwrap(), Some(MessageSize { head: 44, body: 4 }));
+        for part in 0..response.len() {
+            assert_eq!(message_size(&response[..part]).unwrap(), None);
         }
         assert!(message_size(b"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n").is_err());
     }

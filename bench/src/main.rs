@@ -1,21 +1,21 @@
 //! `make bench`: benchmarks Deskbell on this machine, alternating runs with a baseline stack.
 
 mod chat;
-mod drive;
-mod figures;
-mod holder;
+mod connection_holder;
 mod http;
-mod proc;
+mod load;
+mod metrics;
+mod procfs;
 mod report;
 mod runner;
 mod scenario;
 mod servers;
-mod sink;
-mod socket;
+mod sms_sink;
 mod stack;
 mod tag;
 mod timing;
-mod window;
+mod websocket;
+mod widget_client;
 
 use clap::Parser as _;
 use tokio::runtime::Builder;

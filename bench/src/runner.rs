@@ -4,11 +4,11 @@ use std::path::PathBuf;
 use anyhow::Result;
 use clap::Parser;
 
-use crate::holder;
+use crate::connection_holder;
 use crate::report::Report;
 use crate::scenario::{Bench, Scenario};
 use crate::servers::Servers;
-use crate::stack::{Deskbell, SeedStack, Stack};
+use crate::stack::{BaselineStack, Deskbell, Stack};
 
 /// Benchmarks Deskbell against temporary PostgreSQL and RabbitMQ servers on loopback ports.
 #[derive(Debug, Clone, Parser)]
@@ -50,20 +50,20 @@ pub struct Options {
 
 pub async fn run(options: Options) -> Result<()> {
     if options.hold_windows {
-        return holder::hold().await;
+        return connection_holder::run_child().await;
     }
-    let mut stacks = vec![Stack::Deskbell(Deskbell::built())];
-    stacks.extend(options.seed_peer.clone().map(|folder| Stack::Seed(SeedStack::at(folder))));
+    let mut stacks = vec![Stack::Deskbell(Deskbell::locate())];
+    stacks.extend(options.seed_peer.clone().map(|folder| Stack::Baseline(BaselineStack::new(folder))));
     let scenarios = if options.only.is_empty() { Scenario::ALL.to_vec() } else { options.only.clone() };
 
     eprintln!("starting PostgreSQL and RabbitMQ");
     let bench = Bench { servers: Servers::start()?, options };
     let mut report = Report::default();
     for scenario in scenarios {
-        for turn in 1..=scenario.turns(&bench) {
+        for round in 1..=scenario.runs(&bench) {
             for stack in stacks.iter().filter(|stack| scenario.applies_to(stack)) {
                 let samples = scenario.run(&bench, stack).await?;
-                eprintln!("{scenario:?} {turn} {}: {}", stack.name(), report.add(stack, &samples));
+                eprintln!("{scenario:?} {round} {}: {}", stack.name(), report.add(stack, &samples));
             }
         }
     }

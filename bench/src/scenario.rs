@@ -1,26 +1,26 @@
-mod acknowledge;
-mod across;
+mod ack_latency;
 mod broadcast;
-mod drain;
-mod idle;
+mod cold_start;
+mod idle_memory;
+mod idle_widgets;
 mod ingest;
-mod numbers;
-mod pages;
-mod photos;
-mod sms;
-mod sockets;
-mod start;
-mod windows;
+mod message_latency;
+mod pagination;
+mod queue_drain;
+mod reports;
+mod sms_latency;
+mod uploads;
+mod websockets;
 
 use anyhow::Result;
 use clap::ValueEnum;
 
-use crate::figures::Figure;
+use crate::metrics::Metric;
 use crate::runner::Options;
 use crate::servers::Servers;
 use crate::stack::Stack;
 
-pub type Sample = (&'static Figure, f64);
+pub type Sample = (&'static Metric, f64);
 
 #[derive(Debug)]
 pub struct Bench {
@@ -78,7 +78,7 @@ impl Scenario {
     ];
 
     /// Runs per stack.
-    pub const fn turns(self, bench: &Bench) -> usize {
+    pub const fn runs(self, bench: &Bench) -> usize {
         match self {
             // These fill their databases once, and repeat their reads themselves.
             Self::Pages | Self::Numbers => 1,
@@ -87,24 +87,24 @@ impl Scenario {
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        stack.is_ours() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages | Self::Numbers)
+        stack.is_deskbell() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages | Self::Numbers)
     }
 
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         match self {
             Self::Ingest => ingest::run(bench, stack).await,
-            Self::Acknowledge => acknowledge::run(bench, stack).await,
-            Self::Sms => sms::run(bench, stack).await,
-            Self::Photos => photos::run(bench, stack).await,
-            Self::Drain => drain::run(bench, stack).await,
-            Self::Idle => idle::run(bench, stack).await,
-            Self::Sockets => sockets::run(bench).await,
-            Self::Windows => windows::run(bench, stack).await,
+            Self::Acknowledge => ack_latency::run(bench, stack).await,
+            Self::Sms => sms_latency::run(bench, stack).await,
+            Self::Photos => uploads::run(bench, stack).await,
+            Self::Drain => queue_drain::run(bench, stack).await,
+            Self::Idle => idle_memory::run(bench, stack).await,
+            Self::Sockets => websockets::run(bench).await,
+            Self::Windows => idle_widgets::run(bench, stack).await,
             Self::Broadcast => broadcast::run(bench, stack).await,
-            Self::Across => across::run(bench, stack).await,
-            Self::Start => start::run(bench, stack).await,
-            Self::Pages => pages::run(bench, stack).await,
-            Self::Numbers => numbers::run(bench, stack).await,
+            Self::Across => message_latency::run(bench, stack).await,
+            Self::Start => cold_start::run(bench, stack).await,
+            Self::Pages => pagination::run(bench, stack).await,
+            Self::Numbers => reports::run(bench, stack).await,
         }
     }
 }

@@ -15,7 +15,7 @@ const POSTGRES_SETTINGS: &[(&str, &str)] = &[
 ];
 
 /// Long enough for all PostgreSQL processes to reload their settings.
-const RELOADED_AFTER: Duration = Duration::from_millis(500);
+const RELOAD_DELAY: Duration = Duration::from_millis(500);
 
 #[derive(Debug)]
 pub struct Servers {
@@ -25,7 +25,7 @@ pub struct Servers {
 
 /// An empty database and virtual host, deleted on drop.
 #[derive(Debug)]
-pub struct Site {
+pub struct Sandbox {
     pub database: TestDatabase,
     pub vhost: TestVhost,
 }
@@ -43,20 +43,20 @@ impl Servers {
     }
 
     /// Checkpoints, so that the previous run leaves no pending writes.
-    pub fn site(&self) -> Result<Site> {
-        let site = Site {
+    pub fn sandbox(&self) -> Result<Sandbox> {
+        let sandbox = Sandbox {
             database: self.postgres.server().create_test_database()?,
             vhost: self.rabbit.broker().create_test_vhost()?,
         };
         self.postgres.server().execute("CHECKPOINT")?;
-        Ok(site)
+        Ok(sandbox)
     }
 
-    pub async fn set_flushing(&self, is_on: bool) -> Result<()> {
+    pub async fn set_fsync(&self, is_on: bool) -> Result<()> {
         let server = self.postgres.server();
         server.execute(&format!("ALTER SYSTEM SET fsync = {is_on}"))?;
         server.execute("DO $$ BEGIN PERFORM pg_reload_conf(); END $$")?;
-        tokio::time::sleep(RELOADED_AFTER).await;
+        tokio::time::sleep(RELOAD_DELAY).await;
         Ok(())
     }
 

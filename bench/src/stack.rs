@@ -1,21 +1,21 @@
 //! How to start and talk to each measured stack.
 
+mod baseline;
 mod deskbell;
-mod seed;
 mod service;
 
 use std::net::SocketAddr;
 
 use anyhow::Result;
 
+pub use baseline::BaselineStack;
 pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, uuid};
-pub use seed::SeedStack;
-pub use service::{Launch, Ready, Service, free_address};
+pub use service::{ReadinessProbe, Service, ServiceSpec, free_address};
 
 use crate::chat::Chat;
-use crate::drive::Request;
-use crate::servers::Site;
-use crate::window::Opening;
+use crate::load::RequestFactory;
+use crate::servers::Sandbox;
+use crate::widget_client::Handshake;
 
 /// The message body, after its tag. Contains no urgent keyword.
 const TEXT: &str = "Hello, my kitchen tap wants to be replaced, can someone come on Thursday?";
@@ -23,87 +23,87 @@ const TEXT: &str = "Hello, my kitchen tap wants to be replaced, can someone come
 /// An urgent message raises an event even in an existing conversation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Urgency {
-    Ordinary,
+    Normal,
     Urgent,
 }
 
 #[derive(Debug)]
 pub enum Stack {
     Deskbell(Deskbell),
-    Seed(SeedStack),
+    Baseline(BaselineStack),
 }
 
 impl Stack {
     pub const fn name(&self) -> &'static str {
         match self {
             Self::Deskbell(_) => "Deskbell",
-            Self::Seed(_) => "baseline",
+            Self::Baseline(_) => "baseline",
         }
     }
 
-    pub const fn is_ours(&self) -> bool {
+    pub const fn is_deskbell(&self) -> bool {
         matches!(self, Self::Deskbell(_))
     }
 
     /// Creates the schema and one owner who gets every notice.
-    pub async fn prepare_site(&self, site: &Site) -> Result<()> {
+    pub async fn prepare(&self, sandbox: &Sandbox) -> Result<()> {
         match self {
-            Self::Deskbell(_) => deskbell::prepare_site(site).await,
+            Self::Deskbell(_) => deskbell::prepare(sandbox).await,
             // The baseline creates its tables at startup and reads its recipients from the environment.
-            Self::Seed(_) => Ok(()),
+            Self::Baseline(_) => Ok(()),
         }
     }
 
-    pub fn chat(&self, site: &Site) -> Launch {
+    pub fn chat(&self, sandbox: &Sandbox) -> ServiceSpec {
         match self {
-            Self::Deskbell(stack) => stack.chat(site),
-            Self::Seed(stack) => stack.server(site),
+            Self::Deskbell(stack) => stack.chat(sandbox),
+            Self::Baseline(stack) => stack.server(sandbox),
         }
     }
 
-    pub fn notifier(&self, site: &Site, twilio: SocketAddr) -> Launch {
+    pub fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
         match self {
-            Self::Deskbell(stack) => stack.notifier(site, twilio),
-            Self::Seed(stack) => stack.notifier(site, twilio),
+            Self::Deskbell(stack) => stack.notifier(sandbox, twilio),
+            Self::Baseline(stack) => stack.notifier(sandbox, twilio),
         }
     }
 
     /// Builds requests whose message is stored, with an event, before the response.
-    pub fn request(&self, server: SocketAddr) -> Request {
+    pub fn request(&self, server: SocketAddr) -> RequestFactory {
         match self {
             Self::Deskbell(_) => deskbell::request(server),
-            Self::Seed(_) => seed::request(server),
+            Self::Baseline(_) => baseline::request(server),
         }
     }
 
     /// Builds the request that starts conversation `number`.
-    pub fn beginning(&self, server: SocketAddr, number: u64) -> String {
+    pub fn start_chat_request(&self, server: SocketAddr, number: u64) -> String {
         match self {
             Self::Deskbell(_) => deskbell::request(server)(number),
-            Self::Seed(_) => seed::beginning(server, number),
+            Self::Baseline(_) => baseline::start_chat_request(server, number),
         }
     }
 
     /// Parses the response to [`Self::start_chat_request`].
-    pub fn begun(&self, number: u64, answer: &[u8]) -> Result<Chat> {
+    pub fn parse_chat(&self, number: u64, response: &[u8]) -> Result<Chat> {
         match self {
-            Self::Deskbell(_) => deskbell::begun(answer),
-            Self::Seed(_) => Ok(seed::begun(number)),
+            Self::Deskbell(_) => deskbell::parse_chat(response),
+            Self::Baseline(_) => Ok(baseline::chat_for(number)),
         }
     }
 
-    pub fn opening(&self, chat: &Chat) -> Opening {
+    pub fn handshake(&self, chat: &Chat) -> Handshake {
         match self {
-            Self::Deskbell(_) => deskbell::opening(chat),
-            Self::Seed(_) => seed::opening(chat),
+            Self::Deskbell(_) => deskbell::handshake(chat),
+            Self::Baseline(_) => baseline::handshake(chat),
         }
     }
 
     /// Builds the frame that sends message `number`.
-    pub fn said(&self, chat: &Chat, number: u64, urgency: Urgency) -> String {
+    pub fn message_frame(&self, chat: &Chat, number: u64, urgency: Urgency) -> String {
         match self {
-            Self::Deskbell(_) => deskbell::said(number, urgency),
-            Self::Seed(_) => seed::said(chat, number, urgency),
+            Self::Deskbell(_) => deskbell::message_frame(number, urgency),
+            Self::Baseline(_) => baseline::message_frame(chat, number, urgency),
         }
     }
 }

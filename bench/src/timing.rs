@@ -15,10 +15,10 @@ impl Latencies {
     }
 
     /// NaN if empty.
-    pub fn quantile_ms(&self, share: f64) -> f64 {
+    pub fn quantile_ms(&self, fraction: f64) -> f64 {
         let mut sorted = self.micros.clone();
         sorted.sort_unstable();
-        quantile(&sorted, share).map_or(f64::NAN, |micros| f64::from(micros) / 1000.0)
+        quantile(&sorted, fraction).map_or(f64::NAN, |micros| f64::from(micros) / 1000.0)
     }
 }
 
@@ -35,8 +35,8 @@ pub fn median(values: &[f64]) -> f64 {
     clippy::cast_sign_loss,
     reason = "a percentile index is a small positive number"
 )]
-fn quantile<T: Copy>(sorted: &[T], share: f64) -> Option<T> {
-    let index = (sorted.len() as f64 * share) as usize;
+fn quantile<T: Copy>(sorted: &[T], fraction: f64) -> Option<T> {
+    let index = (sorted.len() as f64 * fraction) as usize;
     sorted.get(index.min(sorted.len().saturating_sub(1))).copied()
 }
 
@@ -45,7 +45,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn quantiles_are_of_the_sorted_values() {
+    fn quantiles_ignore_insertion_order() {
         let mut latencies = Latencies::default();
         (1..=100).rev().map(Duration::from_millis).for_each(|latency| latencies.record(latency));
         assert_eq!((latencies.quantile_ms(0.5), latencies.quantile_ms(0.99)), (51.0, 100.0));

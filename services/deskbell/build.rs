@@ -21,9 +21,8 @@ fn main() {
         commit.filter(|_| !is_release).unwrap_or_default()
     );
     println!("cargo::rerun-if-changed=build.rs");
-    for changing in ["logs/HEAD", "refs/tags"] {
-        if let Some(path) =
-            git(&["rev-parse", "--git-path", changing]).filter(|path| Path::new(path).exists())
+    for watched in ["logs/HEAD", "refs/tags"] {
+        if let Some(path) = git(&["rev-parse", "--git-path", watched]).filter(|path| Path::new(path).exists())
         {
             println!("cargo::rerun-if-changed={path}");
         }

@@ -5,7 +5,7 @@ use reqwest::{Client, Method};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::http::{self, Answer};
+use crate::http::{self, TestResponse};
 use crate::setup::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS};
 use crate::{Chat, EVENTUALLY, eventually};
 
@@ -21,13 +21,13 @@ impl Admin {
     pub async fn log_in(url: String, credentials: &Value) -> Self {
         let http = http::client();
         let request = http.post(format!("{url}/api/v1/session")).json(credentials);
-        let answer = Answer::of(request).await.expect("admin-api responds").succeeded();
-        let cookie = answer.cookie().expect("login sets a cookie");
+        let response = TestResponse::fetch(request).await.expect("admin-api responds").assert_success();
+        let cookie = response.cookie().expect("login sets a cookie");
         Self { http, url, cookie }
     }
 
     /// Creates the first account with the setup link that's logged on first start.
-    pub async fn set_up(link: &str) -> Result<Self, Answer> {
+    pub async fn set_up(link: &str) -> Result<Self, TestResponse> {
         let http = http::client();
         let (url, code) = link.split_once("/setup#").expect("valid setup link");
         let account = json!({
@@ -38,60 +38,60 @@ impl Admin {
             "password": ADMIN_PASSWORD,
         });
         let request = http.post(format!("{url}/api/v1/setup")).json(&account);
-        let answer = Answer::of(request).await.expect("admin-api responds");
-        match answer.cookie() {
-            Some(cookie) if answer.status.is_success() => Ok(Self { http, url: url.to_owned(), cookie }),
-            _ => Err(answer),
+        let response = TestResponse::fetch(request).await.expect("admin-api responds");
+        match response.cookie() {
+            Some(cookie) if response.status.is_success() => Ok(Self { http, url: url.to_owned(), cookie }),
+            _ => Err(response),
         }
     }
 
     /// Sets a password with an invitation or password reset link.
-    pub async fn accept(link: &str, password: &str) -> Answer {
+    pub async fn accept_invitation(link: &str, password: &str) -> TestResponse {
         let (url, token) = link.split_once("/invite#").expect("valid invitation link");
         let request = http::client().post(format!("{url}/api/v1/invitations/accept"));
-        Answer::of(request.json(&json!({ "token": token, "password": password })))
+        TestResponse::fetch(request.json(&json!({ "token": token, "password": password })))
             .await
             .expect("admin-api responds")
     }
 
     pub async fn get(&self, path: &str) -> Value {
-        self.send(Method::GET, path, None).await.succeeded().json()
+        self.send(Method::GET, path, None).await.assert_success().json()
     }
 
     pub async fn post(&self, path: &str, body: &Value) -> Value {
-        self.send(Method::POST, path, Some(body)).await.succeeded().json()
+        self.send(Method::POST, path, Some(body)).await.assert_success().json()
     }
 
-    pub async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> Answer {
+    pub async fn send(&self, method: Method, path: &str, body: Option<&Value>) -> TestResponse {
         let mut request =
             self.http.request(method, format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
         if let Some(body) = body {
             request = request.json(body);
         }
-        Answer::of(request).await.expect("admin-api responds")
+        TestResponse::fetch(request).await.expect("admin-api responds")
     }
 
-    pub async fn put_bytes(&self, path: &str, bytes: &[u8]) -> Answer {
+    pub async fn put_bytes(&self, path: &str, bytes: &[u8]) -> TestResponse {
         let request = self.http.put(format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
-        Answer::of(request.body(bytes.to_vec())).await.expect("admin-api responds")
+        TestResponse::fetch(request.body(bytes.to_vec())).await.expect("admin-api responds")
     }
 
     pub async fn change_settings(&self, change: impl FnOnce(&mut Value)) {
         let mut settings = self.get("/api/v1/notifications/settings").await;
         change(&mut settings);
-        self.send(Method::PUT, "/api/v1/notifications/settings", Some(&settings)).await.succeeded();
+        self.send(Method::PUT, "/api/v1/notifications/settings", Some(&settings)).await.assert_success();
     }
 
     pub async fn change_routing(&self, change: impl FnOnce(&mut Value)) {
         let mut stored = self.get("/api/v1/routing").await;
         change(&mut stored["routing"]);
         let body = json!({ "version": stored["version"], "routing": stored["routing"] });
-        self.send(Method::PUT, "/api/v1/routing", Some(&body)).await.succeeded();
+        self.send(Method::PUT, "/api/v1/routing", Some(&body)).await.assert_success();
     }
 
-    pub async fn answer_now(&self, id: Uuid, words: &str) {
-        let answer = json!({ "client_message_id": Uuid::new_v4(), "body": words });
-        self.post(&format!("/api/v1/conversations/{id}/messages"), &answer).await;
+    pub async fn reply_now(&self, id: Uuid, text: &str) {
+        let reply = json!({ "client_message_id": Uuid::new_v4(), "body": text });
+        self.post(&format!("/api/v1/conversations/{id}/messages"), &reply).await;
         self.post(&format!("/api/v1/conversations/{id}/send-now"), &json!({})).await;
     }
 
@@ -101,7 +101,7 @@ impl Admin {
     }
 
     /// Changes the first recipient.
-    pub async fn edit_owner(&self, change: &Value) -> Answer {
+    pub async fn edit_owner(&self, change: &Value) -> TestResponse {
         let owner = self.recipients().await.remove(0);
         let id = owner["id"].as_str().expect("recipient has an ID");
         self.send(Method::PATCH, &format!("/api/v1/notifications/recipients/{id}"), Some(change)).await
@@ -114,7 +114,7 @@ impl Admin {
     }
 
     /// Newest first.
-    pub async fn deliveries_of(&self, chat: &Chat) -> Vec<Value> {
+    pub async fn deliveries_for(&self, chat: &Chat) -> Vec<Value> {
         self.deliveries(chat.id).await
     }
 
@@ -126,18 +126,18 @@ impl Admin {
     }
 
     /// Waits until a chat's only delivery is in `state`.
-    pub async fn delivery_in(&self, chat: &Chat, state: &str) -> Value {
-        self.delivery_with(chat, "state", state).await
+    pub async fn wait_for_delivery_state(&self, chat: &Chat, state: &str) -> Value {
+        self.wait_for_delivery(chat, "state", state).await
     }
 
     /// Waits until a chat's only delivery has `reason`.
-    pub async fn delivery_because(&self, chat: &Chat, reason: &str) -> Value {
-        self.delivery_with(chat, "reason", reason).await
+    pub async fn wait_for_delivery_reason(&self, chat: &Chat, reason: &str) -> Value {
+        self.wait_for_delivery(chat, "reason", reason).await
     }
 
-    async fn delivery_with(&self, chat: &Chat, name: &str, value: &str) -> Value {
+    async fn wait_for_delivery(&self, chat: &Chat, name: &str, value: &str) -> Value {
         eventually(&format!("the notice's {name} is {value}"), EVENTUALLY, async || {
-            let mut deliveries = self.deliveries_of(chat).await;
+            let mut deliveries = self.deliveries_for(chat).await;
             assert!(deliveries.len() <= 1, "expected at most one delivery: {deliveries:#?}");
             deliveries.pop().filter(|delivery| delivery[name] == value)
         })
@@ -162,36 +162,37 @@ impl ChatLink {
     }
 
     /// Fetches the link's page without opening the chat, as a preview bot would.
-    pub async fn look(link: &str) -> Answer {
-        Answer::of(http::client().get(link)).await.expect("admin-api responds")
+    pub async fn preview(link: &str) -> TestResponse {
+        TestResponse::fetch(http::client().get(link)).await.expect("admin-api responds")
     }
 
     /// Submits the button on the link's page.
-    pub async fn open(link: &str) -> Result<Self, Answer> {
-        Self::tap(link, "").await
+    pub async fn open(link: &str) -> Result<Self, TestResponse> {
+        Self::open_with_cookie(link, "").await
     }
 
     /// Opens another link in the same browser.
-    pub async fn open_another(&self, link: &str) -> Result<Self, Answer> {
-        Self::tap(link, &self.cookie).await
+    pub async fn open_another(&self, link: &str) -> Result<Self, TestResponse> {
+        Self::open_with_cookie(link, &self.cookie).await
     }
 
-    async fn tap(link: &str, cookie: &str) -> Result<Self, Answer> {
+    async fn open_with_cookie(link: &str, cookie: &str) -> Result<Self, TestResponse> {
         let http = http::client();
-        let answer = Answer::of(http.post(link).header(COOKIE, cookie)).await.expect("admin-api responds");
+        let response =
+            TestResponse::fetch(http.post(link).header(COOKIE, cookie)).await.expect("admin-api responds");
         let url = link.split("/r/").next().unwrap_or_default().to_owned();
-        match (answer.cookie(), answer.location()) {
+        match (response.cookie(), response.location()) {
             (Some(cookie), Some(path)) => Ok(Self { http, url, cookie, path }),
-            _ => Err(answer),
+            _ => Err(response),
         }
     }
 
-    pub async fn read(&self) -> Answer {
+    pub async fn read(&self) -> TestResponse {
         self.send(Method::GET, &self.path, None).await
     }
 
     /// Replies through the page's form.
-    pub async fn reply(&self, conversation_id: Uuid, body: &str) -> Answer {
+    pub async fn reply(&self, conversation_id: Uuid, body: &str) -> TestResponse {
         let body = body.replace(' ', "+");
         let client_message_id = Uuid::new_v4();
         let form = format!("client_message_id={client_message_id}&body={body}");
@@ -199,28 +200,28 @@ impl ChatLink {
     }
 
     /// Submits the form with attachments, like a browser without JavaScript.
-    pub async fn send_files(&self, form_id: Uuid, words: &str, files: &[(&str, &[u8])]) -> Answer {
+    pub async fn send_files(&self, form_id: Uuid, text: &str, files: &[(&str, &[u8])]) -> TestResponse {
         let part = |name: &str, content: &[u8]| {
             [format!("--edge\r\nContent-Disposition: form-data; {name}\r\n\r\n").as_bytes(), content, b"\r\n"]
                 .concat()
         };
         let mut form = part(r#"name="client_message_id""#, form_id.to_string().as_bytes());
-        form.extend(part(r#"name="body""#, words.as_bytes()));
+        form.extend(part(r#"name="body""#, text.as_bytes()));
         form.extend(
             files.iter().flat_map(|(name, bytes)| part(&format!(r#"name="file"; filename="{name}""#), bytes)),
         );
         form.extend(b"--edge--\r\n");
         let request = self.http.post(format!("{}{}/files", self.url, self.path)).header(COOKIE, &self.cookie);
         let request = request.header(CONTENT_TYPE, "multipart/form-data; boundary=edge").body(form);
-        Answer::of(request).await.expect("admin-api responds")
+        TestResponse::fetch(request).await.expect("admin-api responds")
     }
 
-    pub async fn send(&self, method: Method, path: &str, form: Option<String>) -> Answer {
+    pub async fn send(&self, method: Method, path: &str, form: Option<String>) -> TestResponse {
         let mut request =
             self.http.request(method, format!("{}{path}", self.url)).header(COOKIE, &self.cookie);
         if let Some(form) = form {
             request = request.header(CONTENT_TYPE, "application/x-www-form-urlencoded").body(form);
         }
-        Answer::of(request).await.expect("admin-api responds")
+        TestResponse::fetch(request).await.expect("admin-api responds")
     }
 }

@@ -14,12 +14,12 @@ pub use violation::Violation;
 /// Only meaningful once the deployment has settled.
 pub fn violations(facts: &Facts) -> Vec<Violation> {
     let rules = [
-        messages::stored_once,
-        messages::numbered,
-        notices::published,
-        notices::planned,
-        notices::ended,
-        notices::texted,
+        messages::check_stored_once,
+        messages::check_sequence,
+        notices::check_published,
+        notices::check_planned,
+        notices::check_settled,
+        notices::check_texts,
     ];
     rules.iter().flat_map(|rule| rule(facts)).collect()
 }

@@ -10,10 +10,10 @@ use serde::de::DeserializeOwned;
 use crate::checker::{RecordedEvent, Stored};
 
 /// Chats with replies that the customer hasn't read.
-const UNSEEN: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
+const UNREAD_CHATS: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \
     WHERE conversation_id = reach.conversation_id AND author = 'agent' AND auto IS NULL AND seq > seen_by_visitor)";
 /// Ignores rows left over after rotations are turned off.
-const DUTIES: &str =
+const ACTIVE_SHIFTS: &str =
     "duties WHERE EXISTS (SELECT 1 FROM settings WHERE CAST(value AS text) LIKE '%\"turns\"%')";
 
 #[derive(Debug, Clone)]
@@ -33,7 +33,7 @@ pub struct Backlog {
 
 /// Scheduled background work: publishing, texting, reminding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
-pub struct Agenda {
+pub struct ScheduledWork {
     /// The number of items due now.
     pub due: u64,
     /// When the next item is due, in microseconds since 1970.
@@ -53,7 +53,7 @@ struct Row {
 }
 
 impl Database {
-    pub fn at(url: &str) -> Self {
+    pub fn from_url(url: &str) -> Self {
         match url.strip_prefix("sqlite://") {
             Some(path) => Self::Sqlite(path.to_owned()),
             None => Self::Postgres(url.to_owned()),
@@ -69,15 +69,15 @@ impl Database {
     }
 
     /// `now` is in microseconds since 1970.
-    pub async fn agenda(&self, now: i64) -> Agenda {
+    pub async fn scheduled_work(&self, now: i64) -> ScheduledWork {
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
-               + (SELECT count(*) FROM {DUTIES} AND until_at <= {now}) \
+               + (SELECT count(*) FROM {ACTIVE_SHIFTS} AND until_at <= {now}) \
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
              + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts) \
              + (SELECT count(*) FROM customer_reach WHERE has_new_text) \
-             + (SELECT count(*) FROM {UNSEEN} AND look_at <= {now}) \
+             + (SELECT count(*) FROM {UNREAD_CHATS} AND look_at <= {now}) \
              + (SELECT count(*) FROM deliveries WHERE kind = 'customer_answer' AND state = 'suppressed' \
                 AND acknowledged_at IS NULL) \
                + (SELECT count(*) FROM deliveries WHERE state IN ('accepted', 'sent') AND provider = 'twilio' \
@@ -91,8 +91,8 @@ impl Database {
                + (SELECT count(*) FROM conversations WHERE auto_due_at <= {now}), \
              'next', (SELECT min(at) FROM ( \
                SELECT next_at AS at FROM deliveries WHERE state = 'ready' \
-               UNION ALL SELECT until_at FROM {DUTIES} \
-               UNION ALL SELECT look_at FROM {UNSEEN} \
+               UNION ALL SELECT until_at FROM {ACTIVE_SHIFTS} \
+               UNION ALL SELECT look_at FROM {UNREAD_CHATS} \
                UNION ALL SELECT unassigned_due_at FROM conversations WHERE unassigned_due_at IS NOT NULL \
                UNION ALL SELECT auto_due_at FROM conversations WHERE auto_due_at IS NOT NULL \
                UNION ALL SELECT added_due_at FROM conversations WHERE added_due_at IS NOT NULL) AS waiting)"
@@ -100,8 +100,8 @@ impl Database {
         self.rows(&columns, "").await.remove(0)
     }
 
-    pub(crate) async fn all(&self) -> Stored {
-        let id = |column| self.text_of_id(column);
+    pub(crate) async fn snapshot(&self) -> Stored {
+        let id = |column| self.id_as_text(column);
         let messages = format!(
             "'conversation_id', {}, 'seq', seq, 'client_message_id', {}, 'author', CASE author WHEN 'agent' THEN author ELSE coalesce(via, author) END, 'body', body",
             id("conversation_id"),
@@ -123,24 +123,26 @@ impl Database {
             recorded: self.rows(&recorded, "FROM inbox").await,
             deliveries: self.rows(&deliveries, "FROM deliveries ORDER BY id").await,
             attempts: self.rows(&attempts, "FROM attempts ORDER BY id").await,
-            passes: self.rows("'target', target", "FROM audit WHERE action = 'conversation.pass_on'").await,
+            transfers: self
+                .rows("'target', target", "FROM audit WHERE action = 'conversation.pass_on'")
+                .await,
         }
     }
 
     /// IDs of webhook and transcript jobs, which aren't notices.
-    pub(crate) async fn outgoing_ids(&self) -> Vec<String> {
+    pub(crate) async fn outbound_job_ids(&self) -> Vec<String> {
         let rows: Vec<RecordedEvent> =
-            self.rows(&format!("'id', {}", self.text_of_id("id")), "FROM outgoing").await;
+            self.rows(&format!("'id', {}", self.id_as_text("id")), "FROM outgoing").await;
         rows.into_iter().map(|row| row.id.to_string()).collect()
     }
 
     /// `from` is a table name, optionally with a `WHERE` clause.
-    pub async fn count(&self, of: &str) -> u64 {
+    pub async fn count(&self, from: &str) -> u64 {
         #[derive(Deserialize)]
         struct Count {
             rows: u64,
         }
-        self.rows::<Count>("'rows', count(*)", &format!("FROM {of}")).await.remove(0).rows
+        self.rows::<Count>("'rows', count(*)", &format!("FROM {from}")).await.remove(0).rows
     }
 
     /// Counts write transactions across the server, using transaction IDs. PostgreSQL only.
@@ -154,7 +156,7 @@ impl Database {
     }
 
     /// The tables that contain `text` in any column of any type.
-    pub async fn tables_with(&self, text: &str) -> Vec<String> {
+    pub async fn tables_containing(&self, text: &str) -> Vec<String> {
         #[derive(Deserialize)]
         struct Name {
             name: String,
@@ -171,17 +173,17 @@ impl Database {
             Self::Sqlite(_) => names("FROM sqlite_schema WHERE type = 'table'").await,
         };
         for table in tables {
-            let holds = match self {
+            let condition = match self {
                 Self::Postgres(_) => {
                     format!("position('{text}' IN row::text) + position('{hex}' IN row::text) > 0")
                 }
                 Self::Sqlite(_) => {
                     let columns = names(&format!("FROM pragma_table_info('{table}')")).await;
-                    let holds = columns.map(|column| format!("instr(hex({column}), upper('{hex}')) > 0"));
-                    holds.collect::<Vec<_>>().join(" OR ")
+                    let condition = columns.map(|column| format!("instr(hex({column}), upper('{hex}')) > 0"));
+                    condition.collect::<Vec<_>>().join(" OR ")
                 }
             };
-            if self.count(&format!("{table} AS row WHERE {holds}")).await > 0 {
+            if self.count(&format!("{table} AS row WHERE {condition}")).await > 0 {
                 found.push(table);
             }
         }
@@ -203,7 +205,7 @@ impl Database {
     }
 
     /// Auto-replies would race with tests that count messages. Keeps any settings the test already saved.
-    pub(crate) async fn switch_off_auto_answers(&self) {
+    pub(crate) async fn disable_auto_replies(&self) {
         let off = r#"{"closed": {"on": false}, "urgent": {"on": false}, "late": {"on": false}}"#;
         let row = format!("('auto_answers', '{off}', 1, {})", self.seconds_ago(0));
         let columns = "section, value, version, updated_at";
@@ -231,7 +233,7 @@ impl Database {
     ) -> Result<Vec<T>, diesel::result::Error> {
         let rows: Vec<Row> = match self {
             Self::Postgres(url) => {
-                let mut connection = AsyncPgConnection::establish(url).await.map_err(unreachable_database)?;
+                let mut connection = AsyncPgConnection::establish(url).await.map_err(connection_error)?;
                 let query = format!("SELECT json_build_object({columns})::text AS row {from}");
                 sql_query(query).load(&mut connection).await?
             }
@@ -246,7 +248,7 @@ impl Database {
             .collect())
     }
 
-    pub fn text_of_id(&self, column: &str) -> String {
+    pub fn id_as_text(&self, column: &str) -> String {
         match self {
             Self::Postgres(_) => column.to_owned(),
             Self::Sqlite(_) => format!("lower(nullif(hex({column}), ''))"),
@@ -255,11 +257,11 @@ impl Database {
 }
 
 fn sqlite(path: &str) -> Result<SqliteConnection, diesel::result::Error> {
-    let mut connection = SqliteConnection::establish(path).map_err(unreachable_database)?;
+    let mut connection = SqliteConnection::establish(path).map_err(connection_error)?;
     connection.batch_execute("PRAGMA busy_timeout = 5000")?;
     Ok(connection)
 }
 
-fn unreachable_database(error: diesel::ConnectionError) -> diesel::result::Error {
+fn connection_error(error: diesel::ConnectionError) -> diesel::result::Error {
     diesel::result::Error::QueryBuilderError(error.into())
 }

@@ -1,7 +1,7 @@
 //! A running Deskbell: its processes, database, broker, and Twilio simulator.
 
 mod addresses;
-mod ground;
+mod backends;
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -10,22 +10,22 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until, workspace_binary};
-use deskbell_twilio_sim::{AcceptedMessage, Behaviour, RequestRecord, SimHandle, SimSettings, TwilioSim};
+use deskbell_twilio_sim::{AcceptedMessage, Behavior, RequestRecord, SimHandle, SimSettings, TwilioSim};
 use tempfile::TempDir;
 
 use crate::checker::{self, Facts};
 use crate::database::{Backlog, Database};
 use crate::ledger::Ledger;
 use crate::setup::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
-use crate::{Admin, Answer, EVENTUALLY, Mode, SOON, Setup, Website, eventually, http};
+use crate::{Admin, EVENTUALLY, Mode, SOON, Setup, TestResponse, Website, eventually, http};
 use addresses::Addresses;
+use backends::Backends;
 use deskbell_testkit::roles::{apply_roles, url_as};
-use ground::Ground;
 use serde_json::json;
 
 /// Delay between an SMS's status changes.
 const STATUS_STEP_MS: u64 = 30;
-const STOPPED_WITHIN: Duration = Duration::from_secs(30);
+const STOP_TIMEOUT: Duration = Duration::from_secs(30);
 /// Lines of each log that are shown when a test fails.
 const LOG_LINES_SHOWN: usize = 80;
 
@@ -58,11 +58,11 @@ pub struct Deployment {
     setup: Setup,
     ledger: Arc<Ledger>,
     addresses: Addresses,
-    ground: Ground,
+    backends: Backends,
     folder: TempDir,
     processes: BTreeMap<&'static str, Process>,
     /// Kept for their logs.
-    ended: Vec<(&'static str, Process)>,
+    exited: Vec<(&'static str, Process)>,
 }
 
 impl Deployment {
@@ -79,25 +79,25 @@ impl Deployment {
         // Creating a client installs the TLS provider, which the callback client needs.
         let _installed = http::client();
         let folder = tempfile::tempdir().expect("temp directory is created");
-        let addresses = Addresses::choose();
+        let addresses = Addresses::allocate();
         let ledger = Arc::new(Ledger::default());
         let deployment = Self {
-            twilio: twilio(&addresses).await,
+            twilio: start_twilio(&addresses).await,
             smtp: SmtpServer::start(SmtpSecurity::StartTls).await,
             website: Website::new(addresses.chat_url(), Arc::clone(&ledger)),
             mode,
             ledger,
             addresses,
-            ground: Ground::take(mode, &setup, folder.path()),
+            backends: Backends::provision(mode, &setup, folder.path()),
             setup,
             folder,
             processes: BTreeMap::new(),
-            ended: Vec::new(),
+            exited: Vec::new(),
         };
         if mode == Mode::Services {
-            let migrated = deployment.deskbell(&["migrate"]);
-            assert!(migrated.status.success(), "deskbell migrate: {}", text_of(&migrated));
-            apply_roles(deployment.ground.database_url());
+            let migrated = deployment.run_cli(&["migrate"]);
+            assert!(migrated.status.success(), "deskbell migrate: {}", combined_output(&migrated));
+            apply_roles(deployment.backends.database_url());
         }
         deployment
     }
@@ -111,11 +111,11 @@ impl Deployment {
 
     /// Starts a service if needed and waits until it's ready. The first start also disables auto-replies.
     pub async fn start_service(&mut self, service: Service) {
-        let is_first = self.processes.is_empty() && self.ended.is_empty();
+        let is_first = self.processes.is_empty() && self.exited.is_empty();
         self.spawn(service, self.program(service), &[]);
-        self.ready(service).await;
+        self.wait_until_ready(service).await;
         if is_first && self.setup.settings().all(|(name, _)| name != "DATABASE_URL") {
-            self.database().switch_off_auto_answers().await;
+            self.database().disable_auto_replies().await;
         }
     }
 
@@ -127,13 +127,13 @@ impl Deployment {
         }
         let mut command = self.command(binary);
         if self.mode == Mode::Services {
-            command.env("DATABASE_URL", url_as(&program.replace('-', "_"), self.ground.database_url()));
+            command.env("DATABASE_URL", url_as(&program.replace('-', "_"), self.backends.database_url()));
         }
         let process = Process::spawn(program, command.args(arguments));
         self.processes.insert(program, process);
     }
 
-    pub async fn ready(&mut self, service: Service) {
+    pub async fn wait_until_ready(&mut self, service: Service) {
         let (program, url) = (self.program(service), self.url(service));
         let process = self.processes.get_mut(program).expect("service was started");
         eventually(&format!("{program} is ready"), SOON * 2, async || {
@@ -152,20 +152,20 @@ impl Deployment {
 
     pub fn kill9(&mut self, service: Service) {
         self.process(service).kill9();
-        self.put_away(service);
+        self.mark_exited(service);
     }
 
     pub fn terminate(&mut self, service: Service) -> ExitStatus {
-        let status = self.process(service).terminate(STOPPED_WITHIN);
-        self.put_away(service);
+        let status = self.process(service).terminate(STOP_TIMEOUT);
+        self.mark_exited(service);
         status
     }
 
     /// Records that a service has exited, so that it can be started again.
-    pub fn put_away(&mut self, service: Service) {
+    pub fn mark_exited(&mut self, service: Service) {
         let program = self.program(service);
         let process = self.processes.remove(program).expect("service was started");
-        self.ended.push((program, process));
+        self.exited.push((program, process));
     }
 
     /// Sends `SIGTERM` to every service and asserts a clean exit.
@@ -177,20 +177,20 @@ impl Deployment {
             }
         }
         // Permission errors in background work only show up in the log.
-        for (program, process) in &self.ended {
+        for (program, process) in &self.exited {
             assert!(!process.log().contains("permission denied"), "{program} lacks a grant in roles.sql");
         }
     }
 
     /// Runs `deskbell` to completion.
-    pub fn deskbell(&self, arguments: &[&str]) -> Output {
+    pub fn run_cli(&self, arguments: &[&str]) -> Output {
         self.command("deskbell").args(arguments).output().expect("deskbell runs")
     }
 
     /// Runs `deskbell` and returns its output, as `Err` if it failed.
     pub fn run(&self, arguments: &[&str]) -> Result<String, String> {
-        let output = self.deskbell(arguments);
-        if output.status.success() { Ok(text_of(&output)) } else { Err(text_of(&output)) }
+        let output = self.run_cli(arguments);
+        if output.status.success() { Ok(combined_output(&output)) } else { Err(combined_output(&output)) }
     }
 
     /// A command with this deployment's settings.
@@ -204,8 +204,8 @@ impl Deployment {
             .envs(self.addresses.settings())
             .env("TWILIO_API_BASE_URL", &self.twilio.url)
             .env("DESKBELL__PUSH__SERVICES", &self.twilio.url)
-            .env("DATABASE_URL", self.ground.database_url())
-            .env("AMQP_URL", self.ground.amqp_url())
+            .env("DATABASE_URL", self.backends.database_url())
+            .env("AMQP_URL", self.backends.amqp_url())
             .envs(self.setup.settings());
         command
     }
@@ -215,7 +215,7 @@ impl Deployment {
     }
 
     pub fn amqp_url(&self) -> &str {
-        self.ground.amqp_url()
+        self.backends.amqp_url()
     }
 
     /// The first admin, logged in.
@@ -229,11 +229,11 @@ impl Deployment {
 
     /// Applies to processes started after this call.
     pub fn use_database(&mut self, url: &str) {
-        url.clone_into(&mut self.ground.database_url);
+        url.clone_into(&mut self.backends.database_url);
     }
 
     /// Applies to processes started after this call.
-    pub fn set(&mut self, name: &str, value: &str) {
+    pub fn set_env(&mut self, name: &str, value: &str) {
         self.setup = self.setup.clone().with(name, value);
     }
 
@@ -241,7 +241,7 @@ impl Deployment {
     pub fn files(&self) -> Vec<Vec<u8>> {
         let entries = std::fs::read_dir(self.folder().join("files")).into_iter().flatten().flatten();
         let entries =
-            entries.filter(|entry| entry.path().extension().is_some_and(|ending| ending != "probe"));
+            entries.filter(|entry| entry.path().extension().is_some_and(|extension| extension != "probe"));
         entries.filter_map(|entry| std::fs::read(entry.path()).ok()).collect()
     }
 
@@ -255,48 +255,48 @@ impl Deployment {
     }
 
     pub fn database(&self) -> Database {
-        Database::at(self.ground.database_url())
+        Database::from_url(self.backends.database_url())
     }
 
     /// The requests to send an SMS, oldest first.
-    pub fn asked_to_send(&self) -> Vec<RequestRecord> {
+    pub fn send_requests(&self) -> Vec<RequestRecord> {
         self.twilio.requests().into_iter().filter(|request| request.method == "POST").collect()
     }
 
     /// Oldest first.
-    pub fn phone(&self, number: &str) -> Vec<AcceptedMessage> {
+    pub fn texts_to(&self, number: &str) -> Vec<AcceptedMessage> {
         let texts = self.twilio.messages().into_iter();
         texts.filter(|text| text.to == number && text.direction != "inbound").collect()
     }
 
     /// Waits for the first SMS to `number`.
     pub async fn first_text(&self, number: &str) -> AcceptedMessage {
-        self.texts(number, 1).await.remove(0)
+        self.wait_for_texts(number, 1).await.remove(0)
     }
 
     /// Waits until `number` has received at least `count` texts.
-    pub async fn texts(&self, number: &str, count: usize) -> Vec<AcceptedMessage> {
+    pub async fn wait_for_texts(&self, number: &str, count: usize) -> Vec<AcceptedMessage> {
         let what = format!("{count} SMS to {number}");
-        wait_until(&what, SOON, async || self.phone(number).len() >= count).await;
-        self.phone(number)
+        wait_until(&what, SOON, async || self.texts_to(number).len() >= count).await;
+        self.texts_to(number)
     }
 
     /// Waits until every event is published and recorded and every notice is settled. The timeout restarts
     /// whenever the backlog shrinks.
-    pub async fn settled(&self) {
-        let (database, mut shortest) = (self.database(), None::<Backlog>);
-        while shortest.is_none_or(|shortest| shortest.total() > 0) {
-            let what = format!("the backlog becomes shorter than {shortest:?}");
-            let shorter = eventually(&what, EVENTUALLY, async || {
+    pub async fn wait_until_settled(&self) {
+        let (database, mut smallest) = (self.database(), None::<Backlog>);
+        while smallest.is_none_or(|smallest| smallest.total() > 0) {
+            let what = format!("the backlog becomes shorter than {smallest:?}");
+            let smaller = eventually(&what, EVENTUALLY, async || {
                 let backlog = database.backlog().await?;
-                shortest.is_none_or(|shortest| backlog.total() < shortest.total()).then_some(backlog)
+                smallest.is_none_or(|smallest| backlog.total() < smallest.total()).then_some(backlog)
             });
-            shortest = Some(shorter.await);
+            smallest = Some(smaller.await);
         }
     }
 
     /// Compares what customers wrote with what is stored and with what Twilio was asked to send.
-    pub async fn check(&self) {
+    pub async fn check_invariants(&self) {
         let facts = self.facts().await;
         let violations = checker::violations(&facts);
         let lines: Vec<String> = violations.iter().map(ToString::to_string).collect();
@@ -304,13 +304,13 @@ impl Deployment {
     }
 
     pub async fn facts(&self) -> Facts {
-        let (sent, mut texts, mails) =
-            (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.mails());
-        let stored = self.database().all().await;
-        let transcripts = self.database().outgoing_ids().await;
-        let notices = mails.into_iter().map(|mail| checker::Text::of_mail(mail, &stored));
-        texts.extend(notices.filter(|mail| !transcripts.iter().any(|id| mail.sid.contains(id))));
-        texts.extend(self.twilio.calls().into_iter().map(checker::Text::of_call));
+        let (sent, mut texts, emails) =
+            (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.emails());
+        let stored = self.database().snapshot().await;
+        let transcripts = self.database().outbound_job_ids().await;
+        let notices = emails.into_iter().map(|email| checker::Text::from_email(email, &stored));
+        texts.extend(notices.filter(|email| !transcripts.iter().any(|id| email.sid.contains(id))));
+        texts.extend(self.twilio.calls().into_iter().map(checker::Text::from_call));
         Facts { sent, stored, texts }
     }
 
@@ -323,8 +323,8 @@ impl Deployment {
 
     fn show_logs(&self) {
         let running = self.processes.iter();
-        let ended = self.ended.iter().map(|(program, process)| (program, process));
-        for (program, process) in ended.chain(running) {
+        let exited = self.exited.iter().map(|(program, process)| (program, process));
+        for (program, process) in exited.chain(running) {
             let log = process.log();
             let lines: Vec<&str> = log.lines().filter(|line| !line.contains("/readyz")).collect();
             let shown = lines[lines.len().saturating_sub(LOG_LINES_SHOWN)..].join("\n");
@@ -342,24 +342,24 @@ impl Drop for Deployment {
 }
 
 pub async fn is_ready(url: &str) -> bool {
-    let answer = Answer::of(http::client().get(format!("{url}/readyz"))).await;
-    answer.is_ok_and(|answer| answer.status.is_success())
+    let response = TestResponse::fetch(http::client().get(format!("{url}/readyz"))).await;
+    response.is_ok_and(|response| response.status.is_success())
 }
 
-pub(crate) fn text_of(output: &Output) -> String {
+pub(crate) fn combined_output(output: &Output) -> String {
     [&output.stdout, &output.stderr].map(|stream| String::from_utf8_lossy(stream)).concat()
 }
 
-async fn twilio(addresses: &Addresses) -> SimHandle {
-    let behaviour = Behaviour {
+async fn start_twilio(addresses: &Addresses) -> SimHandle {
+    let behavior = Behavior {
         step_ms: STATUS_STEP_MS,
         inbound_url: Some(format!("{}/twilio/inbound", addresses.url(Service::SmsNotifier))),
-        ..Behaviour::default()
+        ..Behavior::default()
     };
     let settings = SimSettings {
         account_sid: Some(ACCOUNT_SID.to_owned()),
         auth_token: AUTH_TOKEN.into(),
-        behaviour,
+        behavior,
         ..SimSettings::default()
     };
     TwilioSim::start(settings).await.expect("Twilio simulator starts")

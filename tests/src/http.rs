@@ -26,14 +26,14 @@ pub(crate) fn client() -> Client {
 }
 
 #[derive(Debug, Clone)]
-pub struct Answer {
+pub struct TestResponse {
     pub status: StatusCode,
     pub headers: HeaderMap,
     pub text: String,
 }
 
-impl Answer {
-    pub(crate) async fn of(request: RequestBuilder) -> reqwest::Result<Self> {
+impl TestResponse {
+    pub(crate) async fn fetch(request: RequestBuilder) -> reqwest::Result<Self> {
         let response = request.send().await?;
         let (status, headers) = (response.status(), response.headers().clone());
         Ok(Self { status, headers, text: response.text().await? })
@@ -56,7 +56,7 @@ impl Answer {
 
     /// Panics unless the status is 2xx.
     #[track_caller]
-    pub fn succeeded(self) -> Self {
+    pub fn assert_success(self) -> Self {
         assert!(self.status.is_success(), "{}: {}", self.status, self.text);
         self
     }

@@ -16,18 +16,18 @@ pub struct SentMessage {
 pub struct Ledger(Mutex<Vec<SentMessage>>);
 
 impl Ledger {
-    pub(crate) fn sending(&self, client_message_id: Uuid, body: &str) {
+    pub(crate) fn record_send(&self, client_message_id: Uuid, body: &str) {
         let entry = SentMessage { client_message_id, body: body.to_owned(), acknowledged: None };
         self.entries().push(entry);
     }
 
-    pub(crate) fn acknowledged(&self, client_message_id: Uuid, conversation_id: Uuid, seq: i64) {
+    pub(crate) fn record_ack(&self, client_message_id: Uuid, conversation_id: Uuid, seq: i64) {
         let mut entries = self.entries();
         let entry = entries.iter_mut().rev().find(|entry| entry.client_message_id == client_message_id);
         entry.expect("acknowledged message was sent").acknowledged = Some((conversation_id, seq));
     }
 
-    pub fn acknowledgements(&self) -> usize {
+    pub fn ack_count(&self) -> usize {
         self.entries().iter().filter(|entry| entry.acknowledged.is_some()).count()
     }
 

@@ -6,26 +6,26 @@
 //! `tests/days` runs the services in-process, so that it can control their clock.
 
 mod admin;
-mod app;
 pub mod checker;
 mod database;
 mod deployment;
 mod http;
 mod ledger;
 mod load;
+mod mobile_app;
 mod setup;
 mod visitor;
 mod wait;
 
 pub use admin::{Admin, ChatLink};
-pub use app::App;
-pub use database::{Agenda, Backlog, Database};
+pub use database::{Backlog, Database, ScheduledWork};
 pub use deployment::{Deployment, Service, is_ready};
-pub use http::Answer;
+pub use http::TestResponse;
 pub use ledger::{Ledger, SentMessage};
 pub use load::Load;
+pub use mobile_app::MobileApp;
 pub use setup::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup};
-pub use visitor::{Chat, Opening, Stored, Website};
+pub use visitor::{Chat, FirstMessage, StoredMessage, Website};
 pub use wait::eventually;
 
 use std::time::Duration;
@@ -37,50 +37,50 @@ pub const EVENTUALLY: Duration = Duration::from_secs(60);
 
 /// Runs a test, waits for the deployment to settle, checks that nothing is lost or duplicated, and asserts a
 /// clean shutdown.
-pub async fn tell(mode: Mode, setup: Setup, story: impl AsyncFnOnce(&mut Deployment)) {
+pub async fn run_e2e_test(mode: Mode, setup: Setup, e2e_test: impl AsyncFnOnce(&mut Deployment)) {
     let mut deployment = Deployment::start(mode, setup).await;
-    story(&mut deployment).await;
-    deployment.settled().await;
-    deployment.check().await;
+    e2e_test(&mut deployment).await;
+    deployment.wait_until_settled().await;
+    deployment.check_invariants().await;
     deployment.stop();
 }
 
 /// Runs each test as both `name::embedded` and `name::services`. A test is a function that takes a
 /// [`Deployment`], optionally listed `with` its own [`Setup`].
 #[macro_export]
-macro_rules! stories {
-    ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(
-        mod $story {
+macro_rules! e2e_tests {
+    ($($test:ident $(with $setup:expr)?),+ $(,)?) => {$(
+        mod $test {
             use super::*;
 
-            $crate::story!($story, embedded, Embedded $(, $setup)?);
-            $crate::story!($story, services, Services $(, $setup)?);
+            $crate::e2e_test!($test, embedded, Embedded $(, $setup)?);
+            $crate::e2e_test!($test, services, Services $(, $setup)?);
         }
     )+};
 }
 
 /// Runs each test only as `name::services`.
 #[macro_export]
-macro_rules! stories_of_services {
-    ($($story:ident $(with $setup:expr)?),+ $(,)?) => {$(
-        mod $story {
+macro_rules! services_e2e_tests {
+    ($($test:ident $(with $setup:expr)?),+ $(,)?) => {$(
+        mod $test {
             use super::*;
 
-            $crate::story!($story, services, Services $(, $setup)?);
+            $crate::e2e_test!($test, services, Services $(, $setup)?);
         }
     )+};
 }
 
 #[doc(hidden)]
 #[macro_export]
-macro_rules! story {
-    ($story:ident, $name:ident, $mode:ident) => {
-        $crate::story!($story, $name, $mode, $crate::Setup::ordinary());
+macro_rules! e2e_test {
+    ($test:ident, $name:ident, $mode:ident) => {
+        $crate::e2e_test!($test, $name, $mode, $crate::Setup::standard());
     };
-    ($story:ident, $name:ident, $mode:ident, $setup:expr) => {
+    ($test:ident, $name:ident, $mode:ident, $setup:expr) => {
         #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
         async fn $name() {
-            Box::pin($crate::tell($crate::Mode::$mode, $setup, super::$story)).await;
+            Box::pin($crate::run_e2e_test($crate::Mode::$mode, $setup, super::$test)).await;
         }
     };
 }

@@ -10,13 +10,13 @@ use tokio_util::sync::CancellationToken;
 use uuid::Uuid;
 
 use crate::ledger::Ledger;
-use crate::{Chat, Opening, Website};
+use crate::{Chat, FirstMessage, Website};
 
 /// How long one message is retried.
-const PATIENCE: Duration = Duration::from_secs(180);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(180);
 /// Pause between retries, and between a customer's messages.
-const PACE: Duration = Duration::from_millis(120);
-const FURTHER_MESSAGES: usize = 2;
+const SEND_INTERVAL: Duration = Duration::from_millis(120);
+const FOLLOW_UP_MESSAGES: usize = 2;
 
 #[derive(Debug)]
 pub struct Load {
@@ -31,23 +31,23 @@ impl Load {
         let stop = CancellationToken::new();
         let mut tasks = JoinSet::new();
         for number in 0..visitors {
-            tasks.spawn(visit(website.clone(), number, stop.clone()));
+            tasks.spawn(run_visitor(website.clone(), number, stop.clone()));
         }
         Self { ledger: Arc::clone(ledger), stop, visitors: tasks }
     }
 
     /// Waits until `messages` more messages are acknowledged.
-    pub async fn goes_on(&self, messages: usize) {
-        let goal = self.ledger.acknowledgements() + messages;
+    pub async fn wait_for_acks(&self, messages: usize) {
+        let goal = self.ledger.ack_count() + messages;
         let what = format!("{messages} more messages are acknowledged");
-        wait_until(&what, PATIENCE, async || self.ledger.acknowledgements() >= goal).await;
+        wait_until(&what, RETRY_TIMEOUT, async || self.ledger.ack_count() >= goal).await;
     }
 
     /// Waits for `duration` and asserts that messages were acknowledged meanwhile.
-    pub async fn goes_on_for(&self, duration: Duration) {
-        let (before, over) = (self.ledger.acknowledgements(), Instant::now() + duration);
-        wait_until("the duration has elapsed", duration * 2, async || Instant::now() >= over).await;
-        assert!(self.ledger.acknowledgements() > before, "no message was acknowledged within {duration:?}");
+    pub async fn run_for(&self, duration: Duration) {
+        let (before, deadline) = (self.ledger.ack_count(), Instant::now() + duration);
+        wait_until("the duration has elapsed", duration * 2, async || Instant::now() >= deadline).await;
+        assert!(self.ledger.ack_count() > before, "no message was acknowledged within {duration:?}");
     }
 
     /// Lets the customers finish their current chats.
@@ -59,56 +59,59 @@ impl Load {
     }
 }
 
-async fn visit(website: Website, visitor: usize, stop: CancellationToken) {
+async fn run_visitor(website: Website, visitor: usize, stop: CancellationToken) {
     for number in 0.. {
         if stop.is_cancelled() {
             return;
         }
-        let opening = Opening::saying(format!("Visitor {visitor}, chat {number}: my sink leaks 💧"));
-        let chat = begin(&website, &opening).await;
-        for further in 0..FURTHER_MESSAGES {
-            write(&chat, &format!("And {further} more, visitor {visitor}, chat {number}")).await;
+        let new_chat = FirstMessage::new(format!("Visitor {visitor}, chat {number}: my sink leaks 💧"));
+        let chat = start_chat_with_retry(&website, &new_chat).await;
+        for further in 0..FOLLOW_UP_MESSAGES {
+            send_with_retry(&chat, &format!("And {further} more, visitor {visitor}, chat {number}")).await;
         }
     }
 }
 
-async fn begin(website: &Website, opening: &Opening) -> Chat {
-    let mut patience = Patience::new();
+async fn start_chat_with_retry(website: &Website, new_chat: &FirstMessage) -> Chat {
+    let mut retry = RetryTimer::new();
     loop {
-        patience.pause().await;
-        match website.try_begin(opening).await {
+        retry.pause().await;
+        match website.try_start_chat(new_chat).await {
             Ok(chat) => return chat,
-            Err(trouble) => patience.bear(&trouble),
+            Err(error) => retry.check_deadline(&error),
         }
     }
 }
 
-async fn write(chat: &Chat, body: &str) {
-    let (id, mut patience) = (Uuid::new_v4(), Patience::new());
+async fn send_with_retry(chat: &Chat, body: &str) {
+    let (id, mut retry) = (Uuid::new_v4(), RetryTimer::new());
     loop {
-        patience.pause().await;
-        match chat.try_write(id, body).await {
+        retry.pause().await;
+        match chat.try_send(id, body).await {
             Ok(_stored) => return,
-            Err(trouble) => patience.bear(&trouble),
+            Err(error) => retry.check_deadline(&error),
         }
     }
 }
 
-struct Patience {
+struct RetryTimer {
     pace: Interval,
     ends_at: Instant,
 }
 
-impl Patience {
+impl RetryTimer {
     fn new() -> Self {
-        Self { pace: interval_at(Instant::now() + PACE, PACE), ends_at: Instant::now() + PATIENCE }
+        Self {
+            pace: interval_at(Instant::now() + SEND_INTERVAL, SEND_INTERVAL),
+            ends_at: Instant::now() + RETRY_TIMEOUT,
+        }
     }
 
     async fn pause(&mut self) {
         self.pace.tick().await;
     }
 
-    fn bear(&self, trouble: &str) {
-        assert!(Instant::now() < self.ends_at, "not acknowledged within {PATIENCE:?}: {trouble}");
+    fn check_deadline(&self, error: &str) {
+        assert!(Instant::now() < self.ends_at, "not acknowledged within {RETRY_TIMEOUT:?}: {error}");
     }
 }

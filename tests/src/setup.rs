@@ -22,7 +22,7 @@ pub(crate) const AUTH_TOKEN: &str = "e2e-auth-token";
 
 /// Shortens delays so tests run in seconds. Lifts the per-IP and per-phone limits, because every customer
 /// connects from this machine and notifies the same owner.
-const QUICK: &[(&str, &str)] = &[
+const FAST_SETTINGS: &[(&str, &str)] = &[
     ("DESKBELL__PROCESS__WORKER_THREADS", "2"),
     ("DESKBELL__PROCESS__STARTUP_TIMEOUT_MS", "20000"),
     ("DESKBELL__DATABASE__POOL_SIZE", "6"),
@@ -58,9 +58,9 @@ pub struct Setup {
 
 impl Setup {
     /// An owner with a phone, a Twilio account, and short delays.
-    pub fn ordinary() -> Self {
+    pub fn standard() -> Self {
         let setup = Self { settings: BTreeMap::new(), amqp_url: None, database_url: None };
-        let quick = QUICK.iter().fold(setup, |setup, (name, value)| setup.with(name, value));
+        let quick = FAST_SETTINGS.iter().fold(setup, |setup, (name, value)| setup.with(name, value));
         quick
             .with("TWILIO_ACCOUNT_SID", ACCOUNT_SID)
             .with("TWILIO_AUTH_TOKEN", AUTH_TOKEN)
@@ -80,7 +80,7 @@ impl Setup {
     }
 
     /// Enables email through the deployment's SMTP server.
-    pub fn with_mail(self) -> Self {
+    pub fn with_email(self) -> Self {
         self.with("MAIL_FROM", "chat@bright.example")
     }
 
@@ -90,7 +90,7 @@ impl Setup {
     }
 
     /// Uses the test's own servers, which it can kill.
-    pub fn on(self, database_url: &str, amqp_url: &str) -> Self {
+    pub fn with_servers(self, database_url: &str, amqp_url: &str) -> Self {
         Self { amqp_url: Some(amqp_url.to_owned()), database_url: Some(database_url.to_owned()), ..self }
     }
 

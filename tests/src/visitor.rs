@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::people::token::VisitorToken;
+use deskbell_domain::team::token::VisitorToken;
 use reqwest::{Client, Method, StatusCode};
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::http::{self, Answer};
+use crate::http::{self, TestResponse};
 use crate::ledger::Ledger;
 
 /// Cheap to clone.
@@ -21,7 +21,7 @@ pub struct Website {
 }
 
 #[derive(Debug, Clone)]
-pub struct Opening {
+pub struct FirstMessage {
     client_message_id: Uuid,
     token: String,
     body: String,
@@ -40,13 +40,13 @@ pub struct Chat {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Stored {
+pub struct StoredMessage {
     pub id: Uuid,
     pub seq: i64,
 }
 
-impl Opening {
-    pub fn saying(body: impl Into<String>) -> Self {
+impl FirstMessage {
+    pub fn new(body: impl Into<String>) -> Self {
         Self {
             client_message_id: Uuid::new_v4(),
             token: VisitorToken::generate(&mut rand::rng()).reveal(),
@@ -59,19 +59,19 @@ impl Opening {
         }
     }
 
-    pub fn by(self, name: &str) -> Self {
+    pub fn with_name(self, name: &str) -> Self {
         Self { name: Some(name.to_owned()), ..self }
     }
 
-    pub fn reached_at(self, email: &str) -> Self {
+    pub fn with_email(self, email: &str) -> Self {
         Self { email: Some(email.to_owned()), ..self }
     }
 
-    pub fn vouched_for(self, token: &str) -> Self {
+    pub fn with_customer_token(self, token: &str) -> Self {
         Self { customer_token: Some(token.to_owned()), ..self }
     }
 
-    pub fn announcing(self, files: &[Value]) -> Self {
+    pub fn with_files(self, files: &[Value]) -> Self {
         Self { files: files.to_vec(), ..self }
     }
 
@@ -87,18 +87,19 @@ impl Website {
 
     /// Sends requests as if from another IP address. Deskbell must trust localhost as a proxy.
     #[must_use]
-    pub fn seen_from(&self, address: &'static str) -> Self {
+    pub fn with_ip(&self, address: &'static str) -> Self {
         Self { address: Some(address), ..self.clone() }
     }
 
-    pub async fn begin(&self, opening: Opening) -> Chat {
-        self.try_begin(&opening).await.unwrap_or_else(|trouble| panic!("failed to start chat: {trouble}"))
+    pub async fn start_chat(&self, message: FirstMessage) -> Chat {
+        self.try_start_chat(&message).await.unwrap_or_else(|error| panic!("failed to start chat: {error}"))
     }
 
     /// Safe to retry with the same message.
-    pub async fn try_begin(&self, opening: &Opening) -> Result<Chat, String> {
-        let Opening { client_message_id, token, body, name, email, customer_token, urgent, files } = opening;
-        self.ledger.sending(*client_message_id, body);
+    pub async fn try_start_chat(&self, message: &FirstMessage) -> Result<Chat, String> {
+        let FirstMessage { client_message_id, token, body, name, email, customer_token, urgent, files } =
+            message;
+        self.ledger.record_send(*client_message_id, body);
         let mut request = json!({
             "client_message_id": client_message_id, "visitor_token": token, "body": body, "name": name,
             "email": email, "urgent": urgent, "files": files,
@@ -106,9 +107,9 @@ impl Website {
         if let Some(token) = customer_token {
             request["customer_token"] = json!(token);
         }
-        let answer = self.post("/api/v1/conversations", None, &request).await?;
-        let id = uuid_of(&answer["conversation_id"]);
-        self.ledger.acknowledged(*client_message_id, id, seq_of(&answer["message"]));
+        let response = self.post("/api/v1/conversations", None, &request).await?;
+        let id = parse_uuid(&response["conversation_id"]);
+        self.ledger.record_ack(*client_message_id, id, parse_seq(&response["message"]));
         Ok(Chat { website: self.clone(), id, token: token.clone() })
     }
 
@@ -116,11 +117,11 @@ impl Website {
     pub async fn open_link(&self, token: &str) -> Result<Chat, String> {
         let opened = self.post(&format!("/api/v1/links/{token}"), None, &Value::Null).await?;
         let token = opened["visitor_token"].as_str().ok_or("no visitor token")?.to_owned();
-        Ok(Chat { website: self.clone(), id: uuid_of(&opened["conversation_id"]), token })
+        Ok(Chat { website: self.clone(), id: parse_uuid(&opened["conversation_id"]), token })
     }
 
-    pub async fn get(&self, path: &str) -> reqwest::Result<Answer> {
-        Answer::of(self.http.get(format!("{}{path}", self.url))).await
+    pub async fn get(&self, path: &str) -> reqwest::Result<TestResponse> {
+        TestResponse::fetch(self.http.get(format!("{}{path}", self.url))).await
     }
 
     async fn post(&self, path: &str, token: Option<&str>, body: &Value) -> Result<Value, String> {
@@ -131,62 +132,62 @@ impl Website {
         if let Some(address) = self.address {
             request = request.header("x-forwarded-for", address);
         }
-        let answer = Answer::of(request).await.map_err(|error| format!("{error:?}"))?;
-        match answer.status {
-            StatusCode::OK | StatusCode::CREATED => Ok(answer.json()),
-            status => Err(format!("{status} {}", answer.text)),
+        let response = TestResponse::fetch(request).await.map_err(|error| format!("{error:?}"))?;
+        match response.status {
+            StatusCode::OK | StatusCode::CREATED => Ok(response.json()),
+            status => Err(format!("{status} {}", response.text)),
         }
     }
 }
 
 impl Chat {
-    pub async fn write(&self, body: &str) -> Stored {
-        let message = self.try_write(Uuid::new_v4(), body).await;
-        message.unwrap_or_else(|trouble| panic!("failed to send message: {trouble}"))
+    pub async fn send(&self, body: &str) -> StoredMessage {
+        let message = self.try_send(Uuid::new_v4(), body).await;
+        message.unwrap_or_else(|error| panic!("failed to send message: {error}"))
     }
 
     /// Safe to retry with the same ID.
-    pub async fn try_write(&self, client_message_id: Uuid, body: &str) -> Result<Stored, String> {
-        self.website.ledger.sending(client_message_id, body);
+    pub async fn try_send(&self, client_message_id: Uuid, body: &str) -> Result<StoredMessage, String> {
+        self.website.ledger.record_send(client_message_id, body);
         let path = format!("/api/v1/conversations/{}/messages", self.id);
         let request = json!({ "client_message_id": client_message_id, "body": body });
-        let answer = self.website.post(&path, Some(&self.token), &request).await?;
-        let stored = Stored { id: uuid_of(&answer["id"]), seq: seq_of(&answer) };
-        self.website.ledger.acknowledged(client_message_id, self.id, stored.seq);
+        let response = self.website.post(&path, Some(&self.token), &request).await?;
+        let stored = StoredMessage { id: parse_uuid(&response["id"]), seq: parse_seq(&response) };
+        self.website.ledger.record_ack(client_message_id, self.id, stored.seq);
         Ok(stored)
     }
 
     /// Returns the number that replies will be texted to.
-    pub async fn give_number(&self, phone: &str) -> Value {
-        self.give(&json!({ "phone": phone })).await["answers_to"].take()
+    pub async fn set_phone(&self, phone: &str) -> Value {
+        self.set_contact(&json!({ "phone": phone })).await["answers_to"].take()
     }
 
     /// Returns the address that replies will be emailed to.
-    pub async fn give_address(&self, email: &str) -> Value {
-        self.give(&json!({ "email": email })).await["mails_to"].take()
+    pub async fn set_email(&self, email: &str) -> Value {
+        self.set_contact(&json!({ "email": email })).await["mails_to"].take()
     }
 
-    pub async fn give_name(&self, name: &str) {
-        self.give(&json!({ "name": name })).await;
+    pub async fn set_name(&self, name: &str) {
+        self.set_contact(&json!({ "name": name })).await;
     }
 
-    pub async fn give(&self, contact: &Value) -> Value {
-        self.call(Method::PUT, "/contact", contact).await.succeeded().json()
+    pub async fn set_contact(&self, contact: &Value) -> Value {
+        self.call(Method::PUT, "/contact", contact).await.assert_success().json()
     }
 
     /// Sends a request to a path under this conversation. A null `body` is omitted.
-    pub async fn call(&self, method: Method, below: &str, body: &Value) -> Answer {
-        let url = format!("{}/api/v1/conversations/{}{below}", self.website.url, self.id);
+    pub async fn call(&self, method: Method, subpath: &str, body: &Value) -> TestResponse {
+        let url = format!("{}/api/v1/conversations/{}{subpath}", self.website.url, self.id);
         let request = self.website.http.request(method, url).bearer_auth(&self.token);
-        Answer::of(if body.is_null() { request } else { request.json(body) })
+        TestResponse::fetch(if body.is_null() { request } else { request.json(body) })
             .await
             .expect("chat-api responds")
     }
 
     /// Uploads a previously declared file. `url` is chat-api's base URL.
-    pub async fn put(&self, url: &str, file: &Value, bytes: &[u8]) -> reqwest::Result<Answer> {
-        let url = format!("{url}/api/v1/conversations/{}/files/{}", self.id, uuid_of(&file["id"]));
-        Answer::of(self.website.http.put(url).bearer_auth(&self.token).body(bytes.to_vec())).await
+    pub async fn upload(&self, url: &str, file: &Value, bytes: &[u8]) -> reqwest::Result<TestResponse> {
+        let url = format!("{url}/api/v1/conversations/{}/files/{}", self.id, parse_uuid(&file["id"]));
+        TestResponse::fetch(self.website.http.put(url).bearer_auth(&self.token).body(bytes.to_vec())).await
     }
 
     /// The author and body of each message.
@@ -202,15 +203,15 @@ impl Chat {
     pub async fn messages(&self) -> Vec<Value> {
         let url = format!("{}/api/v1/conversations/{}/messages?limit=200", self.website.url, self.id);
         let request = self.website.http.get(url).bearer_auth(&self.token);
-        let page = Answer::of(request).await.expect("chat-api responds").succeeded().json();
+        let page = TestResponse::fetch(request).await.expect("chat-api responds").assert_success().json();
         page["messages"].as_array().expect("response has messages").clone()
     }
 }
 
-fn uuid_of(value: &Value) -> Uuid {
+fn parse_uuid(value: &Value) -> Uuid {
     value.as_str().and_then(|text| text.parse().ok()).unwrap_or_else(|| panic!("{value} is not a UUID"))
 }
 
-fn seq_of(message: &Value) -> i64 {
+fn parse_seq(message: &Value) -> i64 {
     message["seq"].as_i64().unwrap_or_else(|| panic!("{message} has no seq"))
 }

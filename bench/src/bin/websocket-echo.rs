@@ -10,13 +10,15 @@ use actix_web::web::{self, Bytes, Data, Payload};
 use actix_web::{App, HttpRequest, HttpResponse, HttpServer};
 use clap::Parser;
 use deskbell_http::{ClientIp, Listener, Problem};
-use deskbell_live::{Connection, ConnectionGuard, ConnectionLimits, ConnectionRegistry, End, Event, Frame};
+use deskbell_live::{
+    Connection, ConnectionGuard, ConnectionLimits, ConnectionRegistry, Disconnect, Event, Frame,
+};
 use deskbell_runtime::CancellationToken;
 use deskbell_runtime::settings::Settings;
 use tokio::net::TcpStream;
 
-const ALIVE: &str = "/healthz";
-const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, of_one_network: 0 };
+const HEALTH_PATH: &str = "/healthz";
+const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, per_network: 0 };
 
 #[derive(Debug, Parser)]
 struct Options {
@@ -34,8 +36,8 @@ async fn main() -> anyhow::Result<()> {
     if options.actix_ws {
         let app = || {
             App::new()
-                .route("/", web::get().to(accept_by_actix_ws))
-                .route(ALIVE, web::get().to(HttpResponse::Ok))
+                .route("/", web::get().to(accept_with_actix_ws))
+                .route(HEALTH_PATH, web::get().to(HttpResponse::Ok))
         };
         return Ok(HttpServer::new(app).bind(options.bind)?.run().await?);
     }
@@ -50,7 +52,7 @@ async fn main() -> anyhow::Result<()> {
     let server = deskbell_http::bind(&listener, CancellationToken::new(), move |app| {
         app.app_data(registry.clone())
             .route("/", web::get().to(accept))
-            .route(ALIVE, web::get().to(HttpResponse::Ok));
+            .route(HEALTH_PATH, web::get().to(HttpResponse::Ok));
     })?;
     Ok(server.run_until_stopped().await?)
 }
@@ -71,18 +73,18 @@ async fn accept(
 
 async fn echo(stream: TcpStream, received: Bytes, guard: ConnectionGuard) {
     let mut connection = Connection::new(stream, &received, guard);
-    connection.guard().greet();
+    connection.guard().mark_greeted();
     loop {
         match connection.next().await {
             Event::Text(text) => connection.send(Frame::text(text)),
-            Event::Mail(_) => {}
-            Event::End(End::Gone) => return,
-            Event::End(End::Close(code)) => return connection.close(code).await,
+            Event::Frames(_) => {}
+            Event::Disconnect(Disconnect::Gone) => return,
+            Event::Disconnect(Disconnect::Close(code)) => return connection.close(code).await,
         }
     }
 }
 
-async fn accept_by_actix_ws(request: HttpRequest, body: Payload) -> actix_web::Result<HttpResponse> {
+async fn accept_with_actix_ws(request: HttpRequest, body: Payload) -> actix_web::Result<HttpResponse> {
     let (response, mut session, mut messages) = actix_ws::handle(&request, body)?;
     actix_web::rt::spawn(async move {
         while let Some(Ok(message)) = messages.recv().await {

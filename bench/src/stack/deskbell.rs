@@ -6,31 +6,31 @@ use std::process::Command;
 use std::rc::Rc;
 
 use anyhow::Result;
-use deskbell_domain::conversations::auto_answer::AutoAnswers;
-use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
+use deskbell_domain::conversations::auto_replies::AutoReplySettings;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
+use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{Clock as _, RecipientId, SystemClock};
 use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::workspace_binary;
 use serde::Deserialize;
 
-use super::service::{Launch, Ready, free_address};
+use super::service::{ReadinessProbe, ServiceSpec, free_address};
 use super::{TEXT, Urgency};
 use crate::chat::Chat;
-use crate::drive::Request;
 use crate::http::post_json;
-use crate::servers::Site;
+use crate::load::RequestFactory;
+use crate::servers::Sandbox;
 use crate::tag;
-use crate::window::Opening;
+use crate::widget_client::Handshake;
 
 const OWNER_PHONE: &str = "+14155552671";
 pub const ADMIN_EMAIL: &str = "owner@example.com";
 pub const ADMIN_PASSWORD: &str = "bench only, bench only";
 /// All requests come from one address. Too high to be hit, but low enough for the limiters to count.
-const LIMIT: &str = "1000000000";
+const RATE_LIMIT: &str = "1000000000";
 /// The connection limit; it also allows six times as many handshakes per minute.
-const WINDOWS: &str = "20000";
+const MAX_CONNECTIONS: &str = "20000";
 /// The Twilio stub has no rate limit.
 const SEGMENTS_PER_SECOND: &str = "1000000";
 
@@ -41,17 +41,17 @@ pub struct Deskbell {
 
 impl Deskbell {
     /// Uses the binaries next to the running program; panics if they have not been built.
-    pub fn built() -> Self {
-        let programs = ["chat-api", "sms-notifier", "admin-api"].map(workspace_binary);
-        Self { folder: programs[0].parent().expect("a binary has a parent directory").to_owned() }
+    pub fn locate() -> Self {
+        let binaries = ["chat-api", "sms-notifier", "admin-api"].map(workspace_binary);
+        Self { folder: binaries[0].parent().expect("a binary has a parent directory").to_owned() }
     }
 
-    pub(super) fn chat(&self, site: &Site) -> Launch {
-        self.launch(site, "chat-api", "CHAT_API_BIND")
+    pub(super) fn chat(&self, sandbox: &Sandbox) -> ServiceSpec {
+        self.launch(sandbox, "chat-api", "CHAT_API_BIND")
     }
 
-    pub(super) fn notifier(&self, site: &Site, twilio: SocketAddr) -> Launch {
-        let mut launch = self.launch(site, "sms-notifier", "SMS_NOTIFIER_BIND");
+    pub(super) fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
+        let mut launch = self.launch(sandbox, "sms-notifier", "SMS_NOTIFIER_BIND");
         launch
             .command
             .env("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000")
@@ -63,15 +63,15 @@ impl Deskbell {
         launch
     }
 
-    pub fn admin(&self, site: &Site) -> Launch {
-        let mut launch = self.launch(site, "admin-api", "ADMIN_API_BIND");
+    pub fn admin(&self, sandbox: &Sandbox) -> ServiceSpec {
+        let mut launch = self.launch(sandbox, "admin-api", "ADMIN_API_BIND");
         launch.command.env("ADMIN_EMAIL", ADMIN_EMAIL).env("ADMIN_PASSWORD", ADMIN_PASSWORD);
         launch
     }
 
     /// Runs all three services in one process.
-    pub fn on_sqlite(&self, site: &Site, url: &str) -> Launch {
-        let mut launch = self.launch(site, "deskbell", "ADMIN_API_BIND");
+    pub fn on_sqlite(&self, sandbox: &Sandbox, url: &str) -> ServiceSpec {
+        let mut launch = self.launch(sandbox, "deskbell", "ADMIN_API_BIND");
         let others = ["CHAT_API_BIND", "SMS_NOTIFIER_BIND"].map(|bind| (bind, free_address().to_string()));
         launch
             .command
@@ -83,29 +83,35 @@ impl Deskbell {
         launch
     }
 
-    fn launch(&self, site: &Site, name: &'static str, bind: &str) -> Launch {
+    fn launch(&self, sandbox: &Sandbox, name: &'static str, bind: &str) -> ServiceSpec {
         let address = free_address();
         let mut command = Command::new(self.folder.join(name));
         command
             .current_dir(&self.folder)
             .env(bind, address.to_string())
-            .env("DATABASE_URL", site.database.url())
-            .env("AMQP_URL", site.vhost.url())
-            .env("DESKBELL__CHAT_API__CONVERSATIONS_PER_IP_PER_HOUR", LIMIT)
-            .env("DESKBELL__CHAT_API__MESSAGES_PER_IP_PER_MINUTE", LIMIT)
-            .env("DESKBELL__CHAT_API__MESSAGES_PER_VISITOR_PER_MINUTE", LIMIT)
-            .env("DESKBELL__CHAT_API__LIVE_CONNECTIONS_PER_IP", WINDOWS)
-            .env("DESKBELL__CHAT_API__READS_PER_IP_PER_MINUTE", LIMIT)
-            .env("DESKBELL__ADMIN_API__REQUESTS_PER_IP_PER_MINUTE", LIMIT);
-        Launch { command, name, address, alive: "/healthz", ready: Ready::Answers("/readyz") }
+            .env("DATABASE_URL", sandbox.database.url())
+            .env("AMQP_URL", sandbox.vhost.url())
+            .env("DESKBELL__CHAT_API__CONVERSATIONS_PER_IP_PER_HOUR", RATE_LIMIT)
+            .env("DESKBELL__CHAT_API__MESSAGES_PER_IP_PER_MINUTE", RATE_LIMIT)
+            .env("DESKBELL__CHAT_API__MESSAGES_PER_VISITOR_PER_MINUTE", RATE_LIMIT)
+            .env("DESKBELL__CHAT_API__LIVE_CONNECTIONS_PER_IP", MAX_CONNECTIONS)
+            .env("DESKBELL__CHAT_API__READS_PER_IP_PER_MINUTE", RATE_LIMIT)
+            .env("DESKBELL__ADMIN_API__REQUESTS_PER_IP_PER_MINUTE", RATE_LIMIT);
+        ServiceSpec {
+            command,
+            name,
+            address,
+            liveness_path: "/healthz",
+            ready: ReadinessProbe::Http("/readyz"),
+        }
     }
 }
 
-pub(super) async fn prepare_site(site: &Site) -> Result<()> {
-    let store = Store::open(&StoreOptions::new(site.database.url()))?;
+pub(super) async fn prepare(sandbox: &Sandbox) -> Result<()> {
+    let store = Store::open(&StoreOptions::new(sandbox.database.url()))?;
     store.migrate().await?;
     let now = SystemClock.now();
-    store.seed_auto_answers(&AutoAnswers::all(false), now).await?;
+    store.seed_auto_replies(&AutoReplySettings::all(false), now).await?;
     let settings = NotificationSettings {
         daily_cap_segments: DAILY_CAP_SEGMENTS_MAX,
         ..NotificationSettings::default()
@@ -121,53 +127,53 @@ pub(super) async fn prepare_site(site: &Site) -> Result<()> {
         verified_at: Some(now),
         disabled_reason: None,
         email: None,
-        email_when: MailWhen::Never,
+        email_when: EmailPolicy::Never,
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        absences: Vec::new(),
+        time_off: Vec::new(),
         user_id: None,
         created_at: now,
     };
-    store.seed(&settings, &[owner], now).await?;
+    store.seed_settings(&settings, &[owner], now).await?;
     Ok(())
 }
 
 /// A new conversation for each message.
-pub(super) fn request(server: SocketAddr) -> Request {
+pub(super) fn request(server: SocketAddr) -> RequestFactory {
     // Keeps ids distinct from those of earlier runs on the same database.
     let run: u32 = rand::random();
     Rc::new(move |number| {
         let (high, low) = ((number >> 48) & 0xfff, number & 0xffff_ffff_ffff);
         let json = format!(
             r#"{{"client_message_id":"{run:08x}-0000-4{high:03x}-8000-{low:012x}","name":"Visitor {number}","body":"{} {TEXT}"}}"#,
-            tag::write(number)
+            tag::encode(number)
         );
         post_json("/api/v1/conversations", server, &json)
     })
 }
 
 #[derive(Deserialize)]
-struct Begun {
+struct StartChatResponse {
     conversation_id: String,
     visitor_token: String,
 }
 
-pub(super) fn begun(answer: &[u8]) -> Result<Chat> {
-    let Begun { conversation_id, visitor_token } = serde_json::from_slice(answer)?;
+pub(super) fn parse_chat(response: &[u8]) -> Result<Chat> {
+    let StartChatResponse { conversation_id, visitor_token } = serde_json::from_slice(response)?;
     Ok(Chat { id: conversation_id, token: visitor_token })
 }
 
-pub(super) fn opening(chat: &Chat) -> Opening {
-    Opening::Deskbell {
+pub(super) fn handshake(chat: &Chat) -> Handshake {
+    Handshake::Deskbell {
         path: format!("/api/v1/conversations/{}/live", chat.id),
         // The widget already has the first message.
         hello: format!(r#"{{"type":"hello","token":"{}","after_seq":1,"epoch":null}}"#, chat.token),
     }
 }
 
-pub(super) fn said(number: u64, urgency: Urgency) -> String {
-    let (id, tag): (u128, _) = (rand::random(), tag::write(number));
+pub(super) fn message_frame(number: u64, urgency: Urgency) -> String {
+    let (id, tag): (u128, _) = (rand::random(), tag::encode(number));
     let (id, urgent) = (uuid(id), urgency == Urgency::Urgent);
     format!(r#"{{"type":"send","client_message_id":"{id}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }

@@ -7,24 +7,24 @@ use deskbell_testkit::{Process, free_port, wait_until};
 
 use crate::http::{Connection, get};
 
-const READY_WITHIN: Duration = Duration::from_secs(60);
-const ENDED_WITHIN: Duration = Duration::from_secs(30);
-const LOOK_EVERY: Duration = Duration::from_micros(500);
+const READY_TIMEOUT: Duration = Duration::from_secs(60);
+const STOP_TIMEOUT: Duration = Duration::from_secs(30);
+const POLL_INTERVAL: Duration = Duration::from_micros(500);
 
 #[derive(Debug)]
-pub struct Launch {
+pub struct ServiceSpec {
     pub command: Command,
     pub name: &'static str,
     pub address: SocketAddr,
-    pub alive: &'static str,
-    pub ready: Ready,
+    pub liveness_path: &'static str,
+    pub ready: ReadinessProbe,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub enum Ready {
+pub enum ReadinessProbe {
     /// This path responds with 200.
-    Answers(&'static str),
-    Writes(&'static str),
+    Http(&'static str),
+    LogLine(&'static str),
 }
 
 /// Killed on drop.
@@ -34,40 +34,40 @@ pub struct Service {
     pub address: SocketAddr,
 }
 
-impl Launch {
+impl ServiceSpec {
     pub async fn start(self) -> Result<Service> {
         let (address, ready, name) = (self.address, self.ready, self.name);
-        let mut service = self.start_unready();
+        let mut service = self.spawn();
         match ready {
-            Ready::Answers(path) => {
-                wait_until(name, READY_WITHIN, || async { answers(address, path).await }).await;
+            ReadinessProbe::Http(path) => {
+                wait_until(name, READY_TIMEOUT, || async { responds_ok(address, path).await }).await;
             }
-            Ready::Writes(line) => {
-                service.process.wait_for_line(line, READY_WITHIN);
+            ReadinessProbe::LogLine(line) => {
+                service.process.wait_for_line(line, READY_TIMEOUT);
             }
         }
         Ok(service)
     }
 
-    pub fn start_unready(mut self) -> Service {
+    pub fn spawn(mut self) -> Service {
         Service { process: Process::spawn(self.name, &mut self.command), address: self.address }
     }
 
     /// Measures the time from start to first response, then kills the process.
-    pub async fn time_start(self) -> Result<Duration> {
-        let (address, alive) = (self.address, self.alive);
-        ensure!(!answers(address, alive).await, "{address} is already in use");
+    pub async fn measure_startup(self) -> Result<Duration> {
+        let (address, liveness_path) = (self.address, self.liveness_path);
+        ensure!(!responds_ok(address, liveness_path).await, "{address} is already in use");
         let mut command = tokio::process::Command::from(self.command);
         command.stdout(std::process::Stdio::null()).stderr(std::process::Stdio::null()).kill_on_drop(true);
         let start = Instant::now();
         let mut child = command.spawn().with_context(|| format!("cannot start {}", self.name))?;
-        while !answers(address, alive).await {
-            ensure!(start.elapsed() < READY_WITHIN, "{} is not responding", self.name);
-            tokio::time::sleep(LOOK_EVERY).await;
+        while !responds_ok(address, liveness_path).await {
+            ensure!(start.elapsed() < READY_TIMEOUT, "{} is not responding", self.name);
+            tokio::time::sleep(POLL_INTERVAL).await;
         }
-        let took = start.elapsed();
+        let elapsed = start.elapsed();
         child.kill().await?;
-        Ok(took)
+        Ok(elapsed)
     }
 }
 
@@ -81,7 +81,7 @@ impl Service {
     }
 
     pub fn stop(mut self) {
-        self.process.terminate(ENDED_WITHIN);
+        self.process.terminate(STOP_TIMEOUT);
     }
 }
 
@@ -89,8 +89,8 @@ pub fn free_address() -> SocketAddr {
     (Ipv4Addr::LOCALHOST, free_port()).into()
 }
 
-async fn answers(address: SocketAddr, path: &str) -> bool {
+async fn responds_ok(address: SocketAddr, path: &str) -> bool {
     let Ok(mut connection) = Connection::open(address).await else { return false };
-    let answer = connection.exchange(get(path, address, "").as_bytes()).await;
-    answer.is_ok_and(|answer| answer.status == 200)
+    let response = connection.exchange(get(path, address, "").as_bytes()).await;
+    response.is_ok_and(|response| response.status == 200)
 }

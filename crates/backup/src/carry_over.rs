@@ -47,8 +47,8 @@ impl SqliteFile {
         ensure!(replaced.exists(), "there was no database to replace");
         let available = tables(&mut replaced.connect("mode=ro")?)?;
         let steps = || STEPS.iter().filter(|(table, _)| available.iter().any(|name| name == table));
-        let own = tables(&mut self.connect("mode=rw")?)?;
-        if steps().any(|(table, _)| !own.iter().any(|name| name == table)) {
+        let existing = tables(&mut self.connect("mode=rw")?)?;
+        if steps().any(|(table, _)| !existing.iter().any(|name| name == table)) {
             migrate(&self.path)?;
         }
         let mut connection = self.connect("mode=rw")?;

@@ -39,14 +39,14 @@ impl Lock {
 
 impl SqliteFile {
     /// Completes a manual restore, or fails if the old WAL is still next to the copy.
-    pub(crate) fn notice_older_copy(&self) -> anyhow::Result<()> {
+    pub(crate) fn detect_manual_restore(&self) -> anyhow::Result<()> {
         let expected = self.last_checkpoint();
-        if self.number_in_header().is_none_or(|number| number >= expected) {
+        if self.header_checkpoint().is_none_or(|number| number >= expected) {
             return Ok(());
         }
         let path = self.path.display();
         ensure!(
-            self.log_bytes() == 0,
+            self.wal_bytes() == 0,
             "{path} is an older copy, and the existing -wal file would corrupt it. Stop Deskbell, delete \
              {path}-wal and {path}-shm, then restart. `deskbell restore FILE` handles these files for you"
         );
@@ -64,11 +64,11 @@ impl SqliteFile {
     }
 
     pub(crate) fn last_checkpoint(&self) -> i32 {
-        let noted = fs::read_to_string(self.lock_path()).unwrap_or_default();
-        noted.trim().parse().unwrap_or(0)
+        let recorded = fs::read_to_string(self.lock_path()).unwrap_or_default();
+        recorded.trim().parse().unwrap_or(0)
     }
 
-    fn number_in_header(&self) -> Option<i32> {
+    fn header_checkpoint(&self) -> Option<i32> {
         let mut number = [0; 4];
         File::open(&self.path).ok()?.read_exact_at(&mut number, USER_VERSION_OFFSET).ok()?;
         Some(i32::from_be_bytes(number))

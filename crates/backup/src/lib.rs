@@ -1,19 +1,19 @@
 //! File-level SQLite operations: locking, checkpoints, backups, and restores. Every function blocks.
 
+mod attachments;
 mod carry_over;
 mod checkpoint;
-mod examine;
-mod files;
+mod integrity;
 mod lock;
 mod nightly;
 mod restore;
 mod scrub;
 mod snapshot;
 
-pub use files::Gathered;
-pub use lock::{InUse, Lock};
+pub use attachments::FileCounts;
+pub use lock::{InUseError, Lock};
 pub use nightly::{Backup, NightlyBackups};
-pub use restore::Restored;
+pub use restore::RestoreOutcome;
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -33,7 +33,7 @@ pub struct SqliteFile {
 }
 
 impl SqliteFile {
-    pub fn at(path: &Path) -> Self {
+    pub fn new(path: &Path) -> Self {
         let path = path.canonicalize().or_else(|_| std::path::absolute(path)).unwrap_or_else(|_| path.into());
         Self { path }
     }
@@ -58,7 +58,7 @@ impl SqliteFile {
         path.into()
     }
 
-    fn log_bytes(&self) -> u64 {
+    fn wal_bytes(&self) -> u64 {
         fs::metadata(self.with_suffix("-wal")).map_or(0, |log| log.len())
     }
 
@@ -77,9 +77,9 @@ impl SqliteFile {
     }
 
     /// Keeps files created by root usable by the service user.
-    fn give_to_owner(&self, file: &File) {
+    fn chown_to_folder_owner(&self, file: &File) {
         if let Ok(folder) = fs::metadata(self.folder()) {
-            let _only_root_may = fchown(file, Some(folder.uid()), Some(folder.gid()));
+            let _requires_root = fchown(file, Some(folder.uid()), Some(folder.gid()));
         }
     }
 }

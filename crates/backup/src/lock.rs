@@ -18,7 +18,7 @@ pub struct Lock {
 
 /// Another process has the lock.
 #[derive(Debug)]
-pub struct InUse(PathBuf);
+pub struct InUseError(PathBuf);
 
 impl SqliteFile {
     /// Fails with [`InUseError`] if Deskbell is running on this database.
@@ -32,7 +32,7 @@ impl SqliteFile {
         })?;
         match file.try_lock() {
             Ok(()) => {}
-            Err(TryLockError::WouldBlock) => return Err(InUse(self.path.clone()).into()),
+            Err(TryLockError::WouldBlock) => return Err(InUseError(self.path.clone()).into()),
             Err(TryLockError::Error(error)) => {
                 tracing::warn!(error = %error, "file locking is unavailable; make sure no other Deskbell \
                      process uses this database");
@@ -55,7 +55,7 @@ impl SqliteFile {
             Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
                 OpenOptions::new().write(true).open(self.lock_path())
             }
-            created => created.inspect(|file| self.give_to_owner(file)),
+            created => created.inspect(|file| self.chown_to_folder_owner(file)),
         }
     }
 }
@@ -66,10 +66,10 @@ impl Lock {
     }
 }
 
-impl fmt::Display for InUse {
+impl fmt::Display for InUseError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "another Deskbell process is using {}; stop it first", self.0.display())
     }
 }
 
-impl std::error::Error for InUse {}
+impl std::error::Error for InUseError {}

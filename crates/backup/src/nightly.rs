@@ -10,11 +10,11 @@ use anyhow::{Context as _, ensure};
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
-use crate::{Gathered, SqliteFile};
+use crate::{FileCounts, SqliteFile};
 
 /// How long after midnight the day's backup is due.
 const DUE_AFTER: SignedDuration = SignedDuration::from_hours(3);
-const EARLIER: &str = "earlier";
+const ARCHIVE_FOLDER: &str = "earlier";
 
 #[derive(Clone, Debug)]
 pub struct NightlyBackups {
@@ -28,21 +28,21 @@ pub struct NightlyBackups {
 pub struct Backup {
     pub path: PathBuf,
     pub bytes: u64,
-    pub made_at: SystemTime,
+    pub created_at: SystemTime,
     day: Date,
 }
 
 impl Backup {
-    pub fn lacks_files(&self) -> bool {
-        SqliteFile::at(&self.path).lacks_files()
+    pub fn is_incomplete(&self) -> bool {
+        SqliteFile::new(&self.path).is_incomplete()
     }
 }
 
 impl NightlyBackups {
     /// `None` if `days` is 0. The folder defaults to `backups`, next to the database.
-    pub fn of(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
+    pub fn new(database: &SqliteFile, folder: Option<&Path>, days: usize) -> Option<Self> {
         let folder =
-            folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::at(folder).path);
+            folder.map_or_else(|| database.folder().join("backups"), |folder| SqliteFile::new(folder).path);
         (days > 0).then(|| Self { database: database.clone(), folder, days })
     }
 
@@ -51,18 +51,18 @@ impl NightlyBackups {
     }
 
     pub fn newest(&self) -> Option<Backup> {
-        self.list().into_iter().max_by_key(|backup| backup.made_at)
+        self.list().into_iter().max_by_key(|backup| backup.created_at)
     }
 
     /// Creates today's backup if it's missing and prunes old ones. Returns its path and attachment counts.
-    pub fn make_if_due(
+    pub fn create_if_due(
         &self,
         now: &ZonedDateTime,
         files: Option<&Path>,
-    ) -> anyhow::Result<Option<(PathBuf, Gathered)>> {
+    ) -> anyhow::Result<Option<(PathBuf, FileCounts)>> {
         let today = now.saturating_sub(DUE_AFTER).date();
         let mut older = self.list();
-        if older.iter().any(|backup| backup.day == today && !backup.lacks_files()) {
+        if older.iter().any(|backup| backup.day == today && !backup.is_incomplete()) {
             return Ok(None);
         }
         older.retain(|backup| backup.day != today);
@@ -74,7 +74,7 @@ impl NightlyBackups {
             .with_context(|| format!("couldn't create {folder}"))?;
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
-        let bytes = fs::metadata(&self.database.path)?.len() + self.database.log_bytes();
+        let bytes = fs::metadata(&self.database.path)?.len() + self.database.wal_bytes();
         let disk = rustix::fs::statvfs(&self.folder)?;
         let sizes: Vec<u64> = older.iter().map(|backup| backup.bytes).collect();
         let free = disk.f_bavail.saturating_mul(disk.f_frsize);
@@ -84,24 +84,24 @@ impl NightlyBackups {
         );
         let path = self.folder.join(self.name_for(today));
         // On a different disk, link attachments from the previous backup instead of copying them again.
-        let last = older.first().map(|last| SqliteFile::at(&last.path).files());
+        let last = older.first().map(|last| SqliteFile::new(&last.path).files_dir());
         let sources: Vec<&Path> = files.into_iter().chain(files.and(last.as_deref())).collect();
-        let (_, gathered) = self
+        let (_, counts) = self
             .database
             .back_up(&path, &sources)
             .with_context(|| format!("couldn't back up to {folder} (check its free space and ownership)"))?;
-        for old in older.iter().skip(fitting(&sizes, bytes, free).min(self.days - 1)) {
+        for old in older.iter().skip(count_that_fit(&sizes, bytes, free).min(self.days - 1)) {
             fs::remove_file(&old.path)?;
         }
-        self.remove_lone_files()?;
-        Ok(Some((path, gathered?)))
+        self.remove_orphaned_files()?;
+        Ok(Some((path, counts?)))
     }
 
     /// Removes the attachment folders of deleted or unfinished backups.
-    fn remove_lone_files(&self) -> std::io::Result<()> {
+    fn remove_orphaned_files(&self) -> std::io::Result<()> {
         for entry in fs::read_dir(&self.folder)?.flatten() {
             let name = entry.file_name().into_string().unwrap_or_default();
-            let backup = name.strip_suffix(".files").filter(|backup| self.day_of(backup).is_some());
+            let backup = name.strip_suffix(".files").filter(|backup| self.parse_day(backup).is_some());
             if backup.is_some_and(|backup| !self.folder.join(backup).exists()) {
                 fs::remove_dir_all(entry.path())?;
             }
@@ -110,37 +110,37 @@ impl NightlyBackups {
     }
 
     /// Moves a previous database's backups out of the rotation. Call when the database is new.
-    pub fn keep_as_earlier(&self) -> anyhow::Result<()> {
-        let earlier = self.folder.join(EARLIER);
+    pub fn archive_existing(&self) -> anyhow::Result<()> {
+        let archive_folder = self.folder.join(ARCHIVE_FOLDER);
         for backup in self.list() {
-            fs::create_dir_all(&earlier)?;
+            fs::create_dir_all(&archive_folder)?;
             let name = backup.path.file_name().unwrap_or_default();
             // On a name conflict, keep the archived backup: it's older, so more likely to have the lost data.
-            if !earlier.join(name).exists() {
-                let files = SqliteFile::at(&backup.path).files();
+            if !archive_folder.join(name).exists() {
+                let files = SqliteFile::new(&backup.path).files_dir();
                 if files.exists() {
-                    fs::rename(files, SqliteFile::at(&earlier.join(name)).files())?;
+                    fs::rename(files, SqliteFile::new(&archive_folder.join(name)).files_dir())?;
                 }
-                fs::rename(&backup.path, earlier.join(name))?;
+                fs::rename(&backup.path, archive_folder.join(name))?;
             }
         }
         Ok(())
     }
 
     /// The folder holding a previous database's backups, if it exists.
-    pub fn earlier(&self) -> Option<PathBuf> {
-        Some(self.folder.join(EARLIER)).filter(|folder| folder.exists())
+    pub fn archive_folder(&self) -> Option<PathBuf> {
+        Some(self.folder.join(ARCHIVE_FOLDER)).filter(|folder| folder.exists())
     }
 
     fn list(&self) -> Vec<Backup> {
         let backup = |entry: fs::DirEntry| {
-            let (day, file) = (self.day_of(entry.file_name().to_str()?)?, entry.metadata().ok()?);
-            Some(Backup { day, bytes: file.len(), made_at: file.modified().ok()?, path: entry.path() })
+            let (day, file) = (self.parse_day(entry.file_name().to_str()?)?, entry.metadata().ok()?);
+            Some(Backup { day, bytes: file.len(), created_at: file.modified().ok()?, path: entry.path() })
         };
         fs::read_dir(&self.folder).into_iter().flatten().flatten().filter_map(backup).collect()
     }
 
-    fn day_of(&self, name: &str) -> Option<Date> {
+    fn parse_day(&self, name: &str) -> Option<Date> {
         let day = name.strip_prefix(&self.prefix())?.strip_suffix(".sqlite")?.parse().ok()?;
         (name == self.name_for(day)).then_some(day)
     }
@@ -155,14 +155,14 @@ impl NightlyBackups {
 }
 
 /// How many older backups fit alongside a new one while leaving as much space free as the backups use.
-fn fitting(older: &[u64], new: u64, free: u64) -> usize {
+fn count_that_fit(older: &[u64], new: u64, free: u64) -> usize {
     let allowed = free.saturating_add(older.iter().sum()) / 2;
-    let mut taken = new;
+    let mut used = new;
     older
         .iter()
         .take_while(|bytes| {
-            taken += **bytes;
-            taken <= allowed
+            used += **bytes;
+            used <= allowed
         })
         .count()
 }
@@ -172,10 +172,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn backups_leave_at_least_as_much_room_as_they_take() {
-        assert_eq!(fitting(&[10; 6], 10, 80), 6);
-        assert_eq!(fitting(&[10; 6], 10, 79), 5);
-        assert_eq!(fitting(&[10; 6], 10, 20), 3);
-        assert_eq!(fitting(&[], 10, 20), 0);
+    fn backups_use_at_most_half_of_available_space() {
+        assert_eq!(count_that_fit(&[10; 6], 10, 80), 6);
+        assert_eq!(count_that_fit(&[10; 6], 10, 79), 5);
+        assert_eq!(count_that_fit(&[10; 6], 10, 20), 3);
+        assert_eq!(count_that_fit(&[], 10, 20), 0);
     }
 }

@@ -5,22 +5,22 @@ use anyhow::{Context as _, ensure};
 use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
+use crate::attachments::{FileCounts, list_files, sync_files};
 use crate::carry_over::Migrate;
-use crate::files::{Gathered, gather, names_in};
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 
 /// A new epoch makes open widgets drop messages missing from the backup. Queued notices may have been sent
 /// since the backup. Mirrors `deploy/postgres/restored.sql`.
-const RESTORED: &str = "\
+const MARK_RESTORED: &str = "\
     UPDATE settings SET value = json_object('epoch', lower(hex(randomblob(16)))), version = version + 1 WHERE section = 'epoch'; \
     UPDATE deliveries SET resend = 'possible_duplicate' WHERE state = 'ready' AND resend IS NULL";
 
 #[derive(Debug)]
-pub struct Restored {
+pub struct RestoreOutcome {
     /// Where the replaced database and its files are kept.
     pub replaced: Option<PathBuf>,
-    pub files: Gathered,
+    pub files: FileCounts,
     /// Whether later opt-outs and token revocations were preserved.
     pub carried_over: anyhow::Result<()>,
 }
@@ -34,37 +34,39 @@ impl Lock {
         files: Option<&Path>,
         now: Timestamp,
         migrate: &Migrate<'_>,
-    ) -> anyhow::Result<Restored> {
-        let (database, backup) = (&self.database, SqliteFile::at(backup));
-        let shown = backup.path.display();
-        ensure!(backup.path != database.path, "{shown} is the live database; specify a backup file");
+    ) -> anyhow::Result<RestoreOutcome> {
+        let (database, backup) = (&self.database, SqliteFile::new(backup));
+        let display_path = backup.path.display();
+        ensure!(backup.path != database.path, "{display_path} is the live database; specify a backup file");
         ensure!(
             backup.is_sqlite()?,
-            "{shown} isn't a backup. Use a file created by `deskbell backup`, and decompress it \
+            "{display_path} isn't a backup. Use a file created by `deskbell backup`, and decompress it \
              first if needed"
         );
         // `immutable` avoids creating files next to the backup, but also ignores its WAL.
-        let mut source = backup.connect(if backup.log_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
+        let mut source = backup.connect(if backup.wal_bytes() > 0 { "mode=ro" } else { "immutable=1" })?;
         let snapshot = Snapshot::take(&mut source, database)
-            .with_context(|| format!("couldn't restore {shown} (nothing was changed)"))?;
+            .with_context(|| format!("couldn't restore {display_path} (nothing was changed)"))?;
         snapshot.copy.mark_as_restored(database.last_checkpoint()).with_context(|| {
-            format!("{shown} contains no Deskbell data, so nothing was changed. Try another backup")
+            format!("{display_path} contains no Deskbell data, so nothing was changed. Try another backup")
         })?;
         let carried_over = snapshot.copy.carry_over(database, migrate);
-        database.give_to_owner(&snapshot.file);
-        let (kept, names) = (database.place_aside(now), snapshot.copy.file_names()?);
+        database.chown_to_folder_owner(&snapshot.file);
+        let (archived, names) = (database.archive_path(now), snapshot.copy.file_names()?);
         if let Some(files) = files {
-            let present = names_in(files);
-            gather(&(&present | &names), &[&backup.files()], files, |file| database.give_to_owner(file))
-                .with_context(|| format!("couldn't restore {shown} (the database wasn't changed)"))?;
-            gather(&present, &[files], &kept.files(), |_| {})?;
+            let present = list_files(files);
+            sync_files(&(&present | &names), &[&backup.files_dir()], files, |file| {
+                database.chown_to_folder_owner(file);
+            })
+            .with_context(|| format!("couldn't restore {display_path} (the database wasn't changed)"))?;
+            sync_files(&present, &[files], &archived.files_dir(), |_| {})?;
         }
-        let existed = database.set_aside(&kept)?;
-        snapshot.put_at(database)?;
-        let gathered = files.map(|files| gather(&names, &[], files, |_| {}));
-        Ok(Restored {
-            replaced: existed.then_some(kept.path),
-            files: gathered.transpose()?.unwrap_or_default(),
+        let existed = database.archive(&archived)?;
+        snapshot.persist(database)?;
+        let counts = files.map(|files| sync_files(&names, &[], files, |_| {}));
+        Ok(RestoreOutcome {
+            replaced: existed.then_some(archived.path),
+            files: counts.transpose()?.unwrap_or_default(),
             carried_over,
         })
     }
@@ -72,11 +74,12 @@ impl Lock {
 
 impl SqliteFile {
     pub(crate) fn mark_as_restored(&self, checkpoint: i32) -> anyhow::Result<()> {
-        let statements = format!("BEGIN IMMEDIATE; {RESTORED}; PRAGMA user_version = {checkpoint}; COMMIT");
+        let statements =
+            format!("BEGIN IMMEDIATE; {MARK_RESTORED}; PRAGMA user_version = {checkpoint}; COMMIT");
         Ok(self.connect("mode=rw")?.batch_execute(&statements)?)
     }
 
-    fn place_aside(&self, now: Timestamp) -> Self {
+    fn archive_path(&self, now: Timestamp) -> Self {
         let stamp = now.strftime("%Y-%m-%d-%H%M%S");
         let mut names = (1..).map(|number| self.with_suffix(&format!(".replaced-{stamp}-{number}")));
         Self { path: names.find(|name| !name.exists()).expect("the range is unbounded") }
@@ -84,15 +87,15 @@ impl SqliteFile {
 
     /// Renames the database and its WAL without opening them, as they may be corrupt. Returns whether it
     /// existed.
-    fn set_aside(&self, kept: &Self) -> anyhow::Result<bool> {
+    fn archive(&self, archived: &Self) -> anyhow::Result<bool> {
         let existed = self.exists();
         if existed {
-            fs::rename(&self.path, &kept.path)?;
+            fs::rename(&self.path, &archived.path)?;
         }
-        if self.log_bytes() > 0 {
-            fs::rename(self.with_suffix("-wal"), kept.with_suffix("-wal"))?;
+        if self.wal_bytes() > 0 {
+            fs::rename(self.with_suffix("-wal"), archived.with_suffix("-wal"))?;
         }
-        let _not_always_there = ["-wal", "-shm"].map(|suffix| fs::remove_file(self.with_suffix(suffix)));
+        let _may_not_exist = ["-wal", "-shm"].map(|suffix| fs::remove_file(self.with_suffix(suffix)));
         Ok(existed)
     }
 }

@@ -9,11 +9,11 @@ use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
 
-use crate::examine::{quick_check, with_remedy};
-use crate::files::{Gathered, gather};
+use crate::attachments::{FileCounts, sync_files};
+use crate::integrity::{quick_check, with_remedy};
 use crate::{SqliteFile, create_private};
 
-const UNFINISHED: &str = ".deskbell-unfinished";
+const TEMP_SUFFIX: &str = ".deskbell-unfinished";
 const SQLITE_MAGIC: &[u8; 16] = b"SQLite format 3\0";
 
 /// A verified, synced copy under a temporary name. Deleted on drop unless persisted.
@@ -26,30 +26,36 @@ impl SqliteFile {
     /// Writes a backup, taking each attachment from the first folder in `files` that has it. Returns its size
     /// and the attachment result; chats are saved even if attachments fail. Replaces an existing backup
     /// atomically.
-    pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<Gathered>)> {
-        let to = Self::at(to);
-        let shown = to.path.display();
+    pub fn back_up(&self, to: &Path, files: &[&Path]) -> anyhow::Result<(u64, anyhow::Result<FileCounts>)> {
+        let to = Self::new(to);
+        let display_path = to.path.display();
         ensure!(
             !["", "-wal", "-shm", ".lock"].iter().any(|suffix| to.path == self.with_suffix(suffix))
                 && !to.lock_path().exists(),
-            "{shown} is part of a live database; choose a different file"
+            "{display_path} is part of a live database; choose a different file"
         );
-        ensure!(!to.path.is_dir(), "{shown} is a folder; specify a file, such as {shown}/backup.sqlite");
+        ensure!(
+            !to.path.is_dir(),
+            "{display_path} is a folder; specify a file, such as {display_path}/backup.sqlite"
+        );
         ensure!(
             !to.exists() || to.is_backup()?,
-            "{shown} already exists and isn't a backup; choose a different file"
+            "{display_path} already exists and isn't a backup; choose a different file"
         );
         let snapshot = self
             .connect("mode=rw")
             .and_then(|mut source| Snapshot::take(&mut source, &to))
             .map_err(with_remedy)?;
         let bytes = snapshot.file.metadata()?.len();
-        let gathered = match files {
-            [] => Ok(Gathered::default()),
-            _ => snapshot.copy.file_names().and_then(|names| gather(&names, files, &to.files(), |_| {})),
+        let counts = match files {
+            [] => Ok(FileCounts::default()),
+            _ => snapshot
+                .copy
+                .file_names()
+                .and_then(|names| sync_files(&names, files, &to.files_dir(), |_| {})),
         };
-        snapshot.put_at(&to)?;
-        Ok((bytes, gathered))
+        snapshot.persist(&to)?;
+        Ok((bytes, counts))
     }
 
     pub(crate) fn is_sqlite(&self) -> anyhow::Result<bool> {
@@ -67,9 +73,10 @@ impl SqliteFile {
 }
 
 impl Snapshot {
-    pub(crate) fn take(source: &mut SqliteConnection, beside: &SqliteFile) -> anyhow::Result<Self> {
-        let copy = SqliteFile { path: beside.with_suffix(&format!(".{}{UNFINISHED}", std::process::id())) };
-        remove_abandoned(beside.folder());
+    pub(crate) fn take(source: &mut SqliteConnection, destination: &SqliteFile) -> anyhow::Result<Self> {
+        let copy =
+            SqliteFile { path: destination.with_suffix(&format!(".{}{TEMP_SUFFIX}", std::process::id())) };
+        remove_abandoned(destination.folder());
         let file = create_private(&copy.path)
             .with_context(|| format!("couldn't write to the folder {}", copy.folder().display()))?;
         let snapshot = Self { copy, file };
@@ -82,23 +89,23 @@ impl Snapshot {
         Ok(snapshot)
     }
 
-    pub(crate) fn put_at(self, place: &SqliteFile) -> anyhow::Result<()> {
+    pub(crate) fn persist(self, destination: &SqliteFile) -> anyhow::Result<()> {
         self.file.sync_all()?;
-        fs::rename(&self.copy.path, &place.path)
-            .with_context(|| format!("couldn't write to {}", place.path.display()))?;
-        let _not_on_every_disk = File::open(place.folder()).and_then(|folder| folder.sync_all());
+        fs::rename(&self.copy.path, &destination.path)
+            .with_context(|| format!("couldn't write to {}", destination.path.display()))?;
+        let _best_effort = File::open(destination.folder()).and_then(|folder| folder.sync_all());
         Ok(())
     }
 }
 
 /// Deletes the snapshots of processes that were killed.
 fn remove_abandoned(folder: &Path) {
-    let process_of = |name: &str| name.split_once(UNFINISHED)?.0.rsplit('.').next()?.parse::<u32>().ok();
+    let parse_pid = |name: &str| name.split_once(TEMP_SUFFIX)?.0.rsplit('.').next()?.parse::<u32>().ok();
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-        let Some(id) = entry.file_name().to_str().and_then(process_of) else { continue };
+        let Some(id) = entry.file_name().to_str().and_then(parse_pid) else { continue };
         // In a container, the killed process had the same PID as this one.
         if id == std::process::id() || !Path::new("/proc").join(id.to_string()).exists() {
-            let _maybe_somebody_elses = fs::remove_file(entry.path());
+            let _best_effort = fs::remove_file(entry.path());
         }
     }
 }
@@ -106,7 +113,7 @@ fn remove_abandoned(folder: &Path) {
 impl Drop for Snapshot {
     fn drop(&mut self) {
         for suffix in ["", "-journal"] {
-            let _gone_already = fs::remove_file(self.copy.with_suffix(suffix));
+            let _may_not_exist = fs::remove_file(self.copy.with_suffix(suffix));
         }
     }
 }

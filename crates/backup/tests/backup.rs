@@ -4,7 +4,7 @@ use std::fs;
 use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _};
 use std::path::{Path, PathBuf};
 
-use deskbell_backup::{InUse, NightlyBackups, SqliteFile};
+use deskbell_backup::{InUseError, NightlyBackups, SqliteFile};
 use diesel::connection::SimpleConnection as _;
 use diesel::dsl::sql;
 use diesel::sql_types::Text;
@@ -16,17 +16,17 @@ const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 const NOTES: &str = "SELECT group_concat(note) FROM notes";
 const EPOCH: &str = "SELECT value FROM settings";
 
-struct Site {
+struct Fixture {
     folder: TempDir,
     database: SqliteFile,
 }
 
-impl Site {
+impl Fixture {
     /// Also returns an open connection, like the one a running Deskbell holds.
     fn running() -> (Self, SqliteConnection) {
         let folder =
             tempfile::Builder::new().prefix("a 100% #1 é?").tempdir().expect("temp dir should be created");
-        let database = SqliteFile::at(&folder.path().join("deskbell.sqlite"));
+        let database = SqliteFile::new(&folder.path().join("deskbell.sqlite"));
         let mut connection = open(database.path());
         let schema = "PRAGMA journal_mode = WAL; CREATE TABLE settings (section, value, version); \
             CREATE TABLE deliveries (state, resend); CREATE TABLE notes (note); INSERT INTO notes VALUES ('early'); \
@@ -54,7 +54,7 @@ fn open(path: &Path) -> SqliteConnection {
     SqliteConnection::establish(&path.to_string_lossy()).expect("database should open")
 }
 
-fn ask(path: &Path, query: &str) -> String {
+fn query_text(path: &Path, query: &str) -> String {
     sql::<Text>(query).get_result(&mut open(path)).expect("query should succeed")
 }
 
@@ -70,19 +70,19 @@ fn names_in(folder: &Path) -> Vec<String> {
 }
 
 #[test]
-fn a_backup_is_private_and_replaces_only_a_backup() {
-    let (site, mut connection) = Site::running();
-    let backup = site.file("backup");
-    site.database.back_up(&backup, &[]).unwrap().1.unwrap();
+fn backup_is_private_and_only_overwrites_backups() {
+    let (fixture, mut connection) = Fixture::running();
+    let backup = fixture.file("backup");
+    fixture.database.back_up(&backup, &[]).unwrap().1.unwrap();
     write_late(&mut connection);
-    site.database.back_up(&backup, &[]).unwrap().1.unwrap();
-    assert_eq!(ask(&backup, NOTES), "early,late");
+    fixture.database.back_up(&backup, &[]).unwrap().1.unwrap();
+    assert_eq!(query_text(&backup, NOTES), "early,late");
     assert_eq!(fs::metadata(&backup).unwrap().permissions().mode() & 0o777, 0o600);
 
-    fs::write(site.file(".env"), "TWILIO_AUTH_TOKEN=secret").unwrap();
-    std::os::unix::fs::symlink(site.database.path(), site.file("link")).unwrap();
-    open(&site.file("shop.db")).batch_execute("CREATE TABLE orders (id)").unwrap();
-    for (name, said) in [
+    fs::write(fixture.file(".env"), "TWILIO_AUTH_TOKEN=secret").unwrap();
+    std::os::unix::fs::symlink(fixture.database.path(), fixture.file("link")).unwrap();
+    open(&fixture.file("shop.db")).batch_execute("CREATE TABLE orders (id)").unwrap();
+    for (name, expected) in [
         (".env", "isn't a backup"),
         ("shop.db", "isn't a backup"),
         ("deskbell.sqlite", "is part of a live database"),
@@ -91,91 +91,98 @@ fn a_backup_is_private_and_replaces_only_a_backup() {
         ("", "is a folder"),
         ("missing/backup", "couldn't write to the folder"),
     ] {
-        let error = site.database.back_up(&site.file(name), &[]).unwrap_err().to_string();
-        assert!(error.contains(said), "{name}: {error}");
+        let error = fixture.database.back_up(&fixture.file(name), &[]).unwrap_err().to_string();
+        assert!(error.contains(expected), "{name}: {error}");
     }
 }
 
 #[test]
-fn a_restore_begins_an_epoch_flags_what_waited_and_keeps_what_it_replaces() {
-    let (site, mut connection) = Site::running();
-    site.database.back_up(&site.file("backup"), &[]).unwrap().1.unwrap();
+fn restore_starts_new_epoch_flags_queued_notices_and_keeps_old_database() {
+    let (fixture, mut connection) = Fixture::running();
+    fixture.database.back_up(&fixture.file("backup"), &[]).unwrap().1.unwrap();
     write_late(&mut connection);
-    let lock = site.database.lock().unwrap();
-    assert!(site.database.lock().unwrap_err().is::<InUse>());
-    site.kill(connection);
+    let lock = fixture.database.lock().unwrap();
+    assert!(fixture.database.lock().unwrap_err().is::<InUseError>());
+    fixture.kill(connection);
 
-    let kept = lock.restore(&site.file("backup"), None, NOW, &|_| Ok(())).unwrap().replaced.unwrap();
-    site.database.check_before_opening().unwrap();
-    let (restored, epoch) = (site.database.path(), ask(site.database.path(), EPOCH));
-    assert_eq!(ask(restored, NOTES), "early");
+    let kept = lock.restore(&fixture.file("backup"), None, NOW, &|_| Ok(())).unwrap().replaced.unwrap();
+    fixture.database.check_before_opening().unwrap();
+    let (restored, epoch) = (fixture.database.path(), query_text(fixture.database.path(), EPOCH));
+    assert_eq!(query_text(restored, NOTES), "early");
     assert_ne!(epoch, "first");
-    assert_eq!(ask(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"), "ready");
+    assert_eq!(
+        query_text(restored, "SELECT group_concat(state) FROM deliveries WHERE resend NOT NULL"),
+        "ready"
+    );
 
     lock.restore(&kept, None, NOW, &|_| Ok(())).unwrap();
-    assert_eq!(ask(restored, NOTES), "early,late", "includes rows that were only in the WAL");
-    assert_eq!(ask(&kept, NOTES), "early,late", "a second restore doesn't overwrite the first archive");
-    assert_ne!(ask(restored, EPOCH), epoch);
+    assert_eq!(query_text(restored, NOTES), "early,late", "includes rows that were only in the WAL");
+    assert_eq!(
+        query_text(&kept, NOTES),
+        "early,late",
+        "a second restore doesn't overwrite the first archive"
+    );
+    assert_ne!(query_text(restored, EPOCH), epoch);
 }
 
 #[test]
-fn a_bad_backup_changes_nothing() {
-    let (site, connection) = Site::running();
-    fs::copy(site.database.path(), site.file("before-a-checkpoint")).unwrap();
-    site.database.back_up(&site.file("cut"), &[]).unwrap().1.unwrap();
+fn invalid_backup_changes_nothing() {
+    let (fixture, connection) = Fixture::running();
+    fs::copy(fixture.database.path(), fixture.file("before-a-checkpoint")).unwrap();
+    fixture.database.back_up(&fixture.file("cut"), &[]).unwrap().1.unwrap();
     drop(connection);
-    fs::write(site.file("cut"), &fs::read(site.file("cut")).unwrap()[..6_000]).unwrap();
-    fs::write(site.file("packed"), [0x1f, 0x8b, 8, 0]).unwrap();
-    let lock = site.database.lock().unwrap();
-    let before = names_in(site.folder.path());
-    for (name, said) in [
+    fs::write(fixture.file("cut"), &fs::read(fixture.file("cut")).unwrap()[..6_000]).unwrap();
+    fs::write(fixture.file("packed"), [0x1f, 0x8b, 8, 0]).unwrap();
+    let lock = fixture.database.lock().unwrap();
+    let before = names_in(fixture.folder.path());
+    for (name, expected) in [
         ("before-a-checkpoint", "contains no Deskbell data"),
         ("cut", "nothing was changed"),
         ("packed", "decompress it"),
         ("missing", "couldn't read"),
         ("deskbell.sqlite", "is the live database"),
     ] {
-        let error = lock.restore(&site.file(name), None, NOW, &|_| Ok(())).unwrap_err().to_string();
-        assert!(error.contains(said), "{name}: {error}");
+        let error = lock.restore(&fixture.file(name), None, NOW, &|_| Ok(())).unwrap_err().to_string();
+        assert!(error.contains(expected), "{name}: {error}");
     }
-    assert_eq!(names_in(site.folder.path()), before);
-    assert_eq!(ask(site.database.path(), EPOCH), "first");
+    assert_eq!(names_in(fixture.folder.path()), before);
+    assert_eq!(query_text(fixture.database.path(), EPOCH), "first");
 }
 
 #[test]
-fn a_copy_by_hand_is_whole_after_a_checkpoint_and_is_not_opened_beside_the_old_log() {
-    let (site, mut connection) = Site::running();
-    let lock = site.database.lock().unwrap();
+fn manual_copy_is_complete_after_checkpoint_and_rejected_with_stale_wal() {
+    let (fixture, mut connection) = Fixture::running();
+    let lock = fixture.database.lock().unwrap();
     lock.checkpoint().unwrap();
-    fs::copy(site.database.path(), site.file("copy")).unwrap();
+    fs::copy(fixture.database.path(), fixture.file("copy")).unwrap();
     lock.checkpoint().unwrap();
     write_late(&mut connection);
-    site.kill(connection);
-    site.database.check_before_opening().expect("a crash should not be mistaken for a restore");
+    fixture.kill(connection);
+    fixture.database.check_before_opening().expect("a crash should not be mistaken for a restore");
 
-    fs::copy(site.file("copy"), site.database.path()).unwrap();
-    let error = site.database.check_before_opening().unwrap_err().to_string();
+    fs::copy(fixture.file("copy"), fixture.database.path()).unwrap();
+    let error = fixture.database.check_before_opening().unwrap_err().to_string();
     assert!(error.contains("deskbell.sqlite-wal"), "{error}");
 
-    fs::remove_file(site.file("deskbell.sqlite-wal")).unwrap();
-    site.database.check_before_opening().unwrap();
-    let epoch = ask(site.database.path(), EPOCH);
-    assert_eq!(ask(site.database.path(), NOTES), "early");
+    fs::remove_file(fixture.file("deskbell.sqlite-wal")).unwrap();
+    fixture.database.check_before_opening().unwrap();
+    let epoch = query_text(fixture.database.path(), EPOCH);
+    assert_eq!(query_text(fixture.database.path(), NOTES), "early");
     assert_ne!(epoch, "first");
-    site.database.check_before_opening().unwrap();
-    assert_eq!(ask(site.database.path(), EPOCH), epoch, "the restore is detected only once");
+    fixture.database.check_before_opening().unwrap();
+    assert_eq!(query_text(fixture.database.path(), EPOCH), epoch, "the restore is detected only once");
 }
 
 #[test]
-fn each_night_has_one_backup_and_the_last_ones_are_kept() {
-    let (site, _connection) = Site::running();
-    let nightly = NightlyBackups::of(&site.database, None, 3).unwrap();
-    let made_at = |time: &str| {
-        nightly.make_if_due(&format!("{time}[America/New_York]").parse().unwrap(), None).unwrap()
+fn nightly_backup_runs_once_per_day_and_keeps_newest() {
+    let (fixture, _connection) = Fixture::running();
+    let nightly = NightlyBackups::new(&fixture.database, None, 3).unwrap();
+    let run_at = |time: &str| {
+        nightly.create_if_due(&format!("{time}[America/New_York]").parse().unwrap(), None).unwrap()
     };
-    assert!(made_at("2099-01-01T12:00").is_some(), "the clock is set far ahead");
-    assert!(made_at("2027-01-01T12:00").is_some());
-    assert!(made_at("2027-01-02T02:59").is_none());
+    assert!(run_at("2099-01-01T12:00").is_some(), "the clock is set far ahead");
+    assert!(run_at("2027-01-01T12:00").is_some());
+    assert!(run_at("2027-01-02T02:59").is_none());
     for other in [
         "deskbell-2027-01-01T10.sqlite",
         "deskbell-2026-12-31.sqlite.4194305.deskbell-unfinished",
@@ -184,68 +191,68 @@ fn each_night_has_one_backup_and_the_last_ones_are_kept() {
         fs::write(nightly.folder().join(other), "").unwrap();
     }
     for day in 2..=4 {
-        assert!(made_at(&format!("2027-01-0{day}T03:00")).is_some());
+        assert!(run_at(&format!("2027-01-0{day}T03:00")).is_some());
     }
     let days = ["01T10", "02", "03", "04"].map(|day| format!("deskbell-2027-01-{day}.sqlite"));
     assert_eq!(names_in(nightly.folder()), [&days[..], &["other-2020-01-01.sqlite".to_owned()]].concat());
-    assert_eq!(ask(&nightly.newest().unwrap().path, NOTES), "early");
-    assert!(NightlyBackups::of(&site.database, None, 0).is_none());
+    assert_eq!(query_text(&nightly.newest().unwrap().path, NOTES), "early");
+    assert!(NightlyBackups::new(&fixture.database, None, 0).is_none());
 }
 
 #[test]
-fn a_damaged_database_is_told_to_be_restored() {
-    let (site, connection) = Site::running();
+fn corruption_errors_suggest_restore() {
+    let (fixture, connection) = Fixture::running();
     drop(connection);
-    site.database.examine().unwrap();
-    let mut content = fs::read(site.database.path()).unwrap();
+    fixture.database.check_integrity().unwrap();
+    let mut content = fs::read(fixture.database.path()).unwrap();
     content[3 * 4_096..].fill(0xff);
-    fs::write(site.database.path(), &content).unwrap();
+    fs::write(fixture.database.path(), &content).unwrap();
     let mut errors = vec![
-        site.database.examine().unwrap_err(),
-        site.database.back_up(&site.file("backup"), &[]).unwrap_err(),
+        fixture.database.check_integrity().unwrap_err(),
+        fixture.database.back_up(&fixture.file("backup"), &[]).unwrap_err(),
     ];
     content[..100].fill(0);
-    fs::write(site.database.path(), &content).unwrap();
-    errors.push(site.database.check_before_opening().unwrap_err());
+    fs::write(fixture.database.path(), &content).unwrap();
+    errors.push(fixture.database.check_before_opening().unwrap_err());
     assert!(errors.iter().all(|error| error.to_string().contains("`deskbell restore FILE`")), "{errors:?}");
 }
 
 #[test]
-fn nightly_backups_share_their_files_and_forget_deleted_ones_in_time() {
-    let (site, mut connection) = Site::running();
-    let (files, name) = (site.file("files"), "00000000-0000-0000-0000-000000000007.full");
+fn nightly_backups_hard_link_attachments_and_age_out_deleted_ones() {
+    let (fixture, mut connection) = Fixture::running();
+    let (files, name) = (fixture.file("files"), "00000000-0000-0000-0000-000000000007.full");
     fs::create_dir(&files).unwrap();
     fs::write(files.join(name), "a PDF").unwrap();
     let table = "CREATE TABLE files AS SELECT x'00000000000000000000000000000007' AS key, 0 AS small_bytes, \
         'application/pdf' AS media_type, 1 AS conversation_id, NULL AS keep_until";
     connection.batch_execute(table).unwrap();
-    let nightly = NightlyBackups::of(&site.database, None, 2).unwrap();
-    let night = |day: u8| {
+    let nightly = NightlyBackups::new(&fixture.database, None, 2).unwrap();
+    let run_on_day = |day: u8| {
         nightly
-            .make_if_due(&format!("2027-01-0{day}T03:00[UTC]").parse().unwrap(), Some(&files))
+            .create_if_due(&format!("2027-01-0{day}T03:00[UTC]").parse().unwrap(), Some(&files))
             .unwrap()
             .unwrap()
     };
-    let first = SqliteFile::at(&night(1).0);
-    fs::remove_file(first.files().join(name)).unwrap();
-    fs::write(first.files().join("incomplete"), "").unwrap();
-    assert!(nightly.newest().unwrap().lacks_files());
-    assert_eq!((night(1).1.found, first.lacks_files()), (1, false), "an interrupted backup is redone");
-    let kept = SqliteFile::at(&night(2).0).files().join(name);
+    let first = SqliteFile::new(&run_on_day(1).0);
+    fs::remove_file(first.files_dir().join(name)).unwrap();
+    fs::write(first.files_dir().join("incomplete"), "").unwrap();
+    assert!(nightly.newest().unwrap().is_incomplete());
+    assert_eq!((run_on_day(1).1.found, first.is_incomplete()), (1, false), "an interrupted backup is redone");
+    let kept = SqliteFile::new(&run_on_day(2).0).files_dir().join(name);
     assert_eq!(fs::metadata(&kept).unwrap().nlink(), 3, "one file with three hard links");
 
     connection.batch_execute("DELETE FROM files").unwrap();
     fs::remove_file(files.join(name)).unwrap();
-    night(3);
+    run_on_day(3);
     assert_eq!(fs::read_to_string(kept).unwrap(), "a PDF");
-    night(4);
+    run_on_day(4);
     assert_eq!(names_in(nightly.folder()), ["deskbell-2027-01-03.sqlite", "deskbell-2027-01-04.sqlite"]);
 }
 
 #[test]
-fn stale_copies_of_rows_are_removed_once_after_a_deletion() {
-    let (site, mut connection) = Site::running();
-    let (lock, mut handled) = (site.database.lock().unwrap(), 0);
+fn scrub_removes_stale_rows_once_per_deletion() {
+    let (fixture, mut connection) = Fixture::running();
+    let (lock, mut handled) = (fixture.database.lock().unwrap(), 0);
     connection.batch_execute("CREATE TABLE audit (action, at)").unwrap();
     for (action, remains) in [("user.update", true), ("customer.delete", false), ("user.update", true)] {
         let stale_copy = "INSERT INTO notes VALUES ('from Marisol'); DELETE FROM notes WHERE note <> 'early'";
@@ -253,7 +260,7 @@ fn stale_copies_of_rows_are_removed_once_after_a_deletion() {
         handled = lock.scrub(handled).unwrap();
         lock.checkpoint().unwrap();
         assert_eq!(
-            String::from_utf8_lossy(&fs::read(site.database.path()).unwrap()).contains("Marisol"),
+            String::from_utf8_lossy(&fs::read(fixture.database.path()).unwrap()).contains("Marisol"),
             remains,
             "{action}"
         );

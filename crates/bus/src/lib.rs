@@ -22,7 +22,7 @@ pub use consumer::EventConsumer;
 pub use event::Event;
 pub use health::Health;
 pub use hint::{Hint, MAX_HINT_BODY_BYTES, MAX_HINT_TOPIC_BYTES};
-pub use publish::{ConfirmOutcome, MAX_EVENT_BODY_BYTES, PublishError, verdict};
+pub use publish::{ConfirmOutcome, MAX_EVENT_BODY_BYTES, PublishError, check_confirm};
 pub use rabbit::topology;
 pub use received_event::{ReceivedEvent, SettleError};
 pub use settings::{BusSettings, BusSettingsError, Role};

@@ -52,7 +52,7 @@ impl MemoryBus {
         if self.0.closed.is_cancelled() {
             return Err(PublishError::NotConnected);
         }
-        let slot = self.0.events.try_reserve().ok_or(PublishError::Refused)?;
+        let slot = self.0.events.try_reserve().ok_or(PublishError::Rejected)?;
         let message = Message {
             body: event.body.clone(),
             message_id: event.id.to_string(),
@@ -105,8 +105,8 @@ impl MemoryConsumer {
 
     pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
         let closed = &self.bus.closed;
-        let turn = closed.run_until_cancelled(Arc::clone(&self.prefetch).acquire_owned()).await?;
-        let turn = turn.expect("the semaphore is never closed");
+        let prefetch_permit = closed.run_until_cancelled(Arc::clone(&self.prefetch).acquire_owned()).await?;
+        let prefetch_permit = prefetch_permit.expect("the semaphore is never closed");
         let (message, slot) = closed.run_until_cancelled(self.queue.pop()).await?;
         Some(ReceivedEvent {
             body: message.body.clone(),
@@ -120,7 +120,7 @@ impl MemoryConsumer {
                 bus: Arc::clone(&self.bus),
                 queue: Arc::clone(&self.queue),
                 held: Some((message, slot)),
-                turn: Some(turn),
+                prefetch_permit: Some(prefetch_permit),
             }),
         })
     }
@@ -132,7 +132,7 @@ pub(crate) struct MemoryDelivery {
     bus: Arc<Inner>,
     queue: Arc<MemoryQueue>,
     held: Option<(Message, Slot)>,
-    turn: Option<OwnedSemaphorePermit>,
+    prefetch_permit: Option<OwnedSemaphorePermit>,
 }
 
 impl MemoryDelivery {
@@ -159,14 +159,14 @@ impl Drop for MemoryDelivery {
             dead_letter(&self.bus, message, slot, "delivery_limit");
             return;
         }
-        let (queue, turn) = (Arc::clone(&self.queue), self.turn.take());
+        let (queue, prefetch_permit) = (Arc::clone(&self.queue), self.prefetch_permit.take());
         if delay.is_zero() {
             queue.push_front(message, slot);
         } else if let Ok(runtime) = tokio::runtime::Handle::try_current() {
             runtime.spawn(async move {
                 tokio::time::sleep(delay).await;
                 queue.push_front(message, slot);
-                drop(turn);
+                drop(prefetch_permit);
             });
         }
     }

@@ -23,7 +23,7 @@ pub enum PublishError {
     Unroutable,
     /// Nacked: a queue is full or could not store the event.
     #[error("the broker rejected the event")]
-    Refused,
+    Rejected,
     /// No confirm arrived in time; the event may still have been queued.
     #[error("the broker did not confirm the event in time")]
     Timeout,
@@ -41,7 +41,7 @@ impl PublishError {
             Self::NotConnected => "not_connected",
             Self::Blocked => "blocked",
             Self::Unroutable => "unroutable",
-            Self::Refused => "refused",
+            Self::Rejected => "refused",
             Self::Timeout => "timeout",
             Self::ConnectionLost => "connection_lost",
             Self::TooLarge => "too_large",
@@ -50,10 +50,10 @@ impl PublishError {
 }
 
 /// Whether the event is safely queued. An ack is not enough: the broker returns an unroutable event *and* acks it.
-pub const fn verdict(outcome: ConfirmOutcome) -> Result<(), PublishError> {
+pub const fn check_confirm(outcome: ConfirmOutcome) -> Result<(), PublishError> {
     match outcome {
         ConfirmOutcome { returned: true, .. } => Err(PublishError::Unroutable),
-        ConfirmOutcome { acked: false, .. } => Err(PublishError::Refused),
+        ConfirmOutcome { acked: false, .. } => Err(PublishError::Rejected),
         ConfirmOutcome { acked: true, returned: false } => Ok(()),
     }
 }
@@ -63,11 +63,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_confirm_without_a_returned_message_counts() {
-        let judge = |acked, returned| verdict(ConfirmOutcome { acked, returned });
-        assert_eq!(judge(true, false), Ok(()));
-        assert_eq!(judge(true, true), Err(PublishError::Unroutable));
-        assert_eq!(judge(false, true), Err(PublishError::Unroutable));
-        assert_eq!(judge(false, false), Err(PublishError::Refused));
+    fn publish_succeeds_only_when_acked_and_not_returned() {
+        let check = |acked, returned| check_confirm(ConfirmOutcome { acked, returned });
+        assert_eq!(check(true, false), Ok(()));
+        assert_eq!(check(true, true), Err(PublishError::Unroutable));
+        assert_eq!(check(false, true), Err(PublishError::Unroutable));
+        assert_eq!(check(false, false), Err(PublishError::Rejected));
     }
 }

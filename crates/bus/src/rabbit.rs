@@ -39,7 +39,7 @@ pub struct RabbitBus(Arc<Shared>);
 /// Held by every handle and consumer; the supervisor stops when the last one is dropped.
 #[derive(Debug)]
 struct Shared {
-    links: watch::Receiver<Option<Arc<OpenConnection>>>,
+    connections: watch::Receiver<Option<Arc<OpenConnection>>>,
     health: watch::Receiver<Health>,
     hints: broadcast::Sender<Hint>,
     outgoing_hints: mpsc::Sender<Hint>,
@@ -61,16 +61,17 @@ impl RabbitBus {
         let closed = CancellationToken::new();
         let hints = broadcast::Sender::new(settings.hint_capacity);
         let (outgoing_hints, hints_to_send) = mpsc::channel(OUTGOING_HINTS);
-        let (link_sender, links) = watch::channel(None);
+        let (connection_sender, connections) = watch::channel(None);
         let (health_sender, health) =
             watch::channel(Health { connected: false, blocked: None, last_error: None });
 
-        let outlets = SessionSenders { links: link_sender, health: health_sender, hints: hints.clone() };
-        let supervisor = Supervisor::new(uri, settings, outlets, hints_to_send, closed.clone());
+        let senders =
+            SessionSenders { connections: connection_sender, health: health_sender, hints: hints.clone() };
+        let supervisor = Supervisor::new(uri, settings, senders, hints_to_send, closed.clone());
         tokio::spawn(supervisor.run());
 
         Self(Arc::new(Shared {
-            links,
+            connections,
             health,
             hints,
             outgoing_hints,
@@ -89,8 +90,8 @@ impl RabbitBus {
         if self.0.health.borrow().blocked.is_some() {
             return Err(PublishError::Blocked);
         }
-        let link = self.0.links.borrow().clone().ok_or(PublishError::NotConnected)?;
-        timeout(self.0.publish_timeout, link.publish(event)).await.unwrap_or(Err(PublishError::Timeout))
+        let connection = self.0.connections.borrow().clone().ok_or(PublishError::NotConnected)?;
+        timeout(self.0.publish_timeout, connection.publish(event)).await.unwrap_or(Err(PublishError::Timeout))
     }
 
     pub(crate) fn events(&self) -> RabbitConsumer {
@@ -117,12 +118,12 @@ impl RabbitBus {
 
     pub(crate) async fn wait_connected(&self) {
         // Fails only when the bus is closed.
-        let _ = self.0.links.clone().wait_for(Option::is_some).await;
+        let _ = self.0.connections.clone().wait_for(Option::is_some).await;
     }
 
     pub(crate) async fn close(&self) {
         self.0.closed.cancel();
         // Returns an error once the supervisor drops its sender, which is what this waits for.
-        let _ = self.0.links.clone().wait_for(|_| false).await;
+        let _ = self.0.connections.clone().wait_for(|_| false).await;
     }
 }

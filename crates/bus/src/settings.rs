@@ -132,14 +132,14 @@ mod tests {
     }
 
     #[test]
-    fn the_three_schemes_are_known() {
+    fn accepts_memory_amqp_and_amqps_schemes() {
         for url in ["memory:", "amqp://guest:guest@localhost", "amqps://u:p@broker.example:5671/deskbell"] {
             assert_eq!(check(url), Ok(()), "{url}");
         }
     }
 
     #[test]
-    fn the_host_and_the_virtual_host_are_those_that_people_mean() {
+    fn parses_host_and_vhost() {
         for (url, host, vhost) in [
             ("amqp://u:p@[2001:db8::5]:5672/%2f", "2001:db8::5", "/"),
             ("amqp://u:p@10.0.0.5", "10.0.0.5", "/"),
@@ -155,7 +155,7 @@ mod tests {
     }
 
     #[test]
-    fn anything_else_is_an_error_that_names_the_setting_and_hides_the_url() {
+    fn invalid_url_error_names_setting_and_hides_url() {
         assert_eq!(check("kafka://u:secret@x"), Err(BusSettingsError::UnknownScheme("kafka".into())));
         for url in [
             "",
@@ -174,8 +174,8 @@ mod tests {
     }
 
     #[test]
-    fn debug_output_shows_no_password() {
-        let shown = format!("{:?}", BusSettings::new("amqp://u:secret@host", "test"));
-        assert!(!shown.contains("secret"), "{shown}");
+    fn debug_output_redacts_password() {
+        let output = format!("{:?}", BusSettings::new("amqp://u:secret@host", "test"));
+        assert!(!output.contains("secret"), "{output}");
     }
 }

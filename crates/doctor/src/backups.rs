@@ -11,33 +11,34 @@ const BACKUP: &str = "Backup";
 const LATE_AFTER_HOURS: u64 = 26;
 
 pub(crate) fn check(database: &SqliteFile, settings: &BackupSettings, now: Timestamp) -> Check {
-    let Some(nightly) = NightlyBackups::of(database, settings.folder.as_deref(), settings.days.into()) else {
+    let Some(nightly) = NightlyBackups::new(database, settings.folder.as_deref(), settings.days.into())
+    else {
         return Check::ok(BACKUP, "nightly backups are turned off");
     };
-    if nightly.newest().is_some_and(|backup| backup.lacks_files()) {
+    if nightly.newest().is_some_and(|backup| backup.is_incomplete()) {
         let remedy =
             format!("Free up space in {}. Deskbell will retry automatically.", nightly.folder().display());
         return Check::warning(BACKUP, "the last backup includes chats but is missing some attachments")
             .with_remedy(remedy);
     }
     let age = nightly.newest().map(|backup| {
-        let made_at = backup.made_at.duration_since(UNIX_EPOCH).unwrap_or_default();
-        now.since(Timestamp::from_micros(0).plus(made_at))
+        let created_at = backup.created_at.duration_since(UNIX_EPOCH).unwrap_or_default();
+        now.since(Timestamp::from_micros(0).plus(created_at))
     });
-    let check = of_age(age, &nightly.folder().display().to_string());
-    earlier_backups(&nightly).filter(|_| check.status == Status::Ok).unwrap_or(check)
+    let check = check_age(age, &nightly.folder().display().to_string());
+    check_archived_backups(&nightly).filter(|_| check.status == Status::Ok).unwrap_or(check)
 }
 
 /// Backups of a previous database suggest that it was lost.
-pub fn earlier_backups(nightly: &NightlyBackups) -> Option<Check> {
-    let title = format!("found backups of a previous database in {}", nightly.earlier()?.display());
+pub fn check_archived_backups(nightly: &NightlyBackups) -> Option<Check> {
+    let title = format!("found backups of a previous database in {}", nightly.archive_folder()?.display());
     Some(Check::warning(BACKUP, title).with_remedy(
         "If chats are missing, stop Deskbell and run `deskbell restore FILE` with one of these backups. \
          Then delete the folder.",
     ))
 }
 
-fn of_age(age: Option<Duration>, folder: &str) -> Check {
+fn check_age(age: Option<Duration>, folder: &str) -> Check {
     let hours = age.map(|age| age.as_secs() / 3_600);
     let title = match hours {
         None => "no backups yet".to_owned(),
@@ -60,15 +61,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_missed_night_is_a_warning() {
-        for (hours, status, said) in [
+    fn missed_nightly_backup_warns() {
+        for (hours, status, expected) in [
             (Some(25), Status::Ok, "25 hours old"),
             (Some(26), Status::Warning, "26 hours old"),
             (Some(80), Status::Warning, "3 days old"),
             (None, Status::Warning, "no backup"),
         ] {
-            let check = of_age(hours.map(Duration::from_hours), "backups");
-            assert!(check.status == status && check.title.contains(said), "{check:?}");
+            let check = check_age(hours.map(Duration::from_hours), "backups");
+            assert!(check.status == status && check.title.contains(expected), "{check:?}");
         }
     }
 }

@@ -4,28 +4,28 @@ use deskbell_runtime::settings::{SmsProviderSettings, TwilioAccount};
 use deskbell_store::Store;
 use deskbell_twilio::Capabilities;
 
-use crate::{Check, Doctor, account};
+use crate::{Check, Doctor, twilio_account};
 
 const CALLS: &str = "Calls";
 const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a voice-capable number in your Twilio account.";
-const UNSEEN: &str = "Make sure each country you call is enabled under Voice > Geo permissions in the \
+const GEO_PERMISSIONS_ADVICE: &str = "Make sure each country you call is enabled under Voice > Geo permissions in the \
      Twilio Console; Deskbell can't check this. Trial accounts can only call verified numbers.";
 
 /// The caller ID's status in the Twilio account.
 #[derive(Clone, Copy, Debug)]
-enum Number {
+enum NumberStatus {
     Owned(Capabilities),
-    Foreign,
+    NotOwned,
     /// An API key may be allowed to call but not to list numbers.
     Unknown,
 }
 
 impl Doctor {
     /// `None` if calls are off or this process has no Twilio credentials.
-    pub async fn calls(&self, store: &Store) -> Option<Check> {
+    pub async fn check_calls(&self, store: &Store) -> Option<Check> {
         store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
         match self.sms.as_ref().ok()? {
-            SmsProviderSettings::DryRun { .. } if !self.knows_account => None,
+            SmsProviderSettings::DryRun { .. } if !self.has_sms_settings => None,
             SmsProviderSettings::DryRun { reason } => {
                 Some(Check::warning(CALLS, format!("calls can't be placed because {reason}")).with_remedy(
                     "Calls require a Twilio account with texting turned on. Set one up, or \
@@ -39,39 +39,45 @@ impl Doctor {
                             .with_remedy(SET_NUMBER),
                     );
                 };
-                Some(judge(from, look_up(account, from).await, self.public.notifier_url.is_some()))
+                Some(evaluate(from, look_up_number(account, from).await, self.public.notifier_url.is_some()))
             }
         }
     }
 }
 
-async fn look_up(account: &TwilioAccount, from: &str) -> Number {
-    let Ok(client) = account::client(account) else { return Number::Unknown };
+async fn look_up_number(account: &TwilioAccount, from: &str) -> NumberStatus {
+    let Ok(client) = twilio_account::client(account) else { return NumberStatus::Unknown };
     match client.find_number(from).await {
-        Ok(Some(found)) => Number::Owned(found.capabilities),
-        Ok(None) => Number::Foreign,
-        Err(_) => Number::Unknown,
+        Ok(Some(found)) => NumberStatus::Owned(found.capabilities),
+        Ok(None) => NumberStatus::NotOwned,
+        Err(_) => NumberStatus::Unknown,
     }
 }
 
-fn judge(from: &str, number: Number, hears_keys: bool) -> Check {
+fn evaluate(from: &str, number: NumberStatus, has_callback_url: bool) -> Check {
     match number {
-        Number::Owned(capabilities) if !capabilities.voice => {
+        NumberStatus::Owned(capabilities) if !capabilities.voice => {
             Check::failed(CALLS, format!("{from} can't make calls")).with_remedy(SET_NUMBER)
         }
-        Number::Foreign => Check::warning(
+        NumberStatus::NotOwned => Check::warning(
             CALLS,
             format!("{from} isn't in your Twilio account, so calls only work if it's a verified caller ID"),
         )
         .with_remedy(SET_NUMBER),
-        Number::Owned(_) | Number::Unknown if !hears_keys => Check::warning(
+        NumberStatus::Owned(_) | NumberStatus::Unknown if !has_callback_url => Check::warning(
             CALLS,
             format!("calls come from {from}, but pressing 1 to claim a chat won't work"),
         )
-        .with_remedy(format!("Set PUBLIC_NOTIFIER_URL to the public URL of sms-notifier. {UNSEEN}")),
-        Number::Unknown => Check::warning(CALLS, format!("couldn't confirm that {from} can make calls"))
-            .with_remedy(format!("Check Phone Numbers in the Twilio Console. {UNSEEN}")),
-        Number::Owned(_) => Check::ok(CALLS, format!("calls come from {from}")).with_remedy(UNSEEN),
+        .with_remedy(format!(
+            "Set PUBLIC_NOTIFIER_URL to the public URL of sms-notifier. {GEO_PERMISSIONS_ADVICE}"
+        )),
+        NumberStatus::Unknown => {
+            Check::warning(CALLS, format!("couldn't confirm that {from} can make calls"))
+                .with_remedy(format!("Check Phone Numbers in the Twilio Console. {GEO_PERMISSIONS_ADVICE}"))
+        }
+        NumberStatus::Owned(_) => {
+            Check::ok(CALLS, format!("calls come from {from}")).with_remedy(GEO_PERMISSIONS_ADVICE)
+        }
     }
 }
 
@@ -81,16 +87,16 @@ mod tests {
     use crate::Status;
 
     #[test]
-    fn it_names_what_keeps_a_call_from_working() {
-        let owned = |voice| Number::Owned(Capabilities { sms: true, voice });
-        for (number, hears_keys, status, remedy) in [
+    fn check_identifies_call_misconfiguration() {
+        let owned = |voice| NumberStatus::Owned(Capabilities { sms: true, voice });
+        for (number, has_callback_url, status, remedy) in [
             (owned(true), true, Status::Ok, "Geo permissions"),
             (owned(true), false, Status::Warning, "PUBLIC_NOTIFIER_URL"),
             (owned(false), false, Status::Failed, "TWILIO_CALL_NUMBER"),
-            (Number::Foreign, true, Status::Warning, "TWILIO_CALL_NUMBER"),
-            (Number::Unknown, true, Status::Warning, "Phone Numbers"),
+            (NumberStatus::NotOwned, true, Status::Warning, "TWILIO_CALL_NUMBER"),
+            (NumberStatus::Unknown, true, Status::Warning, "Phone Numbers"),
         ] {
-            let check = judge("+14155550100", number, hears_keys);
+            let check = evaluate("+14155550100", number, has_callback_url);
             assert_eq!(check.status, status, "{number:?}");
             assert!(check.remedy.unwrap().contains(remedy), "{number:?}");
         }

@@ -3,7 +3,7 @@
 use std::io;
 use std::time::Duration;
 
-use deskbell_domain::conversations::files::Size;
+use deskbell_domain::conversations::files::FileVariant;
 use deskbell_domain::{FileId, SystemClock};
 use deskbell_files::Storage;
 use deskbell_store::Store;
@@ -13,19 +13,20 @@ use futures_util::TryStreamExt as _;
 use crate::{Check, Doctor};
 
 const FILES: &str = "Files";
-const SET_PLACE: &str = "Set DESKBELL__FILES__STORE to a folder that all services share, or to a bucket.";
+const SET_STORE_REMEDY: &str =
+    "Set DESKBELL__FILES__STORE to a folder that all services share, or to a bucket.";
 const TEXT_ONLY: &str = "file storage isn't set up, so chats are text only";
 const PROBE: &[u8] = b"The doctor was here.";
 const TIMEOUT: Duration = Duration::from_secs(10);
 
 impl Doctor {
-    pub fn room_for_files(&self, used: FileUsage) -> Check {
-        if self.file_place.is_none() {
+    pub fn check_file_quota(&self, used: FileUsage) -> Check {
+        if self.file_location.is_none() {
             let check = match used.files {
                 0 => Check::ok(FILES, TEXT_ONLY),
                 _ => Check::warning(FILES, "some chats have attachments, but file storage isn't set up"),
             };
-            return check.with_remedy(SET_PLACE);
+            return check.with_remedy(SET_STORE_REMEDY);
         }
         let [used_mb, max_mb] = [used.bytes, self.file_bytes_max].map(|bytes| bytes / 1_000_000);
         let title = format!("attachments are using {used_mb} of {max_mb} MB");
@@ -38,26 +39,26 @@ impl Doctor {
     }
 
     /// Writes, reads, and deletes a probe file, and verifies that the newest attachment exists.
-    pub async fn files(&self, store: &Store) -> Check {
-        let Some(place) = self.file_place.clone() else {
+    pub async fn check_files(&self, store: &Store) -> Check {
+        let Some(location) = self.file_location.clone() else {
             if store.newest_file().await.is_ok_and(|newest| newest.is_some()) {
                 return Check::failed(FILES, "some chats have attachments, but file storage isn't set up")
                     .with_remedy("Set DESKBELL__FILES__STORE to the folder or bucket that contains them.");
             }
-            return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_PLACE);
+            return Check::warning(FILES, TEXT_ONLY).with_remedy(SET_STORE_REMEDY);
         };
-        let storage = match Storage::open(place) {
+        let storage = match Storage::open(location) {
             Ok(storage) => storage,
-            Err(error) => return Check::failed(FILES, format!("{error:#}")).with_remedy(SET_PLACE),
+            Err(error) => return Check::failed(FILES, format!("{error:#}")).with_remedy(SET_STORE_REMEDY),
         };
-        let (room, newest) = match tokio::try_join!(store.file_usage(None), store.newest_file()) {
-            Ok((used, newest)) => (self.room_for_files(used), newest),
+        let (quota, newest) = match tokio::try_join!(store.file_usage(None), store.newest_file()) {
+            Ok((used, newest)) => (self.check_file_quota(used), newest),
             Err(error) => return Check::warning(FILES, format!("couldn't run this check ({error})")),
         };
         // Don't create the folder here: it might end up owned by root.
         if storage.folder().is_some_and(|folder| !folder.exists()) {
             if newest.is_some() {
-                return lost(&storage);
+                return missing_attachment(&storage);
             }
             return Check::warning(FILES, format!("the folder {storage} doesn't exist")).with_remedy(
                 "Start Deskbell to create it. If it's already running, check the folder \
@@ -65,7 +66,7 @@ impl Doctor {
             );
         }
         if let Err(error) =
-            tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|late| Err(late.into()))
+            tokio::time::timeout(TIMEOUT, probe(&storage)).await.unwrap_or_else(|elapsed| Err(elapsed.into()))
         {
             return Check::failed(FILES, "new attachments can't be saved").with_remedy(format!(
                 "Couldn't write to {storage}: {error}. Check its free space, permissions, and settings \
@@ -73,26 +74,26 @@ impl Doctor {
             ));
         }
         match newest {
-            Some(key) if is_lost(&storage, store, key).await => lost(&storage),
-            _ => Check { title: format!("{} (stored in {storage})", room.title), ..room },
+            Some(key) if is_missing(&storage, store, key).await => missing_attachment(&storage),
+            _ => Check { title: format!("{} (stored in {storage})", quota.title), ..quota },
         }
     }
 }
 
 /// Rechecks the database, in case the attachment was just deleted.
-async fn is_lost(storage: &Storage, store: &Store, key: FileId) -> bool {
-    let read = storage.read(&Size::Full.name_of(key), 0..1).await.map(drop);
+async fn is_missing(storage: &Storage, store: &Store, key: FileId) -> bool {
+    let read = storage.read(&FileVariant::Full.object_name(key), 0..1).await.map(drop);
     read.is_err_and(|error| error.kind() == io::ErrorKind::NotFound)
         && store.file_by_key(key).await.is_ok_and(|file| file.is_some())
 }
 
-fn lost(storage: &Storage) -> Check {
+fn missing_attachment(storage: &Storage) -> Check {
     Check::failed(FILES, format!("the latest attachment is missing from {storage}"))
         .with_remedy("Use the same DESKBELL__FILES__STORE for all services, and copy existing files there.")
 }
 
 async fn probe(storage: &Storage) -> io::Result<()> {
-    storage.nameless_file()?;
+    storage.temp_file()?;
     let name = format!("{}.probe", FileId::mint(&SystemClock));
     let read = async {
         storage.write(&name, PROBE.to_vec()).await?;

@@ -3,23 +3,23 @@
 //! The only database write is a heartbeat, since only a write reveals a full disk. Titles and remedies are
 //! for display; code should use [`Check::status`].
 
-mod account;
-mod addresses;
-mod alerts;
 mod backups;
 mod calls;
 mod check;
-mod connections;
-mod content;
-mod customers;
+mod data;
+mod email;
 mod files;
-mod mail;
+mod integrations;
+mod offline_replies;
+mod public_urls;
+mod push;
+mod twilio_account;
 
-pub use backups::earlier_backups;
+pub use backups::check_archived_backups;
 pub use check::{Check, Status};
-pub use connections::connections;
-pub use content::{chat_numbers, late_remedy, refusal};
-pub use mail::mails;
+pub use data::{check_chat_numbers, check_sms_rejection, late_remedy};
+pub use email::check_email_queue;
+pub use integrations::check_integrations;
 
 use std::time::Duration;
 
@@ -30,7 +30,7 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{
-    BackupSettings, FilePlace, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
+    BackupSettings, FileLocation, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
 };
 use deskbell_store::{Store, StoreError};
 
@@ -41,21 +41,21 @@ const DOCTOR: &str = "doctor";
 /// The services' heartbeat names.
 const SERVICES: [&str; 3] = ["admin-api", "chat-api", "sms-notifier"];
 /// Services write a heartbeat every few seconds.
-const SILENT_AFTER: Duration = Duration::from_secs(20);
+const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Clone, Debug)]
 pub struct Doctor {
     sms: Result<SmsProviderSettings, String>,
-    mail: Option<deskbell_mail::Account>,
-    alerts_off: Option<&'static str>,
+    email: Option<deskbell_mail::Account>,
+    push_disabled_reason: Option<&'static str>,
     public: PublicSettings,
     backup: BackupSettings,
-    file_place: Option<FilePlace>,
+    file_location: Option<FileLocation>,
     file_bytes_max: i64,
     default_country: Country,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
-    knows_account: bool,
+    has_sms_settings: bool,
     broker_timeout: Duration,
 }
 
@@ -64,16 +64,16 @@ impl Doctor {
     pub fn new(settings: &Settings) -> Self {
         Self {
             sms: settings.sms_provider().map_err(|error| error.to_string()),
-            mail: settings.mail.account(),
-            alerts_off: settings.push_contact().err(),
+            email: settings.email.account(),
+            push_disabled_reason: settings.push_contact().err(),
             public: settings.public.clone(),
             backup: settings.backup.clone(),
-            file_place: settings.file_place(),
+            file_location: settings.file_location(),
             file_bytes_max: settings.files.max_total_bytes(),
             default_country: settings.notifications.default_country(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
-            knows_account: true,
+            has_sms_settings: true,
             broker_timeout: Duration::from_secs(10),
         }
     }
@@ -81,37 +81,37 @@ impl Doctor {
     /// For use inside one service, which may lack Twilio credentials. Shortens timeouts because a user is
     /// waiting.
     #[must_use]
-    pub fn of_one_service(mut self) -> Self {
-        self.knows_account = !self.needs_broker;
+    pub fn for_single_service(mut self) -> Self {
+        self.has_sms_settings = !self.needs_broker;
         self.broker_timeout = Duration::from_secs(2);
         self
     }
 
-    pub async fn examine(&self, store: &Store, bus: &Bus, now: Timestamp) -> Vec<Check> {
-        let mut checks = vec![self.database(store, now).await];
-        checks.extend(self.services(store, now).await);
-        checks.extend(self.clock(store).await);
-        checks.extend(self.backup(store, now));
-        checks.push(self.files(store).await);
-        checks.push(self.broker(bus).await);
-        checks.extend(self.settings());
-        checks.extend(self.sms().await);
-        checks.extend(self.calls(store).await);
-        checks.extend(self.mail().await);
-        checks.push(self.alerts(store).await);
-        checks.extend(self.content(store, now).await);
+    pub async fn run_all(&self, store: &Store, bus: &Bus, now: Timestamp) -> Vec<Check> {
+        let mut checks = vec![self.check_database(store, now).await];
+        checks.extend(self.check_services(store, now).await);
+        checks.extend(self.check_clock(store).await);
+        checks.extend(self.check_backup(store, now));
+        checks.push(self.check_files(store).await);
+        checks.push(self.check_broker(bus).await);
+        checks.extend(self.check_settings());
+        checks.extend(self.check_sms().await);
+        checks.extend(self.check_calls(store).await);
+        checks.extend(self.check_email_server().await);
+        checks.push(self.check_push(store).await);
+        checks.extend(self.check_data(store, now).await);
         checks
     }
 
     /// Checks that the database is reachable, has the right schema and accepts writes.
-    pub async fn database(&self, store: &Store, now: Timestamp) -> Check {
+    pub async fn check_database(&self, store: &Store, now: Timestamp) -> Check {
         match store.check_schema().await {
             Ok(()) => {}
             Err(error @ (StoreError::Schema(_) | StoreError::Query(_))) => return unusable_database(error),
-            Err(error) => return no_database(error),
+            Err(error) => return database_unreachable(error),
         }
         let is_newer = store.migrations().await.is_ok_and(|migrations| !migrations.unknown.is_empty());
-        match (store.beat(DOCTOR, now).await, store.check_writes()) {
+        match (store.heartbeat(DOCTOR, now).await, store.check_writes()) {
             (Ok(()), _) if is_newer => Check::warning(
                 DATABASE,
                 "a newer release has upgraded the database; this release is still compatible",
@@ -123,14 +123,14 @@ impl Doctor {
             (_, Err(refusal)) => Check::failed(DATABASE, refusal.to_string()).with_remedy(
                 "Free up disk space on the database server, or point DATABASE_URL to a writable server.",
             ),
-            (Err(error), Ok(())) => no_database(error),
+            (Err(error), Ok(())) => database_unreachable(error),
         }
     }
 
     /// Checks the services' heartbeats. `None` if the database user may not read them.
-    pub async fn services(&self, store: &Store, now: Timestamp) -> Option<Check> {
-        let beats = store.heartbeats().await.ok()?;
-        let missing = missing_services(&beats, now);
+    pub async fn check_services(&self, store: &Store, now: Timestamp) -> Option<Check> {
+        let heartbeats = store.heartbeats().await.ok()?;
+        let missing = missing_services(&heartbeats, now);
         // Without a broker, one process runs all services.
         let is_running = missing.len() < SERVICES.len();
         let check = if missing.is_empty() || (is_running && !self.needs_broker) {
@@ -151,69 +151,72 @@ impl Doctor {
     }
 
     /// Compares this machine's clock with the database's; `None` if they agree.
-    pub async fn clock(&self, store: &Store) -> Option<Check> {
-        let (right, own) = (store.time().await.ok()?, SystemClock.now());
-        let off = own.since(right).max(right.since(own));
+    pub async fn check_clock(&self, store: &Store) -> Option<Check> {
+        let (database_time, local_time) = (store.time().await.ok()?, SystemClock.now());
+        let skew = local_time.since(database_time).max(database_time.since(local_time));
         let check = Check::warning(
             "Clock",
-            format!("the server and database clocks are {} seconds apart", off.as_secs()),
+            format!("the server and database clocks are {} seconds apart", skew.as_secs()),
         );
-        (off > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
+        (skew > CLOCK_SKEW_MAX).then(|| check.with_remedy("Sync both clocks, for example with NTP."))
     }
 
     /// Checks the age of the last nightly backup. `None` for PostgreSQL, which Deskbell doesn't back up.
-    pub fn backup(&self, store: &Store, now: Timestamp) -> Option<Check> {
-        Some(backups::check(&SqliteFile::at(store.file()?), &self.backup, now))
+    pub fn check_backup(&self, store: &Store, now: Timestamp) -> Option<Check> {
+        Some(backups::check(&SqliteFile::new(store.file()?), &self.backup, now))
     }
 
-    pub async fn broker(&self, bus: &Bus) -> Check {
+    pub async fn check_broker(&self, bus: &Bus) -> Check {
         if !self.needs_broker {
             return Check::ok("Broker", "not needed when Deskbell runs as a single process");
         }
-        let reached = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await.is_ok();
+        let is_connected = tokio::time::timeout(self.broker_timeout, bus.wait_connected()).await.is_ok();
         let health = bus.health();
-        match (reached, health.blocked) {
+        match (is_connected, health.blocked) {
             (true, None) => Check::ok("Broker", "connected"),
             (true, Some(reason)) => Check::failed("Broker", format!("not accepting messages: {reason}"))
                 .with_remedy("Free up memory or disk space on the RabbitMQ server."),
-            (false, _) => no_broker(health.last_error.unwrap_or_else(|| "timed out".to_owned())),
+            (false, _) => broker_unreachable(health.last_error.unwrap_or_else(|| "timed out".to_owned())),
         }
     }
 
     /// Checks the public URLs, the proxies, and misspelled variables.
-    pub fn settings(&self) -> Vec<Check> {
-        let mut checks =
-            vec![addresses::check(&self.public, &self.warnings), addresses::proxies(&self.warnings)];
-        checks.extend(self.warned_of(WarningTopic::Names, "Settings"));
+    pub fn check_settings(&self) -> Vec<Check> {
+        let mut checks = vec![
+            public_urls::check(&self.public, &self.warnings),
+            public_urls::check_proxies(&self.warnings),
+        ];
+        checks.extend(self.warnings_for(WarningTopic::Names, "Settings"));
         checks
     }
 
     /// Reports public URLs that don't reach their service. Deskbell must be running.
-    pub async fn try_addresses(&self) -> Vec<Check> {
-        addresses::tried(&self.public).await
+    pub async fn probe_public_urls(&self) -> Vec<Check> {
+        public_urls::probe_all(&self.public).await
     }
 
-    fn warned_of(&self, topic: WarningTopic, name: &'static str) -> impl Iterator<Item = Check> {
+    fn warnings_for(&self, topic: WarningTopic, name: &'static str) -> impl Iterator<Item = Check> {
         let warnings = self.warnings.iter().filter(move |warning| warning.topic == topic);
         warnings.map(move |warning| Check::warning(name, &warning.finding).with_remedy(&warning.remedy))
     }
 
     /// Whether this process is the one that sends texts and is in dry-run mode.
-    pub fn only_shows_texts(&self) -> bool {
-        self.knows_account && matches!(self.sms, Ok(SmsProviderSettings::DryRun { .. }))
+    pub fn is_dry_run(&self) -> bool {
+        self.has_sms_settings && matches!(self.sms, Ok(SmsProviderSettings::DryRun { .. }))
     }
 
     /// The settings problem that customers or the owner will notice first.
-    pub fn trouble_with_settings(&self) -> Option<Check> {
-        let checks = [addresses::check(&self.public, &self.warnings), addresses::proxies(&self.warnings)];
+    pub fn first_settings_issue(&self) -> Option<Check> {
+        let checks =
+            [public_urls::check(&self.public, &self.warnings), public_urls::check_proxies(&self.warnings)];
         checks.into_iter().find(|check| check.status != Status::Ok)
     }
 
     /// Checks that texts can be sent and that delivery reports come back.
-    pub async fn sms(&self) -> Vec<Check> {
+    pub async fn check_sms(&self) -> Vec<Check> {
         match &self.sms {
             Err(error) => vec![Check::failed("SMS", error)],
-            Ok(SmsProviderSettings::DryRun { .. }) if !self.knows_account => vec![
+            Ok(SmsProviderSettings::DryRun { .. }) if !self.has_sms_settings => vec![
                 Check::warning(
                     "Twilio account",
                     "can't be checked here because only sms-notifier has the credentials",
@@ -231,27 +234,27 @@ impl Doctor {
                 vec![Check::warning("SMS", format!("texts are logged but not sent because {reason}"))]
             }
             Ok(SmsProviderSettings::Twilio(account)) => {
-                let mut checks = account::checks(account, self.public.notifier_url.as_ref()).await;
-                checks.extend(self.warned_of(WarningTopic::Sender, account::SENDER));
+                let mut checks = twilio_account::checks(account, self.public.notifier_url.as_ref()).await;
+                checks.extend(self.warnings_for(WarningTopic::Sender, twilio_account::SENDER));
                 checks
             }
         }
     }
 
     /// `None` if this process has no mail server configured.
-    pub async fn mail(&self) -> Option<Check> {
-        Some(mail::server(self.mail.as_ref()?).await)
+    pub async fn check_email_server(&self) -> Option<Check> {
+        Some(email::check_server(self.email.as_ref()?).await)
     }
 
     /// A service's own database user may not see every table; that gives a warning, not a failure.
-    pub async fn content(&self, store: &Store, now: Timestamp) -> Vec<Check> {
-        content::checks(store, self.default_country, now).await
+    pub async fn check_data(&self, store: &Store, now: Timestamp) -> Vec<Check> {
+        data::checks(store, self.default_country, now).await
     }
 }
 
-pub fn missing_services(beats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
+pub fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
     let is_running = |service: &&str| {
-        beats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= SILENT_AFTER)
+        heartbeats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= HEARTBEAT_TIMEOUT)
     };
     SERVICES.into_iter().filter(|service| !is_running(service)).collect()
 }
@@ -262,7 +265,7 @@ pub fn not_running() -> Check {
     )
 }
 
-pub fn no_database(error: impl std::fmt::Display) -> Check {
+pub fn database_unreachable(error: impl std::fmt::Display) -> Check {
     Check::failed(DATABASE, error.to_string()).with_remedy(
         "Check that the database is running and has free disk space, and that DATABASE_URL has the \
          correct host and password.",
@@ -275,11 +278,11 @@ pub fn unusable_database(error: impl std::fmt::Display) -> Check {
 }
 
 /// For a SQLite file that the next start will create or migrate.
-pub fn database_not_yet(title: impl Into<String>) -> Check {
+pub fn database_pending(title: impl Into<String>) -> Check {
     Check::warning(DATABASE, title).with_remedy("Start Deskbell, then run this command again.")
 }
 
-pub fn no_broker(error: impl std::fmt::Display) -> Check {
+pub fn broker_unreachable(error: impl std::fmt::Display) -> Check {
     Check::failed("Broker", format!("couldn't connect: {error}"))
         .with_remedy("Check that RabbitMQ is running and AMQP_URL is correct.")
 }
@@ -289,11 +292,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn who_has_given_no_sign_of_life_lately_is_missing() {
+    fn service_without_recent_heartbeat_is_missing() {
         let now = Timestamp::from_micros(1_780_000_000_000_000);
-        let beats = [("admin-api", 0), ("chat-api", 20), ("sms-notifier", 21)]
+        let heartbeats = [("admin-api", 0), ("chat-api", 20), ("sms-notifier", 21)]
             .map(|(service, ago_s)| (service.to_owned(), now.minus(Duration::from_secs(ago_s))));
-        assert_eq!(missing_services(&beats, now), ["sms-notifier"]);
-        assert_eq!(missing_services(&beats[..1], now), ["chat-api", "sms-notifier"]);
+        assert_eq!(missing_services(&heartbeats, now), ["sms-notifier"]);
+        assert_eq!(missing_services(&heartbeats[..1], now), ["chat-api", "sms-notifier"]);
     }
 }

@@ -1,13 +1,13 @@
 //! Conversation states, message content, and message classification.
 
-pub mod auto_answer;
+pub mod auto_replies;
 pub mod body;
+pub mod courtesy;
 pub mod files;
 pub mod quick_reply;
 pub mod rating;
 pub mod search;
-pub mod sms_answer;
-pub mod thanks;
+pub mod sms_replies;
 pub mod urgency;
 
 use std::time::Duration;
@@ -15,7 +15,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 /// How long a customer counts as being on the website after they were last seen there.
-pub const VISIT_HOLDS: Duration = Duration::from_secs(180);
+pub const PRESENCE_TTL: Duration = Duration::from_secs(180);
 
 /// The status of a chat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]

@@ -25,20 +25,20 @@ mod state;
 mod status;
 
 pub use backoff::{Backoff, Jitter};
-pub use claim::{begin, hold_back, if_too_old, no_longer_due, postpone, withdraw};
-pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, or_from_main_number};
+pub use claim::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
+pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
 pub use reason::DeliveryReason;
-pub use reconcile::{Lookup, after_crash, after_lookup, ask_again_at};
+pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
 pub use record::{
-    BESIDE_TEXTS, CALL, DRY_RUN, Delivery, DeliveryRecipient, MAIL, NewAttempt, NewDelivery, PUSH, TWILIO,
-    URGENT_BELOW,
+    CALL, DRY_RUN, Delivery, DeliveryRecipient, EMAIL, NON_SMS_PROVIDERS, NewAttempt, NewDelivery, PUSH,
+    TWILIO, URGENT_PRIORITY_LIMIT,
 };
 pub use state::{DeliveryState, Resend};
 pub use status::{ProviderStatus, StatusReport, after_status};
 
 use std::time::Duration;
 
-use crate::people::recipient::DisabledReason;
+use crate::team::recipient::DisabledReason;
 use crate::time::Timestamp;
 
 /// The part of a delivery that determines its next transition.
@@ -69,7 +69,7 @@ pub struct DeliveryPolicy {
     /// How long a circuit stays open after a configuration error.
     pub circuit_open: Duration,
     /// How long to wait for the next status callback before first polling the provider.
-    pub ask_after: Duration,
+    pub poll_after: Duration,
 }
 
 impl Default for DeliveryPolicy {
@@ -80,22 +80,22 @@ impl Default for DeliveryPolicy {
             reconcile_window: Duration::from_secs(180),
             resend_when_unresolved: true,
             expire_after: Duration::from_secs(24 * 3_600),
-            backoff: Backoff { first: Duration::from_secs(1), most: Duration::from_secs(60) },
+            backoff: Backoff { initial: Duration::from_secs(1), max: Duration::from_secs(60) },
             circuit_open: Duration::from_secs(60),
-            ask_after: Duration::from_secs(5 * 60),
+            poll_after: Duration::from_secs(5 * 60),
         }
     }
 }
 
 impl DeliveryPolicy {
-    fn is_too_old(&self, progress: &Progress, now: Timestamp) -> bool {
+    fn is_expired(&self, progress: &Progress, now: Timestamp) -> bool {
         now.since(progress.due_at) >= self.expire_after
     }
 }
 
 /// New information about an attempt.
 #[derive(Clone, Debug)]
-pub enum Update {
+pub enum AttemptEvent {
     /// The send request finished.
     Ended(SendOutcome, Jitter),
     /// The provider reported a status, by callback or polling.
@@ -106,7 +106,7 @@ pub enum Update {
     LookedUp { lookup: Lookup, started_at: Timestamp },
 }
 
-impl Update {
+impl AttemptEvent {
     /// Returns `None` if the delivery is unchanged. `is_latest` is false if a newer attempt exists.
     pub fn transition(
         &self,
@@ -152,7 +152,7 @@ pub enum Effect {
     #[default]
     None,
     /// Texts will not reach the recipient for a while, or until someone fixes the cause.
-    TextsFail,
+    TextsFailing,
     DisableRecipient(DisabledReason),
     /// Nothing can be sent until then; someone has to fix the configuration.
     OpenCircuit(Timestamp),
@@ -172,7 +172,7 @@ impl Transition {
         }
     }
 
-    fn because(state: DeliveryState, reason: DeliveryReason) -> Self {
+    fn with_reason(state: DeliveryState, reason: DeliveryReason) -> Self {
         Self { reason: Some(reason), ..Self::to(state) }
     }
 }

@@ -12,12 +12,13 @@ use crate::time::{Clock, Timestamp};
 #[error("expected a UUID such as 0190b2f4-6a5e-7c3d-8e9f-0a1b2c3d4e5f")]
 pub struct IdError;
 
+/// `Name = Schema` gives the ID another name in OpenAPI.
 macro_rules! ids {
-    ($($(#[$doc:meta])* $name:ident)*) => {$(
+    ($($(#[$doc:meta])* $name:ident $(= $schema:ident)?)*) => {$(
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
         #[serde(transparent)]
-        #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+        #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema) $(, schema(as = $schema))?)]
         pub struct $name(pub(crate) Uuid);
 
         impl $name {
@@ -102,13 +103,13 @@ ids! {
     /// The ID of a browser or installed app that receives push notifications.
     DeviceId
     /// The ID of a recipient's time off entry.
-    AbsenceId
+    TimeOffId = AbsenceId
     /// The ID of a routing group.
     GroupId
     /// The ID of a webhook endpoint.
-    HookId
+    WebhookId = HookId
     /// The ID of a webhook or transcript delivery. It stays the same across retries.
-    OutgoingId
+    OutboundJobId = OutgoingId
     /// The ID of an admin API token.
     ApiTokenId
 }
@@ -121,7 +122,7 @@ mod tests {
     use crate::time::ManualClock;
 
     #[test]
-    fn ids_are_version_seven_and_sort_by_time() {
+    fn ids_are_v7_and_sort_by_time() {
         let clock = ManualClock::new(Timestamp::from_micros(1_780_000_000_999_000));
         let first = EventId::mint(&clock);
         clock.advance(Duration::from_millis(1));
@@ -130,8 +131,8 @@ mod tests {
         assert!(first < second);
         assert_eq!(second.minted_at(), Some(clock.now()));
         assert_eq!(EventId::from_uuid(Uuid::from_u128(7)).minted_at(), None);
-        let youngest = EventId::lowest_at(clock.now());
-        assert!(first < youngest && youngest < second);
+        let lower_bound = EventId::lowest_at(clock.now());
+        assert!(first < lower_bound && lower_bound < second);
         assert_eq!(first.to_string().parse::<EventId>().unwrap(), first);
         assert!("not-an-id".parse::<EventId>().is_err());
     }

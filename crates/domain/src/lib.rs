@@ -3,30 +3,30 @@
 //! Pure: no I/O, no async, no clock or randomness of its own. Decisions about money, messages or people belong
 //! here, where they are cheap to test.
 
-pub mod company;
-pub mod connections;
+pub mod business;
 pub mod conversations;
 pub mod delivery;
 pub mod ids;
+pub mod integrations;
 pub mod names;
 pub mod notices;
-pub mod numbers;
+pub mod offline_replies;
 #[cfg(feature = "openapi")]
 mod openapi;
-pub mod people;
 pub mod phone;
-pub mod reaching;
+pub mod reports;
 pub mod routing;
 pub mod settings;
 pub mod sms;
 #[cfg(feature = "diesel")]
 pub mod sql;
+pub mod team;
 pub mod text;
 pub mod time;
 
 pub use ids::{
-    AbsenceId, ApiTokenId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId,
-    DeadLetterId, DeliveryId, DeviceId, EventId, FileId, GroupId, HookId, InvitationId, MessageId, NoteId,
-    OutgoingId, PasskeyId, QuickReplyId, RecipientId, UserId,
+    ApiTokenId, AttemptId, AuditId, ChallengeId, ClientMessageId, ClientNoteId, ConversationId, DeadLetterId,
+    DeliveryId, DeviceId, EventId, FileId, GroupId, InvitationId, MessageId, NoteId, OutboundJobId,
+    PasskeyId, QuickReplyId, RecipientId, TimeOffId, UserId, WebhookId,
 };
 pub use time::{Clock, ManualClock, SystemClock, Timestamp};

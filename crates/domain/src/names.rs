@@ -47,12 +47,12 @@ mod tests {
 
     use serde::Serialize;
 
-    use crate::company::site::WidgetPosition;
+    use crate::business::widget_settings::WidgetPosition;
     use crate::conversations::{Author, ConversationStatus};
     use crate::delivery::{AttemptOutcome, DeliveryReason, DeliveryState, Resend};
     use crate::notices::kind::NoticeType;
-    use crate::people::recipient::{DisabledReason, RecipientRole};
-    use crate::people::user::UserRole;
+    use crate::team::recipient::{DisabledReason, RecipientRole};
+    use crate::team::user::UserRole;
 
     fn round_trips<T>(values: &[T])
     where
@@ -66,7 +66,7 @@ mod tests {
     }
 
     #[test]
-    fn names_are_the_same_in_text_and_in_json() {
+    fn display_and_json_names_match() {
         round_trips(&AttemptOutcome::ALL);
         round_trips(&Author::ALL);
         round_trips(&ConversationStatus::ALL);
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_name_is_answered_with_those_that_exist() {
+    fn parse_error_lists_valid_names() {
         let error = "boss".parse::<RecipientRole>().unwrap_err();
         assert_eq!(error.to_string(), "expected one of owner, manager");
     }

@@ -1,17 +1,17 @@
 //! Notification rules: recipients, timing, channels, and message templates.
 
+pub mod assignment;
 pub mod budget;
 pub mod bundling;
 pub mod calls;
+pub mod channels;
 pub mod dispatch;
 pub mod facts;
 pub mod first_message;
-pub mod hand_over;
 pub mod kind;
 pub mod network;
 pub(crate) mod quiet_hours;
 pub mod recipients;
 pub mod reminders;
-pub mod staff_reach;
-pub mod ways;
-pub mod wording;
+pub mod staff_reachability;
+pub mod templates;

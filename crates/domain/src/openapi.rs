@@ -4,10 +4,10 @@ use utoipa::openapi::RefOr;
 use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
 use utoipa::{PartialSchema, ToSchema};
 
-use crate::company::opening_hours::{OpeningHours, OpeningHoursJson, QuietHours, QuietHoursJson};
+use crate::business::business_hours::{BusinessHours, BusinessHoursJson, QuietHours, QuietHoursJson};
 use crate::notices::kind::NoticeKind;
 
-macro_rules! written_as {
+macro_rules! delegate_schema {
     ($($type:ident = $json:ident),+) => {$(
         impl PartialSchema for $type {
             fn schema() -> RefOr<Schema> {
@@ -16,6 +16,10 @@ macro_rules! written_as {
         }
 
         impl ToSchema for $type {
+            fn name() -> std::borrow::Cow<'static, str> {
+                $json::name()
+            }
+
             fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
                 $json::schemas(schemas);
             }
@@ -23,7 +27,7 @@ macro_rules! written_as {
     )+};
 }
 
-written_as!(OpeningHours = OpeningHoursJson, QuietHours = QuietHoursJson);
+delegate_schema!(BusinessHours = BusinessHoursJson, QuietHours = QuietHoursJson);
 
 impl PartialSchema for NoticeKind {
     fn schema() -> RefOr<Schema> {

@@ -5,11 +5,11 @@
 //! [`ContactPhone`](crate::conversations::body::ContactPhone)s until they have been checked for texting.
 
 mod country;
-mod dialled;
-mod renewed;
+mod extract;
+mod legacy_formats;
 
 pub use country::{Country, CountryError};
-pub use dialled::{dialled, fewest_digits, names_a_number, tel_uri};
+pub use extract::{contains_valid_number, extract_number, min_digits, tel_uri};
 
 use std::fmt;
 
@@ -18,7 +18,7 @@ use phonenumber::metadata::DATABASE;
 use phonenumber::{Mode, Type};
 use serde::Serialize;
 
-use crate::text::typed::plain_digits;
+use crate::text::input::normalize_digits;
 
 /// Twice the longest real number with all its spaces and brackets.
 pub const INPUT_MAX_CHARS: usize = 64;
@@ -60,10 +60,10 @@ impl PhoneNumber {
     ///
     /// Numbers without an international prefix are assumed to be in `default_country`.
     pub fn parse(raw: &str, default_country: Country) -> Result<Self, PhoneError> {
-        let typed = plain_digits(raw);
+        let typed = normalize_digits(raw);
         let typed = typed.trim();
         check_input(typed)?;
-        let number = read(typed, default_country).map_err(|error| match error {
+        let number = parse_with_default(typed, default_country).map_err(|error| match error {
             phonenumber::ParseError::TooLong => PhoneError::TooLong,
             _ => PhoneError::Invalid,
         })?;
@@ -90,10 +90,10 @@ impl PhoneNumber {
     /// was valid when it was entered must not make a row unreadable.
     pub fn from_e164_stored(stored: &str) -> Result<Self, PhoneError> {
         let digits = stored.strip_prefix('+').ok_or(PhoneError::NotE164)?;
-        let shaped = (E164_MIN_DIGITS..=E164_MAX_DIGITS).contains(&digits.len())
+        let is_well_formed = (E164_MIN_DIGITS..=E164_MAX_DIGITS).contains(&digits.len())
             && !digits.starts_with('0')
             && digits.bytes().all(|byte| byte.is_ascii_digit());
-        if shaped { Ok(Self(stored.to_owned())) } else { Err(PhoneError::NotE164) }
+        if is_well_formed { Ok(Self(stored.to_owned())) } else { Err(PhoneError::NotE164) }
     }
 
     /// The number to dial: `+` and digits. Not for logs.
@@ -111,11 +111,11 @@ impl PhoneNumber {
 
     /// Formats as `+1 415 555 2671`, which spreadsheets don't parse as a number or formula.
     pub fn spaced(&self) -> String {
-        let written = phonenumber::parse(None, &self.0)
+        let formatted = phonenumber::parse(None, &self.0)
             .map(|number| number.format().mode(Mode::International).to_string());
-        let written = written.unwrap_or_default();
+        let formatted = formatted.unwrap_or_default();
         let groups: Vec<&str> =
-            written.split(|c: char| !c.is_ascii_digit()).filter(|group| !group.is_empty()).collect();
+            formatted.split(|c: char| !c.is_ascii_digit()).filter(|group| !group.is_empty()).collect();
         if groups.len() > 1 {
             format!("+{}", groups.join(" "))
         } else {
@@ -124,7 +124,7 @@ impl PhoneNumber {
     }
 
     /// Formats the number for dialing from `country`.
-    pub fn written_in(&self, country: Country) -> String {
+    pub fn format_for(&self, country: Country) -> String {
         if self.country() == Some(country) { self.national() } else { self.0.clone() }
     }
 
@@ -136,7 +136,7 @@ impl PhoneNumber {
     }
 
     pub fn country(&self) -> Option<Country> {
-        phonenumber::parse(None, &self.0).ok().and_then(|number| number.country().id()).map(Country::of)
+        phonenumber::parse(None, &self.0).ok().and_then(|number| number.country().id()).map(Country::from_id)
     }
 
     /// For logs and display: country code and last two digits, `+1••••••••71`.
@@ -152,10 +152,13 @@ impl PhoneNumber {
 ///
 /// Given a country, the library strips its national prefix even from foreign numbers: in the US, `+49 1512
 /// 3456789` would lose its `1` and become someone else's number.
-fn read(typed: &str, default_country: Country) -> Result<phonenumber::PhoneNumber, phonenumber::ParseError> {
+fn parse_with_default(
+    typed: &str,
+    default_country: Country,
+) -> Result<phonenumber::PhoneNumber, phonenumber::ParseError> {
     let digits: String = typed.chars().filter(char::is_ascii_digit).collect();
     if typed.contains('+') {
-        return renewed::parse(&digits);
+        return legacy_formats::parse(&digits);
     }
     let number = phonenumber::parse(Some(default_country.id()), typed)?;
     if number.code().source() != Source::Idd {
@@ -165,7 +168,7 @@ fn read(typed: &str, default_country: Country) -> Result<phonenumber::PhoneNumbe
         .by_id(default_country.code())
         .and_then(|metadata| metadata.international_prefix())
         .and_then(|prefix| prefix.find(&digits).filter(|found| found.start() == 0).map(|found| found.end()));
-    renewed::parse(&digits[prefix.unwrap_or(0)..])
+    legacy_formats::parse(&digits[prefix.unwrap_or(0)..])
 }
 
 /// Rejects anything but digits and punctuation up front, because the parser would accept vanity letters.
@@ -180,8 +183,8 @@ fn check_input(typed: &str) -> Result<(), PhoneError> {
         return Err(PhoneError::Extension);
     }
     let opened = typed.trim_start_matches(['(', ' ']);
-    let behind_plus = opened.strip_prefix('+').unwrap_or(opened);
-    if !behind_plus.chars().all(may_stand_in_number) {
+    let after_plus = opened.strip_prefix('+').unwrap_or(opened);
+    if !after_plus.chars().all(is_phone_char) {
         return Err(PhoneError::Characters);
     }
     // Three more than E.164 allows, for the default country's international prefix.
@@ -191,7 +194,7 @@ fn check_input(typed: &str) -> Result<(), PhoneError> {
     Ok(())
 }
 
-fn may_stand_in_number(c: char) -> bool {
+fn is_phone_char(c: char) -> bool {
     matches!(c, '0'..='9' | ' ' | '\u{a0}' | '(' | ')' | '-' | '.' | '/' | '‐' | '‑' | '–')
 }
 

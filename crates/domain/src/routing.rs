@@ -1,22 +1,22 @@
 //! Decides who is notified of a chat and who it's assigned to. With no groups, everyone is notified
 //! immediately.
 
-pub mod duty;
+pub mod auto_assignment;
+pub(crate) mod escalation;
+pub mod failover;
 mod group;
-pub mod next_in_line;
-pub mod rehearsal;
-pub mod share;
-pub(crate) mod steps;
+pub mod on_call;
+pub mod preview;
 
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
 
-pub use group::{Group, GroupWords};
+pub use group::{Group, GroupKeywords};
 
 use crate::ids::{GroupId, RecipientId};
-use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
+use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
 const GROUPS_MAX: usize = 10;
@@ -27,22 +27,23 @@ const STEP_MINUTES: [u8; 4] = [0, 3, 10, 30];
 #[serde(default)]
 pub struct Routing {
     pub groups: Vec<Group>,
-    pub urgent: UrgentSteps,
-    pub share: Sharing,
+    pub urgent: EscalationSettings,
+    pub share: AutoAssignment,
 }
 
 /// Escalation steps for an urgent chat with no reply. Each delay is 0, 3, 10, or 30 minutes, or null to skip
 /// that step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
-pub struct UrgentSteps {
+#[cfg_attr(feature = "openapi", schema(as = UrgentSteps))]
+pub struct EscalationSettings {
     pub owner_after_min: Option<u8>,
     pub everybody_after_min: Option<u8>,
     /// Minutes before calls start. Calls go to everyone who was texted in an earlier step.
     pub call_after_min: Option<u8>,
 }
 
-impl Default for UrgentSteps {
+impl Default for EscalationSettings {
     fn default() -> Self {
         Self { owner_after_min: Some(3), everybody_after_min: Some(10), call_after_min: None }
     }
@@ -51,7 +52,8 @@ impl Default for UrgentSteps {
 /// Settings for automatically assigning chats to teammates who have the admin panel open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
-pub struct Sharing {
+#[cfg_attr(feature = "openapi", schema(as = Sharing))]
+pub struct AutoAssignment {
     pub on: bool,
     /// The maximum number of chats per teammate at one time, from 1 to 20.
     pub most: u8,
@@ -59,7 +61,7 @@ pub struct Sharing {
     pub back_after_min: u8,
 }
 
-impl Default for Sharing {
+impl Default for AutoAssignment {
     fn default() -> Self {
         Self { on: false, most: 4, back_after_min: 2 }
     }
@@ -69,11 +71,15 @@ impl Default for Sharing {
 pub struct InvalidRouting {
     /// A JSON pointer.
     pub field: String,
-    pub must: String,
+    pub message: String,
 }
 
-fn require(holds: bool, field: impl Into<String>, must: &str) -> Result<(), InvalidRouting> {
-    if holds { Ok(()) } else { Err(InvalidRouting { field: field.into(), must: format!("must {must}") }) }
+fn require(condition: bool, field: impl Into<String>, message: &str) -> Result<(), InvalidRouting> {
+    if condition {
+        Ok(())
+    } else {
+        Err(InvalidRouting { field: field.into(), message: format!("must {message}") })
+    }
 }
 
 impl Routing {
@@ -87,9 +93,9 @@ impl Routing {
     }
 
     /// Whether `person` is in some group, but not this one.
-    pub fn is_of_other_groups(&self, person: RecipientId, group: Option<GroupId>) -> bool {
-        let has_them = |group: &Group| group.members.contains(&person);
-        self.groups.iter().any(has_them) && !self.group(group).is_some_and(has_them)
+    pub fn is_only_in_other_groups(&self, person: RecipientId, group: Option<GroupId>) -> bool {
+        let is_member = |group: &Group| group.members.contains(&person);
+        self.groups.iter().any(is_member) && !self.group(group).is_some_and(is_member)
     }
 
     /// Picks a new chat's group by page, then by keyword.
@@ -97,7 +103,7 @@ impl Routing {
         let page = page_url.filter(|_| self.groups.len() > 1).and_then(|url| url.parse().ok());
         let by_page = self.groups.iter().find(|group| page.as_ref().is_some_and(|page| group.has_page(page)));
         by_page
-            .or_else(|| self.groups.iter().find(|group| group.words.are_in(message)))
+            .or_else(|| self.groups.iter().find(|group| group.words.matches(message)))
             .or(self.groups.first())
     }
 
@@ -119,16 +125,16 @@ impl Routing {
     }
 
     /// Validates and normalizes admin input.
-    pub fn checked(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
+    pub fn validated(mut self, recipients: &[Recipient]) -> Result<Self, InvalidRouting> {
         require(self.groups.len() <= GROUPS_MAX, "/groups", "have 10 groups or fewer")?;
         let mut known = (HashSet::new(), HashSet::new());
-        for (place, group) in self.groups.iter_mut().enumerate() {
-            let path = format!("/groups/{place}");
-            group.check(&path, recipients)?;
+        for (index, group) in self.groups.iter_mut().enumerate() {
+            let path = format!("/groups/{index}");
+            group.validate(&path, recipients)?;
             require(known.0.insert(group.id), format!("{path}/id"), "be unique")?;
             require(known.1.insert(group.name.to_lowercase()), format!("{path}/name"), "be unique")?;
         }
-        let UrgentSteps { owner_after_min, everybody_after_min, call_after_min } = self.urgent;
+        let EscalationSettings { owner_after_min, everybody_after_min, call_after_min } = self.urgent;
         for (name, minutes) in
             [("owner", owner_after_min), ("everybody", everybody_after_min), ("call", call_after_min)]
         {

@@ -5,15 +5,15 @@ use std::collections::BTreeSet;
 use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
-use crate::company::clock::{CompanyClock, CompanyDay};
-use crate::company::money::{Amount, Currency};
-use crate::company::opening_hours::{OpeningHours, QuietHours};
-use crate::company::time_zone::NamedTimeZone;
-use crate::conversations::urgency::UrgentWords;
+use crate::business::business_hours::{BusinessHours, QuietHours};
+use crate::business::clock::{BusinessClock, LocalDay};
+use crate::business::money::{Amount, Currency};
+use crate::business::time_zone::NamedTimeZone;
+use crate::conversations::urgency::UrgentKeywords;
 use crate::notices::kind::{NoticeType, known_types};
-use crate::notices::wording::OtherScripts;
+use crate::notices::templates::OtherScripts;
+use crate::offline_replies::CustomerTexts;
 use crate::phone::Country;
-use crate::reaching::CustomerTexts;
 use crate::routing::Routing;
 use crate::time::Timestamp;
 
@@ -47,8 +47,8 @@ pub struct NotificationSettings {
     /// How long a customer may wait for a reply before the first reminder.
     pub unassigned_after_s: u32,
     /// Stored only if customized, so other installations pick up new defaults on upgrade.
-    #[serde(default, skip_serializing_if = "UrgentWords::is_default")]
-    pub urgent_words: UrgentWords,
+    #[serde(default, skip_serializing_if = "UrgentKeywords::is_default")]
+    pub urgent_words: UrgentKeywords,
     #[serde(default)]
     pub other_scripts: OtherScripts,
     pub visitor_may_mark_urgent: bool,
@@ -57,7 +57,7 @@ pub struct NotificationSettings {
     pub quiet_hours: Option<QuietHours>,
     /// `None` means always open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub opening_hours: Option<OpeningHours>,
+    pub opening_hours: Option<BusinessHours>,
     /// Per day in the business's time zone.
     pub daily_cap_segments: u32,
     #[serde(default)]
@@ -103,7 +103,7 @@ impl Default for NotificationSettings {
             types: NoticeType::ALL.into_iter().collect(),
             customer_reply_after_s: customer_reply_after_s(),
             unassigned_after_s: 300,
-            urgent_words: UrgentWords::default(),
+            urgent_words: UrgentKeywords::default(),
             other_scripts: OtherScripts::default(),
             visitor_may_mark_urgent: true,
             quiet_hours: None,
@@ -137,34 +137,34 @@ pub fn check_business_name(name: &str) -> Result<(), InvalidSetting> {
 
 impl NotificationSettings {
     pub fn validate(&self) -> Result<(), InvalidSetting> {
-        let refuse = |field, expected: String| Err(InvalidSetting { field, expected });
+        let reject = |field, expected: String| Err(InvalidSetting { field, expected });
         check_business_name(&self.business_name)?;
         if self.customer_reply_after_s > CUSTOMER_REPLY_AFTER_S_MAX {
-            return refuse("customer_reply_after_s", format!("at most {CUSTOMER_REPLY_AFTER_S_MAX} seconds"));
+            return reject("customer_reply_after_s", format!("at most {CUSTOMER_REPLY_AFTER_S_MAX} seconds"));
         }
         if !UNASSIGNED_AFTER_S.contains(&self.unassigned_after_s) {
-            let (least, most) = (UNASSIGNED_AFTER_S.start(), UNASSIGNED_AFTER_S.end());
-            return refuse("unassigned_after_s", format!("{least} to {most} seconds"));
+            let (min, max) = (UNASSIGNED_AFTER_S.start(), UNASSIGNED_AFTER_S.end());
+            return reject("unassigned_after_s", format!("{min} to {max} seconds"));
         }
         if self.daily_cap_segments > DAILY_CAP_SEGMENTS_MAX {
-            return refuse("daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
+            return reject("daily_cap_segments", format!("at most {DAILY_CAP_SEGMENTS_MAX}"));
         }
         self.customer_texts.validate()
     }
 
     /// `default_country` applies if the settings have none.
-    pub fn clock(&self, default_country: Country, now: Timestamp) -> CompanyClock {
-        CompanyClock::new(self.local_time_zone(), self.country.unwrap_or(default_country), now)
+    pub fn clock(&self, default_country: Country, now: Timestamp) -> BusinessClock {
+        BusinessClock::new(self.local_time_zone(), self.country.unwrap_or(default_country), now)
     }
 
-    pub fn day_at(&self, at: Timestamp) -> CompanyDay {
-        CompanyDay::at(at, &self.local_time_zone())
+    pub fn day_at(&self, at: Timestamp) -> LocalDay {
+        LocalDay::at(at, &self.local_time_zone())
     }
 
     pub fn known_time_zone(&self) -> Option<NamedTimeZone> {
-        let of_hours = || self.opening_hours.as_ref()?.time_zone().parse().ok();
-        let of_country = || NamedTimeZone::of_country(self.country?);
-        self.time_zone.clone().or_else(of_hours).or_else(of_country)
+        let from_hours = || self.opening_hours.as_ref()?.time_zone().parse().ok();
+        let from_country = || NamedTimeZone::for_country(self.country?);
+        self.time_zone.clone().or_else(from_hours).or_else(from_country)
     }
 
     /// Falls back to UTC.
@@ -178,7 +178,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_defaults_are_valid_and_survive_json() {
+    fn defaults_are_valid_and_round_trip_through_json() {
         let settings = NotificationSettings::default();
         settings.validate().unwrap();
         let json = serde_json::to_string(&settings).unwrap();
@@ -186,7 +186,7 @@ mod tests {
     }
 
     #[test]
-    fn what_an_earlier_and_a_later_release_have_stored_is_read() {
+    fn settings_from_older_and_newer_releases_deserialize() {
         let mut stored = serde_json::to_value(NotificationSettings::default()).unwrap();
         let fields = stored.as_object_mut().unwrap();
         fields.remove("price_per_segment");
@@ -201,7 +201,7 @@ mod tests {
     }
 
     #[test]
-    fn each_bound_names_its_field() {
+    fn validation_error_names_field() {
         let with = |change: fn(&mut NotificationSettings)| {
             let mut settings = NotificationSettings::default();
             change(&mut settings);
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn times_are_those_of_the_company() {
+    fn time_zone_falls_back_to_hours_then_country_then_utc() {
         let mut settings = NotificationSettings::default();
         assert_eq!(settings.local_time_zone(), TimeZone::UTC);
         settings.country = Some("GB".parse().unwrap());

@@ -20,7 +20,7 @@ use crate::ids::*;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::time::Timestamp;
-use crate::{connections, conversations, delivery, people};
+use crate::{conversations, delivery, integrations, team};
 
 #[derive(Clone, Copy, Debug, QueryId, SqlType)]
 #[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
@@ -82,8 +82,8 @@ macro_rules! ids {
 }
 
 ids! {
-    ApiTokenId HookId OutgoingId
-    AbsenceId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
+    ApiTokenId WebhookId OutboundJobId
+    TimeOffId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
     DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
 }
 
@@ -105,9 +105,9 @@ macro_rules! enums {
 
 enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
-    conversations::auto_answer::AutoKind conversations::rating::Rating connections::hook::OffReason
+    conversations::auto_replies::AutoReplyKind conversations::rating::Rating integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
-    people::recipient::DisabledReason people::recipient::RecipientRole people::user::UserRole
+    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole
 }
 
 column!(Timestamp as Instant);

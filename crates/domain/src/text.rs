@@ -1,4 +1,4 @@
 //! Cleanup and comparison of user input.
 
+pub mod input;
 pub(crate) mod simplify;
-pub mod typed;

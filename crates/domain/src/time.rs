@@ -40,7 +40,7 @@ impl Timestamp {
     }
 
     /// The UTC midnight that starts the day; saturates.
-    pub const fn of_utc_day(day: i64) -> Self {
+    pub const fn from_utc_day(day: i64) -> Self {
         Self(day.saturating_mul(DAY_US))
     }
 
@@ -64,8 +64,8 @@ impl Timestamp {
     /// Returns `now` if this stored time is more than `max_ahead` in the future, which means the clock was
     /// set back.
     #[must_use]
-    pub fn within(self, most: Duration, now: Self) -> Self {
-        if self > now.plus(most) { now } else { self }
+    pub fn reset_if_beyond(self, max_ahead: Duration, now: Self) -> Self {
+        if self > now.plus(max_ahead) { now } else { self }
     }
 
     /// Zero if `earlier` is later.
@@ -163,15 +163,15 @@ mod tests {
     }
 
     #[test]
-    fn a_day_begins_at_midnight_utc() {
+    fn utc_day_starts_at_midnight() {
         let day = |instant: &str| instant.parse::<Timestamp>().unwrap().utc_day();
         assert_eq!((day("1969-12-31T23:59:59Z"), day("1970-01-01T00:00:00Z")), (-1, 0));
         assert_eq!(day("2026-02-28T23:59:59.999999Z") + 1, day("2026-03-01T00:00:00Z"));
-        assert_eq!(Timestamp::of_utc_day(day("2026-05-28T20:26:40Z")).to_string(), "2026-05-28T00:00:00Z");
+        assert_eq!(Timestamp::from_utc_day(day("2026-05-28T20:26:40Z")).to_string(), "2026-05-28T00:00:00Z");
     }
 
     #[test]
-    fn differences_never_go_below_zero_or_overflow() {
+    fn arithmetic_saturates() {
         let (early, late) = (Timestamp::from_micros(1), Timestamp::from_micros(5));
         assert_eq!(late.since(early), Duration::from_micros(4));
         assert_eq!(early.since(late), Duration::ZERO);

@@ -5,8 +5,8 @@
 //!
 //! `static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));`
 
+mod codegen;
 mod npm;
-mod table;
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -22,14 +22,14 @@ const WEB: &str = "../../web";
 /// # Panics
 /// On an I/O error.
 #[expect(clippy::print_stdout, reason = "build scripts send instructions to Cargo on stdout")]
-pub fn embed(part: &str, needed: &[&str]) {
-    let (package, out) = (variable("CARGO_MANIFEST_DIR"), variable("OUT_DIR"));
-    let (web, workshop, copy) = (package.join(WEB), out.join("npm"), out.join("web"));
+pub fn embed(part: &str, required_files: &[&str]) {
+    let (package, out) = (env_path("CARGO_MANIFEST_DIR"), env_path("OUT_DIR"));
+    let (web, build_dir, copy) = (package.join(WEB), out.join("npm"), out.join("web"));
     let dist = web.join(part).join("dist");
-    let source = source_of(&dist, needed, variable("PROFILE") == Path::new("release"));
+    let source = choose_source(&dist, required_files, env_path("PROFILE") == Path::new("release"));
     let (root, watched) = match source {
         Source::Built => (dist.clone(), dist),
-        Source::Npm => match npm::build(&web, part, &workshop) {
+        Source::Npm => match npm::build(&web, part, &build_dir) {
             Ok(dist) => (dist, web),
             Err(problem) => return println!("cargo::error={problem}"),
         },
@@ -40,8 +40,8 @@ pub fn embed(part: &str, needed: &[&str]) {
     println!("cargo::rerun-if-changed={}", watched.display());
     // Copy the files: the compiler reads them later, possibly during a rebuild of the web files.
     copy_folder(&root, &copy);
-    let _only_after_npm = fs::remove_dir_all(workshop);
-    fs::write(out.join("web_files.rs"), table::of(&copy, source != Source::Placeholder))
+    let _may_not_exist = fs::remove_dir_all(build_dir);
+    fs::write(out.join("web_files.rs"), codegen::generate(&copy, source != Source::Placeholder))
         .expect("the output folder should be writable");
 }
 
@@ -52,8 +52,8 @@ enum Source {
     Placeholder,
 }
 
-fn source_of(dist: &Path, needed: &[&str], is_release: bool) -> Source {
-    match needed.iter().all(|file| dist.join(file).is_file()) {
+fn choose_source(dist: &Path, required_files: &[&str], is_release: bool) -> Source {
+    match required_files.iter().all(|file| dist.join(file).is_file()) {
         true => Source::Built,
         false if is_release => Source::Npm,
         false => Source::Placeholder,
@@ -62,7 +62,7 @@ fn source_of(dist: &Path, needed: &[&str], is_release: bool) -> Source {
 
 /// Replaces `to` with a copy of `from`, skipping `node_modules`.
 fn copy_folder(from: &Path, to: &Path) {
-    let _not_there_at_first = fs::remove_dir_all(to);
+    let _may_not_exist = fs::remove_dir_all(to);
     fs::create_dir_all(to).expect("the output folder should be writable");
     for entry in fs::read_dir(from).expect("the folder should be readable") {
         let entry = entry.expect("the folder should be readable");
@@ -75,7 +75,7 @@ fn copy_folder(from: &Path, to: &Path) {
     }
 }
 
-fn variable(name: &str) -> PathBuf {
+fn env_path(name: &str) -> PathBuf {
     env::var_os(name).expect("Cargo should set this variable for build scripts").into()
 }
 
@@ -84,10 +84,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_release_never_takes_the_placeholder() {
+    fn release_build_never_uses_placeholder() {
         let dist = tempfile::tempdir().unwrap();
         let sources =
-            || [false, true].map(|is_release| source_of(dist.path(), &["one.js", "two.js"], is_release));
+            || [false, true].map(|is_release| choose_source(dist.path(), &["one.js", "two.js"], is_release));
         fs::write(dist.path().join("one.js"), "").unwrap();
         assert_eq!(sources(), [Source::Placeholder, Source::Npm]);
         fs::write(dist.path().join("two.js"), "").unwrap();

@@ -4,26 +4,26 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const NEEDED: &str = "Install Node.js 20.19 or newer with npm, and try again";
+const INSTALL_HINT: &str = "Install Node.js 20.19 or newer with npm, and try again";
 
 /// Returns the output folder, or a one-line error with the fix.
-pub(crate) fn build(web: &Path, part: &str, workshop: &Path) -> Result<PathBuf, String> {
-    crate::copy_folder(web, workshop);
+pub(crate) fn build(web: &Path, part: &str, build_dir: &Path) -> Result<PathBuf, String> {
+    crate::copy_folder(web, build_dir);
     let npm = |arguments: &[&str]| {
         // Cargo reads standard output as instructions, and shows standard error after a failure.
-        match Command::new("npm").args(arguments).current_dir(workshop).stdout(io::stderr()).status() {
+        match Command::new("npm").args(arguments).current_dir(build_dir).stdout(io::stderr()).status() {
             Ok(status) if status.success() => Ok(()),
             Ok(_) => Err(format!(
                 "`npm {}` failed for web/{part}. It requires network access and Node.js 20.19 or newer. \
                  Run `make web` for details",
                 arguments[0]
             )),
-            Err(error) => {
-                Err(format!("couldn't run npm to build the chat widget and admin panel ({error}). {NEEDED}"))
-            }
+            Err(error) => Err(format!(
+                "couldn't run npm to build the chat widget and admin panel ({error}). {INSTALL_HINT}"
+            )),
         }
     };
     npm(&["ci", "--include=dev", "--engine-strict", "--no-audit", "--no-fund"])?;
     npm(&["run", "build", "--workspace=api-client", &format!("--workspace={part}")])?;
-    Ok(workshop.join(part).join("dist"))
+    Ok(build_dir.join(part).join("dist"))
 }

@@ -13,7 +13,7 @@ use std::process::{ExitStatus, Stdio};
 use std::time::Duration;
 
 use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileKind};
-use deskbell_media::{Refusal, Remade};
+use deskbell_media::{MediaRejection, SanitizedFile};
 use rustix::process::Signal;
 use tokio::io::AsyncReadExt as _;
 use tokio::process::Command;
@@ -47,11 +47,11 @@ impl Decoder {
         Ok(Self { program })
     }
 
-    pub(crate) async fn decode(&self, kind: FileKind, file: File) -> Result<Remade, FileError> {
+    pub(crate) async fn decode(&self, kind: FileKind, file: File) -> Result<SanitizedFile, FileError> {
         let _running = RUNNING.lock().await;
         let ended = timeout(TIMEOUT, self.run(kind, file)).await.map_err(|_| FileError::Busy)?;
         let (status, output) = ended.map_err(FileError::Decoder)?;
-        outcome(kind, status, &output)
+        interpret_exit(kind, status, &output)
     }
 
     async fn run(&self, kind: FileKind, file: File) -> io::Result<(ExitStatus, Vec<u8>)> {
@@ -72,7 +72,7 @@ impl Decoder {
 }
 
 /// Rejects the file only if the child started decoding it and wasn't killed externally.
-fn outcome(kind: FileKind, status: ExitStatus, output: &[u8]) -> Result<Remade, FileError> {
+fn interpret_exit(kind: FileKind, status: ExitStatus, output: &[u8]) -> Result<SanitizedFile, FileError> {
     let signal = status.signal().and_then(Signal::from_named_raw);
     let was_stopped = matches!(signal, Some(Signal::TERM | Signal::INT | Signal::HUP | Signal::KILL));
     let Some(output) = output.strip_prefix(output::STARTED).filter(|_| !was_stopped) else {
@@ -82,11 +82,11 @@ fn outcome(kind: FileKind, status: ExitStatus, output: &[u8]) -> Result<Remade, 
         return Ok(result?);
     }
     tracing::info!(%status, %kind, "rejected an upload that crashed the decoder or exceeded its limits");
-    Err(FileError::Refused(match (kind, signal) {
-        (FileKind::Voice, _) => Refusal::NoRecording,
+    Err(FileError::Rejected(match (kind, signal) {
+        (FileKind::Voice, _) => MediaRejection::NoRecording,
         // A failed allocation aborts.
-        (_, Some(Signal::ABORT | Signal::XCPU)) => Refusal::TooManyPixels,
-        _ => Refusal::Unreadable,
+        (_, Some(Signal::ABORT | Signal::XCPU)) => MediaRejection::TooManyPixels,
+        _ => MediaRejection::Unreadable,
     }))
 }
 
@@ -98,7 +98,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_failures_caused_by_the_file_are_final() {
+    fn only_file_caused_failures_are_permanent() {
         let (exit, started) = (|code: i32| code << 8, output::STARTED);
         for (status, output, expected) in [
             (Signal::ABORT.as_raw(), started, 413),
@@ -110,14 +110,14 @@ mod tests {
             (Signal::ABORT.as_raw(), b"", 503),
             (exit(1), b"", 503),
         ] {
-            let error = outcome(FileKind::Photo, ExitStatus::from_raw(status), output).unwrap_err();
-            assert_eq!(error.lasts(), expected < 500, "{status}");
+            let error = interpret_exit(FileKind::Photo, ExitStatus::from_raw(status), output).unwrap_err();
+            assert_eq!(error.is_permanent(), expected < 500, "{status}");
             assert_eq!(Problem::from(error).status_code(), expected, "{status}");
         }
     }
 
     #[tokio::test]
-    async fn a_failed_spawn_is_retryable() {
+    async fn failed_spawn_is_retryable() {
         let decoder = Decoder::new(Some("/no/such/program".into())).unwrap();
         let error = decoder.decode(FileKind::Photo, tempfile::tempfile().unwrap()).await.unwrap_err();
         let response = Problem::from(error).error_response();

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use actix_web::http::StatusCode;
 use deskbell_http::Problem;
-use deskbell_media::Refusal;
+use deskbell_media::MediaRejection;
 use deskbell_store::StoreError;
 
 const RETRY_AFTER: Duration = Duration::from_secs(5);
@@ -12,15 +12,15 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 #[derive(Debug, thiserror::Error)]
 pub enum FileError {
     #[error(transparent)]
-    Refused(#[from] Refusal),
+    Rejected(#[from] MediaRejection),
     #[error("This file is over 25 MB. Choose a smaller one.")]
     TooLarge,
     #[error("The upload was interrupted. Try again.")]
-    Broken,
+    Interrupted,
     #[error("This file isn't attached to any of your messages. Send the message first.")]
     NotAnnounced,
     #[error("Attachments aren't available in this chat. Send a message instead.")]
-    Off,
+    Disabled,
     #[error("We can't store any more files right now. Send a message instead.")]
     Full,
     #[error("This chat has reached its attachment limit. Send a message instead.")]
@@ -39,10 +39,15 @@ pub enum FileError {
 
 impl FileError {
     /// Whether the client should stop retrying.
-    pub(crate) fn lasts(&self) -> bool {
+    pub(crate) fn is_permanent(&self) -> bool {
         matches!(
             self,
-            Self::Refused(_) | Self::TooLarge | Self::Off | Self::Full | Self::ChatFull | Self::OverQuota
+            Self::Rejected(_)
+                | Self::TooLarge
+                | Self::Disabled
+                | Self::Full
+                | Self::ChatFull
+                | Self::OverQuota
         ) || matches!(self, Self::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull)
     }
 }
@@ -50,13 +55,17 @@ impl FileError {
 impl From<FileError> for Problem {
     fn from(error: FileError) -> Self {
         let (status, code) = match &error {
-            FileError::Refused(Refusal::Heic) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "heic_unreadable"),
-            FileError::Refused(Refusal::TooManyPixels) => (StatusCode::PAYLOAD_TOO_LARGE, "too_many_pixels"),
-            FileError::Refused(_) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "unreadable_file"),
+            FileError::Rejected(MediaRejection::Heic) => {
+                (StatusCode::UNSUPPORTED_MEDIA_TYPE, "heic_unreadable")
+            }
+            FileError::Rejected(MediaRejection::TooManyPixels) => {
+                (StatusCode::PAYLOAD_TOO_LARGE, "too_many_pixels")
+            }
+            FileError::Rejected(_) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "unreadable_file"),
             FileError::TooLarge => (StatusCode::PAYLOAD_TOO_LARGE, "body_too_large"),
-            FileError::Broken => (StatusCode::BAD_REQUEST, "broken_body"),
+            FileError::Interrupted => (StatusCode::BAD_REQUEST, "broken_body"),
             FileError::NotAnnounced => (StatusCode::NOT_FOUND, "file_not_found"),
-            FileError::Off => (StatusCode::FORBIDDEN, "files_off"),
+            FileError::Disabled => (StatusCode::FORBIDDEN, "files_off"),
             FileError::ChatFull | FileError::OverQuota => (StatusCode::CONFLICT, "chat_files_full"),
             FileError::Full => (StatusCode::SERVICE_UNAVAILABLE, "files_full"),
             FileError::Busy | FileError::Decoder(_) => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),

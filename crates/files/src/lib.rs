@@ -2,29 +2,31 @@
 
 pub mod decoder;
 mod error;
-mod networks;
-mod remake;
+mod network_limits;
+mod sanitize;
 mod storage;
 mod upload;
 
 use std::sync::Arc;
 
 use deskbell_bus::Bus;
-use deskbell_domain::conversations::files::{CHAT_BYTES_MAX, FILES_PER_CHAT, FileAddresses, FileKind, Size};
+use deskbell_domain::conversations::files::{
+    CHAT_BYTES_MAX, FILES_PER_CHAT, FileKind, FileUrlSigner, FileVariant,
+};
 use deskbell_domain::{Clock, ConversationId, FileId};
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
-use deskbell_store::model::file::PlacedFile;
+use deskbell_store::model::file::MessageFile;
 
-pub use deskbell_media::{READS_HEIC, Refusal};
+pub use deskbell_media::{MediaRejection, SUPPORTS_HEIC};
 pub use error::FileError;
-pub use networks::{NetworkLimits, NetworkUpload};
-pub use remake::Ready;
+pub use network_limits::{NetworkLimits, NetworkUpload};
+pub use sanitize::PreparedFile;
 pub use storage::Storage;
-pub use upload::{FileBytes, Received, Upload};
+pub use upload::{FileBytes, SpooledFile, Upload};
 
-const SWEPT_AT_ONCE: i64 = 200;
+const SWEEP_BATCH_SIZE: i64 = 200;
 
 /// Cheap to clone.
 #[derive(Clone)]
@@ -33,14 +35,14 @@ pub struct Files {
     decoder: decoder::Decoder,
     store: Store,
     bus: Bus,
-    pub addresses: FileAddresses,
+    pub addresses: FileUrlSigner,
     pub max_total_bytes: i64,
 }
 
 impl Files {
     /// Unwritable storage doesn't prevent startup: chat still works without attachments.
     pub fn open(settings: &Settings, store: Store, bus: Bus, clock: Arc<dyn Clock>) -> anyhow::Result<Self> {
-        let storage = settings.file_place().map(Storage::open).transpose()?;
+        let storage = settings.file_location().map(Storage::open).transpose()?;
         if let Some(Err(error)) = storage.as_ref().map(Storage::prepare) {
             tracing::warn!(
                 error = %error,
@@ -49,7 +51,7 @@ impl Files {
             );
         }
         let addresses =
-            FileAddresses { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };
+            FileUrlSigner { chat_url: settings.public.chat_url.as_str().trim_end_matches('/').into(), clock };
         let decoder = decoder::Decoder::new(settings.files.decoder.clone())?;
         Ok(Self {
             storage,
@@ -61,16 +63,16 @@ impl Files {
         })
     }
 
-    pub const fn has_place(&self) -> bool {
+    pub const fn has_storage(&self) -> bool {
         self.storage.is_some()
     }
 
     pub fn storage(&self) -> Result<&Storage, FileError> {
-        self.storage.as_ref().ok_or(FileError::Off)
+        self.storage.as_ref().ok_or(FileError::Disabled)
     }
 
     /// In-progress uploads aren't counted, so they can exceed a limit.
-    pub async fn check_room(&self, chat: Option<ConversationId>) -> Result<(), FileError> {
+    pub async fn check_capacity(&self, chat: Option<ConversationId>) -> Result<(), FileError> {
         self.storage()?;
         if chat.is_some() {
             let used = self.store.file_usage(chat).await?;
@@ -86,25 +88,25 @@ impl Files {
 
     /// Stores an announced file without checking capacity. Returns false if it was already uploaded or is no
     /// longer needed.
-    pub async fn keep(&self, place: &PlacedFile, file: Ready) -> Result<bool, FileError> {
+    pub async fn save(&self, placement: &MessageFile, file: PreparedFile) -> Result<bool, FileError> {
         let clock = &*self.addresses.clock;
         let key = FileId::mint(clock);
-        self.store.begin_file(key, place, &file.facts(), clock.now()).await?;
+        self.store.begin_file(key, placement, &file.facts(), clock.now()).await?;
         file.write(self.storage()?, key).await?;
-        let is_kept = self.store.attach_file(key, place, clock.now()).await?;
-        self.tell(place.conversation_id, place.seq);
-        Ok(is_kept)
+        let is_attached = self.store.attach_file(key, placement, clock.now()).await?;
+        self.publish_update(placement.conversation_id, placement.seq);
+        Ok(is_attached)
     }
 
     /// Stores an MMS attachment whose row already exists.
-    pub async fn keep_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
-        self.check_room(None).await?;
+    pub async fn save_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
+        self.check_capacity(None).await?;
         let received = self.spool(bytes).await?;
-        let file = self.remake(&received, Some(kind)).await?;
+        let file = self.sanitize(&received, Some(kind)).await?;
         let facts = file.facts();
         file.write(self.storage()?, key).await?;
-        match self.store.note_fetched(key, &facts).await? {
-            Some((Some(chat), Some(seq))) => self.tell(chat, seq),
+        match self.store.record_mms_fetched(key, &facts).await? {
+            Some((Some(chat), Some(seq))) => self.publish_update(chat, seq),
             Some(_) => {}
             None => self.delete(key).await?,
         }
@@ -112,28 +114,28 @@ impl Files {
     }
 
     /// Signals open widgets and admin panels to refetch a message.
-    pub fn tell(&self, chat: ConversationId, seq: i64) {
+    pub fn publish_update(&self, chat: ConversationId, seq: i64) {
         hint::publish_activity(&self.bus, chat, ConversationActivity::File { seq });
     }
 
     /// Deletes orphaned files. Safe to run in several processes concurrently.
     pub async fn sweep(&self) -> Result<(), FileError> {
-        while self.has_place() {
-            let keys = self.store.files_to_sweep(self.addresses.clock.now(), SWEPT_AT_ONCE).await?;
+        while self.has_storage() {
+            let keys = self.store.files_to_sweep(self.addresses.clock.now(), SWEEP_BATCH_SIZE).await?;
             if keys.is_empty() {
                 break;
             }
             for key in keys {
                 self.delete(key).await?;
-                self.store.forget_file(key).await?;
+                self.store.purge_file(key).await?;
             }
         }
         Ok(())
     }
 
     async fn delete(&self, key: FileId) -> Result<(), FileError> {
-        for size in Size::ALL {
-            self.storage()?.delete(&size.name_of(key)).await?;
+        for size in FileVariant::ALL {
+            self.storage()?.delete(&size.object_name(key)).await?;
         }
         Ok(())
     }

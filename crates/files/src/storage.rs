@@ -10,12 +10,12 @@ use std::sync::Arc;
 use std::{fmt, io};
 
 use bytes::Bytes;
-use deskbell_runtime::settings::FilePlace;
+use deskbell_runtime::settings::FileLocation;
 use futures_util::stream::BoxStream;
 
 use bucket::Bucket;
 
-pub type Pieces = BoxStream<'static, io::Result<Bytes>>;
+pub type ByteStream = BoxStream<'static, io::Result<Bytes>>;
 
 /// Cheap to clone.
 #[derive(Clone, Debug)]
@@ -29,10 +29,10 @@ enum Backend {
 
 impl Storage {
     /// Performs no I/O.
-    pub fn open(place: FilePlace) -> anyhow::Result<Self> {
-        Ok(Self(match place {
-            FilePlace::Folder(path) => Backend::Folder(path.into()),
-            FilePlace::Bucket(bucket) => Backend::Bucket(Arc::new(Bucket::open(*bucket)?)),
+    pub fn open(location: FileLocation) -> anyhow::Result<Self> {
+        Ok(Self(match location {
+            FileLocation::Folder(path) => Backend::Folder(path.into()),
+            FileLocation::Bucket(bucket) => Backend::Bucket(Arc::new(Bucket::open(*bucket)?)),
         }))
     }
 
@@ -44,14 +44,14 @@ impl Storage {
     }
 
     pub(crate) fn prepare(&self) -> io::Result<()> {
-        self.folder().map_or(Ok(()), folder::make)
+        self.folder().map_or(Ok(()), folder::create)
     }
 
     /// Uses the storage folder if there is one, since `/tmp` is often in memory.
-    pub fn nameless_file(&self) -> io::Result<File> {
+    pub fn temp_file(&self) -> io::Result<File> {
         self.prepare()?;
         let folder = self.folder().map_or_else(tempfile::env::temp_dir, Path::to_owned);
-        tempfile::tempfile_in(&folder).map_err(|error| folder::named(&folder, &error))
+        tempfile::tempfile_in(&folder).map_err(|error| folder::error_with_path(&folder, &error))
     }
 
     /// The data is durable once this returns.
@@ -63,7 +63,7 @@ impl Storage {
     }
 
     /// `range` must not be empty. A missing file returns [`io::ErrorKind::NotFound`].
-    pub async fn read(&self, name: &str, range: Range<u64>) -> io::Result<Pieces> {
+    pub async fn read(&self, name: &str, range: Range<u64>) -> io::Result<ByteStream> {
         match &self.0 {
             Backend::Folder(path) => folder::read(path.join(name), range).await,
             Backend::Bucket(bucket) => bucket.read(name, range).await,

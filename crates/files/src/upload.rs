@@ -11,7 +11,7 @@ use bytes::Bytes;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::FILE_BYTES_MAX;
 use deskbell_domain::{ConversationId, FileId};
-use deskbell_store::model::file::PlacedFile;
+use deskbell_store::model::file::MessageFile;
 use futures_util::future::OptionFuture;
 use futures_util::{Stream, StreamExt as _};
 use tokio::sync::{Semaphore, SemaphorePermit};
@@ -22,14 +22,14 @@ use crate::storage::blocking;
 use crate::{FileError, Files, NetworkUpload};
 
 /// The longest wait between chunks. The whole upload gets this plus 1 ms per byte (8 kbit/s).
-const PATIENCE: Duration = Duration::from_secs(30);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
 /// 25 MB at 120 kbit/s.
 const DURATION_MAX: Duration = Duration::from_secs(30 * 60);
 
 /// Disk bytes shared by all uploads in this process. Acquired per chunk, so a slow sender holds few.
-static ON_DISK: Semaphore = Semaphore::const_new(500_000_000);
+static DISK_QUOTA: Semaphore = Semaphore::const_new(500_000_000);
 /// Each upload uses a file descriptor and connection buffers.
-static UPLOADS: Semaphore = Semaphore::const_new(200);
+static UPLOAD_SLOTS: Semaphore = Semaphore::const_new(200);
 
 /// The file contents, up to 25 MB.
 #[derive(ToSchema)]
@@ -40,7 +40,7 @@ pub struct FileBytes(());
 pub struct Upload<'a> {
     pub chat: ConversationId,
     pub file: FileId,
-    pub by: Author,
+    pub author: Author,
     /// Whether this sender may upload files.
     pub is_allowed: bool,
     /// `None` for staff.
@@ -48,105 +48,110 @@ pub struct Upload<'a> {
 }
 
 /// An upload in an unlinked temp file, which disappears even if the process crashes.
-pub struct Received {
+pub struct SpooledFile {
     pub(crate) file: File,
-    _room: Option<SemaphorePermit<'static>>,
+    _disk_permit: Option<SemaphorePermit<'static>>,
 }
 
 impl Files {
     /// Handles a `PUT` of a file's contents: 201, or 200 if they are no longer needed. The caller must check
     /// that the sender has access to the chat.
     pub async fn put(&self, upload: Upload<'_>, mut body: Payload) -> Result<HttpResponse, FileError> {
-        let taken = self.take(upload, &mut body).await;
+        let result = self.accept_upload(upload, &mut body).await;
         // Drain the body, or a browser that is still sending would see a connection error instead of the
         // response.
-        if !matches!(taken, Err(FileError::Broken | FileError::TooLarge | FileError::Busy)) {
-            let _unread = read(&mut body, async |_| Ok(())).await;
+        if !matches!(result, Err(FileError::Interrupted | FileError::TooLarge | FileError::Busy)) {
+            let _drained = read_chunks(&mut body, async |_| Ok(())).await;
         }
-        let status = if taken? { StatusCode::CREATED } else { StatusCode::OK };
-        Ok(HttpResponse::build(status).json(self.addresses.view(&self.announced(upload).await?.file)))
+        let status = if result? { StatusCode::CREATED } else { StatusCode::OK };
+        Ok(HttpResponse::build(status).json(self.addresses.view(&self.find_announced(upload).await?.file)))
     }
 
-    async fn take(&self, upload: Upload<'_>, body: &mut Payload) -> Result<bool, FileError> {
-        let place = self.announced(upload).await?;
-        if !place.file.content.is_wanted() {
+    async fn accept_upload(&self, upload: Upload<'_>, body: &mut Payload) -> Result<bool, FileError> {
+        let placed = self.find_announced(upload).await?;
+        if !placed.file.content.accepts_upload() {
             return Ok(false);
         }
-        let kept = self.store_at(&place, upload, body).await;
-        if kept.as_ref().is_err_and(FileError::lasts) {
+        let stored = self.store_at(&placed, upload, body).await;
+        if stored.as_ref().is_err_and(FileError::is_permanent) {
             let clock = &*self.addresses.clock;
-            self.store.refuse_file(&place, FileId::mint(clock), clock.now()).await?;
-            self.tell(upload.chat, place.seq);
+            self.store.reject_file(&placed, FileId::mint(clock), clock.now()).await?;
+            self.publish_update(upload.chat, placed.seq);
         }
-        kept
+        stored
     }
 
     async fn store_at(
         &self,
-        place: &PlacedFile,
+        placed: &MessageFile,
         upload: Upload<'_>,
         body: &mut Payload,
     ) -> Result<bool, FileError> {
         if !upload.is_allowed {
-            return Err(FileError::Off);
+            return Err(FileError::Disabled);
         }
-        self.check_room(Some(upload.chat)).await?;
+        self.check_capacity(Some(upload.chat)).await?;
         let received = self.receive(body).await?;
-        let _turn = OptionFuture::from(upload.network.map(NetworkUpload::wait_for_turn)).await.transpose()?;
-        let ready = self.remake(&received, Some(place.file.kind)).await?;
-        self.check_room(Some(upload.chat)).await?;
-        let Some(network) = upload.network else { return self.keep(place, ready).await };
+        let _permit =
+            OptionFuture::from(upload.network.map(NetworkUpload::wait_for_turn)).await.transpose()?;
+        let ready = self.sanitize(&received, Some(placed.file.kind)).await?;
+        self.check_capacity(Some(upload.chat)).await?;
+        let Some(network) = upload.network else { return self.save(placed, ready).await };
         // The stored size counts, because a tiny PNG can become a large JPEG.
         let bytes = ready.stored_bytes();
         network.charge(bytes)?;
-        self.keep(place, ready).await.inspect_err(|_| network.refund(bytes))
+        self.save(placed, ready).await.inspect_err(|_| network.refund(bytes))
     }
 
-    async fn announced(&self, Upload { chat, file, by, .. }: Upload<'_>) -> Result<PlacedFile, FileError> {
-        self.store.announced_file(chat, file, Some(by)).await?.ok_or(FileError::NotAnnounced)
+    async fn find_announced(
+        &self,
+        Upload { chat, file, author, .. }: Upload<'_>,
+    ) -> Result<MessageFile, FileError> {
+        self.store.announced_file(chat, file, Some(author)).await?.ok_or(FileError::NotAnnounced)
     }
 
     /// Moves a downloaded file out of memory.
-    pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<Received, FileError> {
+    pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<SpooledFile, FileError> {
         let storage = self.storage()?.clone();
-        let write =
-            move || storage.nameless_file().and_then(|mut file| file.write_all(&bytes).map(|()| file));
-        Ok(Received { file: blocking(write).await?, _room: None })
+        let write = move || storage.temp_file().and_then(|mut file| file.write_all(&bytes).map(|()| file));
+        Ok(SpooledFile { file: blocking(write).await?, _disk_permit: None })
     }
 
     pub async fn receive<E>(
         &self,
         body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
-    ) -> Result<Received, FileError> {
-        let _upload = UPLOADS.try_acquire().map_err(|_| FileError::Busy)?;
+    ) -> Result<SpooledFile, FileError> {
+        let _upload = UPLOAD_SLOTS.try_acquire().map_err(|_| FileError::Busy)?;
         let storage = self.storage()?.clone();
-        let file = blocking(move || storage.nameless_file()).await?;
-        let mut room = ON_DISK.try_acquire_many(0).map_err(|_| FileError::Busy)?;
-        read(body, async |piece| {
-            room.merge(ON_DISK.try_acquire_many(piece.len() as u32).map_err(|_| FileError::Busy)?);
+        let file = blocking(move || storage.temp_file()).await?;
+        let mut disk_permit = DISK_QUOTA.try_acquire_many(0).map_err(|_| FileError::Busy)?;
+        read_chunks(body, async |chunk| {
+            disk_permit.merge(DISK_QUOTA.try_acquire_many(chunk.len() as u32).map_err(|_| FileError::Busy)?);
             let mut file = file.try_clone()?;
-            Ok(blocking(move || file.write_all(&piece)).await?)
+            Ok(blocking(move || file.write_all(&chunk)).await?)
         })
         .await?;
-        Ok(Received { file, _room: Some(room) })
+        Ok(SpooledFile { file, _disk_permit: Some(disk_permit) })
     }
 }
 
-async fn read<E>(
+async fn read_chunks<E>(
     body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
-    mut take: impl AsyncFnMut(Bytes) -> Result<(), FileError>,
+    mut on_chunk: impl AsyncFnMut(Bytes) -> Result<(), FileError>,
 ) -> Result<(), FileError> {
-    let (began, mut length) = (Instant::now(), 0);
-    let next_by = |length| {
-        Instant::now().min(began + Duration::from_millis(length as u64).min(DURATION_MAX)) + PATIENCE
+    let (started, mut length) = (Instant::now(), 0);
+    let deadline = |length| {
+        Instant::now().min(started + Duration::from_millis(length as u64).min(DURATION_MAX)) + IDLE_TIMEOUT
     };
-    while let Some(piece) = timeout_at(next_by(length), body.next()).await.map_err(|_| FileError::Broken)? {
-        let piece = piece.map_err(|_| FileError::Broken)?;
-        length += piece.len();
+    while let Some(chunk) =
+        timeout_at(deadline(length), body.next()).await.map_err(|_| FileError::Interrupted)?
+    {
+        let chunk = chunk.map_err(|_| FileError::Interrupted)?;
+        length += chunk.len();
         if length > FILE_BYTES_MAX {
             return Err(FileError::TooLarge);
         }
-        take(piece).await?;
+        on_chunk(chunk).await?;
     }
     Ok(())
 }

@@ -13,7 +13,7 @@ const POLICY: &str = "default-src 'none'; script-src 'self'; connect-src 'self';
 
 pub(crate) async fn serve(request: HttpRequest) -> HttpResponse {
     let file = request.match_info().get("file").unwrap_or("index.html");
-    let mut response = FILES.answer(&request, &format!("/{file}"), "no-cache");
+    let mut response = FILES.respond(&request, &format!("/{file}"), "no-cache");
     response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, HeaderValue::from_static(POLICY));
     response
 }

@@ -81,11 +81,11 @@ async fn read_all(mut payload: Payload, head: BodyHead) -> Result<Bytes, Problem
     let mut body = BytesMut::with_capacity(head.length.max(first.len() + second.len()).min(head.limit));
     body.extend_from_slice(&first);
     let mut next = Some(second);
-    while let Some(piece) = next {
-        if body.len() + piece.len() > head.limit {
+    while let Some(chunk) = next {
+        if body.len() + chunk.len() > head.limit {
             return Err(Problem::too_large(head.limit));
         }
-        body.extend_from_slice(&piece);
+        body.extend_from_slice(&chunk);
         next = payload.next().await.transpose().map_err(broken)?;
     }
     Ok(body.freeze())

@@ -36,7 +36,7 @@ pub enum NetworkKey {
 impl NetworkKey {
     /// The prefixes that this network is counted under, as `(prefix length, multiple of one address's quota)`.
     /// ISPs assign an IPv6 /64, /56 or /48 (65,536 /64s), and hosting providers an IPv4 /24.
-    pub const fn widths(self) -> &'static [(u32, u32)] {
+    pub const fn prefixes(self) -> &'static [(u32, u32)] {
         match self {
             Self::V4(_) => &[(32, 1), (24, 16)],
             Self::V6(_) => &[(64, 1), (56, 4), (48, 16)],
@@ -44,7 +44,7 @@ impl NetworkKey {
     }
 
     /// The enclosing network with this prefix length.
-    pub const fn within(self, bits: u32) -> Self {
+    pub const fn supernet(self, bits: u32) -> Self {
         match self {
             Self::V4(address) => {
                 Self::V4(Ipv4Addr::from_bits(address.to_bits() & !u32::MAX.unbounded_shr(bits)))
@@ -56,8 +56,8 @@ impl NetworkKey {
     /// The largest network that one subscriber usually has: an IPv4 /24, or an IPv6 /48.
     pub const fn widest(self) -> Self {
         match self {
-            Self::V4(_) => self.within(24),
-            Self::V6(_) => self.within(48),
+            Self::V4(_) => self.supernet(24),
+            Self::V6(_) => self.supernet(48),
         }
     }
 }
@@ -73,7 +73,7 @@ impl TrustedProxies {
 
     fn client(&self, peer: IpAddr, headers: &HeaderMap) -> IpAddr {
         if !self.trusts(peer) {
-            proxy_warnings::notice_untrusted(peer, headers);
+            proxy_warnings::detect_untrusted_proxy(peer, headers);
             return peer;
         }
         let mut client = peer;
@@ -93,7 +93,7 @@ impl TrustedProxies {
                 break;
             }
         }
-        proxy_warnings::notice_cdn(client, headers);
+        proxy_warnings::detect_cdn(client, headers);
         client
     }
 }

@@ -12,7 +12,7 @@ use validator::Validate;
 
 use crate::Problem;
 use crate::body::{check_head, read};
-use crate::validation::{check, pointer_of};
+use crate::validation::{check, json_pointer};
 
 /// A parsed and validated JSON body. `T` should use `#[serde(deny_unknown_fields)]`.
 #[derive(Debug)]
@@ -56,7 +56,7 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
     if !text.trim_ascii_start().starts_with('{') && serde_json::from_str::<IgnoredAny>(text).is_ok() {
         return Err(Problem::invalid_field("", "must be a JSON object"));
     }
-    let value: T = serde_json::from_str(text).map_err(|error| explain::<T>(text, &error))?;
+    let value: T = serde_json::from_str(text).map_err(|error| parse_error_problem::<T>(text, &error))?;
     match check(&value) {
         Ok(()) => Ok(value),
         Err(fields) => Err(fields
@@ -68,14 +68,14 @@ fn parse<T: DeserializeOwned + Validate>(body: &[u8]) -> Result<T, Problem> {
 }
 
 /// Parses the body again with path tracking, which is slower, to find the invalid field.
-fn explain<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Problem {
+fn parse_error_problem<T: DeserializeOwned>(text: &str, error: &serde_json::Error) -> Problem {
     match error.classify() {
         Category::Data => {
             let deserializer = &mut serde_json::Deserializer::from_str(text);
             match serde_path_to_error::deserialize::<_, T>(deserializer) {
                 Err(error) => {
                     let message = without_position(&error.inner().to_string()).to_owned();
-                    Problem::invalid(message.clone()).with_field(pointer_of(error.path()), message)
+                    Problem::invalid(message.clone()).with_field(json_pointer(error.path()), message)
                 }
                 Ok(_) => Problem::invalid(error.to_string()),
             }

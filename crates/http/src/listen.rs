@@ -14,12 +14,12 @@ use actix_web::body::BoxBody;
 use actix_web::dev::{AppConfig, ServiceResponse};
 use actix_web::web::ServiceConfig;
 use deskbell_runtime::CancellationToken;
-use deskbell_runtime::settings::{HttpSettings, Reach};
+use deskbell_runtime::settings::{HttpSettings, Reachability};
 use rustix::net::Shutdown;
 use tokio::net::{TcpSocket, TcpStream};
 
 use crate::client_ip::TrustedProxies;
-use crate::open_connections::{OpenConnections, connections_max};
+use crate::connection_limit::{OpenConnections, connections_max};
 use crate::server::{Listener, app};
 use crate::upgrade;
 
@@ -27,7 +27,11 @@ const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Binds with `SO_REUSEADDR`; `[::]` includes IPv4. A client that accepts no data for `unacked_timeout` is
 /// disconnected.
-pub(crate) fn take(address: SocketAddr, backlog: u32, unacked_timeout: Duration) -> io::Result<TcpListener> {
+pub(crate) fn bind_socket(
+    address: SocketAddr,
+    backlog: u32,
+    unacked_timeout: Duration,
+) -> io::Result<TcpListener> {
     let (socket, address) = socket_for(address)?;
     socket.set_reuseaddr(true)?;
     set_user_timeout(&socket, unacked_timeout)?;
@@ -82,10 +86,10 @@ fn builder(listener: &Listener, shutdown: CancellationToken) -> ServerBuilder {
         workers => workers,
     };
     // One full listener must leave connections for the process's other listeners.
-    let most = (connections_max() / 4 * 3 / workers).clamp(1, listener.http.max_connections);
+    let per_worker = (connections_max() / 4 * 3 / workers).clamp(1, listener.http.max_connections);
     Server::build()
         .workers(workers)
-        .max_concurrent_connections(most)
+        .max_concurrent_connections(per_worker)
         .shutdown_timeout(listener.shutdown_timeout.as_secs().max(1))
         .disable_signals()
         .shutdown_signal(shutdown.cancelled_owned())
@@ -101,10 +105,10 @@ where
     F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
 {
     let stopping = stopping.clone();
-    let (proxies, open) = (TrustedProxies::new(http), OpenConnections::of_process());
+    let (proxies, open) = (TrustedProxies::new(http), OpenConnections::global());
     let (settings, upgraded) = (http.clone(), routes.clone());
     let upgrades = fn_factory(move || {
-        let requests = requests(&settings, &upgraded).new_service(());
+        let requests = app_factory(&settings, &upgraded).new_service(());
         async move {
             let requests = Rc::new(requests.await?);
             Ok::<_, ()>(fn_service(move |(request, connection)| {
@@ -122,26 +126,26 @@ where
         .client_disconnect_timeout(DISCONNECT_TIMEOUT)
         .tcp_nodelay(true)
         .local_addr(address)
-        .on_connect_ext(move |connection: &TcpStream, kept| {
-            match open.admit(stranger(connection, &proxies)) {
+        .on_connect_ext(move |connection: &TcpStream, extensions| {
+            match open.admit(public_peer_ip(connection, &proxies)) {
                 // Held for the life of the connection, even after an upgrade.
-                Some(place) => drop(kept.insert(Rc::new(place))),
+                Some(permit) => drop(extensions.insert(Rc::new(permit))),
                 // Fails only if the peer has already gone.
                 None => drop(rustix::net::shutdown(connection, Shutdown::Both)),
             }
         })
         .upgrade(upgrades)
-        .finish(requests(http, routes).map_err(|error| error.error_response()))
+        .finish(app_factory(http, routes).map_err(|error| error.error_response()))
         .tcp()
 }
 
 /// The peer's address, unless it is a trusted proxy or on a local network.
-fn stranger(connection: &TcpStream, proxies: &TrustedProxies) -> Option<IpAddr> {
+fn public_peer_ip(connection: &TcpStream, proxies: &TrustedProxies) -> Option<IpAddr> {
     let address = connection.peer_addr().ok()?.ip().to_canonical();
-    (Reach::of_address(address) == Reach::Everywhere && !proxies.trusts(address)).then_some(address)
+    (Reachability::from_ip(address) == Reachability::Public && !proxies.trusts(address)).then_some(address)
 }
 
-fn requests<F>(
+fn app_factory<F>(
     http: &HttpSettings,
     routes: &F,
 ) -> impl ServiceFactory<

@@ -13,11 +13,11 @@ use futures_util::future::join_all;
 use metrics_exporter_prometheus::PrometheusHandle;
 use serde::Serialize;
 
-use crate::probes::{Probes, Readiness, healthz, outcome, read};
+use crate::probes::{Probes, Readiness, get_route, healthz, readiness_status};
 use crate::server::{BindError, Listener, bind};
 
 #[derive(Clone)]
-struct Monitored {
+struct MonitoringState {
     services: Vec<Probes>,
     metrics: PrometheusHandle,
 }
@@ -42,8 +42,8 @@ pub fn start(
         http: settings.http.clone(),
         shutdown_timeout: settings.process.shutdown_timeout(),
     };
-    let monitored = Monitored { services, metrics: metrics::install() };
-    let server = bind(&listener, shutdown, move |routes| configure(routes, monitored.clone()))?;
+    let state = MonitoringState { services, metrics: metrics::install() };
+    let server = bind(&listener, shutdown, move |routes| configure(routes, state.clone()))?;
     let address = server.addr();
     tracing::info!(%address, "serving metrics and /readyz details");
     tokio::spawn(async move {
@@ -54,22 +54,22 @@ pub fn start(
     Ok(Some(address))
 }
 
-fn configure(routes: &mut ServiceConfig, monitored: Monitored) {
+fn configure(routes: &mut ServiceConfig, state: MonitoringState) {
     routes
-        .app_data(Data::new(monitored))
-        .service(web::resource("/healthz").route(read().to(healthz)))
-        .service(web::resource("/readyz").route(read().to(readyz)))
-        .service(web::resource("/metrics").route(read().to(render_metrics)));
+        .app_data(Data::new(state))
+        .service(web::resource("/healthz").route(get_route().to(healthz)))
+        .service(web::resource("/readyz").route(get_route().to(readyz)))
+        .service(web::resource("/metrics").route(get_route().to(render_metrics)));
 }
 
-async fn readyz(monitored: Data<Monitored>) -> impl Responder {
-    let services = join_all(monitored.services.iter().map(Probes::readiness)).await;
-    let (status, code) = outcome(services.iter().all(Readiness::is_ready));
+async fn readyz(state: Data<MonitoringState>) -> impl Responder {
+    let services = join_all(state.services.iter().map(Probes::readiness)).await;
+    let (status, code) = readiness_status(services.iter().all(Readiness::is_ready));
     HttpResponse::build(code).json(ProcessReadiness { status, services })
 }
 
-async fn render_metrics(monitored: Data<Monitored>) -> impl Responder {
+async fn render_metrics(state: Data<MonitoringState>) -> impl Responder {
     HttpResponse::Ok()
         .insert_header((header::CONTENT_TYPE, "text/plain; version=0.0.4; charset=utf-8"))
-        .body(monitored.metrics.render())
+        .body(state.metrics.render())
 }

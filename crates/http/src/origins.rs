@@ -25,7 +25,7 @@ pub struct Origins(Arc<Allowed>);
 #[derive(Debug)]
 enum Allowed {
     Any,
-    Listed { fixed: Vec<String>, more: RwLock<Vec<String>> },
+    Listed { fixed: Vec<String>, additional: RwLock<Vec<String>> },
 }
 
 impl Origins {
@@ -34,13 +34,13 @@ impl Origins {
         if allowed.iter().any(|origin| origin == "*") {
             return Self(Arc::new(Allowed::Any));
         }
-        Self(Arc::new(Allowed::Listed { fixed: allowed.to_vec(), more: RwLock::default() }))
+        Self(Arc::new(Allowed::Listed { fixed: allowed.to_vec(), additional: RwLock::default() }))
     }
 
     /// Allows these in addition to those given to `new`, replacing the previous additions.
     pub fn set_additional_origins(&self, origins: Vec<String>) {
-        if let Allowed::Listed { more, .. } = &*self.0 {
-            *more.write().unwrap_or_else(PoisonError::into_inner) = origins;
+        if let Allowed::Listed { additional, .. } = &*self.0 {
+            *additional.write().unwrap_or_else(PoisonError::into_inner) = origins;
         }
     }
 
@@ -50,13 +50,13 @@ impl Origins {
     }
 
     pub fn allow_str(&self, origin: &str, host: Option<&HeaderValue>) -> bool {
-        let is_among = |listed: &[String]| listed.iter().any(|one| stands_for(one, origin));
+        let matches_any = |listed: &[String]| listed.iter().any(|pattern| matches_pattern(pattern, origin));
         match &*self.0 {
             Allowed::Any => true,
-            Allowed::Listed { fixed, more } => {
-                is_among(fixed)
+            Allowed::Listed { fixed, additional } => {
+                matches_any(fixed)
                     || Self::is_same_host(origin, host)
-                    || is_among(&more.read().unwrap_or_else(PoisonError::into_inner))
+                    || matches_any(&additional.read().unwrap_or_else(PoisonError::into_inner))
             }
         }
     }
@@ -92,11 +92,11 @@ impl Origins {
     }
 }
 
-fn stands_for(listed: &str, origin: &str) -> bool {
+fn matches_pattern(listed: &str, origin: &str) -> bool {
     let (listed, origin) = (listed.to_ascii_lowercase(), origin.to_ascii_lowercase());
     let Some((scheme, parent)) = listed.split_once("*.") else { return listed == origin };
-    let below = origin.strip_prefix(scheme).and_then(|host| host.strip_suffix(parent));
-    below.is_some_and(|names| {
+    let subdomain = origin.strip_prefix(scheme).and_then(|host| host.strip_suffix(parent));
+    subdomain.is_some_and(|names| {
         let is_name = |name: &str| !name.is_empty() && !name.contains(['/', ':', '@']);
         names.strip_suffix('.').is_some_and(|names| names.split('.').all(is_name))
     })

@@ -19,7 +19,7 @@ use crate::method::get_or_head;
 
 const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long `/readyz` caches its result, so that public requests cannot load the database.
-const READINESS_MEMORY: Duration = Duration::from_secs(1);
+const READINESS_CACHE_TTL: Duration = Duration::from_secs(1);
 
 type Check = dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync;
 
@@ -81,7 +81,7 @@ impl Readiness {
     }
 
     /// Logs a change of readiness with the reasons, which the public response omits.
-    fn tell(&self) {
+    fn log_change(&self) {
         if self.is_ready() {
             return tracing::info!("{} is ready again", self.service);
         }
@@ -93,8 +93,8 @@ impl Readiness {
     }
 
     fn summary(&self) -> Summary {
-        let is_ailing = self.is_ready() && self.dependencies.iter().any(|state| state.detail.is_some());
-        Summary { status: self.status, warning: is_ailing.then_some(WARNING) }
+        let is_degraded = self.is_ready() && self.dependencies.iter().any(|state| state.detail.is_some());
+        Summary { status: self.status, warning: is_degraded.then_some(WARNING) }
     }
 }
 
@@ -120,7 +120,7 @@ struct DependencyState {
 const READY: &str = "ok";
 const WARNING: &str = "a noncritical dependency is failing; see /readyz on MONITORING_BIND for details";
 
-pub(crate) const fn outcome(is_ready: bool) -> (&'static str, StatusCode) {
+pub(crate) const fn readiness_status(is_ready: bool) -> (&'static str, StatusCode) {
     if is_ready { (READY, StatusCode::OK) } else { ("unavailable", StatusCode::SERVICE_UNAVAILABLE) }
 }
 
@@ -129,7 +129,7 @@ pub struct Probes {
     service: &'static str,
     dependencies: Vec<Dependency>,
     openapi: Bytes,
-    last_seen: Arc<Mutex<Option<(Instant, Summary)>>>,
+    cached: Arc<Mutex<Option<(Instant, Summary)>>>,
 }
 
 impl Probes {
@@ -139,16 +139,16 @@ impl Probes {
         openapi: &utoipa::openapi::OpenApi,
     ) -> Self {
         let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document serializes to JSON").into();
-        Self { service, dependencies, openapi, last_seen: Arc::default() }
+        Self { service, dependencies, openapi, cached: Arc::default() }
     }
 
     pub fn configure(&self, routes: &mut ServiceConfig) {
         routes
             .app_data(Data::new(self.clone()))
-            .service(web::resource("/healthz").route(read().to(healthz)))
-            .service(web::resource("/readyz").route(read().to(readyz)))
-            .service(web::resource("/openapi.json").route(read().to(openapi)))
-            .service(web::resource(["/docs", "/docs/{file}"]).route(read().to(api_docs::serve)));
+            .service(web::resource("/healthz").route(get_route().to(healthz)))
+            .service(web::resource("/readyz").route(get_route().to(readyz)))
+            .service(web::resource("/openapi.json").route(get_route().to(openapi)))
+            .service(web::resource(["/docs", "/docs/{file}"]).route(get_route().to(api_docs::serve)));
     }
 
     pub(crate) async fn readiness(&self) -> Readiness {
@@ -157,29 +157,29 @@ impl Probes {
             .dependencies
             .iter()
             .zip(&dependencies)
-            .all(|(known, state)| !known.is_critical || state.detail.is_none());
-        Readiness { status: outcome(is_ready).0, service: self.service, dependencies }
+            .all(|(dependency, state)| !dependency.is_critical || state.detail.is_none());
+        Readiness { status: readiness_status(is_ready).0, service: self.service, dependencies }
     }
 
     async fn summary(&self) -> Summary {
-        let mut last_seen = self.last_seen.lock().await;
-        if let Some((at, summary)) = *last_seen
-            && at.elapsed() < READINESS_MEMORY
+        let mut cached = self.cached.lock().await;
+        if let Some((at, summary)) = *cached
+            && at.elapsed() < READINESS_CACHE_TTL
         {
             return summary;
         }
         let readiness = self.readiness().await;
         let summary = readiness.summary();
-        let was_ready = last_seen.is_none_or(|(_, before)| before.status == READY);
+        let was_ready = cached.is_none_or(|(_, before)| before.status == READY);
         if was_ready != readiness.is_ready() {
-            readiness.tell();
+            readiness.log_change();
         }
-        *last_seen = Some((Instant::now(), summary));
+        *cached = Some((Instant::now(), summary));
         summary
     }
 }
 
-pub(crate) fn read() -> Route {
+pub(crate) fn get_route() -> Route {
     web::route().guard(get_or_head())
 }
 
@@ -189,7 +189,7 @@ pub(crate) async fn healthz() -> impl Responder {
 
 async fn readyz(probes: Data<Probes>) -> impl Responder {
     let summary = probes.summary().await;
-    HttpResponse::build(outcome(summary.status == READY).1).json(summary)
+    HttpResponse::build(readiness_status(summary.status == READY).1).json(summary)
 }
 
 async fn openapi(probes: Data<Probes>) -> impl Responder {

@@ -176,15 +176,15 @@ impl Problem {
 
     #[must_use]
     pub fn with_detail(mut self, detail: impl Into<Cow<'static, str>>) -> Self {
-        self.0.detail = Some(bounded(detail.into()));
+        self.0.detail = Some(truncate(detail.into()));
         self
     }
 
     /// Adds a field error, identified by JSON pointer or parameter name.
     #[must_use]
     pub fn with_field(mut self, pointer: impl Into<String>, message: impl Into<Cow<'static, str>>) -> Self {
-        let pointer = bounded(pointer.into().into()).into_owned();
-        self.0.errors.push(FieldProblem { pointer, message: bounded(message.into()) });
+        let pointer = truncate(pointer.into().into()).into_owned();
+        self.0.errors.push(FieldProblem { pointer, message: truncate(message.into()) });
         self
     }
 
@@ -232,7 +232,7 @@ impl Problem {
     }
 }
 
-fn bounded(text: Cow<'static, str>) -> Cow<'static, str> {
+fn truncate(text: Cow<'static, str>) -> Cow<'static, str> {
     match text.char_indices().nth(TEXT_MAX_CHARS) {
         Some((end, _)) => format!("{}…", &text[..end]).into(),
         None => text,

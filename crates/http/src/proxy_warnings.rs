@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, OnceLock, PoisonError};
 
 use actix_web::http::header::{self, HeaderMap, HeaderName};
-use deskbell_runtime::settings::Reach;
+use deskbell_runtime::settings::Reachability;
 
 use crate::client_ip::parse_address;
 
@@ -25,8 +25,8 @@ const CDN_HEADERS: [HeaderName; 4] = [
 static UNTRUSTED: OnceLock<IpAddr> = OnceLock::new();
 static CDN: OnceLock<IpAddr> = OnceLock::new();
 /// The other address that each client has forwarded for; `None` once there are several.
-static NAMED: Mutex<BTreeMap<IpAddr, Option<IpAddr>>> = Mutex::new(BTreeMap::new());
-const NAMED_MAX: usize = 128;
+static FORWARDED_FOR: Mutex<BTreeMap<IpAddr, Option<IpAddr>>> = Mutex::new(BTreeMap::new());
+const TRACKED_CLIENTS_MAX: usize = 128;
 static DROPS_WEBSOCKETS: AtomicBool = AtomicBool::new(false);
 
 /// Proxy problems that this process has observed.
@@ -42,7 +42,7 @@ pub struct ProxyWarnings {
 
 impl ProxyWarnings {
     /// Since the process started.
-    pub fn so_far() -> Self {
+    pub fn current() -> Self {
         Self {
             untrusted: UNTRUSTED.get().copied(),
             cdn: CDN.get().copied(),
@@ -52,9 +52,9 @@ impl ProxyWarnings {
 }
 
 /// A local peer that sends forwarding headers is a proxy missing from the settings; a public peer may be faking them.
-pub(crate) fn notice_untrusted(peer: IpAddr, headers: &HeaderMap) {
-    if Reach::of_address(peer) == Reach::Everywhere {
-        return notice_cdn(peer, headers);
+pub(crate) fn detect_untrusted_proxy(peer: IpAddr, headers: &HeaderMap) {
+    if Reachability::from_ip(peer) == Reachability::Public {
+        return detect_cdn(peer, headers);
     }
     let is_proxy = FORWARDED_HEADERS.iter().any(|name| headers.contains_key(name));
     if is_proxy && UNTRUSTED.set(peer).is_ok() {
@@ -68,23 +68,23 @@ pub(crate) fn notice_untrusted(peer: IpAddr, headers: &HeaderMap) {
 
 /// Any one client can fake these headers, so a CDN is reported only when two clients have each forwarded for
 /// several addresses.
-pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
+pub(crate) fn detect_cdn(client: IpAddr, headers: &HeaderMap) {
     if CDN.get().is_some() {
         return;
     }
     let first = |name| parse_address(headers.get(name)?.to_str().ok()?.split(',').next()?);
-    let Some(named) = CDN_HEADERS.iter().find_map(first).map(|address| address.to_canonical()) else {
+    let Some(forwarded_for) = CDN_HEADERS.iter().find_map(first).map(|address| address.to_canonical()) else {
         return;
     };
-    if named == client || Reach::of_address(named) != Reach::Everywhere {
+    if forwarded_for == client || Reachability::from_ip(forwarded_for) != Reachability::Public {
         return;
     }
-    let mut clients = NAMED.lock().unwrap_or_else(PoisonError::into_inner);
-    if clients.len() >= NAMED_MAX {
+    let mut clients = FORWARDED_FOR.lock().unwrap_or_else(PoisonError::into_inner);
+    if clients.len() >= TRACKED_CLIENTS_MAX {
         clients.clear();
     }
-    let visitor = clients.entry(client).or_insert(Some(named));
-    if *visitor == Some(named) {
+    let visitor = clients.entry(client).or_insert(Some(forwarded_for));
+    if *visitor == Some(forwarded_for) {
         return;
     }
     *visitor = None;
@@ -100,7 +100,7 @@ pub(crate) fn notice_cdn(client: IpAddr, headers: &HeaderMap) {
 
 /// A WebSocket handshake without its hop-by-hop headers (RFC 9110 §7.6.1) was stripped by a proxy. An intact one
 /// clears the finding.
-pub fn notice_handshake(headers: &HeaderMap) {
+pub fn detect_stripped_handshake(headers: &HeaderMap) {
     if !headers.contains_key(header::SEC_WEBSOCKET_KEY) {
         return;
     }

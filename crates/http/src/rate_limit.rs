@@ -79,16 +79,16 @@ impl<K: Hash, C: Clock + Clone> RateLimiter<K, C> {
         let counted = inner.governor.check_key_n(&cell, uses.min(inner.times));
         counted
             .expect("the cost does not exceed the quota")
-            .map_err(|refused| Problem::too_many_requests(refused.wait_time_from(inner.clock.now())))
+            .map_err(|rejection| Problem::too_many_requests(rejection.wait_time_from(inner.clock.now())))
     }
 
-    pub fn give_back(&self, key: &K, uses: u32) {
+    pub fn refund(&self, key: &K, uses: u32) {
         let Some(inner) = &self.inner else { return };
         let counted = Nanos::from(inner.interval * uses.min(inner.times.get())).as_u64();
         let earlier = |at: Option<Nanos>| Nanos::new(at.map_or(0, Nanos::as_u64).saturating_sub(counted));
-        let given: Result<(), Infallible> =
+        let result: Result<(), Infallible> =
             inner.cells.measure_and_replace(&inner.cell(key), |at| Ok(((), earlier(at))));
-        given.expect("the closure is infallible");
+        result.expect("the closure is infallible");
     }
 }
 

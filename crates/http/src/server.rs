@@ -13,8 +13,8 @@ use deskbell_runtime::settings::HttpSettings;
 
 use crate::body::{BodyLimit, BodyTimeout};
 use crate::client_ip::TrustedProxies;
-use crate::edge::Edge;
 use crate::listen;
+use crate::middleware::CommonMiddleware;
 use crate::query::path_config;
 
 #[derive(Debug, Clone)]
@@ -90,7 +90,7 @@ pub fn bind<F>(listener: &Listener, shutdown: CancellationToken, routes: F) -> R
 where
     F: Fn(&mut ServiceConfig) + Clone + Send + 'static,
 {
-    let socket = listen::take(listener.bind, listener.http.backlog, listener.http.keep_alive());
+    let socket = listen::bind_socket(listener.bind, listener.http.backlog, listener.http.keep_alive());
     let socket = socket.map_err(|error| BindError::new(listener, error))?;
     let addr = socket.local_addr().unwrap_or(listener.bind);
     let server = listen::serve(listener, socket, shutdown, routes);
@@ -121,5 +121,5 @@ where
         .app_data(TrustedProxies::new(http))
         .app_data(path_config())
         .configure(|config| routes(config))
-        .wrap(Edge)
+        .wrap(CommonMiddleware)
 }

@@ -13,7 +13,7 @@ use actix_web::{FromRequest, HttpMessage, HttpRequest};
 use crate::Problem;
 
 /// Distinguishes processes; the counter distinguishes requests within one. Ids must be unique but not secret.
-static PROCESS: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one("process"));
+static PROCESS_SEED: LazyLock<u64> = LazyLock::new(|| RandomState::new().hash_one("process"));
 static COUNTER: AtomicU64 = AtomicU64::new(1);
 
 const VERSION_LENGTH: usize = 2;
@@ -29,15 +29,15 @@ pub struct RequestTrace {
 
 impl RequestTrace {
     /// Starts a trace for background work.
-    pub fn fresh() -> Self {
-        Self::of(&HeaderMap::new())
+    pub fn generate() -> Self {
+        Self::from_headers(&HeaderMap::new())
     }
 
-    pub(crate) fn of(headers: &HeaderMap) -> Self {
+    pub(crate) fn from_headers(headers: &HeaderMap) -> Self {
         let count = COUNTER.fetch_add(1, Ordering::Relaxed);
-        let own = PROCESS.wrapping_add(count);
-        let given = headers.get("traceparent").and_then(|value| trace_id(value.to_str().ok()?));
-        let trace_id = given.unwrap_or_else(|| (u128::from(*PROCESS) << 64) | u128::from(count));
+        let own = PROCESS_SEED.wrapping_add(count);
+        let inherited = headers.get("traceparent").and_then(|value| trace_id(value.to_str().ok()?));
+        let trace_id = inherited.unwrap_or_else(|| (u128::from(*PROCESS_SEED) << 64) | u128::from(count));
         Self { trace_id, span_id: own.max(1) }
     }
 
@@ -58,8 +58,8 @@ impl FromRequest for RequestTrace {
     type Future = Ready<Result<Self, Problem>>;
 
     fn from_request(request: &HttpRequest, _: &mut Payload) -> Self::Future {
-        let known = request.extensions().get::<Self>().copied();
-        ready(Ok(known.unwrap_or_else(|| Self::of(request.headers()))))
+        let existing = request.extensions().get::<Self>().copied();
+        ready(Ok(existing.unwrap_or_else(|| Self::from_headers(request.headers()))))
     }
 }
 

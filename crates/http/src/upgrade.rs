@@ -23,11 +23,11 @@ use futures_util::future::LocalBoxFuture;
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-use crate::open_connections::Place;
+use crate::connection_limit::ConnectionPermit;
 
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// Limits the body of a rejection; problem bodies are far smaller.
-const ANSWER_MAX_BYTES: usize = 1 << 20;
+const RESPONSE_MAX_BYTES: usize = 1 << 20;
 
 type Next = Box<dyn FnOnce(TcpStream, Bytes) -> LocalBoxFuture<'static, ()>>;
 
@@ -45,32 +45,32 @@ where
 }
 
 pub(crate) fn serve<S>(
-    requests: Rc<S>,
+    app: Rc<S>,
     request: Request,
     connection: Framed<TcpStream, Codec>,
 ) -> LocalBoxFuture<'static, Result<(), actix_web::Error>>
 where
     S: Service<Request, Response = ServiceResponse<BoxBody>, Error = actix_web::Error> + 'static,
 {
-    let place = request.conn_data::<Rc<Place>>().cloned();
+    let permit = request.conn_data::<Rc<ConnectionPermit>>().cloned();
     Box::pin(async move {
-        let answer = requests.call(request).await?;
-        let next = answer.request().extensions_mut().remove::<UpgradeHandler>();
-        let switches = answer.status() == actix_web::http::StatusCode::SWITCHING_PROTOCOLS;
-        let response = Response::from(answer);
+        let service_response = app.call(request).await?;
+        let next = service_response.request().extensions_mut().remove::<UpgradeHandler>();
+        let is_switching = service_response.status() == actix_web::http::StatusCode::SWITCHING_PROTOCOLS;
+        let response = Response::from(service_response);
         match next {
-            Some(UpgradeHandler(next)) if switches => {
+            Some(UpgradeHandler(next)) if is_switching => {
                 if let Ok(Ok((stream, received))) =
-                    timeout(ANSWER_TIMEOUT, switch(connection, response)).await
+                    timeout(RESPONSE_TIMEOUT, switch_protocols(connection, response)).await
                 {
                     rt::spawn(async move {
                         next(stream, received).await;
-                        drop(place);
+                        drop(permit);
                     });
                 }
             }
             _ => {
-                let _gone = timeout(ANSWER_TIMEOUT, refuse(connection, response)).await;
+                let _disconnected = timeout(RESPONSE_TIMEOUT, reject(connection, response)).await;
             }
         }
         Ok(())
@@ -78,7 +78,7 @@ where
 }
 
 /// Sends the 101; returns the stream and any bytes already read.
-async fn switch(
+async fn switch_protocols(
     mut connection: Framed<TcpStream, Codec>,
     response: Response<BoxBody>,
 ) -> io::Result<(TcpStream, Bytes)> {
@@ -89,11 +89,11 @@ async fn switch(
 }
 
 /// Sends a non-101 response and closes, since any further bytes would not be HTTP.
-async fn refuse(mut connection: Framed<TcpStream, Codec>, response: Response<BoxBody>) -> io::Result<()> {
+async fn reject(mut connection: Framed<TcpStream, Codec>, response: Response<BoxBody>) -> io::Result<()> {
     let (mut head, body) = response.into_parts();
     head.head_mut().set_connection_type(ConnectionType::Close);
     let size = body.size();
-    let body = match to_bytes_limited(body, ANSWER_MAX_BYTES).await {
+    let body = match to_bytes_limited(body, RESPONSE_MAX_BYTES).await {
         Ok(Ok(body)) => body,
         Ok(Err(error)) => return Err(io::Error::other(error.to_string())),
         Err(_too_large) => return Err(io::Error::other("the response is too large")),

@@ -60,7 +60,7 @@ fn describe(error: &ValidationError) -> Cow<'static, str> {
 }
 
 /// A JSON pointer (RFC 6901); empty for the root.
-pub(crate) fn pointer_of(path: &Path) -> String {
+pub(crate) fn json_pointer(path: &Path) -> String {
     let mut pointer = String::new();
     for segment in path {
         match segment {

@@ -35,29 +35,29 @@ impl WebFiles {
     }
 
     /// Returns 404 for an unknown path.
-    pub fn answer(&self, request: &HttpRequest, path: &str, cached: &'static str) -> HttpResponse {
+    pub fn respond(&self, request: &HttpRequest, path: &str, cache_control: &'static str) -> HttpResponse {
         match self.find(path) {
-            Some(file) => file.answer(request, cached),
+            Some(file) => file.respond(request, cache_control),
             None => Problem::not_found("no resource exists at this URL").error_response(),
         }
     }
 }
 
 impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
-    pub fn answer(&self, request: &HttpRequest, cached: &'static str) -> HttpResponse {
-        let (coding, content) = self.chosen_for(request);
+    pub fn respond(&self, request: &HttpRequest, cache_control: &'static str) -> HttpResponse {
+        let (coding, content) = self.negotiate_encoding(request);
         let tag = EntityTag::new_strong(format!("{}-{}", self.tag, coding.as_str()));
-        let is_known = match IfNoneMatch::parse(request) {
+        let is_not_modified = match IfNoneMatch::parse(request) {
             Ok(IfNoneMatch::Any) => true,
             Ok(IfNoneMatch::Items(known)) => known.iter().any(|known| known.weak_eq(&tag)),
             Err(_) => false,
         };
-        let mut response = if is_known { HttpResponse::NotModified() } else { HttpResponse::Ok() };
+        let mut response = if is_not_modified { HttpResponse::NotModified() } else { HttpResponse::Ok() };
         response
             .insert_header((header::ETAG, tag.to_string()))
             .insert_header((header::VARY, "accept-encoding"))
-            .insert_header((header::CACHE_CONTROL, cached));
-        if is_known {
+            .insert_header((header::CACHE_CONTROL, cache_control));
+        if is_not_modified {
             return response.finish();
         }
         if coding != ContentEncoding::Identity {
@@ -67,21 +67,21 @@ impl<Body: MessageBody + Clone + 'static, Tag: Display> WebFile<Body, Tag> {
     }
 
     /// The smallest encoding that the client accepts.
-    fn chosen_for(&self, request: &HttpRequest) -> (ContentEncoding, &Body) {
-        let forms = [
+    fn negotiate_encoding(&self, request: &HttpRequest) -> (ContentEncoding, &Body) {
+        let variants = [
             (ContentEncoding::Brotli, self.brotli.as_ref()),
             (ContentEncoding::Gzip, self.gzip.as_ref()),
             (ContentEncoding::Identity, Some(&self.plain)),
         ];
         let accepted = AcceptEncoding::parse(request).ok();
-        let understood = |coding: ContentEncoding| {
+        let is_accepted = |coding: ContentEncoding| {
             let coding = Encoding::Known(coding);
             accepted.as_ref().and_then(|accepted| accepted.negotiate([&coding].into_iter()))
                 == Some(coding.clone())
         };
-        forms
+        variants
             .into_iter()
-            .filter(|(coding, _)| *coding == ContentEncoding::Identity || understood(*coding))
+            .filter(|(coding, _)| *coding == ContentEncoding::Identity || is_accepted(*coding))
             .find_map(|(coding, content)| Some((coding, content?)))
             .unwrap_or((ContentEncoding::Identity, &self.plain))
     }

@@ -6,10 +6,10 @@
 //! That is the reason for not using a library: with 10,000 idle sockets, each takes 2.2 KiB here and 13.5 KiB with
 //! `actix-ws`, at the same echo latency (`make bench ARGS='--only sockets'`).
 
-mod incoming;
-mod outgoing;
+mod reader;
 #[cfg(test)]
 mod tests;
+mod writer;
 
 use std::collections::VecDeque;
 use std::future::poll_fn;
@@ -21,10 +21,10 @@ use tokio::io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _};
 use tokio::time::timeout;
 
 use crate::frame::{CloseCode, Frame};
-use crate::mailbox::Mail;
+use crate::mailbox::QueuedFrame;
 use crate::registry::ConnectionGuard;
-use incoming::{Incoming, ReceivedFrame};
-use outgoing::Outgoing;
+use reader::{FrameReader, ReceivedFrame};
+use writer::FrameWriter;
 
 /// Reading from the client pauses while more than this is queued for sending.
 const UNSENT_MAX_BYTES: usize = 16 * 1024;
@@ -36,12 +36,12 @@ const LINGER: Duration = Duration::from_secs(2);
 #[derive(Debug)]
 pub enum Event {
     Text(String),
-    Mail(VecDeque<Mail>),
-    End(End),
+    Frames(VecDeque<QueuedFrame>),
+    Disconnect(Disconnect),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum Disconnect {
     /// The client disconnected without a close frame.
     Gone,
     /// The connection is to be closed with this code.
@@ -51,15 +51,15 @@ pub enum End {
 #[derive(Debug)]
 pub struct Connection<I> {
     io: I,
-    incoming: Incoming,
-    outgoing: Outgoing,
+    reader: FrameReader,
+    writer: FrameWriter,
     guard: ConnectionGuard,
 }
 
 impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
     /// `received` holds any bytes already read from `io`.
     pub fn new(io: I, received: &Bytes, guard: ConnectionGuard) -> Self {
-        Self { io, incoming: Incoming::new(received), outgoing: Outgoing::default(), guard }
+        Self { io, reader: FrameReader::new(received), writer: FrameWriter::default(), guard }
     }
 
     pub fn guard(&self) -> &ConnectionGuard {
@@ -68,7 +68,7 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
 
     /// Only queues the frame; [`next`](Self::next) and [`flush`](Self::flush) send it.
     pub fn send(&mut self, frame: Frame) {
-        self.outgoing.push(frame);
+        self.writer.push(frame);
     }
 
     /// Sends queued frames while waiting for the next event.
@@ -77,84 +77,84 @@ impl<I: AsyncRead + AsyncWrite + Unpin> Connection<I> {
     }
 
     /// Waits until all queued frames are sent or the connection ends.
-    pub async fn flush(&mut self) -> Result<(), End> {
+    pub async fn flush(&mut self) -> Result<(), Disconnect> {
         poll_fn(|context| self.poll_flush(context)).await
     }
 
     /// Sends queued frames and a close frame, then disconnects. Bounded by timeouts.
     pub async fn close(mut self, code: CloseCode) {
-        self.outgoing.push(Frame::close(code));
-        close_gracefully(self.io, self.outgoing, code).await;
+        self.writer.push(Frame::close(code));
+        close_gracefully(self.io, self.writer, code).await;
     }
 
     fn poll_next(&mut self, context: &mut Context<'_>) -> Poll<Event> {
         loop {
-            if let Poll::Ready(Err(_gone)) = self.outgoing.poll_send(&mut self.io, context) {
-                return Poll::Ready(Event::End(End::Gone));
+            if let Poll::Ready(Err(_gone)) = self.writer.poll_send(&mut self.io, context) {
+                return Poll::Ready(Event::Disconnect(Disconnect::Gone));
             }
             // Drain the mailbox only once everything is sent, so that a slow reader's backlog stays bounded.
-            let found = self.guard.mailbox().look(context, self.outgoing.is_empty());
-            if let Some(code) = found.close {
-                return Poll::Ready(Event::End(End::Close(code)));
+            let pending = self.guard.mailbox().poll(context, self.writer.is_empty());
+            if let Some(code) = pending.close {
+                return Poll::Ready(Event::Disconnect(Disconnect::Close(code)));
             }
-            if found.ping {
-                self.outgoing.push(Frame::ping());
+            if pending.ping {
+                self.writer.push(Frame::ping());
             }
-            if !found.mail.is_empty() {
-                return Poll::Ready(Event::Mail(found.mail));
+            if !pending.frames.is_empty() {
+                return Poll::Ready(Event::Frames(pending.frames));
             }
-            if found.ping {
+            if pending.ping {
                 continue;
             }
-            if self.outgoing.bytes() > UNSENT_MAX_BYTES {
+            if self.writer.bytes() > UNSENT_MAX_BYTES {
                 return Poll::Pending;
             }
-            match self.incoming.poll_next(&mut self.io, &self.guard, context) {
+            match self.reader.poll_next(&mut self.io, &self.guard, context) {
                 Poll::Ready(ReceivedFrame::Text(text)) => return Poll::Ready(Event::Text(text)),
-                Poll::Ready(ReceivedFrame::Ping(payload)) => self.outgoing.push(Frame::pong(payload)),
-                Poll::Ready(ReceivedFrame::End(end)) => return Poll::Ready(Event::End(end)),
+                Poll::Ready(ReceivedFrame::Ping(payload)) => self.writer.push(Frame::pong(payload)),
+                Poll::Ready(ReceivedFrame::Disconnect(end)) => return Poll::Ready(Event::Disconnect(end)),
                 Poll::Pending => return Poll::Pending,
             }
         }
     }
 
-    fn poll_flush(&mut self, context: &mut Context<'_>) -> Poll<Result<(), End>> {
-        let found = self.guard.mailbox().look(context, false);
-        if let Some(code) = found.close {
-            return Poll::Ready(Err(End::Close(code)));
+    fn poll_flush(&mut self, context: &mut Context<'_>) -> Poll<Result<(), Disconnect>> {
+        let pending = self.guard.mailbox().poll(context, false);
+        if let Some(code) = pending.close {
+            return Poll::Ready(Err(Disconnect::Close(code)));
         }
-        if found.ping {
-            self.outgoing.push(Frame::ping());
+        if pending.ping {
+            self.writer.push(Frame::ping());
         }
-        self.outgoing.poll_send(&mut self.io, context).map_err(|_gone| End::Gone)
+        self.writer.poll_send(&mut self.io, context).map_err(|_gone| Disconnect::Gone)
     }
 }
 
 /// Closes a connection that the registry rejected.
 pub async fn reject_connection(io: impl AsyncRead + AsyncWrite + Unpin, code: CloseCode) {
-    let mut outgoing = Outgoing::default();
-    outgoing.push(Frame::close(code));
-    close_gracefully(io, outgoing, code).await;
+    let mut writer = FrameWriter::default();
+    writer.push(Frame::close(code));
+    close_gracefully(io, writer, code).await;
 }
 
 async fn close_gracefully(
     mut io: impl AsyncRead + AsyncWrite + Unpin,
-    mut outgoing: Outgoing,
+    mut writer: FrameWriter,
     code: CloseCode,
 ) {
     metrics::counter!("live_closed_total", "code" => code.0.to_string()).increment(1);
     let sent = async {
-        poll_fn(|context| outgoing.poll_send(&mut io, context)).await?;
+        poll_fn(|context| writer.poll_send(&mut io, context)).await?;
         io.shutdown().await
     };
     if matches!(timeout(CLOSE_TIMEOUT, sent).await, Ok(Ok(()))) {
-        let _cut_off = timeout(LINGER, discard_input(&mut io)).await;
+        let _elapsed = timeout(LINGER, discard_input(&mut io)).await;
     }
 }
 
 async fn discard_input(io: &mut (impl AsyncRead + Unpin)) -> std::io::Result<()> {
     // On the heap, so that the buffer does not enlarge every idle connection's task.
-    let mut scrap = vec![0; 16 * 1024];
-    while io.read(&mut scrap).await? > 0 {}
+    let mut scratch = vec![0; 16 * 1024];
+    while io.read(&mut scratch).await? > 0 {}
     Ok(())
 }

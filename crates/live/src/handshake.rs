@@ -5,13 +5,13 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse};
 use bytes::Bytes;
-use deskbell_http::{Problem, notice_handshake, on_upgrade};
+use deskbell_http::{Problem, detect_stripped_handshake, on_upgrade};
 use tokio::net::TcpStream;
 
 /// Fails with 426 if the request is not a WebSocket upgrade, and with 400 if the handshake is malformed.
 pub fn verify(request: &HttpRequest) -> Result<(), Problem> {
-    notice_handshake(request.headers());
-    verify_handshake(request.head()).map_err(refused)
+    detect_stripped_handshake(request.headers());
+    verify_handshake(request.head()).map_err(handshake_problem)
 }
 
 /// `next` gets the connection and any bytes already received. Fails like [`verify`].
@@ -32,7 +32,7 @@ where
         .finish())
 }
 
-fn refused(error: HandshakeError) -> Problem {
+fn handshake_problem(error: HandshakeError) -> Problem {
     match error {
         HandshakeError::NoWebsocketUpgrade | HandshakeError::NoConnectionUpgrade => {
             Problem::new(StatusCode::UPGRADE_REQUIRED, "websocket_required", "WebSocket upgrade required")

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 const CONVERSATION: &str = "conversation";
 const SETTINGS: &str = "settings";
 const NOTICE: &str = "notice";
-const PEOPLE: &str = "people";
+const TEAM: &str = "people";
 const PRESENCE: &str = "presence";
 
 /// Maximum users in one presence hint, which keeps it within the hint size limit.
@@ -65,11 +65,11 @@ pub struct PresenceHint {
     /// A number unique to the process.
     pub instance: u64,
     /// No duplicates.
-    pub present: Vec<Present>,
+    pub present: Vec<PresentUser>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Present {
+pub struct PresentUser {
     pub user_id: UserId,
     /// The conversation on their screen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -77,8 +77,8 @@ pub struct Present {
 }
 
 /// Like all hints, this reaches this process too and never blocks.
-pub fn publish_activity(bus: &Bus, conversation_id: ConversationId, what: ConversationActivity) {
-    send(bus, CONVERSATION, &ConversationHint { conversation_id, what });
+pub fn publish_activity(bus: &Bus, conversation_id: ConversationId, activity: ConversationActivity) {
+    send(bus, CONVERSATION, &ConversationHint { conversation_id, what: activity });
 }
 
 pub fn publish_notice(bus: &Bus, notice: NoticeHint) {
@@ -86,8 +86,8 @@ pub fn publish_notice(bus: &Bus, notice: NoticeHint) {
 }
 
 /// Announces a change to a user's name, permissions, sessions or availability.
-pub fn publish_people_changed(bus: &Bus) {
-    bus.send_hint(Hint { topic: PEOPLE.to_owned(), body: "{}".into() });
+pub fn publish_team_changed(bus: &Bus) {
+    bus.send_hint(Hint { topic: TEAM.to_owned(), body: "{}".into() });
 }
 
 pub fn publish_presence(bus: &Bus, presence: &PresenceHint) {
@@ -99,32 +99,32 @@ pub fn publish_settings_changed(bus: &Bus) {
 }
 
 /// `None` if the hint has another topic or a format from a later release.
-pub fn of_conversation(hint: &Hint) -> Option<ConversationHint> {
-    read(hint, CONVERSATION)
+pub fn parse_conversation(hint: &Hint) -> Option<ConversationHint> {
+    parse(hint, CONVERSATION)
 }
 
-pub fn of_notice(hint: &Hint) -> Option<NoticeHint> {
-    read(hint, NOTICE)
+pub fn parse_notice(hint: &Hint) -> Option<NoticeHint> {
+    parse(hint, NOTICE)
 }
 
-pub fn of_presence(hint: &Hint) -> Option<PresenceHint> {
-    read(hint, PRESENCE)
+pub fn parse_presence(hint: &Hint) -> Option<PresenceHint> {
+    parse(hint, PRESENCE)
 }
 
-pub fn is_people_changed(hint: &Hint) -> bool {
-    hint.topic == PEOPLE
+pub fn is_team_changed(hint: &Hint) -> bool {
+    hint.topic == TEAM
 }
 
 pub fn is_settings_changed(hint: &Hint) -> bool {
     hint.topic == SETTINGS
 }
 
-fn send(bus: &Bus, topic: &str, what: &impl Serialize) {
-    let body = serde_json::to_vec(what).expect("ids, numbers and names are plain JSON");
+fn send(bus: &Bus, topic: &str, payload: &impl Serialize) {
+    let body = serde_json::to_vec(payload).expect("ids, numbers and names are plain JSON");
     bus.send_hint(Hint { topic: topic.to_owned(), body: body.into() });
 }
 
-fn read<T: DeserializeOwned>(hint: &Hint, topic: &str) -> Option<T> {
+fn parse<T: DeserializeOwned>(hint: &Hint, topic: &str) -> Option<T> {
     if hint.topic != topic {
         return None;
     }

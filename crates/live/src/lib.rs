@@ -13,10 +13,10 @@ mod registry;
 mod rooms;
 mod transcript;
 
-pub use connection::{Connection, End, Event, reject_connection};
+pub use connection::{Connection, Disconnect, Event, reject_connection};
 pub use frame::{CloseCode, Frame};
 pub use handshake::{accept, verify};
-pub use mailbox::{MAIL_MAX, Mail, Mailbox};
+pub use mailbox::{MAILBOX_CAPACITY, Mailbox, QueuedFrame};
 pub use registry::{ConnectionGuard, ConnectionLimits, ConnectionRegistry};
 pub use rooms::{ConversationState, FrameEncoder, RoomEvent, RoomUpdater, Rooms, RoomsOptions, Subscription};
 pub use transcript::{Interrupted, Transcript};

@@ -9,10 +9,10 @@ use deskbell_domain::ConversationId;
 
 use crate::frame::{CloseCode, Frame};
 
-pub const MAIL_MAX: usize = 256;
+pub const MAILBOX_CAPACITY: usize = 256;
 
 #[derive(Clone, Debug)]
-pub struct Mail {
+pub struct QueuedFrame {
     /// `None` if it does not come from a room.
     pub room: Option<ConversationId>,
     /// The message's sequence number; 0 if the frame is not a message.
@@ -30,7 +30,7 @@ pub struct Mailbox {
 
 #[derive(Debug, Default)]
 struct State {
-    mail: VecDeque<Mail>,
+    frames: VecDeque<QueuedFrame>,
     waker: Option<Waker>,
     ping: bool,
     close: Option<CloseCode>,
@@ -40,10 +40,10 @@ struct State {
 pub(crate) struct MailboxContents {
     pub(crate) close: Option<CloseCode>,
     pub(crate) ping: bool,
-    pub(crate) mail: VecDeque<Mail>,
+    pub(crate) frames: VecDeque<QueuedFrame>,
 }
 
-impl Mail {
+impl QueuedFrame {
     pub const fn without_room(frame: Frame) -> Self {
         Self { room: None, seq: 0, frame }
     }
@@ -51,16 +51,16 @@ impl Mail {
 
 impl Mailbox {
     /// Closes the connection instead if the mailbox is full.
-    pub fn post(&self, mail: Mail) {
+    pub fn post(&self, queued: QueuedFrame) {
         let mut state = self.lock();
         if state.close.is_some() {
             return;
         }
-        if state.mail.len() == MAIL_MAX {
-            state.mail = VecDeque::new();
+        if state.frames.len() == MAILBOX_CAPACITY {
+            state.frames = VecDeque::new();
             state.close = Some(CloseCode::TOO_SLOW);
         } else {
-            state.mail.push_back(mail);
+            state.frames.push_back(queued);
         }
         wake(state);
     }
@@ -69,7 +69,7 @@ impl Mailbox {
     pub fn close(&self, code: CloseCode) {
         let mut state = self.lock();
         if state.close.is_none() {
-            state.mail = VecDeque::new();
+            state.frames = VecDeque::new();
             state.close = Some(code);
             wake(state);
         }
@@ -82,13 +82,13 @@ impl Mailbox {
     }
 
     /// Registers the waker and returns pending work. Drains queued frames only if `take_frames` is set.
-    pub(crate) fn look(&self, context: &Context<'_>, wants_mail: bool) -> MailboxContents {
+    pub(crate) fn poll(&self, context: &Context<'_>, take_frames: bool) -> MailboxContents {
         let mut state = self.lock();
         if !state.waker.as_ref().is_some_and(|waker| waker.will_wake(context.waker())) {
             state.waker = Some(context.waker().clone());
         }
-        let mail = if wants_mail { std::mem::take(&mut state.mail) } else { VecDeque::new() };
-        MailboxContents { close: state.close, ping: std::mem::take(&mut state.ping), mail }
+        let frames = if take_frames { std::mem::take(&mut state.frames) } else { VecDeque::new() };
+        MailboxContents { close: state.close, ping: std::mem::take(&mut state.ping), frames }
     }
 
     pub(crate) fn record_activity(&self, second: u32) {
@@ -99,7 +99,7 @@ impl Mailbox {
         second.saturating_sub(self.last_activity_s.load(Ordering::Relaxed))
     }
 
-    pub(crate) fn greet(&self) {
+    pub(crate) fn mark_greeted(&self) {
         self.greeted.store(true, Ordering::Relaxed);
     }
 

@@ -19,7 +19,7 @@ use crate::mailbox::Mailbox;
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(1);
 const PING_EVERY_S: usize = 25;
 /// How often each connection is checked for silence; must divide `PING_EVERY_S`.
-const LOOK_EVERY_S: usize = 5;
+const CHECK_EVERY_S: usize = 5;
 /// Pongs count as activity.
 const SILENCE_MAX_S: u32 = 60;
 const GREETING_MAX_S: u32 = 10;
@@ -33,7 +33,7 @@ pub struct ConnectionLimits {
     /// Per process.
     pub connections: usize,
     /// Per address; wider networks get the multiples in [`NetworkKey::prefixes`].
-    pub of_one_network: usize,
+    pub per_network: usize,
 }
 
 #[derive(Debug)]
@@ -49,9 +49,9 @@ pub struct ConnectionRegistry {
 struct Inner {
     connections: Slab<Arc<Mailbox>>,
     /// Keyed by prefix length and network.
-    of_network: HashMap<(u32, NetworkKey), usize>,
+    by_network: HashMap<(u32, NetworkKey), usize>,
     /// Connections that haven't sent a greeting yet, with their deadline in seconds.
-    awaited: VecDeque<(u32, Weak<Mailbox>)>,
+    awaiting_greeting: VecDeque<(u32, Weak<Mailbox>)>,
     is_closing: bool,
 }
 
@@ -67,8 +67,8 @@ pub struct ConnectionGuard {
 impl ConnectionRegistry {
     /// Caps the limit so that some of the process's connections remain for HTTP requests.
     pub fn new(limits: ConnectionLimits) -> Arc<Self> {
-        let most = connections_max() / 4 * 3;
-        let connections = if limits.connections == 0 { most } else { limits.connections.min(most) };
+        let cap = connections_max() / 4 * 3;
+        let connections = if limits.connections == 0 { cap } else { limits.connections.min(cap) };
         let limits = ConnectionLimits { connections, ..limits };
         Arc::new(Self { limits, inner: Mutex::default(), second: AtomicU32::new(0), emptied: Notify::new() })
     }
@@ -85,13 +85,13 @@ impl ConnectionRegistry {
             metrics::counter!("live_connections_refused_total").increment(1);
             return Err(CloseCode::TOO_MANY);
         }
-        for (bits, _) in network.widths() {
-            *inner.of_network.entry((*bits, network.within(*bits))).or_default() += 1;
+        for (bits, _) in network.prefixes() {
+            *inner.by_network.entry((*bits, network.supernet(*bits))).or_default() += 1;
         }
         let second = self.second();
         let mailbox = Arc::new(Mailbox::default());
         mailbox.record_activity(second);
-        inner.awaited.push_back((second + GREETING_MAX_S + 1, Arc::downgrade(&mailbox)));
+        inner.awaiting_greeting.push_back((second + GREETING_MAX_S + 1, Arc::downgrade(&mailbox)));
         let key = inner.connections.insert(Arc::clone(&mailbox));
         drop(inner);
         metrics::gauge!("live_connections").increment(1);
@@ -110,22 +110,23 @@ impl ConnectionRegistry {
     pub(crate) fn heartbeat(&self) {
         let second = self.second.fetch_add(1, Ordering::Relaxed) + 1;
         let mut inner = self.lock();
-        while let Some((due, _)) = inner.awaited.front()
+        while let Some((due, _)) = inner.awaiting_greeting.front()
             && *due <= second
         {
-            let awaited = inner.awaited.pop_front().and_then(|(_, mailbox)| mailbox.upgrade());
-            if let Some(mailbox) = awaited.filter(|mailbox| !mailbox.is_greeted()) {
+            let awaiting_greeting =
+                inner.awaiting_greeting.pop_front().and_then(|(_, mailbox)| mailbox.upgrade());
+            if let Some(mailbox) = awaiting_greeting.filter(|mailbox| !mailbox.is_greeted()) {
                 mailbox.close(CloseCode::POLICY);
             }
         }
         // Spread the work: each tick handles a share of the slots.
-        let turn = second as usize;
-        let places = inner.connections.capacity();
-        for place in (turn % LOOK_EVERY_S..places).step_by(LOOK_EVERY_S) {
-            let Some(mailbox) = inner.connections.get(place) else { continue };
+        let tick = second as usize;
+        let slots = inner.connections.capacity();
+        for slot in (tick % CHECK_EVERY_S..slots).step_by(CHECK_EVERY_S) {
+            let Some(mailbox) = inner.connections.get(slot) else { continue };
             if mailbox.silent_for(second) > SILENCE_MAX_S {
                 mailbox.close(CloseCode::SILENT);
-            } else if place % PING_EVERY_S == turn % PING_EVERY_S {
+            } else if slot % PING_EVERY_S == tick % PING_EVERY_S {
                 mailbox.ping();
             }
         }
@@ -145,8 +146,8 @@ impl ConnectionRegistry {
             }
         };
         if tokio::time::timeout(limit, emptied).await.is_err() {
-            let left = self.len();
-            tracing::warn!(live.connections = left, "some connections did not close in time");
+            let remaining = self.len();
+            tracing::warn!(live.connections = remaining, "some connections did not close in time");
         }
     }
 
@@ -184,11 +185,11 @@ impl ConnectionRegistry {
 impl Inner {
     /// A wider prefix gets at most a quarter of all connections, or one address's limit if that is more.
     fn has_too_many(&self, network: NetworkKey, limits: ConnectionLimits) -> bool {
-        let ConnectionLimits { connections, of_one_network } = limits;
-        let widest = of_one_network.max(connections / 4);
-        network.widths().iter().any(|(bits, times)| {
-            let theirs = self.of_network.get(&(*bits, network.within(*bits))).copied().unwrap_or(0);
-            is_reached(of_one_network.saturating_mul(*times as usize).min(widest), theirs)
+        let ConnectionLimits { connections, per_network } = limits;
+        let widest = per_network.max(connections / 4);
+        network.prefixes().iter().any(|(bits, multiplier)| {
+            let count = self.by_network.get(&(*bits, network.supernet(*bits))).copied().unwrap_or(0);
+            is_reached(per_network.saturating_mul(*multiplier as usize).min(widest), count)
         })
     }
 }
@@ -202,8 +203,8 @@ impl ConnectionGuard {
         self.network
     }
 
-    pub fn greet(&self) {
-        self.mailbox.greet();
+    pub fn mark_greeted(&self) {
+        self.mailbox.mark_greeted();
     }
 
     pub(crate) fn record_activity(&self) {
@@ -215,14 +216,14 @@ impl Drop for ConnectionGuard {
     fn drop(&mut self) {
         let mut inner = self.registry.lock();
         inner.connections.remove(self.key);
-        for (bits, _) in self.network.widths() {
-            let Entry::Occupied(mut theirs) = inner.of_network.entry((*bits, self.network.within(*bits)))
+        for (bits, _) in self.network.prefixes() {
+            let Entry::Occupied(mut count) = inner.by_network.entry((*bits, self.network.supernet(*bits)))
             else {
                 continue;
             };
-            *theirs.get_mut() -= 1;
-            if *theirs.get() == 0 {
-                theirs.remove();
+            *count.get_mut() -= 1;
+            if *count.get() == 0 {
+                count.remove();
             }
         }
         let is_empty = inner.connections.is_empty();

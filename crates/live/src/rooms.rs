@@ -30,7 +30,7 @@ pub use updater::{RoomUpdater, RoomsOptions};
 
 const SHARDS: usize = 32;
 /// Rooms queued for a database read. The next periodic refresh catches any overflow.
-const TO_READ_MAX: usize = 4_096;
+const READ_QUEUE_MAX: usize = 4_096;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConversationState {
@@ -55,7 +55,7 @@ pub enum RoomEvent<'a> {
     Seen(Author, i64),
     State(&'a ConversationState),
     /// The conversation was deleted. If the encoder has no frame for this, the members are disconnected.
-    Gone,
+    Deleted,
 }
 
 /// Encodes an event for a room's members; `None` withholds it.
@@ -65,18 +65,18 @@ pub struct Rooms {
     shards: [Mutex<HashMap<ConversationId, Room>>; SHARDS],
     hasher: RandomState,
     encoder: Box<FrameEncoder>,
-    to_read: mpsc::Sender<ConversationId>,
+    read_queue: mpsc::Sender<ConversationId>,
     refresh_all: Notify,
     epoch: Mutex<Arc<str>>,
 }
 
 impl Rooms {
-    fn new(encoder: Box<FrameEncoder>, to_read: mpsc::Sender<ConversationId>, epoch: &str) -> Self {
+    fn new(encoder: Box<FrameEncoder>, read_queue: mpsc::Sender<ConversationId>, epoch: &str) -> Self {
         Self {
             shards: std::array::from_fn(|_| Mutex::default()),
             hasher: RandomState::new(),
             encoder,
-            to_read,
+            read_queue,
             refresh_all: Notify::new(),
             epoch: Mutex::new(epoch.into()),
         }
@@ -101,10 +101,10 @@ impl Rooms {
     pub fn apply_hint(&self, hint: ConversationHint) {
         self.with_room(hint.conversation_id, |room| match hint.what {
             ConversationActivity::Message { seq } => room.expect(seq),
-            ConversationActivity::File { seq } => room.tell(0, RoomEvent::File(seq), &self.encoder),
+            ConversationActivity::File { seq } => room.broadcast(0, RoomEvent::File(seq), &self.encoder),
             ConversationActivity::Changed => room.is_stale = true,
             ConversationActivity::Typing { author, agent } => {
-                room.tell(0, RoomEvent::Typing(author, agent), &self.encoder);
+                room.broadcast(0, RoomEvent::Typing(author, agent), &self.encoder);
             }
             ConversationActivity::Seen { author, seq } => room.advance_seen(author, seq, &self.encoder),
             ConversationActivity::Noted | ConversationActivity::VisitorPresence => {}
@@ -112,15 +112,15 @@ impl Rooms {
     }
 
     /// Whether this read receipt is new; also false for a message that the room has not sent yet.
-    pub fn is_new_seen(&self, id: ConversationId, author: Author, seq: i64) -> bool {
+    pub fn is_new_read_receipt(&self, id: ConversationId, author: Author, seq: i64) -> bool {
         self.shard(id).get(&id).is_some_and(|room| room.would_advance_seen(author, seq))
     }
 
     /// Resends every room's state, after a change that affects them all.
-    pub fn tell_states(&self) {
+    pub fn broadcast_states(&self) {
         for shard in &self.shards {
             for room in lock(shard).values() {
-                room.tell(0, RoomEvent::State(&room.state), &self.encoder);
+                room.broadcast(0, RoomEvent::State(&room.state), &self.encoder);
             }
         }
     }
@@ -137,14 +137,14 @@ impl Rooms {
     fn append(&self, id: ConversationId, messages: &[Message]) {
         self.with_room(id, |room| {
             for message in messages {
-                room.take(message, &self.encoder);
+                room.append(message, &self.encoder);
             }
         });
     }
 
     /// Records that the database has no newer messages, whatever a hint announced.
     fn mark_complete(&self, id: ConversationId) {
-        self.with_room(id, Room::expect_nothing);
+        self.with_room(id, Room::mark_caught_up);
     }
 
     /// `None` if the room is gone.
@@ -153,9 +153,9 @@ impl Rooms {
     }
 
     /// Removes the room of a deleted conversation.
-    fn end(&self, id: ConversationId) {
+    fn remove(&self, id: ConversationId) {
         let Some(room) = self.shard(id).remove(&id) else { return };
-        match (self.encoder)(id, RoomEvent::Gone) {
+        match (self.encoder)(id, RoomEvent::Deleted) {
             Some(frame) => room.send(0, &frame),
             None => room.members.iter().for_each(|member| member.close(CloseCode::UNAUTHORIZED)),
         }
@@ -164,15 +164,15 @@ impl Rooms {
     fn leave(&self, id: ConversationId, mailbox: &Arc<Mailbox>) {
         let mut shard = self.shard(id);
         let Some(room) = shard.get_mut(&id) else { return };
-        if let Some(place) = room.members.iter().position(|member| Arc::ptr_eq(member, mailbox)) {
-            room.members.swap_remove(place);
+        if let Some(index) = room.members.iter().position(|member| Arc::ptr_eq(member, mailbox)) {
+            room.members.swap_remove(index);
         }
         if room.members.is_empty() {
             shard.remove(&id);
         }
     }
 
-    pub fn followed(&self) -> Vec<ConversationId> {
+    pub fn subscribed_ids(&self) -> Vec<ConversationId> {
         self.shards.iter().flat_map(|shard| lock(shard).keys().copied().collect::<Vec<_>>()).collect()
     }
 
@@ -186,7 +186,7 @@ impl Rooms {
         let Some(room) = shard.get_mut(&id) else { return };
         work(room);
         if room.needs_reading() && !room.is_queued {
-            room.is_queued = self.to_read.try_send(id).is_ok();
+            room.is_queued = self.read_queue.try_send(id).is_ok();
         }
     }
 
@@ -201,7 +201,7 @@ fn lock(shard: &Mutex<HashMap<ConversationId, Room>>) -> MutexGuard<'_, HashMap<
 }
 
 impl ConversationState {
-    fn of(view: &LiveView) -> Self {
+    fn from_view(view: &LiveView) -> Self {
         Self {
             closed: view.status == ConversationStatus::Closed,
             urgent_since: view.urgent_since,

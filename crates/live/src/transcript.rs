@@ -8,12 +8,12 @@ use deskbell_store::{Store, StoreError, StoreResult};
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::time::timeout;
 
-use crate::connection::{Connection, End};
-use crate::mailbox::Mail;
+use crate::connection::{Connection, Disconnect};
+use crate::mailbox::QueuedFrame;
 use crate::rooms::Subscription;
 
 /// Messages per read when a client catches up.
-const PAGE: u16 = 50;
+const PAGE_SIZE: u16 = 50;
 /// The client is disconnected if a catch-up read takes longer.
 const READ_TIMEOUT: Duration = Duration::from_secs(4);
 
@@ -26,7 +26,7 @@ pub struct Transcript {
 
 #[derive(Debug)]
 pub enum Interrupted {
-    End(End),
+    Disconnect(Disconnect),
     Store(StoreError),
 }
 
@@ -43,11 +43,11 @@ impl Transcript {
     /// Sends a frame from the room, first filling any gap from the database.
     pub async fn deliver<I: AsyncRead + AsyncWrite + Unpin>(
         &mut self,
-        mail: Mail,
+        queued: QueuedFrame,
         connection: &mut Connection<I>,
         store: &Store,
     ) -> Result<(), Interrupted> {
-        let Mail { seq, frame, .. } = mail;
+        let QueuedFrame { seq, frame, .. } = queued;
         if seq == 0 {
             connection.send(frame);
         } else if self.proven_after.is_some() {
@@ -80,14 +80,14 @@ impl Transcript {
             for frame in page.messages.iter().filter_map(|message| self.subscription.encode(message)) {
                 connection.send(frame);
             }
-            connection.flush().await.map_err(Interrupted::End)?;
+            connection.flush().await.map_err(Interrupted::Disconnect)?;
         }
         Ok(())
     }
 
     async fn next_page(&self, store: &Store) -> StoreResult<MessagePage> {
-        let page = store.messages(self.conversation_id(), self.sent_seq, PAGE);
-        let late = |_| StoreError::Unavailable(format!("timed out after {} s", READ_TIMEOUT.as_secs()));
-        timeout(READ_TIMEOUT, page).await.map_err(late)?
+        let page = store.messages(self.conversation_id(), self.sent_seq, PAGE_SIZE);
+        let timed_out = |_| StoreError::Unavailable(format!("timed out after {} s", READ_TIMEOUT.as_secs()));
+        timeout(READ_TIMEOUT, page).await.map_err(timed_out)?
     }
 }

@@ -9,5 +9,5 @@ mod server;
 
 pub use lettre::message::Mailbox;
 pub use mailer::{Account, Failure, Mailer, SendError};
-pub use message::Mail;
+pub use message::Email;
 pub use server::{Server, UrlError};

@@ -11,11 +11,11 @@ use lettre::transport::smtp::extension::ClientId;
 use lettre::transport::smtp::{Error, commands};
 use tokio::time::{Instant, timeout, timeout_at};
 
-use crate::Mail;
+use crate::Email;
 use crate::server::{Encryption, Server};
 
 const DETAIL_CHARS_MAX: usize = 300;
-const GOODBYE_MAX: Duration = Duration::from_millis(500);
+const QUIT_TIMEOUT: Duration = Duration::from_millis(500);
 
 #[derive(Clone, Debug)]
 pub struct Account {
@@ -78,17 +78,18 @@ impl Step {
         deadline: Instant,
         work: impl Future<Output = Result<T, Error>>,
     ) -> Result<T, SendError> {
-        let cut_off = if self == Self::Content { Failure::Unconfirmed } else { Failure::Unreachable };
-        let ended = timeout_at(deadline, work).await.map_err(|_| SendError::new(cut_off, "timed out"))?;
-        ended.map_err(|error| {
+        let interrupted = if self == Self::Content { Failure::Unconfirmed } else { Failure::Unreachable };
+        let result =
+            timeout_at(deadline, work).await.map_err(|_| SendError::new(interrupted, "timed out"))?;
+        result.map_err(|error| {
             let failure = match self {
                 _ if error.is_transient() => Failure::Deferred,
                 Self::Content if error.is_permanent() => Failure::Content,
-                Self::Recipient if error.is_permanent() && !blames_us(&error) => Failure::Address,
+                Self::Recipient if error.is_permanent() && !is_sender_rejection(&error) => Failure::Address,
                 Self::Opening | Self::Recipient if error.is_permanent() || error.is_client() => {
                     Failure::Account
                 }
-                _ => cut_off,
+                _ => interrupted,
             };
             SendError::new(failure, error)
         })
@@ -96,10 +97,10 @@ impl Step {
 }
 
 /// Postfix and Exim delay rejections of the client or sender until `RCPT TO`.
-fn blames_us(error: &Error) -> bool {
-    let words = SendError::new(Failure::Account, error).detail.to_lowercase();
-    !words.contains("5.1.1")
-        && ["5.7.", "relay", "sender", "auth", "helo"].iter().any(|sign| words.contains(sign))
+fn is_sender_rejection(error: &Error) -> bool {
+    let detail = SendError::new(Failure::Account, error).detail.to_lowercase();
+    !detail.contains("5.1.1")
+        && ["5.7.", "relay", "sender", "auth", "helo"].iter().any(|marker| detail.contains(marker))
 }
 
 /// Opens a connection per email: servers drop idle ones, which would leave the next email's outcome unknown.
@@ -127,23 +128,23 @@ impl Mailer {
 
     /// Makes one attempt. Only [`Failure::Unconfirmed`] means that the server may have accepted the email
     /// anyway.
-    pub async fn send(&self, mail: &Mail<'_>) -> Result<(), SendError> {
+    pub async fn send(&self, email: &Email<'_>) -> Result<(), SendError> {
         let deadline = Instant::now() + self.timeout;
-        let to = mail.to.parse().map_err(|error| SendError::new(Failure::Address, error))?;
+        let to = email.to.parse().map_err(|error| SendError::new(Failure::Address, error))?;
         let content =
-            mail.formatted(&self.account, &to).map_err(|error| SendError::new(Failure::Content, error))?;
+            email.to_mime(&self.account, &to).map_err(|error| SendError::new(Failure::Content, error))?;
         let mut connection = self.begin(to, deadline).await?;
         Step::Opening.run(deadline, connection.command(commands::Data)).await?;
         Step::Content.run(deadline, connection.message(&content)).await?;
-        let _taken_either_way = timeout(GOODBYE_MAX, connection.quit()).await;
+        let _already_accepted = timeout(QUIT_TIMEOUT, connection.quit()).await;
         Ok(())
     }
 
     /// Runs the SMTP session up to `RCPT TO` for the reply address, without sending an email.
     pub async fn check(&self) -> Result<(), SendError> {
-        let replies = self.account.reply_to.as_ref().unwrap_or(&self.account.from);
-        let mut connection = self.begin(replies.email.clone(), Instant::now() + self.timeout).await?;
-        let _known_either_way = timeout(GOODBYE_MAX, connection.quit()).await;
+        let reply_to = self.account.reply_to.as_ref().unwrap_or(&self.account.from);
+        let mut connection = self.begin(reply_to.email.clone(), Instant::now() + self.timeout).await?;
+        let _already_checked = timeout(QUIT_TIMEOUT, connection.quit()).await;
         Ok(())
     }
 
@@ -158,12 +159,17 @@ impl Mailer {
         // Many servers refuse an EHLO name that is not a domain, such as a container's hostname.
         let hello = ClientId::Domain(from.email.domain().to_owned());
         let tls_for = |encryption| self.tls.clone().filter(|_| server.encryption == encryption);
-        let place = (&*server.host, server.port);
+        let address = (&*server.host, server.port);
         // Half the timeout, so that a host's second address is tried if the first does not respond.
-        let patience = Some(self.timeout / 2);
-        let mut connection =
-            AsyncSmtpConnection::connect_tokio1(place, patience, &hello, tls_for(Encryption::Tls), None)
-                .await?;
+        let connect_timeout = Some(self.timeout / 2);
+        let mut connection = AsyncSmtpConnection::connect_tokio1(
+            address,
+            connect_timeout,
+            &hello,
+            tls_for(Encryption::Tls),
+            None,
+        )
+        .await?;
         if let Some(tls) = tls_for(Encryption::StartTls) {
             connection.starttls(tls, &hello).await?;
         }

@@ -5,7 +5,7 @@ use lettre::{Address, Message};
 use crate::Account;
 
 #[derive(Clone, Copy)]
-pub struct Mail<'a> {
+pub struct Email<'a> {
     /// Becomes the `Message-ID`, by which most mailboxes deduplicate.
     pub id: &'a str,
     /// Emails with the same value form a thread.
@@ -20,8 +20,8 @@ pub struct Mail<'a> {
     pub body: &'a str,
 }
 
-impl Mail<'_> {
-    pub(crate) fn formatted(&self, account: &Account, to: &Address) -> Result<Vec<u8>, lettre::error::Error> {
+impl Email<'_> {
+    pub(crate) fn to_mime(self, account: &Account, to: &Address) -> Result<Vec<u8>, lettre::error::Error> {
         // Mail clients would decode `=?utf-8?q?...?=` (RFC 2047), which can hide links and line breaks.
         let one_line = |text: &str| text.replace(char::is_control, " ").replace("=?", "= ?");
         let header =

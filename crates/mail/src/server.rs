@@ -43,9 +43,9 @@ impl FromStr for Server {
     fn from_str(text: &str) -> Result<Self, UrlError> {
         let (scheme, rest) = text.trim().split_once("://").ok_or(UrlError)?;
         // Split by hand: pasted passwords contain unescaped `@`, `/` and `#`, which a URL parser would misread.
-        let (login, place) =
-            rest.rsplit_once('@').map_or((None, rest), |(login, place)| (Some(login), place));
-        let url = Url::parse(&format!("{scheme}://{place}")).map_err(|_| UrlError)?;
+        let (login, location) =
+            rest.rsplit_once('@').map_or((None, rest), |(login, location)| (Some(login), location));
+        let url = Url::parse(&format!("{scheme}://{location}")).map_err(|_| UrlError)?;
         let host = url
             .host_str()
             .filter(|_| url.path().len() <= 1)
@@ -93,7 +93,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_this_machine_is_spoken_to_in_the_clear_unless_somebody_says_so() {
+    fn only_localhost_defaults_to_plaintext() {
         for (url, port, encryption) in [
             ("smtps://mail.example", 465, Encryption::Tls),
             ("SMTP://mail.example/", 587, Encryption::StartTls),
@@ -120,7 +120,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_is_taken_pasted_or_escaped_and_is_not_shown() {
+    fn password_may_be_raw_or_escaped_and_is_never_displayed() {
         for login in ["sam@acme.example:p@ss/w#rd?+ :", "sam%40acme.example:p%40ss%2Fw%23rd%3F+%20%3A"] {
             let server: Server = format!("smtps://{login}@mail.example").parse().unwrap();
             assert_eq!(server.credentials, Some(("sam@acme.example", "p@ss/w#rd?+ :").into()));

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_mail::{Account, Failure, Mail, Mailer};
+use deskbell_mail::{Account, Email, Failure, Mailer};
 use deskbell_testkit::{SmtpFault, SmtpSecurity, SmtpServer, free_port};
 
-const MAIL: Mail<'_> = Mail {
+const EMAIL: Email<'_> = Email {
     id: "one",
     thread: Some("chat"),
     sender_name: "Miller",
@@ -24,13 +24,13 @@ fn mailer(url: &str) -> Mailer {
 }
 
 #[tokio::test]
-async fn a_mail_arrives_however_the_server_encrypts() {
+async fn delivers_with_each_encryption_mode() {
     for security in [SmtpSecurity::Plain, SmtpSecurity::Tls, SmtpSecurity::StartTls] {
         let server = SmtpServer::start(security).await;
         let mailer = mailer(&server.url());
         mailer.check().await.unwrap();
-        mailer.send(&MAIL).await.unwrap();
-        let [mail] = &server.mails()[..] else { panic!("expected one email: {:?}", server.mails()) };
+        mailer.send(&EMAIL).await.unwrap();
+        let [email] = &server.emails()[..] else { panic!("expected one email: {:?}", server.emails()) };
         for (name, value) in [
             ("Message-ID", "<one@bright.example>"),
             ("References", "<chat@bright.example>"),
@@ -38,13 +38,13 @@ async fn a_mail_arrives_however_the_server_encrypts() {
             ("Auto-Submitted", "auto-generated"),
             ("MIME-Version", "1.0"),
         ] {
-            assert_eq!(mail.header(name).as_deref(), Some(value));
+            assert_eq!(email.header(name).as_deref(), Some(value));
         }
     }
 }
 
 #[tokio::test]
-async fn peoples_words_stay_text() {
+async fn user_input_cannot_inject_headers_or_commands() {
     let server = SmtpServer::start(SmtpSecurity::Plain).await;
     let mailer = mailer(&server.url());
     let long = "مرحبا 🔧 ".repeat(300) + "!";
@@ -52,21 +52,21 @@ async fn peoples_words_stay_text() {
     {
         for body in ["one\n.\nRCPT TO:<eve@example.com>\n..two", &long] {
             mailer
-                .send(&Mail { sender_name, subject: "Hi\nBcc: eve@example.com", body, ..MAIL })
+                .send(&Email { sender_name, subject: "Hi\nBcc: eve@example.com", body, ..EMAIL })
                 .await
                 .unwrap();
-            let mail = server.mails().pop().unwrap();
+            let email = server.emails().pop().unwrap();
             assert_eq!(
-                (&*mail.sender_name, &*mail.subject, &*mail.body),
+                (&*email.sender_name, &*email.subject, &*email.body),
                 (sender_name, "Hi Bcc: eve@example.com", body)
             );
-            assert!(mail.raw.is_ascii() && mail.raw.lines().all(|line| line.len() < 998));
+            assert!(email.raw.is_ascii() && email.raw.lines().all(|line| line.len() < 998));
         }
     }
 }
 
 #[tokio::test]
-async fn a_failure_says_whether_the_server_may_have_the_mail() {
+async fn failure_indicates_whether_email_may_have_been_accepted() {
     for (fault, failure) in [
         (SmtpFault::Recipient("450 4.2.0 greylisted"), Failure::Deferred),
         (SmtpFault::Recipient("550 5.1.1 <boris@example.com>: not in the relay table"), Failure::Address),
@@ -75,13 +75,13 @@ async fn a_failure_says_whether_the_server_may_have_the_mail() {
         (SmtpFault::Content("451 4.3.0 later"), Failure::Deferred),
         (SmtpFault::Content("554 5.7.1 spam"), Failure::Content),
         (SmtpFault::HangUp, Failure::Unconfirmed),
-        (SmtpFault::Silence, Failure::Unconfirmed),
+        (SmtpFault::NoResponse, Failure::Unconfirmed),
     ] {
         let server = SmtpServer::start(SmtpSecurity::Plain).await;
-        server.script([fault]);
-        let error = mailer(&server.url()).send(&MAIL).await.unwrap_err();
+        server.queue_faults([fault]);
+        let error = mailer(&server.url()).send(&EMAIL).await.unwrap_err();
         assert_eq!(
-            (error.failure, server.mails().is_empty()),
+            (error.failure, server.emails().is_empty()),
             (failure, failure != Failure::Unconfirmed),
             "{error}"
         );
@@ -93,22 +93,22 @@ async fn a_failure_says_whether_the_server_may_have_the_mail() {
 async fn wrong_settings_send_nothing() {
     let plain = SmtpServer::start(SmtpSecurity::Plain).await.url();
     let tls = SmtpServer::start(SmtpSecurity::Tls).await.url();
-    for (url, failure, words) in [
+    for (url, failure, detail) in [
         (plain.replace("s3cr", "other"), Failure::Account, "wrong password"),
         (format!("smtp://{}", plain.rsplit_once('@').unwrap().1), Failure::Account, "without a login"),
         (format!("{plain}?tls=required"), Failure::Account, "STARTTLS"),
         (tls.split_once('?').unwrap().0.to_owned(), Failure::Unreachable, "certificate"),
         (format!("smtp://127.0.0.1:{}", free_port()), Failure::Unreachable, "refused"),
     ] {
-        let error = mailer(&url).send(&MAIL).await.unwrap_err();
-        assert!(error.failure == failure && error.detail.contains(words), "{url}: {error:?}");
+        let error = mailer(&url).send(&EMAIL).await.unwrap_err();
+        assert!(error.failure == failure && error.detail.contains(detail), "{url}: {error:?}");
     }
 }
 
 #[tokio::test]
-async fn encoded_words_in_headers_stay_text() {
+async fn encoded_words_in_headers_are_neutralized() {
     let (server, name) = (SmtpServer::start(SmtpSecurity::Plain).await, "=?utf-8?q?evil=2Eexample?=");
-    mailer(&server.url()).send(&Mail { sender_name: name, subject: name, ..MAIL }).await.unwrap();
-    let mail = server.mails().pop().unwrap();
-    assert_eq!([&*mail.sender_name, &*mail.subject], ["= ?utf-8?q?evil=2Eexample?="; 2]);
+    mailer(&server.url()).send(&Email { sender_name: name, subject: name, ..EMAIL }).await.unwrap();
+    let email = server.emails().pop().unwrap();
+    assert_eq!([&*email.sender_name, &*email.subject], ["= ?utf-8?q?evil=2Eexample?="; 2]);
 }

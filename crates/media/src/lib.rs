@@ -7,22 +7,22 @@
 mod photo;
 mod voice;
 
-pub use photo::{READS_HEIC, photo};
-pub use voice::voice;
+pub use photo::{SUPPORTS_HEIC, sanitize_photo};
+pub use voice::sanitize_voice;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Remade {
+pub struct SanitizedFile {
     pub media_type: &'static str,
     pub full: Vec<u8>,
     /// Empty unless the file is a photo.
-    pub small: Vec<u8>,
+    pub thumbnail: Vec<u8>,
     /// A photo's width and height, after applying its orientation.
     pub size: Option<(u32, u32)>,
     pub duration_ms: Option<u32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error, serde::Serialize, serde::Deserialize)]
-pub enum Refusal {
+pub enum MediaRejection {
     #[error("This file is damaged or isn't a photo or PDF. Send a screenshot instead.")]
     Unreadable,
     #[error("We can't open this HEIC photo. Send a screenshot instead.")]
@@ -42,9 +42,9 @@ pub fn is_pdf(bytes: &[u8]) -> bool {
 }
 
 /// Only checks the signature. A PDF can't be rewritten, so it must always be served as a download.
-pub fn document(bytes: Vec<u8>) -> Result<Remade, Refusal> {
+pub fn sanitize_pdf(bytes: Vec<u8>) -> Result<SanitizedFile, MediaRejection> {
     if !is_pdf(&bytes) {
-        return Err(Refusal::Unreadable);
+        return Err(MediaRejection::Unreadable);
     }
-    Ok(Remade { media_type: "application/pdf", full: bytes, ..Remade::default() })
+    Ok(SanitizedFile { media_type: "application/pdf", full: bytes, ..SanitizedFile::default() })
 }

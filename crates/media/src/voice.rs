@@ -12,7 +12,7 @@ use symphonia::core::formats::{FormatOptions, FormatReader};
 use symphonia::core::io::{MediaSourceStream, MediaSourceStreamOptions};
 use symphonia::default::formats::{IsoMp4Reader, MkvReader};
 
-use crate::{Refusal, Remade};
+use crate::{MediaRejection, SanitizedFile};
 
 const BYTES_MAX: usize = 3_000_000;
 /// Two minutes, plus time for a slow phone to stop recording.
@@ -23,12 +23,14 @@ const PACKETS_MAX: usize = 50_000;
 type Packet = Box<[u8]>;
 
 /// Accepts a single track: AAC in MP4, or Opus in WebM.
-pub fn voice(bytes: Vec<u8>) -> Result<Remade, Refusal> {
-    let fits = |remade: &Remade| remade.duration_ms.is_some_and(|ms| (1..=DURATION_MAX_MS).contains(&ms));
-    remake(bytes).filter(fits).ok_or(Refusal::NoRecording)
+pub fn sanitize_voice(bytes: Vec<u8>) -> Result<SanitizedFile, MediaRejection> {
+    let has_valid_duration = |sanitized: &SanitizedFile| {
+        sanitized.duration_ms.is_some_and(|ms| (1..=DURATION_MAX_MS).contains(&ms))
+    };
+    remux(bytes).filter(has_valid_duration).ok_or(MediaRejection::NoRecording)
 }
 
-fn remake(mut bytes: Vec<u8>) -> Option<Remade> {
+fn remux(mut bytes: Vec<u8>) -> Option<SanitizedFile> {
     if bytes.len() > BYTES_MAX {
         return None;
     }
@@ -37,18 +39,18 @@ fn remake(mut bytes: Vec<u8>) -> Option<Remade> {
     let options = FormatOptions::default();
     let (media_type, (full, duration_ms)) = if bytes.get(4..8)? == b"ftyp" {
         let config = esds::take_aac_config(&mut bytes)?;
-        let (_, packets) = read(IsoMp4Reader::try_new(source(bytes), options).ok()?)?;
+        let (_, packets) = read_track(IsoMp4Reader::try_new(source(bytes), options).ok()?)?;
         ("audio/mp4", mp4::write(&config, &packets)?)
     } else {
-        let (audio, packets) = read(MkvReader::try_new(source(bytes), options).ok()?)?;
+        let (audio, packets) = read_track(MkvReader::try_new(source(bytes), options).ok()?)?;
         let head = audio.extra_data.filter(|_| audio.codec == CODEC_ID_OPUS)?;
         ("audio/webm", webm::write(&head, &packets)?)
     };
-    Some(Remade { media_type, full, duration_ms: Some(duration_ms), ..Remade::default() })
+    Some(SanitizedFile { media_type, full, duration_ms: Some(duration_ms), ..SanitizedFile::default() })
 }
 
 /// Reads the only track, which must be audio. A truncated file yields the packets before the cut.
-fn read(mut reader: impl FormatReader) -> Option<(AudioCodecParameters, Vec<Packet>)> {
+fn read_track(mut reader: impl FormatReader) -> Option<(AudioCodecParameters, Vec<Packet>)> {
     let [track] = reader.tracks() else { return None };
     let audio = track.codec_params.as_ref()?.audio()?.clone();
     let (mut packets, mut bytes) = (Vec::new(), 0);

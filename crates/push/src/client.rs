@@ -2,20 +2,20 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::body::preview;
-use deskbell_domain::people::device::Device;
-use deskbell_http::outbound;
+use deskbell_domain::team::device::Device;
+use deskbell_http::ssrf;
 use p256::SecretKey;
 use reqwest::header::{AUTHORIZATION, CONTENT_ENCODING, CONTENT_TYPE, RETRY_AFTER};
 use reqwest::{RequestBuilder, Response};
 
 use crate::encrypt::encrypt;
 use crate::vapid::{authorization, random_key};
-use crate::{Services, service_name};
+use crate::{ServiceAllowlist, service_name};
 
 /// Payloads are padded to this length so that their size reveals nothing.
-const PADDED_TO: usize = 2_048;
+const PADDED_LENGTH: usize = 2_048;
 /// How much of a rejection's body is logged.
-const REFUSAL_MAX: usize = 200;
+const REJECTION_MAX_CHARS: usize = 200;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Message<'a> {
@@ -28,14 +28,14 @@ pub struct Message<'a> {
 
 /// The strings go in the delivery log and never include the endpoint.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Answer {
+pub enum PushOutcome {
     Accepted,
     /// The subscription has ended.
     Gone,
     /// Trying again will not help.
-    Refused(String),
+    Rejected(String),
     /// Includes `Retry-After`, if the service sent it.
-    Busy(Option<Duration>),
+    Throttled(Option<Duration>),
     /// The push may have been accepted. Retrying is safe, since devices deduplicate notifications by tag.
     Unavailable(String),
 }
@@ -43,27 +43,33 @@ pub enum Answer {
 #[derive(Debug)]
 pub struct Client {
     http: reqwest::Client,
-    services: Services,
+    services: ServiceAllowlist,
     contact: String,
 }
 
 impl Client {
-    pub fn new(services: Services, contact: String, timeout: Duration) -> reqwest::Result<Self> {
+    pub fn new(services: ServiceAllowlist, contact: String, timeout: Duration) -> reqwest::Result<Self> {
         Ok(Self { http: services.guard.client(timeout)?, services, contact })
     }
 
     /// `key` is the private key from [`crate::generate_key`].
-    pub async fn push(&self, key: &[u8], device: &Device, message: &Message<'_>, now: Timestamp) -> Answer {
+    pub async fn push(
+        &self,
+        key: &[u8],
+        device: &Device,
+        message: &Message<'_>,
+        now: Timestamp,
+    ) -> PushOutcome {
         let Some(request) = self.request(key, device, message, now) else {
-            return Answer::Refused(
+            return PushOutcome::Rejected(
                 "this device's push service is not allowed, or a key is invalid".to_owned(),
             );
         };
         let service = service_name(&device.endpoint);
         match request.send().await {
-            Ok(response) => meaning(response, service).await,
-            Err(error) if error.is_timeout() => Answer::Unavailable(format!("{service} didn't respond")),
-            Err(_) => Answer::Unavailable(format!("{service} was unreachable")),
+            Ok(response) => classify_response(response, service).await,
+            Err(error) if error.is_timeout() => PushOutcome::Unavailable(format!("{service} didn't respond")),
+            Err(_) => PushOutcome::Unavailable(format!("{service} was unreachable")),
         }
     }
 
@@ -74,12 +80,12 @@ impl Client {
         message: &Message<'_>,
         now: Timestamp,
     ) -> Option<RequestBuilder> {
-        let url = self.services.admit(&device.endpoint)?;
+        let url = self.services.validate_endpoint(&device.endpoint)?;
         let key = SecretKey::from_slice(key).ok()?;
         let token = authorization(&key, &url.origin().ascii_serialization(), &self.contact, now);
         let body = encrypt(
             message.content,
-            PADDED_TO,
+            PADDED_LENGTH,
             (&device.p256dh, &device.auth),
             (&random_key(), rand::random()),
         )?;
@@ -96,18 +102,18 @@ impl Client {
     }
 }
 
-async fn meaning(response: Response, service: &str) -> Answer {
+async fn classify_response(response: Response, service: &str) -> PushOutcome {
     let status = response.status().as_u16();
     let seconds = response.headers().get(RETRY_AFTER).and_then(|after| after.to_str().ok()?.parse().ok());
     match status {
-        200..=299 => Answer::Accepted,
-        404 | 410 => Answer::Gone,
+        200..=299 => PushOutcome::Accepted,
+        404 | 410 => PushOutcome::Gone,
         // Microsoft throttles with 406.
-        406 | 429 => Answer::Busy(seconds.map(Duration::from_secs)),
-        408 | 500.. => Answer::Unavailable(format!("{service} returned {status}")),
+        406 | 429 => PushOutcome::Throttled(seconds.map(Duration::from_secs)),
+        408 | 500.. => PushOutcome::Unavailable(format!("{service} returned {status}")),
         _ => {
-            let words = preview(&outbound::beginning(response).await, REFUSAL_MAX);
-            Answer::Refused(format!("{service} returned {status} {words}").trim_end().to_owned())
+            let body = preview(&ssrf::read_body_prefix(response).await, REJECTION_MAX_CHARS);
+            PushOutcome::Rejected(format!("{service} returned {status} {body}").trim_end().to_owned())
         }
     }
 }

@@ -1,14 +1,14 @@
 //! A Web Push client (RFC 8030): encrypts the payload, signs the request and classifies the response. Never
 //! retries.
 
+mod allowlist;
 mod client;
 mod encrypt;
-mod services;
 mod vapid;
 
-pub use client::{Answer, Client, Message};
-pub use encrypt::device_keys;
-pub use services::{Services, service_name};
+pub use allowlist::{ServiceAllowlist, service_name};
+pub use client::{Client, Message, PushOutcome};
+pub use encrypt::parse_device_keys;
 pub use vapid::generate_key;
 
 /// The encoding for keys, tokens and topics.

@@ -8,7 +8,7 @@ use deskbell_store::Store;
 use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
-const COMPARE_EVERY: Duration = Duration::from_secs(10);
+const SYNC_INTERVAL: Duration = Duration::from_secs(10);
 
 /// The system clock, corrected to the database's if they are too far apart. A machine that is a day ahead would
 /// send reminders for every chat at once.
@@ -20,33 +20,33 @@ pub struct SharedClock {
 
 impl SharedClock {
     /// Compares the clocks now, and then periodically until `stop`.
-    pub async fn of_database(store: &Store, stop: CancellationToken) -> Arc<Self> {
+    pub async fn sync_with_database(store: &Store, stop: CancellationToken) -> Arc<Self> {
         let clock = Arc::new(Self::default());
-        clock.compare(store).await;
-        let (store, compared) = (store.clone(), Arc::clone(&clock));
+        clock.sync(store).await;
+        let (store, shared) = (store.clone(), Arc::clone(&clock));
         tokio::spawn(async move {
-            while stop.run_until_cancelled(sleep(COMPARE_EVERY)).await.is_some() {
-                compared.compare(&store).await;
+            while stop.run_until_cancelled(sleep(SYNC_INTERVAL)).await.is_some() {
+                shared.sync(&store).await;
             }
         });
         clock
     }
 
     /// Keeps the current correction if the database fails or is slow.
-    async fn compare(&self, store: &Store) {
-        let asked_at = SystemClock.now();
-        let Ok(right) = store.time().await else { return };
-        let took = SystemClock.now().since(asked_at);
-        if took < CLOCK_SKEW_MAX {
-            self.correct(right.as_micros() - asked_at.plus(took / 2).as_micros());
+    async fn sync(&self, store: &Store) {
+        let started_at = SystemClock.now();
+        let Ok(database_time) = store.time().await else { return };
+        let round_trip = SystemClock.now().since(started_at);
+        if round_trip < CLOCK_SKEW_MAX {
+            self.correct(database_time.as_micros() - started_at.plus(round_trip / 2).as_micros());
         }
     }
 
     fn correct(&self, behind_us: i64) {
         let behind = Duration::from_micros(behind_us.unsigned_abs());
-        let is_right = behind <= CLOCK_SKEW_MAX;
-        let before = self.correction.swap(if is_right { 0 } else { behind_us }, Ordering::Relaxed);
-        match (before == 0, is_right) {
+        let is_in_sync = behind <= CLOCK_SKEW_MAX;
+        let before = self.correction.swap(if is_in_sync { 0 } else { behind_us }, Ordering::Relaxed);
+        match (before == 0, is_in_sync) {
             (true, false) => tracing::warn!(
                 "system clock is {} s {} the database clock; using database time. Sync both clocks, for \
                  example with NTP",
@@ -70,15 +70,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_clock_that_is_far_off_is_corrected_until_it_is_right() {
+    fn large_skew_is_corrected_until_clocks_agree() {
         let (clock, day_us) = (SharedClock::default(), 86_400_000_000);
-        let is_off_by = |clock: &SharedClock| {
+        let offset_s = |clock: &SharedClock| {
             let seconds = (clock.now().as_micros() - SystemClock.now().as_micros()) / 1_000_000;
             (seconds + 30).div_euclid(60) * 60
         };
         for (behind_us, corrected_s) in [(-day_us, -86_400), (day_us, 86_400), (4_000_000, 0), (0, 0)] {
             clock.correct(behind_us);
-            assert_eq!(is_off_by(&clock), corrected_s);
+            assert_eq!(offset_s(&clock), corrected_s);
         }
     }
 }

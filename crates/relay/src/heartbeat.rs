@@ -7,16 +7,21 @@ use tokio::time::sleep;
 use tokio_util::sync::CancellationToken;
 
 /// Bounds how stale `/readyz` can be.
-const BEAT_EVERY: Duration = Duration::from_secs(8);
+const INTERVAL: Duration = Duration::from_secs(8);
 /// Shorter, so that the service is ready again soon after a failure.
-const TRY_AGAIN_AFTER: Duration = Duration::from_secs(1);
+const RETRY_INTERVAL: Duration = Duration::from_secs(1);
 
 /// Writes the service's heartbeat to the database until `stop`.
-pub async fn beat(store: Store, clock: Arc<dyn Clock>, service: &'static str, stop: CancellationToken) {
+pub async fn run_heartbeat(
+    store: Store,
+    clock: Arc<dyn Clock>,
+    service: &'static str,
+    stop: CancellationToken,
+) {
     let mut was_written = true;
     loop {
-        let beat = store.beat(service, clock.now()).await;
-        match &beat {
+        let result = store.heartbeat(service, clock.now()).await;
+        match &result {
             Err(error) if was_written && error.is_transaction_pooling() => {
                 tracing::error!(error = %error, "can't write to the database");
             }
@@ -28,8 +33,8 @@ pub async fn beat(store: Store, clock: Arc<dyn Clock>, service: &'static str, st
             Ok(()) if !was_written => tracing::info!("database is accepting writes again"),
             _ => {}
         }
-        was_written = beat.is_ok();
-        let pause = if was_written { BEAT_EVERY } else { TRY_AGAIN_AFTER };
+        was_written = result.is_ok();
+        let pause = if was_written { INTERVAL } else { RETRY_INTERVAL };
         if stop.run_until_cancelled(sleep(pause)).await.is_none() {
             return;
         }

@@ -5,15 +5,15 @@
 //! so publishing twice is harmless.
 
 mod clock;
-mod forward;
+mod connect;
 mod heartbeat;
-mod open;
+mod publish;
 mod sweep;
 
 pub use clock::SharedClock;
-pub use forward::forward;
-pub use heartbeat::beat;
-pub use open::{open_bus, open_servers, open_store, open_store_unchecked};
+pub use connect::{open_bus, open_servers, open_store, open_store_unchecked};
+pub use heartbeat::run_heartbeat;
+pub use publish::publish_batch;
 pub use sweep::Sweeper;
 
 use std::sync::Arc;
@@ -33,7 +33,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 /// Events beyond this are left to the sweeper.
-const HAND_OVER_MAX: usize = 4_096;
+const QUEUE_CAPACITY: usize = 4_096;
 /// Batches in flight: the next is sent while the previous one is marked as published.
 const BATCHES_MAX: usize = 4;
 
@@ -46,7 +46,7 @@ pub struct RelaySettings {
     /// How long a sweeper's claim on an event lasts.
     pub lease: Duration,
     /// How long recorded events are kept.
-    pub remember: Duration,
+    pub retention: Duration,
 }
 
 impl From<&Settings> for RelaySettings {
@@ -56,7 +56,7 @@ impl From<&Settings> for RelaySettings {
             sweep_interval: settings.outbox.sweep_interval(),
             republish_after: settings.outbox.republish_after(),
             lease: settings.outbox.lease(),
-            remember: Duration::from_secs(u64::from(settings.retention.events_days) * 86_400),
+            retention: Duration::from_secs(u64::from(settings.retention.events_days) * 86_400),
         }
     }
 }
@@ -77,7 +77,7 @@ impl Relay {
         settings: RelaySettings,
         shutdown: CancellationToken,
     ) -> Self {
-        let (events, queue) = mpsc::channel(HAND_OVER_MAX);
+        let (events, queue) = mpsc::channel(QUEUE_CAPACITY);
         let relay = Worker { store, bus, clock, settings };
         let task = tokio::spawn(async move {
             tokio::join!(relay.drain(queue, shutdown.clone()), relay.sweep_until(shutdown));
@@ -99,14 +99,14 @@ impl Worker {
         let (batches, slots) = (TaskTracker::new(), Arc::new(Semaphore::new(BATCHES_MAX)));
         loop {
             let mut batch = Vec::new();
-            let taken = tokio::select! {
-                taken = queue.recv_many(&mut batch, self.settings.batch_max) => taken,
+            let received = tokio::select! {
+                received = queue.recv_many(&mut batch, self.settings.batch_max) => received,
                 () = shutdown.cancelled(), if !queue.is_closed() => {
                     queue.close();
                     continue;
                 }
             };
-            if taken == 0 {
+            if received == 0 {
                 break;
             }
             let slot = Arc::clone(&slots).acquire_owned().await.expect("the semaphore is never closed");
@@ -121,7 +121,7 @@ impl Worker {
     }
 
     async fn forward(&self, batch: Vec<OutboxEvent>) {
-        forward(&self.store, &*self.clock, batch, self.publisher()).await;
+        publish_batch(&self.store, &*self.clock, batch, self.publisher()).await;
     }
 
     fn publisher(

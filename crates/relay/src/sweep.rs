@@ -4,19 +4,19 @@ use deskbell_bus::{Event, PublishError};
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_store::{Store, StoreResult};
 
-use crate::{RelaySettings, forward};
+use crate::{RelaySettings, publish_batch};
 
 /// Finds outbox events that are due to be published or republished.
 #[derive(Debug)]
 pub struct Sweeper {
     settings: RelaySettings,
-    looked_at: Option<Timestamp>,
-    tidied_at: Option<Timestamp>,
+    checked_at: Option<Timestamp>,
+    purged_at: Option<Timestamp>,
 }
 
 impl Sweeper {
     pub const fn new(settings: RelaySettings) -> Self {
-        Self { settings, looked_at: None, tidied_at: None }
+        Self { settings, checked_at: None, purged_at: None }
     }
 
     /// Publishes unleased events. Periodically also requeues events that no consumer has recorded and deletes recorded
@@ -27,43 +27,44 @@ impl Sweeper {
         Fut: Future<Output = Result<(), PublishError>>,
     {
         self.republish_unrecorded(store, clock.now()).await?;
-        self.forget(store, clock.now()).await?;
+        self.purge(store, clock.now()).await?;
         let limit = self.settings.batch_max;
         loop {
             let now = clock.now();
             let page = i64::try_from(limit).unwrap_or(i64::MAX);
-            let batch = store.take_outbox(now, now.plus(self.settings.lease), page).await?;
-            let (found, taken) = (batch.len(), forward(store, clock, batch, &publish).await);
-            if found < limit || taken == 0 {
+            let batch = store.claim_outbox(now, now.plus(self.settings.lease), page).await?;
+            let (found, confirmed) = (batch.len(), publish_batch(store, clock, batch, &publish).await);
+            if found < limit || confirmed == 0 {
                 return Ok(());
             }
         }
     }
 
     async fn republish_unrecorded(&mut self, store: &Store, now: Timestamp) -> StoreResult<()> {
-        let pause = self.settings.republish_after / 4;
-        if self.looked_at.is_some_and(|at| at <= now && now.since(at) < pause) {
+        let interval = self.settings.republish_after / 4;
+        if self.checked_at.is_some_and(|at| at <= now && now.since(at) < interval) {
             return Ok(());
         }
-        self.looked_at = Some(now);
+        self.checked_at = Some(now);
         let oldest = store.oldest_unrecorded(now.minus(self.settings.republish_after)).await?;
         let age = oldest.map_or(Duration::ZERO, |written_at| now.since(written_at));
         metrics::gauge!("events_oldest_unrecorded_seconds").set(age.as_secs_f64());
-        let again = store.republish_unrecorded(self.settings.republish_after, now).await?;
-        if again > 0 {
-            metrics::counter!("outbox_republished_total").increment(u64::try_from(again).unwrap_or(u64::MAX));
-            tracing::warn!(events = again, "republishing events that no consumer has recorded");
+        let requeued = store.republish_unrecorded(self.settings.republish_after, now).await?;
+        if requeued > 0 {
+            metrics::counter!("outbox_republished_total")
+                .increment(u64::try_from(requeued).unwrap_or(u64::MAX));
+            tracing::warn!(events = requeued, "republishing events that no consumer has recorded");
         }
         Ok(())
     }
 
-    async fn forget(&mut self, store: &Store, now: Timestamp) -> StoreResult<()> {
-        if self.tidied_at.is_some_and(|at| at <= now && now.since(at) < self.settings.republish_after) {
+    async fn purge(&mut self, store: &Store, now: Timestamp) -> StoreResult<()> {
+        if self.purged_at.is_some_and(|at| at <= now && now.since(at) < self.settings.republish_after) {
             return Ok(());
         }
-        self.tidied_at = Some(now);
+        self.purged_at = Some(now);
         store
-            .forget_events(now.minus(self.settings.republish_after), now.minus(self.settings.remember))
+            .purge_events(now.minus(self.settings.republish_after), now.minus(self.settings.retention))
             .await?;
         Ok(())
     }

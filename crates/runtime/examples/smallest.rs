@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use std::time::Duration;
 
 use anyhow::anyhow;
-use deskbell_runtime::retry::{TryError, with_backoff};
+use deskbell_runtime::retry::{AttemptError, with_backoff};
 use deskbell_runtime::shutdown::drain;
 
 fn main() -> ExitCode {
@@ -14,23 +14,19 @@ fn main() -> ExitCode {
             if settings.database.is_sqlite() {
                 Ok(())
             } else {
-                Err(TryError::Again(anyhow!("connection refused")))
+                Err(AttemptError::Transient(anyhow!("connection refused")))
             }
         })
         .await?;
         tracing::info!("running");
         shutdown.cancelled().await;
-        let endless_when_told_so = async {
+        let maybe_hang = async {
             if settings.process.worker_threads == 1 {
                 std::future::pending::<()>().await;
             }
         };
-        drain(
-            "in-flight work",
-            Duration::from_millis(settings.process.shutdown_timeout_ms),
-            endless_when_told_so,
-        )
-        .await;
+        drain("in-flight work", Duration::from_millis(settings.process.shutdown_timeout_ms), maybe_hang)
+            .await;
         tracing::info!("stopped");
         Ok(())
     })

@@ -14,7 +14,7 @@ pub const SOFTWARE: u8 = 70;
 pub const CONFIG: u8 = 78;
 
 /// Searches the whole error chain, so added context does not change the code.
-pub fn code_of(error: &anyhow::Error) -> u8 {
+pub fn code_for(error: &anyhow::Error) -> u8 {
     for cause in error.chain() {
         if cause.is::<SettingsError>() {
             return CONFIG;
@@ -22,7 +22,7 @@ pub fn code_of(error: &anyhow::Error) -> u8 {
         if let Some(error) = cause.downcast_ref::<StartError>() {
             return match error {
                 StartError::Unavailable { .. } => UNAVAILABLE,
-                StartError::Refused { .. } => SOFTWARE,
+                StartError::Rejected { .. } => SOFTWARE,
                 StartError::Interrupted => 0,
             };
         }
@@ -36,15 +36,15 @@ pub fn code_of(error: &anyhow::Error) -> u8 {
 
 /// Prints the error to standard error and returns its exit code.
 pub fn fatal(process: &str, error: &anyhow::Error) -> ExitCode {
-    let code = code_of(error);
+    let code = code_for(error);
     if code != 0 {
-        eprintln!("{process}: {}", chain(error.as_ref()));
+        eprintln!("{process}: {}", format_chain(error.as_ref()));
     }
     ExitCode::from(code)
 }
 
 /// An error and its causes in one line: `outer: inner: innermost`. A cause that its parent already quotes is left out.
-pub fn chain(error: &(dyn Error + 'static)) -> String {
+pub fn format_chain(error: &(dyn Error + 'static)) -> String {
     let mut line = error.to_string();
     let mut source = error.source();
     while let Some(cause) = source {

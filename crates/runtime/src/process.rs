@@ -10,7 +10,7 @@ use tokio_util::sync::CancellationToken;
 use crate::{Settings, exit, metrics, shutdown, telemetry, tls};
 
 /// With a lower limit, a busy website's chat connections can exhaust the file descriptors.
-const OPEN_FILES_WANTED: u64 = 4_096;
+const OPEN_FILES_RECOMMENDED: u64 = 4_096;
 /// How long blocking threads (DNS, file I/O) may delay the exit.
 const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -38,12 +38,12 @@ pub fn reject_arguments(process: &str) -> Option<ExitCode> {
 }
 
 /// Each connection needs a file descriptor, and the usual 1,024 are too few for a server.
-fn raise_open_files() {
+fn raise_open_file_limit() {
     let Rlimit { current, maximum } = getrlimit(Resource::Nofile);
     let raised = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum });
     let limit = if raised.is_ok() { maximum } else { current };
     match limit {
-        Some(limit) if limit < OPEN_FILES_WANTED => tracing::warn!(
+        Some(limit) if limit < OPEN_FILES_RECOMMENDED => tracing::warn!(
             limit,
             "open file limit is only {limit}, which also caps connections; raise it (nofile, ulimit -n)"
         ),
@@ -60,7 +60,7 @@ where
     let settings = Settings::load()?;
     telemetry::init(&settings.telemetry);
     tracing::info!("loaded settings from {}", settings.sources());
-    raise_open_files();
+    raise_open_file_limit();
     tls::install_provider();
     let mut builder = tokio::runtime::Builder::new_multi_thread();
     if settings.process.worker_threads > 0 {

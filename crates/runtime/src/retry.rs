@@ -7,28 +7,28 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout_at};
 use tokio_util::sync::CancellationToken;
 
-use crate::exit::chain;
+use crate::exit::format_chain;
 
-const FIRST_DELAY: Duration = Duration::from_millis(100);
-const LAST_DELAY: Duration = Duration::from_secs(5);
+const INITIAL_DELAY: Duration = Duration::from_millis(100);
+const MAX_DELAY: Duration = Duration::from_secs(5);
 
 /// `?` converts any error to [`AttemptError::Transient`].
 #[derive(Debug)]
-pub enum TryError {
-    Again(anyhow::Error),
+pub enum AttemptError {
+    Transient(anyhow::Error),
     /// For example, a wrong password or schema version.
-    Never(anyhow::Error),
+    Permanent(anyhow::Error),
 }
 
-impl TryError {
-    pub fn never(error: impl Into<anyhow::Error>) -> Self {
-        Self::Never(error.into())
+impl AttemptError {
+    pub fn permanent(error: impl Into<anyhow::Error>) -> Self {
+        Self::Permanent(error.into())
     }
 }
 
-impl<E: Into<anyhow::Error>> From<E> for TryError {
+impl<E: Into<anyhow::Error>> From<E> for AttemptError {
     fn from(error: E) -> Self {
-        Self::Again(error.into())
+        Self::Transient(error.into())
     }
 }
 
@@ -41,7 +41,7 @@ pub enum StartError {
         source: anyhow::Error,
     },
     /// Reachable but unusable.
-    Refused { what: String, source: anyhow::Error },
+    Rejected { what: String, source: anyhow::Error },
     /// Shutdown was requested during the wait.
     Interrupted,
 }
@@ -52,7 +52,7 @@ impl fmt::Display for StartError {
             Self::Unavailable { what, limit, .. } => {
                 write!(f, "couldn't connect to {what} within {} s", limit.as_secs_f64())
             }
-            Self::Refused { what, .. } => write!(f, "couldn't use {what}"),
+            Self::Rejected { what, .. } => write!(f, "couldn't use {what}"),
             Self::Interrupted => f.write_str("interrupted during startup"),
         }
     }
@@ -61,7 +61,7 @@ impl fmt::Display for StartError {
 impl Error for StartError {
     fn source(&self) -> Option<&(dyn Error + 'static)> {
         match self {
-            Self::Unavailable { source, .. } | Self::Refused { source, .. } => Some(source.as_ref()),
+            Self::Unavailable { source, .. } | Self::Rejected { source, .. } => Some(source.as_ref()),
             Self::Interrupted => None,
         }
     }
@@ -77,10 +77,10 @@ pub async fn with_backoff<T, F, Fut>(
 ) -> Result<T, StartError>
 where
     F: FnMut() -> Fut,
-    Fut: Future<Output = Result<T, TryError>>,
+    Fut: Future<Output = Result<T, AttemptError>>,
 {
     let deadline = Instant::now() + limit;
-    let mut delay = FIRST_DELAY;
+    let mut delay = INITIAL_DELAY;
     loop {
         let outcome = tokio::select! {
             outcome = timeout_at(deadline, attempt()) => outcome,
@@ -88,10 +88,10 @@ where
         };
         let source = match outcome {
             Ok(Ok(value)) => return Ok(value),
-            Ok(Err(TryError::Never(source))) => {
-                return Err(StartError::Refused { what: what.to_owned(), source });
+            Ok(Err(AttemptError::Permanent(source))) => {
+                return Err(StartError::Rejected { what: what.to_owned(), source });
             }
-            Ok(Err(TryError::Again(source))) => source,
+            Ok(Err(AttemptError::Transient(source))) => source,
             Err(_elapsed) => anyhow::anyhow!("timed out"),
         };
         if Instant::now() + delay >= deadline {
@@ -99,7 +99,7 @@ where
         }
         tracing::warn!(
             name: "retry",
-            error = chain(source.as_ref()),
+            error = format_chain(source.as_ref()),
             retry_delay_ms = u64::try_from(delay.as_millis()).unwrap_or(u64::MAX),
             "failed to connect to {what}; retrying"
         );
@@ -107,6 +107,6 @@ where
             () = tokio::time::sleep(delay) => {}
             () = shutdown.cancelled() => return Err(StartError::Interrupted),
         }
-        delay = (delay * 2).min(LAST_DELAY);
+        delay = (delay * 2).min(MAX_DELAY);
     }
 }

@@ -5,23 +5,23 @@
 //! the process, with a message that names each such key, where it was set and what is expected.
 
 mod admin;
-mod check;
 mod dotenv;
+mod email;
+mod env_names;
 mod error;
 mod files;
 mod layers;
 mod listeners;
-mod mail;
-mod names;
 mod notifications;
 mod notifier;
 mod outgoing;
 mod process;
 mod push;
-mod reach;
+mod reachability;
 mod sms_provider;
 mod storage;
 mod twilio;
+mod validation;
 mod values;
 mod warnings;
 
@@ -31,29 +31,29 @@ use std::path::Path;
 use serde::de::DeserializeOwned;
 
 pub use admin::AdminSettings;
+pub use email::EmailSettings;
+pub use env_names::{SHORT_NAMES, environment_name};
 pub use error::{SettingProblem, SettingsError};
-pub use files::{Bucket, FilePlace, FilesSettings};
+pub use files::{Bucket, FileLocation, FilesSettings};
 pub use layers::{SettingsFile, SettingsFormat, keys};
 pub use listeners::{
     AdminApiSettings, ChatApiSettings, DemoPage, ForwardedHeader, HttpSettings, MonitoringSettings,
     PublicSettings, SmsNotifierSettings,
 };
-pub use mail::MailSettings;
-pub use names::{SHORT_NAMES, environment_name};
-pub use notifications::{FirstRecipients, FirstStartSettings};
+pub use notifications::{FirstStartSettings, SeedRecipients};
 pub use notifier::NotifierSettings;
 pub use outgoing::OutgoingSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
-pub use reach::Reach;
+pub use reachability::Reachability;
 pub use sms_provider::{DryRunReason, SmsProviderSettings, SmsSender, TwilioAccount, TwilioApiKey};
 pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
 pub use warnings::{SettingsWarning, WarningTopic};
 
-use check::{Check, Section};
-use layers::{Layers, Misspelt};
-use names::FILE_VARIABLE;
+use env_names::FILE_VARIABLE;
+use layers::{Layers, Misspelling};
+use validation::{Section, Validator};
 
 const DEFAULT_FILE: &str = "deskbell.toml";
 const DOTENV_FILE: &str = ".env";
@@ -75,15 +75,15 @@ pub struct Settings {
     pub sms_notifier: SmsNotifierSettings,
     pub monitoring: MonitoringSettings,
     pub twilio: TwilioSettings,
-    pub mail: MailSettings,
+    pub email: EmailSettings,
     pub push: PushSettings,
     pub outgoing: OutgoingSettings,
     pub notifications: FirstStartSettings,
     pub notifier: NotifierSettings,
     pub retention: RetentionSettings,
-    read_from: Vec<String>,
+    source_files: Vec<String>,
     /// Unknown variables that look like misspelled settings.
-    misspelt: Vec<Misspelt>,
+    misspelled: Vec<Misspelling>,
 }
 
 impl Settings {
@@ -94,20 +94,21 @@ impl Settings {
                 Some((name.into_string().ok()?, value.to_string_lossy().into_owned()))
             })
             .collect();
-        let named = environment.iter().find(|(name, _)| name == FILE_VARIABLE).map(|(_, path)| path.clone());
+        let config_path =
+            environment.iter().find(|(name, _)| name == FILE_VARIABLE).map(|(_, path)| path.clone());
         // An installed Deskbell can run from any directory, so ignore local files, which may belong to
         // another program.
-        if let Some(path) = named.as_deref().filter(|path| path.ends_with(DOTENV_FILE)) {
+        if let Some(path) = config_path.as_deref().filter(|path| path.ends_with(DOTENV_FILE)) {
             return Self::from_sources(
                 [read_file(path, SettingsFormat::DotEnv, FILE_VARIABLE)?],
                 environment,
             );
         }
-        let dotenv = read_if_there(DOTENV_FILE, SettingsFormat::DotEnv)?;
-        let named = named.or_else(|| dotenv::value_of(dotenv.as_ref()?, FILE_VARIABLE));
-        let file = match named.filter(|path| !path.is_empty()) {
+        let dotenv = read_if_exists(DOTENV_FILE, SettingsFormat::DotEnv)?;
+        let config_path = config_path.or_else(|| dotenv::value_of(dotenv.as_ref()?, FILE_VARIABLE));
+        let file = match config_path.filter(|path| !path.is_empty()) {
             Some(path) => Some(read_file(&path, SettingsFormat::Toml, FILE_VARIABLE)?),
-            None => read_if_there(DEFAULT_FILE, SettingsFormat::Toml)?,
+            None => read_if_exists(DEFAULT_FILE, SettingsFormat::Toml)?,
         };
         Self::from_sources(file.into_iter().chain(dotenv), environment)
     }
@@ -143,7 +144,7 @@ impl Settings {
         let sms_notifier = section(layers, "sms_notifier");
         let monitoring = section(layers, "monitoring");
         let twilio = section(layers, "twilio");
-        let mail = section(layers, "mail");
+        let email = section(layers, "mail");
         let push = section(layers, "push");
         let outgoing = section(layers, "outgoing");
         let notifications = section(layers, "notifications");
@@ -165,26 +166,26 @@ impl Settings {
             sms_notifier: sms_notifier?,
             monitoring: monitoring?,
             twilio: twilio?,
-            mail: mail?,
+            email: email?,
             push: push?,
             outgoing: outgoing?,
             notifications: notifications?,
             notifier: notifier?,
             retention: retention?,
-            read_from: layers.files().to_vec(),
-            misspelt: layers.misspelt(),
+            source_files: layers.files().to_vec(),
+            misspelled: layers.misspelled(),
         };
-        settings.public.follow_listeners(layers, &settings.chat_api, &settings.admin_api);
+        settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
         sms_provider::check(&settings, layers);
         Some(settings)
     }
 
     /// Where the settings come from, for the log.
     pub fn sources(&self) -> String {
-        let place = |name: &String| std::path::absolute(name).unwrap_or_else(|_| name.into());
-        let places: Vec<String> =
-            self.read_from.iter().map(|name| place(name).display().to_string()).collect();
-        places.into_iter().chain(["the environment".to_owned()]).collect::<Vec<_>>().join(", ")
+        let absolute = |name: &String| std::path::absolute(name).unwrap_or_else(|_| name.into());
+        let paths: Vec<String> =
+            self.source_files.iter().map(|name| absolute(name).display().to_string()).collect();
+        paths.into_iter().chain(["the environment".to_owned()]).collect::<Vec<_>>().join(", ")
     }
 
     /// Rejects SQLite and the in-process bus, which several processes cannot share.
@@ -214,11 +215,11 @@ impl Settings {
 
 fn section<T: DeserializeOwned + Section>(layers: &mut Layers, name: &'static str) -> Option<T> {
     let section: T = layers.section(name)?;
-    section.check(&mut Check::new(name, layers));
+    section.check(&mut Validator::new(name, layers));
     Some(section)
 }
 
-fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFile>, SettingsError> {
+fn read_if_exists(path: &str, format: SettingsFormat) -> Result<Option<SettingsFile>, SettingsError> {
     if !Path::new(path).exists() {
         return Ok(None);
     }
@@ -226,7 +227,7 @@ fn read_if_there(path: &str, format: SettingsFormat) -> Result<Option<SettingsFi
 }
 
 /// Errors are reported under `setting_name`.
-fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<SettingsFile, SettingsError> {
+fn read_file(path: &str, format: SettingsFormat, setting_name: &str) -> Result<SettingsFile, SettingsError> {
     let detail = match std::fs::read_to_string(path) {
         // UTF-16 without a byte order mark passes for UTF-8.
         Ok(text) if !text.contains('\0') => return Ok(SettingsFile { name: path.to_owned(), text, format }),
@@ -239,7 +240,7 @@ fn read_file(path: &str, format: SettingsFormat, named_by: &str) -> Result<Setti
         _ => "save it as UTF-8".to_owned(),
     };
     Err(SettingsError::new(vec![SettingProblem {
-        name: named_by.to_owned(),
+        name: setting_name.to_owned(),
         origin: path.to_owned(),
         detail: format!("couldn't read the settings file: {detail}"),
     }]))

@@ -15,11 +15,11 @@ pub fn signal() -> CancellationToken {
         terminate: listen(SignalKind::terminate()).expect("SIGTERM can be handled"),
         interrupt: listen(SignalKind::interrupt()).expect("SIGINT can be handled"),
     };
-    let cancelled = token.clone();
+    let trigger = token.clone();
     tokio::spawn(async move {
         let name = signals.next().await;
         tracing::info!("{name} received; shutting down gracefully");
-        cancelled.cancel();
+        trigger.cancel();
         let name = signals.next().await;
         tracing::warn!("{name} received again; exiting immediately");
         std::process::exit(SECOND_SIGNAL_EXIT_CODE);

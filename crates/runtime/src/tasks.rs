@@ -24,10 +24,10 @@ impl Tasks {
     pub fn watch(&mut self, what: &'static str, task: JoinHandle<()>) {
         let shutdown = self.shutdown.clone();
         self.watched.push(tokio::spawn(async move {
-            let ended = task.await;
+            let outcome = task.await;
             let is_early = !shutdown.is_cancelled();
             shutdown.cancel();
-            match ended {
+            match outcome {
                 Err(error) => Err(anyhow!("task '{what}' failed: {error}")),
                 Ok(()) if is_early => Err(anyhow!("task '{what}' exited unexpectedly")),
                 Ok(()) => Ok(()),
@@ -39,11 +39,11 @@ impl Tasks {
     pub async fn finish(self) -> anyhow::Result<()> {
         let mut result = Ok(());
         for task in self.watched {
-            let ended = task.await.unwrap_or_else(|error| Err(error.into()));
-            if let Err(error) = &ended {
+            let outcome = task.await.unwrap_or_else(|error| Err(error.into()));
+            if let Err(error) = &outcome {
                 tracing::error!(error = %error, "background task failed");
             }
-            result = result.and(ended);
+            result = result.and(outcome);
         }
         result
     }
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_task_that_ends_early_stops_the_process() {
+    async fn early_task_exit_stops_process() {
         for task in [tokio::spawn(async {}), tokio::spawn(async { panic!("intentional panic") })] {
             let shutdown = CancellationToken::new();
             let mut tasks = Tasks::new(shutdown.clone());
@@ -67,7 +67,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_task_that_ends_when_it_is_told_to_is_well() {
+    async fn task_exit_after_shutdown_succeeds() {
         let shutdown = CancellationToken::new();
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.spawn("waiting", shutdown.clone().cancelled_owned());

@@ -1,6 +1,6 @@
 //! Logging to standard error, as text or JSON.
 
-mod repeats;
+mod retry_throttle;
 
 use std::io::IsTerminal as _;
 
@@ -9,10 +9,10 @@ use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
 use crate::settings::{LogFormat, TelemetrySettings};
-use repeats::Repeats;
+use retry_throttle::RetryThrottle;
 
 /// Library logs that are sensitive or noisy.
-const SILENT: [&str; 4] = [
+const SILENCED_TARGETS: [&str; 4] = [
     // Logs the body of a returned message, which contains customer data. The bus reports returns itself.
     "lapin::returned_messages=off",
     // Logs a closed channel as an error even when the bus only probes what it may declare. The bus reports real errors.
@@ -25,16 +25,18 @@ const SILENT: [&str; 4] = [
 
 /// Does nothing if a subscriber is already set, as in tests.
 pub fn init(settings: &TelemetrySettings) {
-    let filter = SILENT.iter().fold(EnvFilter::new(&settings.filter), |filter, directive| {
+    let filter = SILENCED_TARGETS.iter().fold(EnvFilter::new(&settings.filter), |filter, directive| {
         filter.add_directive(directive.parse().expect("built-in directives are valid"))
     });
-    let lines = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
+    let builder = tracing_subscriber::fmt().with_env_filter(filter).with_writer(std::io::stderr);
     // On a terminal the library enables colors, unless NO_COLOR is set.
-    let lines = if std::io::stderr().is_terminal() { lines } else { lines.with_ansi(false) };
+    let builder = if std::io::stderr().is_terminal() { builder } else { builder.with_ansi(false) };
     // Fails if a subscriber is already set; that one stays.
     let _already_set = match settings.format {
-        LogFormat::Text => lines.with_target(false).finish().with(Repeats::default()).try_init(),
-        LogFormat::Json => lines.json().flatten_event(true).finish().with(Repeats::default()).try_init(),
+        LogFormat::Text => builder.with_target(false).finish().with(RetryThrottle::default()).try_init(),
+        LogFormat::Json => {
+            builder.json().flatten_event(true).finish().with(RetryThrottle::default()).try_init()
+        }
     };
 }
 
@@ -43,8 +45,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_directives_that_silence_libraries_are_well_formed() {
-        for directive in SILENT {
+    fn silenced_targets_are_valid_directives() {
+        for directive in SILENCED_TARGETS {
             directive.parse::<tracing_subscriber::filter::Directive>().unwrap();
         }
     }

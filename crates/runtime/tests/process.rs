@@ -40,19 +40,19 @@ impl Process {
     }
 
     /// Sends SIGTERM once the process is running, and returns its whole log.
-    fn stopped(mut self) -> String {
-        let mut said = Vec::new();
-        while !said.last().is_some_and(|line: &String| line.contains("running")) {
-            said.push(self.lines.next().unwrap().unwrap());
+    fn stop(mut self) -> String {
+        let mut output = Vec::new();
+        while !output.last().is_some_and(|line: &String| line.contains("running")) {
+            output.push(self.lines.next().unwrap().unwrap());
         }
         self.signal("TERM");
-        let (code, rest) = self.end();
+        let (code, rest) = self.wait();
         assert_eq!(code, 0, "{rest}");
-        said.join("\n") + &rest
+        output.join("\n") + &rest
     }
 
     /// The exit code and the rest of the log.
-    fn end(mut self) -> (i32, String) {
+    fn wait(mut self) -> (i32, String) {
         let rest: Vec<String> = self.lines.map(Result::unwrap).collect();
         (self.child.wait().unwrap().code().unwrap(), rest.join("\n"))
     }
@@ -65,31 +65,31 @@ fn example() -> PathBuf {
 }
 
 #[test]
-fn sigterm_and_sigint_end_it_in_good_order() {
+fn sigterm_and_sigint_shut_down_gracefully() {
     for signal in ["TERM", "INT"] {
         let mut process = Process::start(&[]);
         process.wait_for("running");
         process.signal(signal);
         process.wait_for(&format!("SIG{signal} received"));
-        let (code, rest) = process.end();
+        let (code, rest) = process.wait();
         assert_eq!(code, 0, "{rest}");
         assert!(rest.contains("stopped"), "{rest}");
     }
 }
 
 #[test]
-fn a_second_signal_ends_it_at_once() {
+fn second_signal_exits_immediately() {
     let mut process = Process::start(&[("DESKBELL__PROCESS__WORKER_THREADS", "1")]);
     process.wait_for("running");
     process.signal("TERM");
     process.wait_for("SIGTERM received");
     process.signal("INT");
-    let (code, rest) = process.end();
+    let (code, rest) = process.wait();
     assert_eq!(code, 130, "{rest}");
 }
 
 #[test]
-fn work_that_does_not_end_is_left_after_its_time() {
+fn hung_work_is_abandoned_after_shutdown_timeout() {
     let mut process = Process::start(&[
         ("DESKBELL__PROCESS__WORKER_THREADS", "1"),
         ("DESKBELL__PROCESS__SHUTDOWN_TIMEOUT_MS", "50"),
@@ -97,96 +97,96 @@ fn work_that_does_not_end_is_left_after_its_time() {
     process.wait_for("running");
     process.signal("TERM");
     process.wait_for("timed out waiting for in-flight work");
-    assert_eq!(process.end().0, 0);
+    assert_eq!(process.wait().0, 0);
 }
 
 #[test]
-fn broken_settings_end_it_with_78_and_all_their_names() {
+fn invalid_settings_exit_78_and_are_all_listed() {
     let process = Process::start(&[("DESKBELL__NOTIFIER__IN_FLIGHT", "many"), ("CHAT_API_BIND", "here")]);
-    let (code, said) = process.end();
+    let (code, output) = process.wait();
     assert_eq!(code, 78);
-    assert!(said.starts_with("smallest: 2 configuration errors:\n"), "{said}");
-    assert!(said.contains("DESKBELL__NOTIFIER__IN_FLIGHT") && said.contains("CHAT_API_BIND"), "{said}");
+    assert!(output.starts_with("smallest: 2 configuration errors:\n"), "{output}");
+    assert!(output.contains("DESKBELL__NOTIFIER__IN_FLIGHT") && output.contains("CHAT_API_BIND"), "{output}");
 }
 
 #[test]
-fn it_reads_the_dotenv_file_of_its_folder_and_the_settings_file_named_there() {
+fn loads_dotenv_and_config_file_it_names() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join(".env"), "DESKBELL_CONFIG=mine.toml\r\nCHAT_API_BIND='here'\r\n")
         .unwrap();
     std::fs::write(folder.path().join("mine.toml"), "[notifier]\nin_flight = \"many\"\n").unwrap();
-    let (code, said) = Process::start_in(folder.path(), &[]).end();
+    let (code, output) = Process::start_in(folder.path(), &[]).wait();
     assert_eq!(code, 78);
     assert!(
-        said.contains("CHAT_API_BIND (.env)") && said.contains("notifier.in_flight (mine.toml)"),
-        "{said}"
+        output.contains("CHAT_API_BIND (.env)") && output.contains("notifier.in_flight (mine.toml)"),
+        "{output}"
     );
 }
 
 #[test]
-fn it_says_where_its_settings_come_from() {
+fn logs_settings_sources() {
     let folder = tempfile::tempdir().unwrap();
     std::fs::write(folder.path().join("deskbell.toml"), "").unwrap();
-    let said = Process::start_in(folder.path(), &[]).stopped();
-    assert!(said.contains("/deskbell.toml"), "{said}");
-    let said = Process::start_in(folder.path(), &[("DESKBELL_CONFIG", "/dev/null")]).stopped();
-    assert!(said.contains("/dev/null") && !said.contains("deskbell.toml"), "{said}");
+    let output = Process::start_in(folder.path(), &[]).stop();
+    assert!(output.contains("/deskbell.toml"), "{output}");
+    let output = Process::start_in(folder.path(), &[("DESKBELL_CONFIG", "/dev/null")]).stop();
+    assert!(output.contains("/dev/null") && !output.contains("deskbell.toml"), "{output}");
 }
 
 #[test]
-fn a_log_that_is_read_by_no_terminal_has_no_colours() {
-    let said = Process::start(&[]).stopped();
-    assert!(said.contains("INFO running") && !said.contains('\u{1b}'), "{said:?}");
+fn piped_log_has_no_colors() {
+    let output = Process::start(&[]).stop();
+    assert!(output.contains("INFO running") && !output.contains('\u{1b}'), "{output:?}");
 }
 
 #[test]
-fn it_may_open_as_many_files_as_the_system_lets_it() {
+fn raises_open_file_limit() {
     let script = format!("ulimit -S -n 64 && exec {}", example().display());
     let mut command = Command::new("sh");
     command.args(["-c", &script]).env_clear().env("DESKBELL__TELEMETRY__FILTER", "debug");
     let mut process = Process::run(&mut command, &std::env::temp_dir());
-    let said = process.wait_for("open file limit is");
-    assert!(!said.contains(" 64 "), "{said}");
+    let output = process.wait_for("open file limit is");
+    assert!(!output.contains(" 64 "), "{output}");
     process.wait_for("running");
     process.signal("TERM");
-    assert_eq!(process.end().0, 0);
+    assert_eq!(process.wait().0, 0);
 }
 
 #[test]
-fn a_settings_file_that_is_not_there_ends_it_with_78() {
-    let (code, said) = Process::start(&[("DESKBELL_CONFIG", "nowhere.toml")]).end();
+fn missing_settings_file_exits_78() {
+    let (code, output) = Process::start(&[("DESKBELL_CONFIG", "nowhere.toml")]).wait();
     assert_eq!(code, 78);
-    assert!(said.contains("DESKBELL_CONFIG (nowhere.toml): couldn't read the settings file"), "{said}");
+    assert!(output.contains("DESKBELL_CONFIG (nowhere.toml): couldn't read the settings file"), "{output}");
 }
 
 #[test]
-fn an_unreachable_database_is_tried_again_and_then_ends_it_with_69() {
+fn unreachable_database_is_retried_then_exits_69() {
     let mut process = Process::start(&[
         ("DATABASE_URL", "postgres://user:hunter22@localhost/x"),
         ("DESKBELL__PROCESS__STARTUP_TIMEOUT_MS", "400"),
     ]);
-    let tried = process.wait_for("failed to connect to the database; retrying");
-    assert!(tried.contains("connection refused"), "{tried}");
-    let (code, rest) = process.end();
+    let retry_line = process.wait_for("failed to connect to the database; retrying");
+    assert!(retry_line.contains("connection refused"), "{retry_line}");
+    let (code, rest) = process.wait();
     assert_eq!(code, 69);
     assert!(
         rest.ends_with("smallest: couldn't connect to the database within 0.4 s: connection refused"),
         "{rest}"
     );
-    assert!(!rest.contains("hunter22") && !tried.contains("hunter22"));
+    assert!(!rest.contains("hunter22") && !retry_line.contains("hunter22"));
 }
 
 #[test]
-fn a_stop_while_waiting_for_the_database_is_obeyed() {
+fn sigterm_interrupts_database_wait() {
     let mut process = Process::start(&[("DATABASE_URL", "postgres://localhost/x")]);
     process.wait_for("retrying");
     process.signal("TERM");
-    let (code, rest) = process.end();
+    let (code, rest) = process.wait();
     assert_eq!(code, 0, "{rest}");
 }
 
 #[test]
-fn json_logs_are_one_object_a_line() {
+fn json_logs_have_one_object_per_line() {
     let mut process = Process::start(&[("DESKBELL__TELEMETRY__FORMAT", "json")]);
     let line = process.wait_for("running");
     assert!(
@@ -194,5 +194,5 @@ fn json_logs_are_one_object_a_line() {
         "{line}"
     );
     process.signal("TERM");
-    assert_eq!(process.end().0, 0);
+    assert_eq!(process.wait().0, 0);
 }

@@ -27,12 +27,12 @@ fn load_with_dotenv(text: &str, variables: &[(&str, &str)]) -> Result<Settings, 
     Settings::from_sources(Some(file), environment(variables))
 }
 
-fn refusal(result: Result<Settings, SettingsError>) -> String {
+fn error_message(result: Result<Settings, SettingsError>) -> String {
     result.expect_err("expected invalid settings").to_string()
 }
 
 #[test]
-fn the_defaults_are_complete_and_need_no_account_and_no_server() {
+fn defaults_need_no_account_or_servers() {
     let settings = load(&[]).unwrap();
     assert_eq!(settings.database.url.expose_secret(), "sqlite://data/deskbell.sqlite");
     assert_eq!(settings.bus.url.expose_secret(), "memory:");
@@ -46,7 +46,7 @@ fn the_defaults_are_complete_and_need_no_account_and_no_server() {
 }
 
 #[test]
-fn the_short_names_work_as_they_stand_with_or_without_quotes() {
+fn short_names_work_with_or_without_quotes() {
     let settings = load(&[
         ("TWILIO_ACCOUNT_SID", &format!("\"{ACCOUNT}\"")),
         ("TWILIO_AUTH_TOKEN", "\"the token\""),
@@ -71,7 +71,7 @@ fn the_short_names_work_as_they_stand_with_or_without_quotes() {
 }
 
 #[test]
-fn every_key_can_be_set_by_its_long_name_which_beats_the_short_one_which_beats_the_file() {
+fn precedence_is_long_name_then_short_name_then_file() {
     let file = "[chat_api]\nbind = \"127.0.0.1:1\"\nworkers = 3\n[notifier]\nsegments_per_second = 3\n";
     let settings = load_with_file(file, &[("CHAT_API_BIND", "127.0.0.1:2")]).unwrap();
     assert_eq!(settings.chat_api.bind.port(), 2);
@@ -91,8 +91,8 @@ fn every_key_can_be_set_by_its_long_name_which_beats_the_short_one_which_beats_t
 }
 
 #[test]
-fn a_dotenv_file_is_read_as_people_write_it() {
-    for (written, meant) in [
+fn dotenv_accepts_common_syntax_variants() {
+    for (input, intended) in [
         ("ADMIN_PASSWORD='pa$$word99'", "pa$$word99"),
         ("ADMIN_PASSWORD='Sun$hine #2027'\r", "Sun$hine #2027"),
         ("ADMIN_PASSWORD = \"it's a secret\" # the owner's", "it's a secret"),
@@ -105,8 +105,8 @@ fn a_dotenv_file_is_read_as_people_write_it() {
         ("ADMIN_PASSWORD=“by a word processor”", "by a word processor"),
         ("ADMIN_PASSWORD=of the file\nADMIN_PASSWORD=of its last line", "of its last line"),
     ] {
-        let settings = load_with_dotenv(written, &[]).unwrap_or_else(|error| panic!("{written:?}: {error}"));
-        assert_eq!(settings.admin.password.unwrap().expose_secret(), meant, "{written:?}");
+        let settings = load_with_dotenv(input, &[]).unwrap_or_else(|error| panic!("{input:?}: {error}"));
+        assert_eq!(settings.admin.password.unwrap().expose_secret(), intended, "{input:?}");
     }
     let settings =
         load_with_dotenv("CHAT_API_BIND=[::1]:1\nADMIN_API_BIND=[::1]:2", &[("CHAT_API_BIND", "[::1]:3")]);
@@ -119,20 +119,29 @@ fn a_dotenv_file_is_read_as_people_write_it() {
 }
 
 #[test]
-fn what_others_would_read_differently_in_a_dotenv_file_is_refused_without_showing_it() {
-    for written in ["pa$$word99", "\"Sun$hine2027\"", "\"Sun\\$hine2027\"", "hash#tag12", "#hashtag12"] {
-        let said = refusal(load_with_dotenv(&format!("# Mine\nADMIN_PASSWORD={written}\n"), &[]));
-        assert!(said.contains("ADMIN_PASSWORD (.env, line 2)") && said.contains("single quotes"), "{said}");
-        assert!(!said.contains("word99") && !said.contains("hine2027") && !said.contains("hash"), "{said}");
+fn ambiguous_dotenv_value_is_rejected_without_leaking() {
+    for input in ["pa$$word99", "\"Sun$hine2027\"", "\"Sun\\$hine2027\"", "hash#tag12", "#hashtag12"] {
+        let message = error_message(load_with_dotenv(&format!("# Mine\nADMIN_PASSWORD={input}\n"), &[]));
+        assert!(
+            message.contains("ADMIN_PASSWORD (.env, line 2)") && message.contains("single quotes"),
+            "{message}"
+        );
+        assert!(
+            !message.contains("word99") && !message.contains("hine2027") && !message.contains("hash"),
+            "{message}"
+        );
     }
-    let said = refusal(load_with_dotenv("ADMIN_PASSWORD='secret\n", &[]));
-    assert!(said.contains(".env (settings file): line 1 is not NAME=value: unterminated quote"), "{said}");
-    let said = refusal(load_with_dotenv("CHAT_API_BIND=here", &[]));
-    assert!(said.contains("CHAT_API_BIND (.env): "), "{said}");
+    let message = error_message(load_with_dotenv("ADMIN_PASSWORD='secret\n", &[]));
+    assert!(
+        message.contains(".env (settings file): line 1 is not NAME=value: unterminated quote"),
+        "{message}"
+    );
+    let message = error_message(load_with_dotenv("CHAT_API_BIND=here", &[]));
+    assert!(message.contains("CHAT_API_BIND (.env): "), "{message}");
 }
 
 #[test]
-fn an_empty_value_is_no_value() {
+fn empty_value_is_treated_as_unset() {
     let settings =
         load(&[("TWILIO_ACCOUNT_SID", "\"\""), ("DATABASE_URL", ""), ("PUBLIC_NOTIFIER_URL", " ")]).unwrap();
     assert_eq!(settings.twilio.account_sid, None);
@@ -141,33 +150,35 @@ fn an_empty_value_is_no_value() {
 }
 
 #[test]
-fn variables_of_other_programs_are_passed_over() {
+fn unrelated_variables_are_ignored() {
     load(&[("DESKBELL_TEST_POSTGRES_URL", "x"), ("PATH", "/bin"), ("TWILIO_REGION", "ie1")]).unwrap();
 }
 
 #[test]
-fn unknown_keys_are_named_with_where_they_stand_and_what_was_meant() {
+fn unknown_key_error_includes_source_and_suggestion() {
     assert_eq!(
-        refusal(load(&[("DESKBELL__NOTIFIER__IN_FLIHGT", "3")])),
+        error_message(load(&[("DESKBELL__NOTIFIER__IN_FLIHGT", "3")])),
         "1 configuration error:\n  DESKBELL__NOTIFIER__IN_FLIHGT (environment): unknown setting; did you \
          mean DESKBELL__NOTIFIER__IN_FLIGHT?"
     );
     assert_eq!(
-        refusal(load_with_file("[database]\nurll = \"sqlite://x\"\n", &[])),
+        error_message(load_with_file("[database]\nurll = \"sqlite://x\"\n", &[])),
         "1 configuration error:\n  database.urll (deskbell.toml): unknown setting; did you mean \
          database.url?"
     );
     assert!(
-        refusal(load(&[("DESKBELL__ZZZ", "1")])).contains("DESKBELL__ZZZ (environment): unknown setting")
+        error_message(load(&[("DESKBELL__ZZZ", "1")]))
+            .contains("DESKBELL__ZZZ (environment): unknown setting")
     );
     assert!(
-        refusal(load_with_file("[twilio.deeper]\nx = 1\n", &[])).contains("twilio.deeper (deskbell.toml)")
+        error_message(load_with_file("[twilio.deeper]\nx = 1\n", &[]))
+            .contains("twilio.deeper (deskbell.toml)")
     );
 }
 
 #[test]
-fn broken_values_are_named_with_what_is_expected_all_at_once() {
-    let text = refusal(load_with_file(
+fn all_invalid_values_are_reported_together() {
+    let text = error_message(load_with_file(
         "[outbox]\nlease_ms = \"soon\"\n",
         &[
             ("DESKBELL__NOTIFIER__IN_FLIGHT", "many"),
@@ -204,7 +215,7 @@ fn broken_values_are_named_with_what_is_expected_all_at_once() {
 }
 
 #[test]
-fn values_outside_their_bounds_are_refused() {
+fn out_of_range_values_are_rejected() {
     for (name, value) in [
         ("DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND", "0"),
         ("DESKBELL__DATABASE__POOL_SIZE", "0"),
@@ -225,14 +236,14 @@ fn values_outside_their_bounds_are_refused() {
         ("RUST_LOG", "deskbell=loud"),
         ("TWILIO_ACCOUNT_SID", "your_twilio_account_sid"),
     ] {
-        let text = refusal(load(&[(name, value)]));
+        let text = error_message(load(&[(name, value)]));
         assert!(text.contains(&format!("{name} (environment): ")), "{name} is not named in:\n{text}");
     }
 }
 
 #[test]
-fn numbers_of_no_numbering_plan_are_named_before_they_are_used() {
-    let recipients = |variables| load(variables).unwrap().notifications.first_recipients();
+fn seed_recipients_are_checked_against_numbering_plans() {
+    let recipients = |variables| load(variables).unwrap().notifications.seed_recipients();
     let good =
         recipients(&[("OWNER_PHONE_NUMBER", "(415) 555-2671"), ("MANAGER_PHONE_NUMBERS", "+442071838750")])
             .unwrap();
@@ -247,7 +258,7 @@ fn numbers_of_no_numbering_plan_are_named_before_they_are_used() {
 }
 
 #[test]
-fn half_a_set_of_credentials_names_the_missing_half() {
+fn incomplete_credentials_report_missing_setting() {
     let token = ("TWILIO_AUTH_TOKEN", "token");
     let account = ("TWILIO_ACCOUNT_SID", ACCOUNT);
     let number = ("TWILIO_PHONE_NUMBER", "+14155550100");
@@ -258,7 +269,7 @@ fn half_a_set_of_credentials_names_the_missing_half() {
         (vec![account, token, number, ("TWILIO_API_KEY_SID", API_KEY)], "TWILIO_API_KEY_SECRET"),
         (vec![account, token, number, ("TWILIO_API_KEY_SECRET", "x")], "TWILIO_API_KEY_SID"),
     ] {
-        let text = refusal(load(&given));
+        let text = error_message(load(&given));
         assert!(text.contains(&format!("  {missing} (not set): ")), "{missing} is not named in:\n{text}");
         let mut disabled = given.clone();
         disabled.push(("ENABLE_SMS_NOTIFICATIONS", "false"));
@@ -270,7 +281,7 @@ fn half_a_set_of_credentials_names_the_missing_half() {
 }
 
 #[test]
-fn a_messaging_service_takes_precedence_over_a_number() {
+fn messaging_service_takes_precedence_over_number() {
     let settings = load(&[
         ("TWILIO_ACCOUNT_SID", ACCOUNT),
         ("TWILIO_AUTH_TOKEN", "token"),
@@ -285,7 +296,7 @@ fn a_messaging_service_takes_precedence_over_a_number() {
 }
 
 #[test]
-fn a_sender_is_taken_as_people_write_it() {
+fn sender_accepts_common_formats() {
     let sender = |number: &str, country: &str| {
         let settings = load(&[
             ("TWILIO_ACCOUNT_SID", ACCOUNT),
@@ -298,7 +309,7 @@ fn a_sender_is_taken_as_people_write_it() {
             SmsProviderSettings::DryRun { .. } => panic!("expected a Twilio account"),
         }
     };
-    for (written, country, number) in [
+    for (input, country, number) in [
         ("+1 (415) 555-2671", "", "+14155552671"),
         ("+44 (0)20 7183 8750", "", "+442071838750"),
         ("(415) 555-2671", "US", "+14155552671"),
@@ -309,7 +320,7 @@ fn a_sender_is_taken_as_people_write_it() {
         ("+15005550006", "", "+15005550006"),
         ("24365", "US", "24365"),
     ] {
-        assert_eq!(sender(written, country), SmsSender::PhoneNumber(number.to_owned()), "{written}");
+        assert_eq!(sender(input, country), SmsSender::PhoneNumber(number.to_owned()), "{input}");
     }
     for name in ["MillerPlumb", "A&B 24-7"] {
         assert_eq!(sender(name, "GB"), SmsSender::SenderId(name.to_owned()));
@@ -317,11 +328,11 @@ fn a_sender_is_taken_as_people_write_it() {
     let account = [("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_AUTH_TOKEN", "x")];
     let at = ("PUBLIC_ADMIN_URL", "http://desk.example.com");
     let named = [&account[..], &[at, ("TWILIO_PHONE_NUMBER", "MillerPlumb")]].concat();
-    assert!(warned(&load(&named).unwrap()).contains("no one can reply"));
+    assert!(warning_text(&load(&named).unwrap()).contains("no one can reply"));
 }
 
 #[test]
-fn calls_come_from_their_own_number_or_else_from_a_sender_that_is_one() {
+fn call_number_falls_back_to_e164_sender() {
     let with = |sender: &str, own: &str| {
         load(&[
             ("TWILIO_ACCOUNT_SID", ACCOUNT),
@@ -343,12 +354,12 @@ fn calls_come_from_their_own_number_or_else_from_a_sender_that_is_one() {
         assert_eq!(account.call_number.as_deref(), expected, "{sender} and {own}");
     }
     for own in ["24365", "MillerPlumb"] {
-        assert!(refusal(with("+14155550100", own)).contains("TWILIO_CALL_NUMBER"), "{own}");
+        assert!(error_message(with("+14155550100", own)).contains("TWILIO_CALL_NUMBER"), "{own}");
     }
 }
 
 #[test]
-fn the_country_is_that_of_the_owner_unless_it_is_set() {
+fn country_defaults_to_owner_phone_country() {
     let country =
         |variables: &[(&str, &str)]| load(variables).unwrap().notifications.default_country().to_string();
     let owner = ("OWNER_PHONE_NUMBER", "+44 7400 123456");
@@ -358,13 +369,13 @@ fn the_country_is_that_of_the_owner_unless_it_is_set() {
     assert_eq!(country(&[owner, ("DEFAULT_COUNTRY", "IE")]), "IE");
 }
 
-fn warned(settings: &Settings) -> String {
+fn warning_text(settings: &Settings) -> String {
     settings.warnings().iter().map(|warning| format!("{warning}\n")).collect()
 }
 
 #[test]
-fn a_name_that_is_nearly_a_setting_is_named() {
-    for (written, meant) in [
+fn warns_about_misspelled_settings() {
+    for (input, intended) in [
         ("OWNER_PHONE_NUMBR", "OWNER_PHONE_NUMBER"),
         ("owner_phone_number", "OWNER_PHONE_NUMBER"),
         ("MANAGER_PHONE_NUMBER", "MANAGER_PHONE_NUMBERS"),
@@ -372,9 +383,9 @@ fn a_name_that_is_nearly_a_setting_is_named() {
         ("PUBLIC_ADMIN_URI", "PUBLIC_ADMIN_URL"),
         ("DESKBELL_NOTIFIER_IN_FLIGHT", "DESKBELL__NOTIFIER__IN_FLIGHT"),
     ] {
-        let settings = load_with_dotenv(&format!("{written}=3#$"), &[]).unwrap();
-        let expected = format!("ignoring unknown setting {written} (.env). Did you mean {meant}?\n");
-        assert_eq!(warned(&settings), expected);
+        let settings = load_with_dotenv(&format!("{input}=3#$"), &[]).unwrap();
+        let expected = format!("ignoring unknown setting {input} (.env). Did you mean {intended}?\n");
+        assert_eq!(warning_text(&settings), expected);
     }
     let others = [
         ("DATABASE_HOST", "db"),
@@ -385,49 +396,53 @@ fn a_name_that_is_nearly_a_setting_is_named() {
         ("TWILIO_PHONE_NUMBER", "+14155550100"),
         ("PUBLIC_ADMIN_URI", ""),
     ];
-    assert_eq!(warned(&load(&others).unwrap()), "");
-    let text = refusal(load(&[("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_AUTH_TOKN", "x")]));
+    assert_eq!(warning_text(&load(&others).unwrap()), "");
+    let text = error_message(load(&[("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_AUTH_TOKN", "x")]));
     assert!(text.contains("TWILIO_AUTH_TOKEN (not set): "), "{text}");
     assert!(text.contains("Is TWILIO_AUTH_TOKN (environment) a typo?"), "{text}");
 }
 
 #[test]
-fn links_that_phones_cannot_open_are_named_when_texts_are_sent() {
+fn warns_about_unreachable_links_when_sms_is_enabled() {
     let account = [
         ("TWILIO_ACCOUNT_SID", ACCOUNT),
         ("TWILIO_AUTH_TOKEN", "x"),
         ("TWILIO_PHONE_NUMBER", "+14155550100"),
     ];
-    let warned = |further: &[(&str, &str)]| warned(&load(&[&account[..], further].concat()).unwrap());
-    assert!(warned(&[]).starts_with("links in texts only open on this computer"), "{}", warned(&[]));
-    let at_home = warned(&[("PUBLIC_ADMIN_URL", "http://192.168.1.20:8081")]);
+    let warning_text = |extra: &[(&str, &str)]| warning_text(&load(&[&account[..], extra].concat()).unwrap());
     assert!(
-        at_home.contains("only open on your local network") && at_home.contains("PUBLIC_ADMIN_URL"),
-        "{at_home}"
+        warning_text(&[]).starts_with("links in texts only open on this computer"),
+        "{}",
+        warning_text(&[])
     );
-    assert_eq!(warned(&[("PUBLIC_ADMIN_URL", "http://desk.example.com")]), "");
+    let on_lan = warning_text(&[("PUBLIC_ADMIN_URL", "http://192.168.1.20:8081")]);
+    assert!(
+        on_lan.contains("only open on your local network") && on_lan.contains("PUBLIC_ADMIN_URL"),
+        "{on_lan}"
+    );
+    assert_eq!(warning_text(&[("PUBLIC_ADMIN_URL", "http://desk.example.com")]), "");
     assert_eq!(
-        warned(&[("TWILIO_API_BASE_URL", "http://localhost:8090")]),
+        warning_text(&[("TWILIO_API_BASE_URL", "http://localhost:8090")]),
         "",
         "simulated phones can open local links"
     );
-    assert_eq!(warned(&[("ENABLE_SMS_NOTIFICATIONS", "false")]), "");
+    assert_eq!(warning_text(&[("ENABLE_SMS_NOTIFICATIONS", "false")]), "");
 }
 
 #[test]
-fn https_without_a_trusted_proxy_is_named() {
+fn warns_about_https_without_trusted_proxy() {
     let https = ("PUBLIC_CHAT_URL", "https://chat.example.com");
-    let said = warned(&load(&[https]).unwrap());
+    let message = warning_text(&load(&[https]).unwrap());
     assert!(
-        said.contains("all customers share one rate limit")
-            && said.contains("DESKBELL__HTTP__TRUSTED_PROXIES"),
-        "{said}"
+        message.contains("all customers share one rate limit")
+            && message.contains("DESKBELL__HTTP__TRUSTED_PROXIES"),
+        "{message}"
     );
-    assert_eq!(warned(&load(&[https, ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")]).unwrap()), "");
+    assert_eq!(warning_text(&load(&[https, ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1")]).unwrap()), "");
 }
 
 #[test]
-fn separate_services_refuse_the_embedded_database_and_bus() {
+fn separate_services_reject_embedded_database_and_bus() {
     let error = load(&[]).unwrap().require_servers().unwrap_err();
     assert!(error.to_string().contains("DATABASE_URL"));
     let postgres = ("DATABASE_URL", "postgres://deskbell@localhost/deskbell");
@@ -437,7 +452,7 @@ fn separate_services_refuse_the_embedded_database_and_bus() {
 }
 
 #[test]
-fn secrets_do_not_show_when_settings_are_printed() {
+fn debug_output_redacts_secrets() {
     let settings = load(&[
         ("DATABASE_URL", "postgres://user:hunter22@localhost/x"),
         ("AMQP_URL", "amqp://user:hunter22@localhost"),
@@ -454,16 +469,17 @@ fn secrets_do_not_show_when_settings_are_printed() {
 }
 
 #[test]
-fn a_file_that_is_not_toml_is_named() {
+fn invalid_toml_error_names_file() {
     assert!(
-        refusal(load_with_file("[twilio\n", &[])).contains("deskbell.toml (settings file): not valid TOML")
+        error_message(load_with_file("[twilio\n", &[]))
+            .contains("deskbell.toml (settings file): not valid TOML")
     );
-    let said = refusal(load_with_file("[database]\nurl = \"postgres://u:secret77@host\n", &[]));
-    assert!(said.contains("line 2") && !said.contains("secret77"), "{said}");
+    let message = error_message(load_with_file("[database]\nurl = \"postgres://u:secret77@host\n", &[]));
+    assert!(message.contains("line 2") && !message.contains("secret77"), "{message}");
 }
 
 #[test]
-fn services_are_reached_where_they_listen_unless_an_address_is_set() {
+fn public_urls_default_to_bind_addresses() {
     let addresses = |variables: &[(&str, &str)]| {
         let public = load(variables).unwrap().public;
         [public.chat_url, public.admin_url].map(String::from)
@@ -476,7 +492,7 @@ fn services_are_reached_where_they_listen_unless_an_address_is_set() {
 }
 
 #[test]
-fn the_example_environment_names_every_setting_and_loads_as_it_stands() {
+fn env_example_loads_and_lists_every_setting() {
     let example = include_str!("../../../.env.example");
     let variables =
         example.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once('='));
@@ -493,7 +509,7 @@ fn the_example_environment_names_every_setting_and_loads_as_it_stands() {
 }
 
 #[test]
-fn a_line_left_empty_undoes_no_earlier_one() {
+fn empty_dotenv_assignment_keeps_earlier_value() {
     for empty in ["ADMIN_EMAIL=", "ADMIN_EMAIL = \"\"\r"] {
         let settings = load_with_dotenv(&format!("ADMIN_EMAIL=olga@example.com\n{empty}\n"), &[]).unwrap();
         assert_eq!(settings.admin.email.as_deref(), Some("olga@example.com"), "{empty}");

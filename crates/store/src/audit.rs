@@ -12,7 +12,7 @@ methods! {
     pub change write_audit(entry: &AuditEntry) -> () = write_audit;
     /// Newest first.
     pub read audit_log(before: Option<AuditId>, limit: i64) -> Vec<AuditEntry> = audit_log;
-    pub read audit_of(target: &str, limit: i64) -> Vec<AuditEntry> = audit_of;
+    pub read audit_for_target(target: &str, limit: i64) -> Vec<AuditEntry> = audit_for_target;
     /// A user's entries with these actions, newest first.
-    pub read audit_by(user: UserId, actions: &[&str], limit: i64) -> Vec<AuditEntry> = audit_by;
+    pub read audit_by_user(user: UserId, actions: &[&str], limit: i64) -> Vec<AuditEntry> = audit_by_user;
 }

@@ -27,7 +27,7 @@ impl StoreOptions {
 
 /// How a database's schema differs from this release's.
 #[derive(Clone, Debug)]
-pub struct Migrations {
+pub struct MigrationStatus {
     /// Whether no migrations have been applied.
     pub is_empty: bool,
     pub pending: Vec<String>,
@@ -40,7 +40,7 @@ pub struct Migrations {
 pub struct Store {
     pub(crate) backend: Backend,
     /// The error of the latest heartbeat, if it failed.
-    pub(crate) refusal: Arc<Mutex<Option<String>>>,
+    pub(crate) write_error: Arc<Mutex<Option<String>>>,
 }
 
 #[derive(Clone)]
@@ -70,7 +70,7 @@ impl Store {
                 return Err(StoreError::UnknownScheme(scheme));
             }
         };
-        Ok(Self { backend, refusal: Arc::default() })
+        Ok(Self { backend, write_error: Arc::default() })
     }
 
     /// The SQLite file; `None` for PostgreSQL and in-memory databases.
@@ -89,18 +89,18 @@ impl Store {
         }
     }
 
-    pub async fn migrations(&self) -> StoreResult<Migrations> {
+    pub async fn migrations(&self) -> StoreResult<MigrationStatus> {
         let (applied, known) = match &self.backend {
             Backend::Pg(pool) => pg::versions(pool).await?,
             Backend::Sqlite(pools) => sqlite::versions(pools).await?,
         };
-        let without = |all: &[String], others: &[String]| {
+        let difference = |all: &[String], others: &[String]| {
             all.iter().filter(|version| !others.contains(version)).cloned().collect()
         };
-        Ok(Migrations {
+        Ok(MigrationStatus {
             is_empty: applied.is_empty(),
-            pending: without(&known, &applied),
-            unknown: without(&applied, &known),
+            pending: difference(&known, &applied),
+            unknown: difference(&applied, &known),
         })
     }
 
@@ -141,7 +141,7 @@ impl From<GetError> for StoreError {
 /// Generates a [`Store`] method per row: `read user(id: UserId) -> Option<User> = users::user;` calls
 /// `queries::SUBJECT::users::user` on the active backend.
 ///
-/// `read` may get a read-only connection, `change` may write, and `forget` repeats a delete until no rows are
+/// `read` may get a read-only connection, `change` may write, and `purge` repeats a delete until no rows are
 /// left and returns the total.
 macro_rules! methods {
     (
@@ -167,12 +167,12 @@ macro_rules! methods {
     };
     (@read $($call:tt)+) => { methods!(@on reader $($call)+) };
     (@change $($call:tt)+) => { methods!(@on writer $($call)+) };
-    (@forget $($call:tt)+) => {{
-        let mut forgotten = 0;
+    (@purge $($call:tt)+) => {{
+        let mut deleted = 0;
         loop {
             match methods!(@on writer $($call)+)? {
-                0 => break Ok(forgotten),
-                some => forgotten += some,
+                0 => break Ok(deleted),
+                some => deleted += some,
             }
         }
     }};
@@ -182,10 +182,10 @@ macro_rules! methods {
                 $crate::pg::queries::$($query)::+(&mut *pool.get().await?, $($arg),*).await
             }
             $crate::backend::Backend::Sqlite(pools) => {
-                let mut lease = $crate::sqlite::PooledConnection::take(&pools.$pool).await?;
-                let answer = $crate::sqlite::queries::$($query)::+(&mut *lease, $($arg),*).await;
-                lease.give_back();
-                answer
+                let mut lease = $crate::sqlite::PooledConnection::acquire(&pools.$pool).await?;
+                let result = $crate::sqlite::queries::$($query)::+(&mut *lease, $($arg),*).await;
+                lease.release();
+                result
             }
         }
         .map_err($crate::StoreError::from)

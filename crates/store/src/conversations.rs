@@ -3,145 +3,145 @@
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::auto_answer::AutoRules;
-use deskbell_domain::conversations::search::Hit;
-use deskbell_domain::notices::network::{DailySecret, EmergencyShare};
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::conversations::search::SearchMatch;
+use deskbell_domain::notices::network::{DailySecret, UrgentQuotaUsage};
 use deskbell_domain::phone::Country;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
-use crate::ingest::{Batch, Committed};
+use crate::ingest::{Batch, CommittedBatch};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{
-    AddedPlan, Assignee, Changed, Contact, Conversation, ConversationChange, ConversationCounts,
-    ConversationFilter, FollowUp, HandOver, Message, MessagePage, NewEmergency, NewReply, Preview, Replied,
-    WaitPlan,
+    AddedPlan, Assignee, Assignment, ChangeOutcome, Contact, Conversation, ConversationChange,
+    ConversationCounts, ConversationFilter, FollowUp, Message, MessagePage, NewReply, NewUrgentMark, Preview,
+    ReplyOutcome, WaitPlan,
 };
 use crate::model::event::OutboxEvent;
-use crate::model::live::{FirstAnswer, LiveView};
+use crate::model::live::{FirstReply, LiveView};
 use crate::model::note::{Note, NoteOutcome};
-use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged};
+use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome};
 
 /// Erasing can deadlock with sms-notifier, which may lock the same rows in another order.
-const ERASE_TRIES: usize = 3;
+const ERASE_ATTEMPTS: usize = 3;
 
 /// Maximum conversations per query; longer lists are chunked.
-const VIEWS_MAX: usize = 5_000;
+const IDS_PER_QUERY: usize = 5_000;
 
 methods! {
     in conversations:
 
     /// Most recently due first, since long-overdue auto-replies are skipped anyway.
-    pub read auto_answers_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = auto_answers::due;
+    pub read auto_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = auto_replies::auto_replies_due;
     /// Stores the auto-reply that is due, if any, and the time of the next check.
-    pub change answer_automatically(id: ConversationId, rules: &AutoRules, clock: &dyn Clock) -> Option<Message>
-        = auto_answers::look;
+    pub change send_due_auto_reply(id: ConversationId, rules: &AutoReplyRules, clock: &dyn Clock) -> Option<Message>
+        = auto_replies::send_due_auto_reply;
 
     /// Each with the time it was blocked, newest first.
-    pub read blocked_numbers() -> Vec<(String, Timestamp)> = blocking::numbers;
-    pub read is_number_blocked(phone: &str) -> bool = blocking::is_blocked;
+    pub read blocked_numbers() -> Vec<(String, Timestamp)> = blocking::blocked_numbers;
+    pub read is_number_blocked(phone: &str) -> bool = blocking::is_number_blocked;
     /// Also blocks the chats that the number started by text, and returns them.
     pub change block_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::block_number;
     /// Also unblocks the number's chats and returns them. They stay closed until the next message.
     pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::unblock_number;
 
-    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> Changed
-        = change::change_conversation;
+    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome
+        = lifecycle::change_conversation;
 
     /// The caller must check that the chat belongs to the customer.
-    pub change change_own_contact(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChanged
-        = contacts::change_by_visitor;
+    pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome
+        = contacts::update_contact_as_visitor;
     /// `None` if there is no such chat.
-    pub change edit_contact(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation>
-        = contacts::change_by_company;
+    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation>
+        = contacts::update_contact_as_staff;
 
-    pub read conversation(id: ConversationId) -> Option<Conversation> = conversation::find;
-    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool = conversation::token_fits;
+    pub read conversation(id: ConversationId) -> Option<Conversation> = conversation::conversation;
+    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool = conversation::visitor_may_read;
     pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage = conversation::messages;
     /// Also opens the conversation and ends the wait.
-    pub change reply(reply: &NewReply) -> Replied = conversation::reply;
+    pub change create_reply(reply: &NewReply) -> ReplyOutcome = conversation::reply;
 
-    change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize = erase::erase;
+    change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize = erase::erase_once;
 
     /// Earliest first.
-    pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> = follow_ups::of_user;
+    pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> = follow_ups::follow_ups;
     /// Replaces the user's previous follow-up. False if there is no such conversation.
-    pub change set_follow_up(follow_up: FollowUp) -> bool = follow_ups::set;
-    pub change remove_follow_up(id: ConversationId, user: UserId) -> usize = follow_ups::remove;
+    pub change set_follow_up(follow_up: FollowUp) -> bool = follow_ups::set_follow_up;
+    pub change remove_follow_up(id: ConversationId, user: UserId) -> usize = follow_ups::remove_follow_up;
     /// Removes the follow-up of the person who handled the conversation, if it is due.
-    pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize = follow_ups::settle;
+    pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize = follow_ups::settle_follow_up;
     /// Excludes follow-ups whose notice is already planned.
-    pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> = follow_ups::due;
+    pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> = follow_ups::follow_ups_due;
     /// Plans the notice, once, unless the follow-up was changed meanwhile.
-    pub change remind_of(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> ()
-        = follow_ups::remind;
+    pub change plan_follow_up_reminder(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> ()
+        = follow_ups::plan_follow_up_reminder;
 
     /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
-    pub change hand_over(
-        id: ConversationId, given: HandOver<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
-    ) -> Option<Conversation> = hand_over::hand_over;
+    pub change assign_conversation(
+        id: ConversationId, assignment: Assignment<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
+    ) -> Option<Conversation> = assignment::assign_conversation;
 
-    pub(crate) change commit(batch: Batch) -> Committed = ingest::commit;
+    pub(crate) change commit_batch(batch: Batch) -> CommittedBatch = ingest::commit_batch;
 
     /// Message search covers the 2,000 latest conversations. On PostgreSQL it also covers older ones, matching
     /// whole words and exact accents.
-    pub read conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> = list::list;
+    pub read conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> = list::conversations;
     /// Unordered; unknown ids are skipped.
-    pub read conversations_of(ids: &[ConversationId]) -> Vec<Conversation> = list::find_all;
+    pub read conversations_by_ids(ids: &[ConversationId]) -> Vec<Conversation> = list::conversations_by_ids;
     pub read previews(ids: &[ConversationId]) -> HashMap<ConversationId, Preview> = list::previews;
-    pub read first_words(ids: &[ConversationId]) -> Vec<(ConversationId, String)> = list::first_words;
+    pub read first_message_previews(ids: &[ConversationId]) -> Vec<(ConversationId, String)> = list::first_message_previews;
     /// Excludes closed conversations.
-    pub read conversation_counts(user: UserId) -> ConversationCounts = list::counts;
+    pub read conversation_counts(user: UserId) -> ConversationCounts = list::conversation_counts;
 
     /// Returns the secret of the day ending at `ends_at`, storing `new` if that day has none yet.
-    pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret = networks::daily_secret;
-    pub change forget_daily_secrets(now: Timestamp) -> usize = networks::forget_secrets;
-    pub forget forget_emergencies(before: Timestamp) -> usize = networks::forget_emergencies;
+    pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret = network_quotas::daily_secret;
+    pub change purge_daily_secrets(now: Timestamp) -> usize = network_quotas::purge_daily_secrets;
+    pub purge purge_urgent_marks(before: Timestamp) -> usize = network_quotas::purge_urgent_marks;
     /// Counts an urgent chat unless its networks' quota is used up. Returns the quota's previous state.
-    pub change count_emergency(emergency: &NewEmergency) -> EmergencyShare = networks::count_emergency;
+    pub change record_urgent_mark(mark: &NewUrgentMark) -> UrgentQuotaUsage = network_quotas::record_urgent_mark;
     /// Undoes the count for a message that was a duplicate or was not stored.
-    pub change discount_emergency(message_id: MessageId) -> usize = networks::discount_emergency;
+    pub change cancel_urgent_mark(message_id: MessageId) -> usize = network_quotas::cancel_urgent_mark;
 
-    pub change add_note(note: &Note) -> NoteOutcome = notes::add;
-    pub read notes(id: ConversationId, limit: i64) -> Vec<Note> = notes::latest;
+    pub change add_note(note: &Note) -> NoteOutcome = notes::add_note;
+    pub read notes(id: ConversationId, limit: i64) -> Vec<Note> = notes::notes;
 
     /// `None` unless the token grants access to the conversation.
-    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> = open_windows::opened_by;
+    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> = live_views::live_view;
     /// The message that introduces a chat to a teammate: the urgent one, or else the first.
-    pub read topic(chat: &Conversation) -> Option<Message> = conversation::topic;
+    pub read topic_message(chat: &Conversation) -> Option<Message> = conversation::topic_message;
     /// Returns false if the message was already seen or does not exist.
-    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool = open_windows::mark_seen;
+    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool = live_views::mark_seen;
     /// Newest first.
-    pub read first_answers(since: Timestamp, limit: u16) -> Vec<FirstAnswer> = open_windows::first_answers;
+    pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply> = live_views::first_replies;
     /// Epoch of the sequence numbers. A different one means that a backup was restored.
-    pub read epoch() -> String = open_windows::epoch;
-    read some_live_views(ids: Vec<ConversationId>) -> Vec<LiveView> = open_windows::views;
+    pub read epoch() -> String = live_views::epoch;
+    read live_views_chunk(ids: Vec<ConversationId>) -> Vec<LiveView> = live_views::live_views_chunk;
 
     /// Omits customers who never had the chat open or left long ago.
     pub read visitors_online_until(ids: &[ConversationId]) -> HashMap<ConversationId, Timestamp>
-        = presence::online_until;
-    pub forget forget_presence(before: Timestamp) -> usize = presence::forget;
-    change set_some_online(ids: Vec<ConversationId>, until: Timestamp) -> () = presence::set_online_until;
-    change note_some_left(ids: Vec<ConversationId>, left_at: Timestamp, noted_until: Timestamp) -> usize
-        = presence::note_left;
+        = presence::visitors_online_until;
+    pub purge purge_presence(before: Timestamp) -> usize = presence::purge_presence;
+    change set_online_chunk(ids: Vec<ConversationId>, until: Timestamp) -> () = presence::set_online_chunk;
+    change record_left_chunk(ids: Vec<ConversationId>, left_at: Timestamp, recorded_until: Timestamp) -> usize
+        = presence::record_left_chunk;
 
     /// Only matches contacts stored by [`Self::index_customers`].
-    pub read other_conversations_of(contact: &Contact, limit: i64) -> Vec<Conversation> = same_customer::others;
-    pub read unindexed_customers(limit: i64) -> Vec<Contact> = same_customer::unknown;
-    pub change index_customers(contacts: &[Contact]) -> () = same_customer::know;
+    pub read related_conversations(contact: &Contact, limit: i64) -> Vec<Conversation> = customer_matching::related_conversations;
+    pub read unindexed_customers(limit: i64) -> Vec<Contact> = customer_matching::unindexed_customers;
+    pub change index_customers(contacts: &[Contact]) -> () = customer_matching::index_customers;
 
-    pub read search_hit(id: ConversationId, text: &str) -> Option<Hit> = search::hit;
+    pub read search_hit(id: ConversationId, text: &str) -> Option<SearchMatch> = search::search_hit;
 
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
-    pub change look_at_waits(
+    pub change check_waits(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &WaitPlan<'_>,
-    ) -> Vec<OutboxEvent> = waits::look;
+    ) -> Vec<OutboxEvent> = waiting_chats::check_waits;
     /// Like [`Self::check_waits`], for messages added during a wait.
-    pub change look_at_added(
+    pub change check_added_messages(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &AddedPlan<'_>,
-    ) -> Vec<OutboxEvent> = waits::look_at_added;
+    ) -> Vec<OutboxEvent> = waiting_chats::check_added_messages;
 }
 
 impl Store {
@@ -153,7 +153,7 @@ impl Store {
         now: Timestamp,
         entry: &AuditEntry,
     ) -> StoreResult<usize> {
-        for _ in 1..ERASE_TRIES {
+        for _ in 1..ERASE_ATTEMPTS {
             match self.erase_once(ids, now, entry).await {
                 Err(error) if error.is_transient() => {}
                 done => return done,
@@ -165,8 +165,8 @@ impl Store {
     /// Unknown ids are skipped.
     pub async fn live_views(&self, ids: &[ConversationId]) -> StoreResult<Vec<LiveView>> {
         let mut views = Vec::with_capacity(ids.len());
-        for part in ids.chunks(VIEWS_MAX) {
-            views.extend(self.some_live_views(part.to_vec()).await?);
+        for chunk in ids.chunks(IDS_PER_QUERY) {
+            views.extend(self.live_views_chunk(chunk.to_vec()).await?);
         }
         Ok(views)
     }
@@ -176,21 +176,21 @@ impl Store {
         ids: &[ConversationId],
         until: Timestamp,
     ) -> StoreResult<()> {
-        for part in ids.chunks(VIEWS_MAX) {
-            self.set_some_online(part.to_vec(), until).await?;
+        for chunk in ids.chunks(IDS_PER_QUERY) {
+            self.set_online_chunk(chunk.to_vec(), until).await?;
         }
         Ok(())
     }
 
     /// Skips customers whom another process has since marked online past `recorded_until`.
-    pub async fn note_visitors_left(
+    pub async fn record_visitors_left(
         &self,
         ids: &[ConversationId],
         left_at: Timestamp,
-        noted_until: Timestamp,
+        recorded_until: Timestamp,
     ) -> StoreResult<()> {
-        for part in ids.chunks(VIEWS_MAX) {
-            self.note_some_left(part.to_vec(), left_at, noted_until).await?;
+        for chunk in ids.chunks(IDS_PER_QUERY) {
+            self.record_left_chunk(chunk.to_vec(), left_at, recorded_until).await?;
         }
         Ok(())
     }

@@ -8,7 +8,7 @@ pub enum StoreError {
     Unavailable(String),
     /// The database is reachable but rejects writes.
     #[error("the database is rejecting writes: {0}")]
-    Refuses(String),
+    WritesRejected(String),
     /// The schema does not match this release, or the database file is damaged.
     #[error("{0}")]
     Schema(String),
@@ -19,7 +19,7 @@ pub enum StoreError {
 impl StoreError {
     /// Whether a retry may succeed.
     pub const fn is_transient(&self) -> bool {
-        matches!(self, Self::Unavailable(_) | Self::Refuses(_))
+        matches!(self, Self::Unavailable(_) | Self::WritesRejected(_))
     }
 
     /// Whether the server is read-only, such as a replica.
@@ -82,7 +82,7 @@ pub(crate) const DAMAGED: &str =
 
 /// Transient failures that have no error kind of their own: shutdown, startup, lost connection, locks, full disk.
 fn is_transient_message(message: &str) -> bool {
-    const PASSING: [&str; 12] = [
+    const TRANSIENT: [&str; 12] = [
         "canceling statement due to",
         "terminating connection",
         "the database system is",
@@ -96,7 +96,7 @@ fn is_transient_message(message: &str) -> bool {
         "database or disk is full",
         "attempt to write a readonly database",
     ];
-    PASSING.iter().any(|known| message.contains(known))
+    TRANSIENT.iter().any(|known| message.contains(known))
 }
 
 pub type StoreResult<T> = Result<T, StoreError>;

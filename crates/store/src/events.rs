@@ -13,18 +13,18 @@ use crate::model::event::{DeadLetter, OutboxEvent};
 methods! {
     in events:
 
-    pub change take_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent> = take_outbox;
+    pub change claim_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent> = claim_outbox;
     /// Returns false if the dead letter was already replayed.
-    pub change replay(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool = replay;
+    pub change replay_dead_letter(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool = replay_dead_letter;
     /// Deletes a dead letter. Returns false if it is gone or was replayed.
-    pub change dismiss(id: DeadLetterId, entry: &AuditEntry) -> bool = dismiss;
+    pub change dismiss_dead_letter(id: DeadLetterId, entry: &AuditEntry) -> bool = dismiss_dead_letter;
     /// Returns false if the event already exists.
     pub change write_event_once(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> bool
         = write_event_once;
     pub change write_event(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> () = write_event;
     pub change record_events(
         consumer: &str, events: &[EventId], now: Timestamp, plan: &PlanEvent<'_>,
-    ) -> Vec<RecordedEvent> = record;
+    ) -> Vec<RecordedEvent> = record_events;
     /// The message's event counts as recorded afterwards.
     pub change add_dead_letter(consumer: &str, message: &DeadLetter) -> () = add_dead_letter;
     /// Returns false if the event already exists.
@@ -34,19 +34,19 @@ methods! {
     pub change reclaim(now: Timestamp) -> () = reclaim;
     pub change mark_published(ids: &[EventId], now: Timestamp) -> () = mark_published;
     /// Lets sweepers claim these events after `lease_until`.
-    pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> () = release;
-    pub change republish_unrecorded(patience: Duration, now: Timestamp) -> usize = republish_unrecorded;
+    pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> () = release_outbox;
+    pub change republish_unrecorded(republish_after: Duration, now: Timestamp) -> usize = republish_unrecorded;
     pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp> = oldest_unrecorded;
     pub read dead_letters(limit: i64) -> Vec<DeadLetter> = dead_letters;
     pub read dead_letter(id: DeadLetterId) -> Option<DeadLetter> = dead_letter;
-    pub read event_name(id: EventId) -> Option<String> = name_of;
-    forget forget_recorded(before: Timestamp) -> usize = forget_recorded;
-    forget forget_inbox(before: Timestamp) -> usize = forget_inbox;
+    pub read event_name(id: EventId) -> Option<String> = event_name;
+    purge purge_recorded(before: Timestamp) -> usize = purge_recorded;
+    purge purge_inbox(before: Timestamp) -> usize = purge_inbox;
 }
 
 impl Store {
     /// Deletes recorded events older than `before`, and inbox rows older than `inbox_before`.
-    pub async fn forget_events(&self, before: Timestamp, inbox_before: Timestamp) -> StoreResult<usize> {
-        Ok(self.forget_recorded(before).await? + self.forget_inbox(inbox_before).await?)
+    pub async fn purge_events(&self, before: Timestamp, inbox_before: Timestamp) -> StoreResult<usize> {
+        Ok(self.purge_recorded(before).await? + self.purge_inbox(inbox_before).await?)
     }
 }

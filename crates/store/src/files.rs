@@ -6,42 +6,42 @@ use deskbell_domain::{ConversationId, FileId, Timestamp};
 
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
-use crate::model::file::{FileFacts, FileUsage, MmsFile, PlacedFile};
+use crate::model::file::{FileMetadata, FileUsage, MessageFile, MmsFile};
 
 methods! {
     in files:
 
     /// `by` keeps a customer from uploading the contents of staff or MMS files, and vice versa.
-    pub read announced_file(id: ConversationId, file: FileId, by: Option<Author>) -> Option<PlacedFile> = announced;
+    pub read announced_file(id: ConversationId, file: FileId, by: Option<Author>) -> Option<MessageFile> = announced_file;
     /// `None` unless the file is still attached to a message.
-    pub read file_by_key(key: FileId) -> Option<Attachment> = by_key;
+    pub read file_by_key(key: FileId) -> Option<Attachment> = file_by_key;
     /// Usage for one conversation, or in total.
-    pub read file_usage(of: Option<ConversationId>) -> FileUsage = usage;
+    pub read file_usage(conversation: Option<ConversationId>) -> FileUsage = file_usage;
     /// Considers only files attached to a chat.
-    pub read newest_file() -> Option<FileId> = newest;
+    pub read newest_file() -> Option<FileId> = newest_file;
     /// Call this before writing the contents. The file is swept unless it is attached within an hour.
-    pub change begin_file(key: FileId, place: &PlacedFile, facts: &FileFacts, now: Timestamp) -> () = begin;
+    pub change begin_file(key: FileId, placed: &MessageFile, metadata: &FileMetadata, now: Timestamp) -> () = begin_file;
     /// Leaves the file to be swept if its slot is already filled or its conversation is gone.
-    pub change attach_file(key: FileId, place: &PlacedFile, now: Timestamp) -> bool = attach;
+    pub change attach_file(key: FileId, placed: &MessageFile, now: Timestamp) -> bool = attach_file;
     /// Marks the upload as rejected, so the other side stops waiting for it.
-    pub change refuse_file(place: &PlacedFile, key: FileId, now: Timestamp) -> () = refuse;
+    pub change reject_file(placed: &MessageFile, key: FileId, now: Timestamp) -> () = reject_file;
     /// Leaves a placeholder in the message; the contents are swept later.
-    pub change remove_file(place: &PlacedFile, key: FileId, entry: &AuditEntry) -> () = remove;
+    pub change remove_file(placed: &MessageFile, key: FileId, entry: &AuditEntry) -> () = remove_file;
     /// Files whose contents are due for deletion.
-    pub read files_to_sweep(now: Timestamp, limit: i64) -> Vec<FileId> = to_sweep;
-    pub change forget_file(key: FileId) -> usize = forget;
+    pub read files_to_sweep(now: Timestamp, limit: i64) -> Vec<FileId> = files_to_sweep;
+    pub change purge_file(key: FileId) -> usize = purge_file;
 
     /// The MMS whose files are due to be fetched.
-    pub read mms_due(now: Timestamp, limit: i64) -> Vec<String> = mms::due;
+    pub read mms_due(now: Timestamp, limit: i64) -> Vec<String> = mms::mms_due;
     /// Returns the MMS's files in order; empty if another process has leased them.
-    pub change lease_mms(sid: &str, now: Timestamp, until: Timestamp) -> Vec<MmsFile> = mms::lease;
-    pub change fetch_mms_at(sid: &str, at: Timestamp) -> usize = mms::fetch_at;
+    pub change lease_mms(sid: &str, now: Timestamp, until: Timestamp) -> Vec<MmsFile> = mms::lease_mms;
+    pub change schedule_mms_fetch(sid: &str, at: Timestamp) -> usize = mms::schedule_mms_fetch;
     /// Marks any files that weren't fetched as rejected.
-    pub change end_mms(sid: &str, now: Timestamp) -> usize = mms::end;
+    pub change finish_mms(sid: &str, now: Timestamp) -> usize = mms::finish_mms;
     /// An MMS file that couldn't be fetched, with its conversation and message. Returned repeatedly until
     /// settled.
-    pub read next_missed_mms() -> Option<(FileId, ConversationId, i64)> = mms::next_missed;
-    pub change settle_missed_mms(id: ConversationId, seq: i64) -> usize = mms::settle_missed;
+    pub read next_missed_mms() -> Option<(FileId, ConversationId, i64)> = mms::next_missed_mms;
+    pub change settle_missed_mms(id: ConversationId, seq: i64) -> usize = mms::settle_missed_mms;
     /// Returns the conversation and message, if known; `None` if the file has since been swept.
-    pub change note_fetched(key: FileId, facts: &FileFacts) -> Option<(Option<ConversationId>, Option<i64>)> = mms::fetched;
+    pub change record_mms_fetched(key: FileId, metadata: &FileMetadata) -> Option<(Option<ConversationId>, Option<i64>)> = mms::record_mms_fetched;
 }

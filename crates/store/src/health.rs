@@ -10,7 +10,7 @@ use crate::backend::{Backend, Store, methods};
 use crate::error::{StoreError, StoreResult};
 
 /// Matches the timeout for customers' requests.
-const BEAT_TIMEOUT: Duration = Duration::from_secs(5);
+const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
 
 methods! {
     in health:
@@ -19,16 +19,16 @@ methods! {
     /// The time on the database's machine.
     pub read time() -> Timestamp = time;
     /// When each service was last able to write.
-    pub read heartbeats() -> Vec<(String, Timestamp)> = list;
-    change write_beat(service: &str, now: Timestamp) -> () = beat;
+    pub read heartbeats() -> Vec<(String, Timestamp)> = heartbeats;
+    change write_heartbeat(service: &str, now: Timestamp) -> () = write_heartbeat;
 }
 
 impl Store {
     /// Writes a service's heartbeat and remembers the result for [`Self::check_writes`].
-    pub async fn beat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
-        let beat = self.write_beat(service, now);
-        let beat = tokio::time::timeout(BEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
-            Err(StoreError::Unavailable(format!("write timed out after {} s", BEAT_TIMEOUT.as_secs())))
+    pub async fn heartbeat(&self, service: &str, now: Timestamp) -> StoreResult<()> {
+        let beat = self.write_heartbeat(service, now);
+        let beat = tokio::time::timeout(HEARTBEAT_TIMEOUT, beat).await.unwrap_or_else(|_| {
+            Err(StoreError::Unavailable(format!("write timed out after {} s", HEARTBEAT_TIMEOUT.as_secs())))
         });
         if let (Backend::Pg(pool), Err(error)) = (&self.backend, &beat)
             && error.is_read_only()
@@ -36,18 +36,18 @@ impl Store {
             // The pooled connections point to a former primary. New ones will find the writable server.
             pool.retain(|_, _| false);
         }
-        let refusal = beat.as_ref().err().map(|error| match error {
+        let write_error = beat.as_ref().err().map(|error| match error {
             StoreError::Unavailable(message) => message.clone(),
             other => other.to_string(),
         });
-        *self.refusal.lock().unwrap_or_else(PoisonError::into_inner) = refusal;
+        *self.write_error.lock().unwrap_or_else(PoisonError::into_inner) = write_error;
         beat
     }
 
     /// Returns the error of this process's latest heartbeat, if it failed.
     pub fn check_writes(&self) -> StoreResult<()> {
-        match &*self.refusal.lock().unwrap_or_else(PoisonError::into_inner) {
-            Some(refusal) => Err(StoreError::Refuses(refusal.clone())),
+        match &*self.write_error.lock().unwrap_or_else(PoisonError::into_inner) {
+            Some(write_error) => Err(StoreError::WritesRejected(write_error.clone())),
             None => Ok(()),
         }
     }

@@ -7,9 +7,9 @@ mod command;
 mod writer;
 
 pub use command::{
-    AppendMessage, EncodeEvent, IngestError, Ingested, PendingEvent, StartConversation, Visitor,
+    AppendMessage, EncodeEvent, IngestError, IngestedMessage, PendingEvent, StartConversation, Visitor,
 };
 pub use writer::{IngestLimits, IngestWriter};
 
-pub(crate) use command::{Append, AppendPlan, ConversationState, Outcome, decide_appends};
-pub(crate) use writer::{Batch, Committed};
+pub(crate) use command::{Append, AppendPlan, ConversationState, Outcome, plan_appends};
+pub(crate) use writer::{Batch, CommittedBatch};

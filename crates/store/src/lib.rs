@@ -6,11 +6,9 @@
 //!
 //! Business rules live in `deskbell_domain`, and queries call them inside their transactions.
 
-mod alerts;
 mod audit;
 mod backend;
-mod company;
-mod connections;
+mod business;
 mod conversations;
 mod error;
 mod events;
@@ -18,31 +16,33 @@ mod export;
 mod files;
 mod health;
 mod ingest;
+mod integrations;
 mod links;
 pub mod model;
 mod notices;
-mod numbers;
-mod people;
+mod offline_replies;
 mod pg;
 mod prepared;
-mod reaching;
+mod push;
+mod reports;
 mod retention;
 mod routing;
 mod schema;
 mod sql;
 mod sqlite;
-mod transfer;
+mod sqlite_to_postgres;
+mod team;
 
-pub use backend::{Migrations, Store, StoreOptions};
+pub use backend::{MigrationStatus, Store, StoreOptions};
 pub use error::{StoreError, StoreResult};
 pub use ingest::{
-    AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, Ingested, PendingEvent,
+    AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, IngestedMessage, PendingEvent,
     StartConversation, Visitor,
 };
 pub use model::admin::SettingsChange;
 pub use model::claim::{AppliedChange, AttemptEnd, Claim, ClaimedAttempt, DeliveryChange, RecordedEvent};
-pub use model::conversation::NewEmergency;
+pub use model::conversation::NewUrgentMark;
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};
 pub use sqlite::migrate_sqlite_file;
-pub use transfer::CopiedTable;
+pub use sqlite_to_postgres::CopiedTable;

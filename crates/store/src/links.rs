@@ -1,25 +1,25 @@
 //! The links in notices, and the chats that browsers have opened with them.
 
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 
 use crate::backend::methods;
 use crate::model::admin::AuditEntry;
-use crate::model::link::{DescribeLinkOpened, Link, LinkUse, OpenedChat};
+use crate::model::link::{DescribeLinkOpened, Link, OpenLinkOutcome, OpenedChat};
 
 methods! {
     in links:
 
     pub change open_link(
         token: TokenHash, browser: TokenHash, now: Timestamp, entry: &DescribeLinkOpened<'_>,
-    ) -> LinkUse = open_link;
+    ) -> OpenLinkOutcome = open_link;
     /// Also revokes access for browsers that opened the links. Returns how many links were still valid.
     pub change revoke_links(id: ConversationId, entry: &AuditEntry) -> usize = revoke_links;
-    pub read peek_link(token: TokenHash) -> Option<Link> = peek;
-    pub read other_chats_of_link(token: TokenHash) -> Vec<ConversationId> = other_chats;
+    pub read peek_link(token: TokenHash) -> Option<Link> = peek_link;
+    pub read other_linked_chats(token: TokenHash) -> Vec<ConversationId> = other_linked_chats;
     pub read count_opened_chats(
         browser: TokenHash, recipient: RecipientId, chats: &[ConversationId], now: Timestamp,
-    ) -> usize = count_opened;
-    pub read opened_chat(browser: TokenHash, id: ConversationId, now: Timestamp) -> Option<OpenedChat> = opened_one;
-    pub read opened_chats(browser: TokenHash, now: Timestamp) -> Vec<OpenedChat> = opened;
+    ) -> usize = count_opened_chats;
+    pub read opened_chat(browser: TokenHash, id: ConversationId, now: Timestamp) -> Option<OpenedChat> = opened_chat;
+    pub read opened_chats(browser: TokenHash, now: Timestamp) -> Vec<OpenedChat> = opened_chats;
 }

@@ -2,10 +2,10 @@
 
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::calls::Calling;
+use deskbell_domain::notices::calls::CallCapability;
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::staff_reach::Channels;
-use deskbell_domain::reaching::{MailAudience, SenderKind};
+use deskbell_domain::notices::staff_reachability::ChannelStatus;
+use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 
 use crate::backend::{Store, methods};
@@ -14,33 +14,33 @@ use crate::model::admin::AuditEntry;
 use crate::model::claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
 use crate::model::event::OutboxEvent;
-use crate::model::inbound_sms::{SmsWish, TakenIn};
-use crate::model::sms_answer::{InboundSms, SettleAnswer, SmsAnswer};
+use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
+use crate::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply};
 
 methods! {
     in notices:
 
     /// `None` if the notifier has no SMTP server.
-    pub read mail_audience() -> Option<MailAudience> = budgets::announced;
+    pub read email_audience() -> Option<EmailAudience> = budgets::announced;
     /// None if the notifier has no number to call from.
-    pub read calling() -> Option<Calling> = budgets::announced;
-    pub change announce_calling(calling: Option<Calling>) -> () = calls::announce;
+    pub read calling() -> Option<CallCapability> = budgets::announced;
+    pub change announce_calling(calling: Option<CallCapability>) -> () = calls::announce_calling;
     /// Also returns the call's script.
-    pub read call(attempt: AttemptId) -> Option<(Delivery, String)> = calls::find;
+    pub read call(attempt: AttemptId) -> Option<(Delivery, String)> = calls::call;
     /// Records that the recipient pressed 1. Idempotent.
-    pub change keep_key(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () = calls::keep_key;
+    pub change record_keypress(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () = calls::record_keypress;
     /// Whether another sender has used this database or is about to.
-    pub read has_sender_besides(sender: &str) -> bool = budgets::has_sender_besides;
-    pub change budget(sender: &str) -> SenderBudget = budgets::lock;
+    pub read has_other_sender(sender: &str) -> bool = budgets::has_other_sender;
+    pub change budget(sender: &str) -> SenderBudget = budgets::budget;
     /// Records a sender's capabilities for texting customers. `is_only_sender` clears those of other senders.
-    pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_alone: bool) -> () = budgets::announce;
+    pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_only_sender: bool) -> () = budgets::announce_sender;
     /// `None` if the notifier cannot text customers.
     pub read sender_kind() -> Option<SenderKind> = budgets::announced;
     /// The number that customers can text, in E.164 form. Unknown for a Messaging Service.
-    pub read company_number() -> Option<String> = budgets::company_number;
+    pub read business_number() -> Option<String> = budgets::business_number;
 
     /// Chat numbers whose text failed but then got through from the main number, with error codes; newest first.
-    pub read chat_number_failures(since: Timestamp) -> Vec<(String, i32)> = chat_numbers::failures;
+    pub read chat_number_failures(since: Timestamp) -> Vec<(String, i32)> = chat_numbers::chat_number_failures;
 
     pub change claim(request: &ClaimRequest<'_>) -> Claim = claim::claim;
     pub change record_and_claim(
@@ -54,69 +54,69 @@ methods! {
     pub read lost_attempts(now: Timestamp, limit: i64) -> Vec<AttemptId> = deliveries::lost_attempts;
     /// Returns a past time if something is due now.
     pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> = deliveries::next_due_at;
-    pub read notice_health(now: Timestamp) -> NoticeHealth = deliveries::health;
-    pub read staff_channels(now: Timestamp) -> Channels = staff_reach::channels;
+    pub read notice_health(now: Timestamp) -> NoticeHealth = deliveries::notice_health;
+    pub read staff_channels(now: Timestamp) -> ChannelStatus = staff_reachability::staff_channels;
     /// Whether an urgent chat would notify anyone, as of admin-api's last check.
-    pub read can_notify() -> bool = staff_reach::can_notify;
-    pub change set_can_notify(urgent: bool, now: Timestamp) -> () = staff_reach::set_can_notify;
+    pub read can_notify() -> bool = staff_reachability::can_notify;
+    pub change set_can_notify(urgent: bool, now: Timestamp) -> () = staff_reachability::set_can_notify;
     /// Recipients notified of this urgent chat since `since`, each with their latest notice. Excludes those
     /// later notified that the chat was claimed.
-    pub read rung_by(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> = deliveries::rung_by;
+    pub read urgent_notice_recipients(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> = deliveries::urgent_notice_recipients;
     pub read attempt(id: AttemptId) -> Option<(Attempt, Delivery)> = deliveries::attempt;
-    pub read deliveries(filter: &DeliveryFilter, limit: i64) -> Vec<Delivery> = deliveries::list;
-    pub read deliveries_of_conversation(id: ConversationId, limit: i64) -> Vec<Delivery> = deliveries::of_conversation;
-    pub read attempts_of(deliveries: &[Delivery]) -> Vec<Attempt> = deliveries::attempts_of;
-    pub read deliveries_of_event(event: EventId, limit: i64) -> Vec<Delivery> = deliveries::of_event;
+    pub read deliveries(filter: &DeliveryFilter, limit: i64) -> Vec<Delivery> = deliveries::deliveries;
+    pub read conversation_deliveries(id: ConversationId, limit: i64) -> Vec<Delivery> = deliveries::conversation_deliveries;
+    pub read delivery_attempts(deliveries: &[Delivery]) -> Vec<Attempt> = deliveries::delivery_attempts;
+    pub read event_deliveries(event: EventId, limit: i64) -> Vec<Delivery> = deliveries::event_deliveries;
 
     /// Stores an SMS until it is settled. Returns false if it is a duplicate or belongs to no chat.
-    pub change keep_sms_answer(sms: &InboundSms<'_>) -> bool = inbound_sms::keep;
+    pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool = inbound_sms::store_inbound_sms;
     /// Applies a keyword such as STOP, unless the sender has sent a later one.
-    pub change heed_sms(sms: &InboundSms<'_>, wish: SmsWish) -> TakenIn = inbound_sms::heed;
+    pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome = inbound_sms::apply_sms_keyword;
     /// When recording of SMS ids began; `None` if that was long ago.
-    pub read inbound_sms_noted_since() -> Option<Timestamp> = inbound_sms::noted_since;
-    pub change forget_inbound_sms(before: Timestamp) -> usize = inbound_sms::forget;
+    pub read inbound_sms_recorded_since() -> Option<Timestamp> = inbound_sms::inbound_sms_recorded_since;
+    pub change purge_inbound_sms(before: Timestamp) -> usize = inbound_sms::purge_inbound_sms;
 
     pub change reschedule(now: Timestamp) -> usize = reschedule::reschedule;
 
     /// Each notifier calls this every few seconds with the audience it can email. Returns whether any
     /// notifier can send email; if none can, pending emails are abandoned.
-    pub change announce_mail(audience: Option<MailAudience>, now: Timestamp) -> bool = mail::announce;
+    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool = email::announce_email;
     /// Reschedules emails that were rejected under a notifier's earlier configuration.
-    pub change retry_refused_mails(now: Timestamp) -> () = mail::retry_refused;
+    pub change retry_rejected_emails(now: Timestamp) -> () = email::retry_rejected_emails;
     /// Prefers emails to recipients. Includes the server's last response.
-    pub read late_mail(due_before: Timestamp) -> Option<(Delivery, Option<String>)> = mail::late;
+    pub read oldest_overdue_email(due_before: Timestamp) -> Option<(Delivery, Option<String>)> = email::oldest_overdue_email;
     /// The names of recipients whose latest email failed.
-    pub read recipients_missing_mails() -> Vec<String> = mail::failing_recipients;
+    pub read recipients_with_failing_email() -> Vec<String> = email::recipients_with_failing_email;
 
     /// Ids of the oldest unprocessed SMS.
-    pub read new_sms_answers(limit: i64) -> Vec<String> = sms_answers::new;
+    pub read pending_sms_replies(limit: i64) -> Vec<String> = sms_replies::pending_sms_replies;
     /// Acts on an SMS in one transaction with its effects. `None` if it is already settled.
-    pub change settle_sms_answer(sid: &str, how: &SettleAnswer<'_>) -> Option<(SmsAnswer, Option<OutboxEvent>)>
-        = sms_answers::settle;
+    pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)>
+        = sms_replies::settle_sms_reply;
     /// Deletes settled SMS and those still held for a choice; never unprocessed ones.
-    pub change forget_sms_answers(before: Timestamp) -> usize = sms_answers::forget;
+    pub change purge_sms_replies(before: Timestamp) -> usize = sms_replies::purge_sms_replies;
 
-    change apply_some(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> = transitions::apply;
+    change apply_transitions(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> = transitions::apply_transitions;
 
     /// Ambiguous deliveries due for a lookup, with their latest attempts. Leased until `lease_until`, so that
     /// only one process looks each up.
-    pub change take_ambiguous(
+    pub change claim_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
-    ) -> Vec<(Delivery, Attempt)> = unconfirmed::take_ambiguous;
+    ) -> Vec<(Delivery, Attempt)> = unconfirmed::claim_ambiguous;
     /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Schedules
     /// each one's next poll, with backoff.
-    pub change take_unconfirmed(
+    pub change claim_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
-    ) -> Vec<Attempt> = unconfirmed::take_unconfirmed;
+    ) -> Vec<Attempt> = unconfirmed::claim_unconfirmed;
 }
 
 impl Store {
     /// Returns one result per change; `None` if there is no such attempt.
-    pub async fn apply(
+    pub async fn apply_delivery_changes(
         &self,
         sender: &str,
         changes: &[DeliveryChange],
     ) -> StoreResult<Vec<Option<AppliedChange>>> {
-        if changes.is_empty() { Ok(Vec::new()) } else { self.apply_some(sender, changes).await }
+        if changes.is_empty() { Ok(Vec::new()) } else { self.apply_transitions(sender, changes).await }
     }
 }

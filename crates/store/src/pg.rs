@@ -1,14 +1,14 @@
 //! PostgreSQL: the pool, the migrations, and the statements that differ from SQLite.
 
+mod bulk_statement;
 mod connect;
 mod ingest;
-mod statement;
 
-pub(crate) use connect::NO_LIMITS;
+pub(crate) use bulk_statement::Statement;
+pub(crate) use connect::NO_TIMEOUTS_SQL;
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
-pub(crate) use statement::Statement;
 
 use std::time::Duration;
 
@@ -53,7 +53,7 @@ macro_rules! locked {
 }
 
 /// Like `locked!`, but skips rows that are already locked.
-macro_rules! locked_if_free {
+macro_rules! skip_locked {
     ($query:expr) => {
         $query.for_update().skip_locked()
     };
@@ -81,11 +81,11 @@ macro_rules! update_rows {
 pub(crate) const MATCHES_SQL: &str = "~";
 
 /// A pattern that matches consecutive characters, one from each set, anywhere in a text.
-pub(crate) fn containing(letters: &[Vec<char>]) -> String {
+pub(crate) fn contains_pattern(char_sets: &[Vec<char>]) -> String {
     let escaped = |c: &char| if c.is_ascii_punctuation() { format!("\\{c}") } else { c.to_string() };
-    letters
+    char_sets
         .iter()
-        .flat_map(|any| ["[".to_owned(), any.iter().map(escaped).collect(), "]".to_owned()])
+        .flat_map(|chars| ["[".to_owned(), chars.iter().map(escaped).collect(), "]".to_owned()])
         .collect()
 }
 
@@ -97,7 +97,7 @@ pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = Some((
 ));
 
 /// Briefly uses disk space, with a sort that exceeds `work_mem`. Rewriting a row alone may need none.
-pub(crate) const NEED_ROOM_SQL: &[&str] = &[
+pub(crate) const DISK_PROBE_SQL: &[&str] = &[
     "SET LOCAL work_mem = '64kB'",
     "SELECT max(x) FROM (SELECT repeat(n::text, 400) AS x FROM generate_series(1, 500) AS n ORDER BY random()) AS room",
 ];
@@ -121,7 +121,7 @@ pub(crate) fn instant_sql(seconds: i64) -> String {
 }
 
 /// An interval literal that can be added to a timestamp column.
-pub(crate) fn span_sql(seconds: u32) -> String {
+pub(crate) fn interval_sql(seconds: u32) -> String {
     format!("interval '{seconds} seconds'")
 }
 
@@ -152,7 +152,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<PgPool> {
 
 pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     let mut connection = pool.get().await?;
-    connection.batch_execute(NO_LIMITS).await?;
+    connection.batch_execute(NO_TIMEOUTS_SQL).await?;
     diesel::sql_query(format!("SELECT pg_advisory_lock({MIGRATION_LOCK})")).execute(&mut *connection).await?;
     let work = tokio::task::spawn_blocking(move || {
         let mut harness = AsyncMigrationHarness::new(connection);
@@ -168,7 +168,7 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     diesel::sql_query(format!("SELECT pg_advisory_unlock({MIGRATION_LOCK})"))
         .execute(&mut *connection)
         .await?;
-    connection.batch_execute(connect::LIMITS).await?;
+    connection.batch_execute(connect::TIMEOUTS_SQL).await?;
     applied
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::people::recipient::Recipient;
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::Routing;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, GroupId, Timestamp, UserId};
 
 use crate::backend::methods;
@@ -16,27 +16,27 @@ methods! {
     in routing:
 
     /// Whether [`Self::notify_on_call`] has anything to do.
-    pub read has_duty_changed(now: Timestamp) -> bool = duties::has_changed;
+    pub read has_on_call_changed(now: Timestamp) -> bool = on_call::has_on_call_changed;
     /// Plans one notice for each person whose shift has started or is now covered by someone else.
-    pub change tell_of_duty(clock: &dyn Clock, default_country: Country) -> () = duties::tell;
+    pub change notify_on_call(clock: &dyn Clock, default_country: Country) -> () = on_call::notify_on_call;
     /// Notifies people who gain or lose an upcoming shift because `author` changed time off. `before` is the
     /// previous recipient list.
-    pub change tell_stand_ins(
+    pub change notify_substitutes(
         before: &[Recipient], author: UserId, clock: &dyn Clock, default_country: Country,
-    ) -> () = duties::tell_stand_ins;
+    ) -> () = on_call::notify_substitutes;
 
     /// Returns the skipped texts to send because a waiting chat's notice failed for everyone on call.
-    pub read next_in_line(now: Timestamp) -> Vec<DeliveryId> = passed_over::find;
-    pub change tell_next_in_line(ids: &[DeliveryId], now: Timestamp) -> usize = passed_over::make_due;
+    pub read fail_over(now: Timestamp) -> Vec<DeliveryId> = failover::fail_over;
+    pub change schedule_failover(ids: &[DeliveryId], now: Timestamp) -> usize = failover::schedule_failover;
 
     /// Unassigns the conversation and writes the event that notifies the group. Returns `None` if it's closed
     /// or missing.
-    pub change pass_on(
+    pub change transfer_to_group(
         id: ConversationId, group: GroupId, event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp,
-    ) -> Option<Conversation> = groups::pass_on;
+    ) -> Option<Conversation> = groups::transfer_to_group;
 
     /// Returns the conversations whose offer has changed.
-    pub change hand_out(routing: &Routing, at_desks: &[UserId], now: Timestamp) -> Vec<ConversationId> = offers::hand_out;
+    pub change auto_assign(routing: &Routing, online_users: &[UserId], now: Timestamp) -> Vec<ConversationId> = auto_assignment::auto_assign;
     /// Returns the user each conversation is offered to, and since when.
-    pub read open_offers() -> HashMap<ConversationId, (UserId, Timestamp)> = offers::open;
+    pub read open_offers() -> HashMap<ConversationId, (UserId, Timestamp)> = auto_assignment::open_offers;
 }

@@ -1,17 +1,17 @@
 //! The tables, identical in both databases. A test checks them against the migrations.
 
 mod accounts;
-mod alerts;
-mod connections;
-mod file;
-mod reach;
+mod attachments;
+mod integrations;
+mod offline_replies;
+mod push;
 mod routing;
 
 pub use accounts::*;
-pub use alerts::*;
-pub use connections::*;
-pub use file::*;
-pub use reach::*;
+pub use attachments::*;
+pub use integrations::*;
+pub use offline_replies::*;
+pub use push::*;
 pub use routing::*;
 
 diesel::table! {

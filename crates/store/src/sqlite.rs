@@ -62,7 +62,7 @@ macro_rules! locked {
 }
 
 /// No-op, like [`locked`].
-macro_rules! locked_if_free {
+macro_rules! skip_locked {
     ($query:expr) => {
         $query
     };
@@ -96,20 +96,20 @@ macro_rules! update_rows {
 pub(crate) const MATCHES_SQL: &str = "GLOB";
 
 /// A pattern that matches consecutive characters, one from each set, anywhere in a text.
-pub(crate) fn containing(letters: &[Vec<char>]) -> String {
-    let class = |any: &Vec<char>| match any[..] {
+pub(crate) fn contains_pattern(char_sets: &[Vec<char>]) -> String {
+    let class = |chars: &Vec<char>| match chars[..] {
         // Inside brackets, `^` would negate the class.
         ['^'] => "^".to_owned(),
-        _ => format!("[{}]", String::from_iter(any)),
+        _ => format!("[{}]", String::from_iter(chars)),
     };
-    format!("*{}*", letters.iter().map(class).collect::<String>())
+    format!("*{}*", char_sets.iter().map(class).collect::<String>())
 }
 
 /// SQLite has no word index.
 pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = None;
 
 /// Not needed: every write takes disk space for the log.
-pub(crate) const NEED_ROOM_SQL: &[&str] = &[];
+pub(crate) const DISK_PROBE_SQL: &[&str] = &[];
 
 pub(crate) const NOW_SQL: &str = "CAST(unixepoch('subsec') * 1000000 AS INTEGER)";
 
@@ -131,7 +131,7 @@ pub(crate) fn instant_sql(seconds: i64) -> String {
 }
 
 /// An interval literal that can be added to a timestamp column.
-pub(crate) fn span_sql(seconds: u32) -> String {
+pub(crate) fn interval_sql(seconds: u32) -> String {
     instant_sql(seconds.into())
 }
 
@@ -142,20 +142,20 @@ pub(crate) mod queries;
 const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
 const READERS: usize = 4;
 /// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous). `secure_delete` overwrites deleted rows.
-const SET_UP: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
+const SETUP_SQL: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
                       PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000; \
                       PRAGMA secure_delete = ON;";
 
-const SET_UP_TIMEOUT: Duration = Duration::from_secs(5);
-const SET_UP_GAP: Duration = Duration::from_millis(10);
+const SETUP_TIMEOUT: Duration = Duration::from_secs(5);
+const SETUP_RETRY_INTERVAL: Duration = Duration::from_millis(10);
 
 pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
-    let path = file_of(&options.url)?;
+    let path = path_from_url(&options.url)?;
     let in_memory = in_memory(&path);
     if !in_memory {
-        let shown = std::path::absolute(&path).unwrap_or_else(|_| (&path).into());
-        tracing::info!("using database {}", shown.display());
-        make_private(&shown);
+        let absolute_path = std::path::absolute(&path).unwrap_or_else(|_| (&path).into());
+        tracing::info!("using database {}", absolute_path.display());
+        make_private(&absolute_path);
     }
     let pool = |size| {
         let mut config = ManagerConfig::default();
@@ -176,7 +176,7 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
 }
 
 /// `sqlite://data/x.sqlite` and `sqlite:///var/x.sqlite` name a file, `sqlite::memory:` an in-memory database.
-fn file_of(url: &str) -> StoreResult<String> {
+fn path_from_url(url: &str) -> StoreResult<String> {
     static IN_MEMORY: AtomicU64 = AtomicU64::new(0);
     if url == "sqlite::memory:" {
         let number = IN_MEMORY.fetch_add(1, Ordering::Relaxed);
@@ -203,7 +203,7 @@ fn make_private(path: &Path) {
     let created = OpenOptions::new().write(true).create_new(true).mode(0o600).open(path);
     if let (Ok(file), Some(Ok(folder))) = (&created, path.parent().map(std::fs::metadata)) {
         // After `sudo deskbell migrate`, the service's own user has to open it.
-        let _only_root_may = fchown(file, Some(folder.uid()), Some(folder.gid()));
+        let _requires_root = fchown(file, Some(folder.uid()), Some(folder.gid()));
     }
     // If the file cannot be created, SQLite reports why when it tries next.
     let is_public = || std::fs::metadata(path).is_ok_and(|file| file.is_file() && file.mode() & 0o004 != 0);
@@ -232,14 +232,14 @@ async fn connect(path: String) -> Result<Conn, ConnectionError> {
     } else {
         Conn::establish(&path).await?
     };
-    let give_up_at = Instant::now() + SET_UP_TIMEOUT;
+    let deadline = Instant::now() + SETUP_TIMEOUT;
     loop {
-        match connection.batch_execute(SET_UP).await {
+        match connection.batch_execute(SETUP_SQL).await {
             Ok(()) => return Ok(connection),
             // Connections that switch a new file to WAL at the same time would deadlock, so SQLite fails all but
             // one at once, regardless of `busy_timeout` (SQLite, `sqlite3_busy_handler`).
-            Err(error) if error.to_string().contains("database is locked") && Instant::now() < give_up_at => {
-                sleep(SET_UP_GAP).await;
+            Err(error) if error.to_string().contains("database is locked") && Instant::now() < deadline => {
+                sleep(SETUP_RETRY_INTERVAL).await;
             }
             Err(error) => return Err(ConnectionError::CouldntSetupConfiguration(error)),
         }
@@ -248,11 +248,11 @@ async fn connect(path: String) -> Result<Conn, ConnectionError> {
 
 pub(crate) async fn migrate(pools: &SqlitePools) -> StoreResult<Vec<String>> {
     // Hold the writer, so that nothing else in this process writes during the migration.
-    let writer = PooledConnection::take(&pools.writer).await?;
+    let writer = PooledConnection::acquire(&pools.writer).await?;
     let path = pools.path.clone();
     let work = tokio::task::spawn_blocking(move || migrate_sqlite_file(path.as_ref()));
     let applied = work.await.map_err(|error| StoreError::Schema(error.to_string()))?;
-    writer.give_back();
+    writer.release();
     applied
 }
 
@@ -266,7 +266,7 @@ pub fn migrate_sqlite_file(path: &Path) -> StoreResult<Vec<String>> {
 /// a table before dropping it, and rebuilding a table must not cascade to its children.
 fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error + Send + Sync>> {
     let mut connection = SqliteConnection::establish(path)?;
-    connection.batch_execute(SET_UP)?;
+    connection.batch_execute(SETUP_SQL)?;
     connection.batch_execute("PRAGMA foreign_keys = OFF")?;
     connection.immediate_transaction(|connection| {
         let applied = connection.run_pending_migrations(MIGRATIONS)?;
@@ -275,9 +275,9 @@ fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error +
 }
 
 pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, Vec<String>)> {
-    let mut lease = PooledConnection::take(&pools.writer).await?;
+    let mut lease = PooledConnection::acquire(&pools.writer).await?;
     let applied = queries::health::applied_migrations(&mut lease).await;
-    lease.give_back();
+    lease.release();
     Ok((applied?, known_versions::<diesel::sqlite::Sqlite>(&MIGRATIONS)))
 }
 

@@ -7,17 +7,16 @@
 //! Most tests use [`shared`]: their own database or virtual host on a server that the whole run shares. Tests
 //! that kill a server start their own.
 
-mod children;
-mod hook_receiver;
-mod installed;
-mod management;
 mod openapi;
 mod photo;
 mod postgres;
 mod process;
+mod process_group;
 mod rabbit;
+mod rabbit_management;
 pub mod roles;
 mod s3;
+mod server_binaries;
 #[cfg(feature = "service")]
 pub mod service;
 pub mod shared;
@@ -25,16 +24,17 @@ mod smtp;
 mod tcp_proxy;
 mod wait;
 mod web_socket;
+mod webhook_receiver;
 
-pub use hook_receiver::{HookCall, HookReceiver};
-pub use installed::postgres_program;
 pub use openapi::check_openapi;
-pub use photo::{PLACE, photo};
+pub use photo::{PHOTO_LOCATION, photo};
 pub use postgres::{Postgres, PostgresServer, TestDatabase};
 pub use process::{Process, free_port, workspace_binary};
 pub use rabbit::{Broker, RabbitServer, TestVhost};
 pub use s3::S3Server;
-pub use smtp::{ReceivedMail, SmtpFault, SmtpSecurity, SmtpServer};
+pub use server_binaries::postgres_program;
+pub use smtp::{ReceivedEmail, SmtpFault, SmtpSecurity, SmtpServer};
 pub use tcp_proxy::TcpProxy;
 pub use wait::{wait_until, wait_until_blocking};
-pub use web_socket::{Received, Refused, WebSocket};
+pub use web_socket::{HandshakeRejection, ReceivedFrame, WebSocket};
+pub use webhook_receiver::{WebhookReceiver, WebhookRequest};

@@ -11,28 +11,28 @@ pub fn check_openapi(file: &Path, document: &str) {
     let parsed: Value = serde_json::from_str(document).expect("the document is JSON");
     let dangling = dangling_references(&parsed);
     assert!(dangling.is_empty(), "dangling references: {dangling:?}");
-    let twice = operation_ids_given_twice(&parsed);
-    assert!(twice.is_empty(), "duplicate operation IDs: {twice:?}");
+    let duplicates = duplicate_operation_ids(&parsed);
+    assert!(duplicates.is_empty(), "duplicate operation IDs: {duplicates:?}");
 
     if std::env::var_os("UPDATE_OPENAPI").is_some() {
         std::fs::write(file, document).expect("failed to write the OpenAPI file");
     }
-    let written = std::fs::read_to_string(file).unwrap_or_default();
+    let on_disk = std::fs::read_to_string(file).unwrap_or_default();
     assert!(
-        written == document,
+        on_disk == document,
         "{} is stale: run this test with UPDATE_OPENAPI=1, then `make web`",
         file.display()
     );
 }
 
 fn dangling_references(document: &Value) -> BTreeSet<&str> {
-    let leads_somewhere =
+    let resolves =
         |reference: &str| reference.strip_prefix('#').is_some_and(|path| document.pointer(path).is_some());
     let references = members(document).filter(|(name, _)| *name == "$ref");
-    references.filter_map(|(_, target)| target.as_str()).filter(|target| !leads_somewhere(target)).collect()
+    references.filter_map(|(_, target)| target.as_str()).filter(|target| !resolves(target)).collect()
 }
 
-fn operation_ids_given_twice(document: &Value) -> BTreeSet<&str> {
+fn duplicate_operation_ids(document: &Value) -> BTreeSet<&str> {
     let mut seen = BTreeSet::new();
     let ids = members(&document["paths"]).filter(|(name, _)| *name == "operationId");
     ids.filter_map(|(_, id)| id.as_str()).filter(|id| !seen.insert(*id)).collect()
@@ -58,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reference_to_nothing_is_found() {
+    fn detects_dangling_references() {
         let document = json!({
             "paths": { "/a": { "get": { "schema": { "oneOf": [
                 { "$ref": "#/components/schemas/Known" },
@@ -72,9 +72,9 @@ mod tests {
     }
 
     #[test]
-    fn a_name_given_twice_is_found() {
+    fn detects_duplicate_operation_ids() {
         let named = |id: &str| json!({ "get": { "operationId": id } });
         let document = json!({ "paths": { "/a": named("one"), "/b": named("two"), "/c": named("one") } });
-        assert_eq!(operation_ids_given_twice(&document).into_iter().collect::<Vec<_>>(), ["one"]);
+        assert_eq!(duplicate_operation_ids(&document).into_iter().collect::<Vec<_>>(), ["one"]);
     }
 }

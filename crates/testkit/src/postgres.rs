@@ -11,14 +11,14 @@ use anyhow::{Context, Result, ensure};
 use rustix::process::{Signal, geteuid};
 use tempfile::TempDir;
 
-use crate::children::Group;
-use crate::installed::postgres_program;
 use crate::process::{free_port, log_to};
-use crate::wait::holds_within;
+use crate::process_group::ProcessGroup;
+use crate::server_binaries::postgres_program;
+use crate::wait::poll_until;
 pub use database::{Postgres, TestDatabase};
 
-const READY_WITHIN: Duration = Duration::from_secs(30);
-const STOPPED_WITHIN: Duration = Duration::from_secs(20);
+const START_TIMEOUT: Duration = Duration::from_secs(30);
+const STOP_TIMEOUT: Duration = Duration::from_secs(20);
 /// PostgreSQL refuses to run as root, so it runs as `nobody` if we are root.
 const NOBODY: (u32, u32) = (65_534, 65_534);
 
@@ -29,7 +29,7 @@ pub struct PostgresServer {
     port: u16,
     durable: bool,
     run_as: Option<(u32, u32)>,
-    group: Option<Group>,
+    group: Option<ProcessGroup>,
 }
 
 impl Drop for PostgresServer {
@@ -57,7 +57,7 @@ impl PostgresServer {
             chown(folder.path(), Some(uid), Some(gid))?;
         }
         let mut server = Self { folder, port: free_port(), durable, run_as, group: None };
-        server.initialise()?;
+        server.initialize()?;
         server.start_again()?;
         Ok(server)
     }
@@ -71,7 +71,7 @@ impl PostgresServer {
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
             // SIGINT is PostgreSQL's fast shutdown: close all connections, then exit.
-            group.end_by(Signal::INT, STOPPED_WITHIN).context("PostgreSQL does not stop")?;
+            group.signal_and_wait(Signal::INT, STOP_TIMEOUT).context("PostgreSQL does not stop")?;
         }
         Ok(())
     }
@@ -83,12 +83,12 @@ impl PostgresServer {
 
     /// Starts the server after [`kill9`](Self::kill9) or [`stop`](Self::stop), on the same port and data.
     pub fn start_again(&mut self) -> Result<()> {
-        let ready = holds_within(READY_WITHIN, || {
+        let ready = poll_until(START_TIMEOUT, || {
             // A new server refuses to start until the killed one's backends have exited.
             if self.group.as_mut().is_none_or(|group| group.status().is_some()) {
                 self.group = self.spawn().ok();
             }
-            self.server().answers()
+            self.server().is_ready()
         });
         ensure!(ready, "PostgreSQL does not start:\n{}", self.log());
         Ok(())
@@ -108,7 +108,7 @@ impl PostgresServer {
     }
 
     pub fn server(&self) -> Postgres {
-        Postgres::at(format!("postgres://postgres@127.0.0.1:{}/postgres", self.port))
+        Postgres::new(format!("postgres://postgres@127.0.0.1:{}/postgres", self.port))
     }
 
     /// The URL of the maintenance database.
@@ -120,9 +120,9 @@ impl PostgresServer {
         self.server().create_database(name)
     }
 
-    pub fn encrypt(&self, certificate_pem: &str, key_pem: &str) -> Result<()> {
+    pub fn enable_tls(&self, certificate_pem: &str, key_pem: &str) -> Result<()> {
         for (name, content) in [("server.crt", certificate_pem), ("server.key", key_pem)] {
-            let path = self.data().join(name);
+            let path = self.data_dir().join(name);
             fs::write(&path, content)?;
             fs::set_permissions(&path, fs::Permissions::from_mode(0o600))?;
             if let Some((uid, gid)) = self.run_as {
@@ -138,25 +138,25 @@ impl PostgresServer {
     }
 
     pub fn id(&self) -> Option<u32> {
-        self.group.as_ref().map(Group::id)
+        self.group.as_ref().map(ProcessGroup::id)
     }
 
-    fn initialise(&self) -> Result<()> {
+    fn initialize(&self) -> Result<()> {
         let mut command = self.command("initdb")?;
         command.args(["--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync"]);
-        let output = command.arg("-D").arg(self.data()).output().context("cannot run initdb")?;
+        let output = command.arg("-D").arg(self.data_dir()).output().context("cannot run initdb")?;
         ensure!(output.status.success(), "initdb failed: {}", String::from_utf8_lossy(&output.stderr));
         Ok(())
     }
 
-    fn spawn(&self) -> Result<Group> {
+    fn spawn(&self) -> Result<ProcessGroup> {
         let mut command = self.command("postgres")?;
-        command.arg("-D").arg(self.data()).arg("-k").arg(self.folder.path());
+        command.arg("-D").arg(self.data_dir()).arg("-k").arg(self.folder.path());
         command.args(["-h", "127.0.0.1", "-p", &self.port.to_string(), "-c", "max_connections=300"]);
         if !self.durable {
             command.args(["-c", "fsync=off", "-c", "full_page_writes=off"]);
         }
-        Ok(Group::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
+        Ok(ProcessGroup::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
     }
 
     fn command(&self, program: &str) -> Result<Command> {
@@ -168,7 +168,7 @@ impl PostgresServer {
         Ok(command)
     }
 
-    fn data(&self) -> PathBuf {
+    fn data_dir(&self) -> PathBuf {
         self.folder.path().join("data")
     }
 

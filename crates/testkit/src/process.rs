@@ -8,14 +8,14 @@ use std::time::Duration;
 use rustix::process::Signal;
 use tempfile::TempDir;
 
-use crate::children::Group;
-use crate::wait::holds_within;
+use crate::process_group::ProcessGroup;
+use crate::wait::poll_until;
 
 /// A running program whose output goes to a file.
 #[derive(Debug)]
 pub struct Process {
     name: String,
-    group: Group,
+    group: ProcessGroup,
     log: PathBuf,
     _folder: TempDir,
 }
@@ -25,7 +25,7 @@ impl Process {
         let folder = tempfile::tempdir().expect("failed to create a temp directory");
         let log = folder.path().join("log");
         let group = log_to(&log, command)
-            .and_then(|command| Group::spawn(command, Some(folder.path())))
+            .and_then(|command| ProcessGroup::spawn(command, Some(folder.path())))
             .unwrap_or_else(|error| panic!("cannot start {name} ({command:?}): {error}"));
         Self { name: name.to_owned(), group, log, _folder: folder }
     }
@@ -40,12 +40,12 @@ impl Process {
 
     /// Returns the first log line that contains `text`. Panics with the log on timeout or if the program exits.
     #[track_caller]
-    pub fn wait_for_line(&mut self, text: &str, within: Duration) -> String {
+    pub fn wait_for_line(&mut self, text: &str, timeout: Duration) -> String {
         let mut found = None;
-        holds_within(within, || {
-            let ended = self.status().is_some();
+        poll_until(timeout, || {
+            let exited = self.status().is_some();
             found = self.log().lines().find(|line| line.contains(text)).map(str::to_owned);
-            found.is_some() || ended
+            found.is_some() || exited
         });
         found.unwrap_or_else(|| panic!("{} did not log {text:?}:\n{}", self.name, self.log()))
     }
@@ -55,8 +55,8 @@ impl Process {
     }
 
     #[track_caller]
-    pub fn wait(&mut self, within: Duration) -> ExitStatus {
-        holds_within(within, || self.status().is_some());
+    pub fn wait(&mut self, timeout: Duration) -> ExitStatus {
+        poll_until(timeout, || self.status().is_some());
         self.status().unwrap_or_else(|| panic!("{} did not exit:\n{}", self.name, self.log()))
     }
 
@@ -67,9 +67,9 @@ impl Process {
 
     /// Sends `SIGTERM` and waits. Panics with the log on timeout.
     #[track_caller]
-    pub fn terminate(&mut self, within: Duration) -> ExitStatus {
+    pub fn terminate(&mut self, timeout: Duration) -> ExitStatus {
         self.group
-            .end_by(Signal::TERM, within)
+            .signal_and_wait(Signal::TERM, timeout)
             .unwrap_or_else(|| panic!("{} did not exit on SIGTERM:\n{}", self.name, self.log()))
     }
 
@@ -123,7 +123,7 @@ mod tests {
     use super::free_port;
 
     #[test]
-    fn a_port_is_given_out_once() {
+    fn free_ports_are_unique() {
         // Without reservations, 500 draws from 22,000 ports would collide five or six times.
         let ports: HashSet<u16> = (0..500).map(|_| free_port()).collect();
         assert_eq!(ports.len(), 500);

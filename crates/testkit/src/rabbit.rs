@@ -10,14 +10,14 @@ use anyhow::{Context, Result, ensure};
 use rustix::process::Signal;
 use tempfile::TempDir;
 
-use crate::children::Group;
-use crate::installed::rabbit_program;
 use crate::process::{free_port, log_to};
-use crate::wait::holds_within;
+use crate::process_group::ProcessGroup;
+use crate::server_binaries::rabbit_program;
+use crate::wait::poll_until;
 pub use broker::{Broker, TestVhost};
 
-const READY_WITHIN: Duration = Duration::from_secs(300);
-const STOPPED_WITHIN: Duration = Duration::from_secs(60);
+const START_TIMEOUT: Duration = Duration::from_secs(300);
+const STOP_TIMEOUT: Duration = Duration::from_secs(60);
 const READY_LINE: &str = "Server startup complete";
 
 /// A private RabbitMQ broker, which can be killed, restarted and wiped.
@@ -26,8 +26,8 @@ pub struct RabbitServer {
     folder: TempDir,
     ports: Ports,
     /// Erlang's port mapper, which must start before the broker and stop after it.
-    port_mapper: Option<Group>,
-    group: Option<Group>,
+    port_mapper: Option<ProcessGroup>,
+    group: Option<ProcessGroup>,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -71,7 +71,7 @@ impl RabbitServer {
         self.port_mapper = None;
         // We only waited for the start script. Its child, the broker, may still be exiting.
         let ports = [self.ports.amqp, self.ports.distribution, self.ports.management];
-        holds_within(STOPPED_WITHIN, || {
+        poll_until(STOP_TIMEOUT, || {
             ports.iter().all(|port| TcpStream::connect(("127.0.0.1", *port)).is_err())
         });
     }
@@ -79,7 +79,7 @@ impl RabbitServer {
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
             group.signal(Signal::TERM);
-            ensure!(holds_within(STOPPED_WITHIN, || group.status().is_some()), "RabbitMQ does not stop");
+            ensure!(poll_until(STOP_TIMEOUT, || group.status().is_some()), "RabbitMQ does not stop");
         }
         self.port_mapper = None;
         Ok(())
@@ -91,19 +91,19 @@ impl RabbitServer {
         let _ = fs::remove_file(self.log_path());
         self.port_mapper = Some(self.spawn_port_mapper()?);
         self.group = Some(self.spawn()?);
-        let mut ended = false;
-        let ready = holds_within(READY_WITHIN, || {
-            ended = self.group.as_mut().is_none_or(|group| group.status().is_some());
-            ended || self.log().contains(READY_LINE)
+        let mut exited = false;
+        let ready = poll_until(START_TIMEOUT, || {
+            exited = self.group.as_mut().is_none_or(|group| group.status().is_some());
+            exited || self.log().contains(READY_LINE)
         });
-        ensure!(ready && !ended, "RabbitMQ does not start:\n{}", self.log());
+        ensure!(ready && !exited, "RabbitMQ does not start:\n{}", self.log());
         Ok(())
     }
 
     /// Fails if the broker is running.
     pub fn wipe_data(&mut self) -> Result<()> {
         ensure!(self.group.is_none(), "the broker is running");
-        fs::remove_dir_all(self.data()).context("the broker has data")
+        fs::remove_dir_all(self.data_dir()).context("the broker has data")
     }
 
     /// Suspends the broker with `SIGSTOP`.
@@ -120,7 +120,7 @@ impl RabbitServer {
     }
 
     pub fn broker(&self) -> Broker {
-        Broker::at(self.ports.amqp, self.ports.management)
+        Broker::new(self.ports.amqp, self.ports.management)
     }
 
     /// The URL of the default virtual host.
@@ -137,11 +137,11 @@ impl RabbitServer {
     /// kill may lose recent declarations.
     pub fn flush_declarations(&self) -> Result<()> {
         let flush = "[ok = dets:sync(Table) || Table <- dets:all()], ok = mnesia:sync_log().";
-        self.control(&["eval", flush]).map(drop)
+        self.rabbitmqctl(&["eval", flush]).map(drop)
     }
 
     /// Runs `rabbitmqctl` and returns its output. Takes a second or two.
-    pub fn control(&self, arguments: &[&str]) -> Result<String> {
+    pub fn rabbitmqctl(&self, arguments: &[&str]) -> Result<String> {
         let mut command = self.command("rabbitmqctl")?;
         let output = command.args(arguments).output().context("cannot run rabbitmqctl")?;
         let text =
@@ -150,19 +150,19 @@ impl RabbitServer {
         Ok(text)
     }
 
-    fn spawn(&self) -> Result<Group> {
+    fn spawn(&self) -> Result<ProcessGroup> {
         let mut command = self.command("rabbitmq-server")?;
-        Ok(Group::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
+        Ok(ProcessGroup::spawn(log_to(&self.log_path(), &mut command)?, Some(self.folder.path()))?)
     }
 
     /// Runs the port mapper in the foreground. If the broker started it, it would outlive the broker.
-    fn spawn_port_mapper(&self) -> Result<Group> {
+    fn spawn_port_mapper(&self) -> Result<ProcessGroup> {
         let port = self.ports.port_mapper.to_string();
         let mut command = self.command("epmd")?;
         command.args(["-address", "127.0.0.1", "-port", &port]);
-        let group = Group::spawn(log_to(&self.log_path(), &mut command)?, None)?;
+        let group = ProcessGroup::spawn(log_to(&self.log_path(), &mut command)?, None)?;
         let ready =
-            holds_within(READY_WITHIN, || TcpStream::connect(("127.0.0.1", self.ports.port_mapper)).is_ok());
+            poll_until(START_TIMEOUT, || TcpStream::connect(("127.0.0.1", self.ports.port_mapper)).is_ok());
         ensure!(ready, "epmd does not start");
         Ok(group)
     }
@@ -179,7 +179,7 @@ impl RabbitServer {
             .env("RABBITMQ_NODE_IP_ADDRESS", "127.0.0.1")
             .env("RABBITMQ_NODE_PORT", self.ports.amqp.to_string())
             .env("RABBITMQ_DIST_PORT", self.ports.distribution.to_string())
-            .env("RABBITMQ_MNESIA_BASE", self.data())
+            .env("RABBITMQ_MNESIA_BASE", self.data_dir())
             .env("RABBITMQ_LOG_BASE", folder.join("logs"))
             .env("RABBITMQ_LOGS", "-")
             .env("RABBITMQ_CONF_ENV_FILE", folder.join("none"))
@@ -190,7 +190,7 @@ impl RabbitServer {
         Ok(command)
     }
 
-    fn data(&self) -> PathBuf {
+    fn data_dir(&self) -> PathBuf {
         self.folder.path().join("data")
     }
 

@@ -10,7 +10,7 @@ use tempfile::TempDir;
 
 use crate::{Process, free_port};
 
-const INSTALLED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/seaweedfs/bin/weed");
+const WEED_PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../target/seaweedfs/bin/weed");
 
 /// Buckets are created on first write.
 #[derive(Debug)]
@@ -26,7 +26,7 @@ impl S3Server {
 
     /// Returns `None` if `weed` is neither installed by `make setup` nor on `PATH`.
     pub fn start() -> Option<Self> {
-        let weed = if Path::new(INSTALLED).exists() { INSTALLED } else { "weed" };
+        let weed = if Path::new(WEED_PATH).exists() { WEED_PATH } else { "weed" };
         Command::new(weed).arg("version").output().ok()?;
         let folder = tempfile::tempdir().expect("failed to create a temp directory");
         let key = json!({ "accessKey": Self::ACCESS_KEY, "secretKey": Self::SECRET_KEY });

@@ -38,7 +38,7 @@ pub struct TestService {
     shutdown: CancellationToken,
     thread: Option<thread::JoinHandle<()>>,
     /// Secondary services skip the outbox check on drop, since the primary runs it.
-    is_second: bool,
+    is_secondary: bool,
 }
 
 /// Dropped with the last service that uses it.
@@ -47,10 +47,10 @@ pub enum Database {
     /// A migrated database with its roles, on the server that all tests share.
     Postgres(TestDatabase),
     /// The URL of a database that the test starts and kills itself.
-    At(String),
+    External(String),
 }
 
-pub struct Parts {
+pub struct ServiceParts {
     pub settings: Settings,
     /// Uses a pool on the service's own runtime.
     pub store: Store,
@@ -60,11 +60,11 @@ pub struct Parts {
 }
 
 /// Builds a service, sends its port once it listens, and runs it until it is stopped.
-pub type Run = fn(Parts, oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()>;
+pub type RunFn = fn(ServiceParts, oneshot::Sender<u16>) -> LocalBoxFuture<'static, ()>;
 
 #[derive(Clone, Copy)]
 pub struct Service {
-    pub run: Run,
+    pub run: RunFn,
     /// The role the service uses on the shared PostgreSQL server. The test's pool connects as the owner.
     pub role: &'static str,
 }
@@ -90,7 +90,7 @@ impl TestService {
     }
 
     /// Starts another service on the same database, bus and clock.
-    pub async fn beside(&self, service: Service, settings: &[(&str, &str)]) -> Self {
+    pub async fn start_secondary(&self, service: Service, settings: &[(&str, &str)]) -> Self {
         let (database, clock) = (Arc::clone(&self.database), Arc::clone(&self.clock));
         Self::run(service, database, self.store.clone(), self.bus.clone(), clock, settings, true).await
     }
@@ -102,7 +102,7 @@ impl TestService {
         bus: Bus,
         clock: Arc<ManualClock>,
         settings: &[(&str, &str)],
-        is_second: bool,
+        is_secondary: bool,
     ) -> Self {
         let url = match &*database {
             Database::Postgres(database) => url_as(role, database.url()),
@@ -111,7 +111,7 @@ impl TestService {
         let settings = settings_for(&url, settings);
         let shutdown = CancellationToken::new();
         let (sender, port) = oneshot::channel();
-        let (its_bus, its_clock, stop) = (bus.clone(), Arc::clone(&clock), shutdown.clone());
+        let (service_bus, service_clock, stop) = (bus.clone(), Arc::clone(&clock), shutdown.clone());
         let thread = thread::spawn(move || {
             let runtime = Builder::new_multi_thread()
                 .worker_threads(2)
@@ -120,19 +120,20 @@ impl TestService {
                 .expect("failed to build the runtime");
             runtime.block_on(async {
                 let store = Store::open(&StoreOptions::new(url)).expect("failed to reopen the database");
-                let parts = Parts { settings, store, bus: its_bus, clock: its_clock, shutdown: stop };
+                let parts =
+                    ServiceParts { settings, store, bus: service_bus, clock: service_clock, shutdown: stop };
                 run(parts, sender).await;
             });
         });
         let base_url = format!("http://127.0.0.1:{}", port.await.expect("service failed to start"));
-        Self { store, bus, clock, base_url, database, shutdown, thread: Some(thread), is_second }
+        Self { store, bus, clock, base_url, database, shutdown, thread: Some(thread), is_secondary }
     }
 
     pub fn database_url(&self) -> String {
         self.database.url()
     }
 
-    pub fn begin_to_stop(&self) {
+    pub fn begin_shutdown(&self) {
         self.shutdown.cancel();
     }
 
@@ -141,7 +142,7 @@ impl TestService {
     }
 
     /// Stops the service and returns every event it published. Panics if the service panicked.
-    pub async fn published_in_the_end(&mut self) -> Vec<Envelope> {
+    pub async fn stop_and_drain_events(&mut self) -> Vec<Envelope> {
         let mut events = self.bus.events();
         self.shutdown.cancel();
         let thread = self.thread.take().expect("service already stopped");
@@ -159,16 +160,16 @@ impl TestService {
 impl Drop for TestService {
     fn drop(&mut self) {
         self.shutdown.cancel();
-        let ended = self.thread.take().is_none_or(|thread| thread.join().is_ok());
+        let exited_cleanly = self.thread.take().is_none_or(|thread| thread.join().is_ok());
         if thread::panicking() {
             return;
         }
-        assert!(ended, "the service panicked");
-        if self.is_second {
+        assert!(exited_cleanly, "the service panicked");
+        if self.is_secondary {
             return;
         }
         let (url, now) = (self.database.url(), self.clock.now());
-        let look = move || {
+        let read_outbox = move || {
             let runtime =
                 Builder::new_current_thread().enable_all().build().expect("failed to build the runtime");
             runtime.block_on(async {
@@ -179,8 +180,8 @@ impl Drop for TestService {
                 .await
             })
         };
-        let left = thread::spawn(look).join().expect("failed to read the outbox");
-        assert_eq!(left, Vec::<String>::new(), "events were left in the outbox");
+        let remaining = thread::spawn(read_outbox).join().expect("failed to read the outbox");
+        assert_eq!(remaining, Vec::<String>::new(), "events were left in the outbox");
     }
 }
 
@@ -202,18 +203,18 @@ impl Database {
             apply_roles(url);
             seed(&store, &startup_clock()).await;
         };
-        Arc::new(Self::Postgres(shared::database_from(template, prepare).await))
+        Arc::new(Self::Postgres(shared::database_from_template(template, prepare).await))
     }
 
-    pub fn at(url: impl Into<String>) -> Arc<Self> {
-        Arc::new(Self::At(url.into()))
+    pub fn external(url: impl Into<String>) -> Arc<Self> {
+        Arc::new(Self::External(url.into()))
     }
 
     fn url(&self) -> String {
         match self {
             Self::Sqlite(folder) => format!("sqlite://{}", folder.path().join("deskbell.sqlite").display()),
             Self::Postgres(database) => database.url().to_owned(),
-            Self::At(url) => url.clone(),
+            Self::External(url) => url.clone(),
         }
     }
 }
@@ -229,9 +230,9 @@ pub fn memory_bus() -> Bus {
 
 async fn unpublished(store: &Store, now: Timestamp) -> Vec<String> {
     // An already expired lease leaves the events available to the sweeper.
-    let left =
-        store.take_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("outbox query failed");
-    left.into_iter().map(|event| event.name).collect()
+    let remaining =
+        store.claim_outbox(now.plus(DAY), Timestamp::default(), 100).await.expect("outbox query failed");
+    remaining.into_iter().map(|event| event.name).collect()
 }
 
 fn settings_for(url: &str, settings: &[(&str, &str)]) -> Settings {

@@ -16,16 +16,17 @@ pub const AMQP_VARIABLE: &str = "DESKBELL_TEST_AMQP_URL";
 pub const MANAGEMENT_VARIABLE: &str = "DESKBELL_TEST_AMQP_MANAGEMENT_URL";
 
 pub fn postgres() -> Postgres {
-    static OWN: LazyLock<PostgresServer> =
+    static FALLBACK: LazyLock<PostgresServer> =
         LazyLock::new(|| PostgresServer::start().expect("PostgreSQL starts"));
-    variable(POSTGRES_VARIABLE).map_or_else(|| OWN.server(), Postgres::at)
+    env_var(POSTGRES_VARIABLE).map_or_else(|| FALLBACK.server(), Postgres::new)
 }
 
 pub fn rabbit() -> Broker {
-    static OWN: LazyLock<RabbitServer> = LazyLock::new(|| RabbitServer::start().expect("RabbitMQ starts"));
-    match (variable(AMQP_VARIABLE), variable(MANAGEMENT_VARIABLE)) {
-        (Some(amqp), Some(management)) => Broker::at(port_of(&amqp), port_of(&management)),
-        _ => OWN.broker(),
+    static FALLBACK: LazyLock<RabbitServer> =
+        LazyLock::new(|| RabbitServer::start().expect("RabbitMQ starts"));
+    match (env_var(AMQP_VARIABLE), env_var(MANAGEMENT_VARIABLE)) {
+        (Some(amqp), Some(management)) => Broker::new(port_of(&amqp), port_of(&management)),
+        _ => FALLBACK.broker(),
     }
 }
 
@@ -35,7 +36,7 @@ pub fn database() -> TestDatabase {
 }
 
 /// Copies the named template, calling `prepare` to populate it on first use.
-pub async fn database_from(template: &str, prepare: impl AsyncFnOnce(&str)) -> TestDatabase {
+pub async fn database_from_template(template: &str, prepare: impl AsyncFnOnce(&str)) -> TestDatabase {
     postgres().create_from_template(template, prepare).await.expect("failed to copy the template database")
 }
 
@@ -50,6 +51,6 @@ fn port_of(url: &str) -> u16 {
 }
 
 #[expect(clippy::disallowed_methods, reason = "with-servers passes server URLs through the environment")]
-fn variable(name: &str) -> Option<String> {
+fn env_var(name: &str) -> Option<String> {
     std::env::var(name).ok()
 }

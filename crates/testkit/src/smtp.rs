@@ -33,11 +33,11 @@ pub enum SmtpFault {
     /// Records the email, then closes the connection without replying.
     HangUp,
     /// Records the email and never replies.
-    Silence,
+    NoResponse,
 }
 
 #[derive(Clone, Debug)]
-pub struct ReceivedMail {
+pub struct ReceivedEmail {
     /// The envelope recipient.
     pub to: String,
     /// The name in `From`.
@@ -48,11 +48,11 @@ pub struct ReceivedMail {
     pub raw: String,
 }
 
-impl ReceivedMail {
-    fn read(to: String, raw: String) -> Option<Self> {
-        let mail = MessageParser::default().parse(&raw)?;
-        let (sender_name, subject) = (mail.from()?.first()?.name()?.to_owned(), mail.subject()?.to_owned());
-        let body = mail.body_text(0)?.trim_end().replace("\r\n", "\n");
+impl ReceivedEmail {
+    fn parse(to: String, raw: String) -> Option<Self> {
+        let email = MessageParser::default().parse(&raw)?;
+        let (sender_name, subject) = (email.from()?.first()?.name()?.to_owned(), email.subject()?.to_owned());
+        let body = email.body_text(0)?.trim_end().replace("\r\n", "\n");
         Some(Self { to, sender_name, subject, body, raw })
     }
 
@@ -64,7 +64,7 @@ impl ReceivedMail {
 
 #[derive(Debug, Default)]
 struct State {
-    mails: Vec<ReceivedMail>,
+    emails: Vec<ReceivedEmail>,
     faults: VecDeque<SmtpFault>,
 }
 
@@ -83,14 +83,14 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Stream for S {}
 
 impl SmtpServer {
     pub async fn start(security: SmtpSecurity) -> Self {
-        let made = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])
+        let generated = rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()])
             .expect("failed to generate a certificate");
         let certificate = NamedTempFile::new().expect("failed to create a temp file");
-        std::fs::write(&certificate, made.cert.pem()).expect("failed to write the certificate");
-        let key = made.signing_key.serialize_der().try_into().expect("key should be PKCS #8");
+        std::fs::write(&certificate, generated.cert.pem()).expect("failed to write the certificate");
+        let key = generated.signing_key.serialize_der().try_into().expect("key should be PKCS #8");
         let config = ServerConfig::builder()
             .with_no_client_auth()
-            .with_single_cert(vec![made.cert.der().clone()], key);
+            .with_single_cert(vec![generated.cert.der().clone()], key);
         let tls = TlsAcceptor::from(Arc::new(config.expect("key should match the certificate")));
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
         let port = listener.local_addr().expect("listener should have an address").port();
@@ -106,23 +106,23 @@ impl SmtpServer {
 
     /// The `MAIL_URL` for this server.
     pub fn url(&self) -> String {
-        let (place, ca) =
+        let (authority, ca) =
             (format!("{USER}:{PASSWORD}@127.0.0.1:{}", self.port), self.certificate.path().display());
         match self.security {
-            SmtpSecurity::Plain => format!("smtp://{place}"),
-            SmtpSecurity::Tls => format!("smtps://{place}?ca={ca}"),
-            SmtpSecurity::StartTls => format!("smtp://{place}?tls=required&ca={ca}"),
+            SmtpSecurity::Plain => format!("smtp://{authority}"),
+            SmtpSecurity::Tls => format!("smtps://{authority}?ca={ca}"),
+            SmtpSecurity::StartTls => format!("smtp://{authority}?tls=required&ca={ca}"),
         }
     }
 
     /// Queues faults, one per subsequent email.
-    pub fn script(&self, faults: impl IntoIterator<Item = SmtpFault>) {
+    pub fn queue_faults(&self, faults: impl IntoIterator<Item = SmtpFault>) {
         self.state().faults.extend(faults);
     }
 
     /// Oldest first.
-    pub fn mails(&self) -> Vec<ReceivedMail> {
-        self.state().mails.clone()
+    pub fn emails(&self) -> Vec<ReceivedEmail> {
+        self.state().emails.clone()
     }
 
     fn state(&self) -> MutexGuard<'_, State> {
@@ -132,28 +132,28 @@ impl SmtpServer {
     async fn serve(self, socket: TcpStream, tls: TlsAcceptor) -> io::Result<()> {
         let mut plain = BufReader::new(socket);
         match self.security {
-            SmtpSecurity::Plain => self.converse(plain, "220 ready\r\n", "PLAIN").await,
-            SmtpSecurity::Tls => self.converse(tls.accept(plain).await?, "220 ready\r\n", "PLAIN").await,
+            SmtpSecurity::Plain => self.run_session(plain, "220 ready\r\n", "PLAIN").await,
+            SmtpSecurity::Tls => self.run_session(tls.accept(plain).await?, "220 ready\r\n", "PLAIN").await,
             SmtpSecurity::StartTls => {
-                ask(&mut plain, "220 ready").await?;
-                if ask(&mut plain, "250-hello\r\n250 STARTTLS").await? != "STARTTLS" {
+                exchange(&mut plain, "220 ready").await?;
+                if exchange(&mut plain, "250-hello\r\n250 STARTTLS").await? != "STARTTLS" {
                     return plain.write_all(b"530 5.7.0 STARTTLS first\r\n").await;
                 }
                 plain.write_all(b"220 go on\r\n").await?;
-                self.converse(tls.accept(plain).await?, "", "LOGIN").await
+                self.run_session(tls.accept(plain).await?, "", "LOGIN").await
             }
         }
     }
 
-    async fn converse(&self, stream: impl Stream, greeting: &str, mechanism: &str) -> io::Result<()> {
+    async fn run_session(&self, stream: impl Stream, greeting: &str, mechanism: &str) -> io::Result<()> {
         let stream = &mut BufReader::new(stream);
         stream.write_all(greeting.as_bytes()).await?;
-        let offer = format!("250-hello\r\n250 AUTH {mechanism}");
+        let ehlo_response = format!("250-hello\r\n250 AUTH {mechanism}");
         let (mut command, mut is_logged_in, mut to, mut fault) =
-            (line(stream).await?, false, String::new(), None);
+            (read_line(stream).await?, false, String::new(), None);
         loop {
-            let answer = match command.split_once(' ').unwrap_or((&command, "")) {
-                ("EHLO", name) if name.contains('.') && !name.starts_with('[') => &offer,
+            let response = match command.split_once(' ').unwrap_or((&command, "")) {
+                ("EHLO", name) if name.contains('.') && !name.starts_with('[') => &ehlo_response,
                 ("AUTH", login) => {
                     is_logged_in = log_in(stream, login).await?;
                     if is_logged_in { "235 welcome" } else { "535 5.7.8 wrong password" }
@@ -163,35 +163,35 @@ impl SmtpServer {
                 ("RCPT", path) => {
                     to = path.trim_start_matches("TO:<").trim_end_matches('>').to_owned();
                     fault = self.state().faults.pop_front();
-                    if let Some(SmtpFault::Recipient(refusal)) = fault { refusal } else { "250 ok" }
+                    if let Some(SmtpFault::Recipient(rejection)) = fault { rejection } else { "250 ok" }
                 }
-                ("DATA", _) => self.take(stream, to.clone(), fault).await?,
+                ("DATA", _) => self.receive_data(stream, to.clone(), fault).await?,
                 ("QUIT", _) => "221 bye",
                 _ => "504 5.5.2 not like that",
             };
-            command = ask(stream, answer).await?;
+            command = exchange(stream, response).await?;
         }
     }
 
-    async fn take(
+    async fn receive_data(
         &self,
         stream: &mut BufReader<impl Stream>,
         to: String,
         fault: Option<SmtpFault>,
     ) -> io::Result<&'static str> {
-        let (mut raw, mut next) = (String::new(), ask(stream, "354 go on").await?);
+        let (mut raw, mut next) = (String::new(), exchange(stream, "354 go on").await?);
         while next != "." {
             raw.extend([next.strip_prefix('.').unwrap_or(&next), "\r\n"]);
-            next = line(stream).await?;
+            next = read_line(stream).await?;
         }
-        if let Some(SmtpFault::Content(refusal)) = fault {
-            return Ok(refusal);
+        if let Some(SmtpFault::Content(rejection)) = fault {
+            return Ok(rejection);
         }
-        let Some(mail) = ReceivedMail::read(to, raw) else { return Ok("550 5.6.0 not a mail") };
-        self.state().mails.push(mail);
+        let Some(email) = ReceivedEmail::parse(to, raw) else { return Ok("550 5.6.0 not a mail") };
+        self.state().emails.push(email);
         match fault {
             Some(SmtpFault::HangUp) => Err(io::ErrorKind::ConnectionAborted.into()),
-            Some(SmtpFault::Silence) => std::future::pending().await,
+            Some(SmtpFault::NoResponse) => std::future::pending().await,
             _ => Ok("250 queued"),
         }
     }
@@ -199,21 +199,21 @@ impl SmtpServer {
 
 async fn log_in(stream: &mut BufReader<impl Stream>, login: &str) -> io::Result<bool> {
     let encoded = |text: &str| BASE64_STANDARD.encode(text);
-    if let Some(given) = login.strip_prefix("PLAIN ") {
-        return Ok(given == encoded(&format!("\0{USER}\0{PASSWORD}")));
+    if let Some(credentials) = login.strip_prefix("PLAIN ") {
+        return Ok(credentials == encoded(&format!("\0{USER}\0{PASSWORD}")));
     }
-    let user = ask(stream, &format!("334 {}", encoded("Username:"))).await?;
-    let password = ask(stream, &format!("334 {}", encoded("Password:"))).await?;
+    let user = exchange(stream, &format!("334 {}", encoded("Username:"))).await?;
+    let password = exchange(stream, &format!("334 {}", encoded("Password:"))).await?;
     Ok([user, password] == [USER, PASSWORD].map(encoded))
 }
 
-async fn ask(stream: &mut BufReader<impl Stream>, words: &str) -> io::Result<String> {
-    stream.write_all(format!("{words}\r\n").as_bytes()).await?;
+async fn exchange(stream: &mut BufReader<impl Stream>, response: &str) -> io::Result<String> {
+    stream.write_all(format!("{response}\r\n").as_bytes()).await?;
     stream.flush().await?;
-    line(stream).await
+    read_line(stream).await
 }
 
-async fn line(stream: &mut BufReader<impl Stream>) -> io::Result<String> {
+async fn read_line(stream: &mut BufReader<impl Stream>) -> io::Result<String> {
     let mut line = String::new();
     stream.read_line(&mut line).await?;
     line.strip_suffix("\r\n").map(str::to_owned).ok_or_else(|| io::ErrorKind::UnexpectedEof.into())

@@ -12,35 +12,35 @@ use url::Url;
 #[derive(Debug)]
 pub struct TcpProxy {
     url: String,
-    line: watch::Sender<Line>,
+    state: watch::Sender<ProxyState>,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
-struct Line {
+struct ProxyState {
     is_paused: bool,
     /// Client-to-server rate limit, per connection.
     kbit_per_s: Option<u32>,
     breaks_after: Option<usize>,
     /// Total across all clients.
-    sent: usize,
+    bytes_sent: usize,
 }
 
 impl TcpProxy {
-    pub async fn to(url: &str) -> Self {
+    pub async fn start(url: &str) -> Self {
         let mut url = Url::parse(url).expect("invalid URL");
         let server = url.socket_addrs(|| None).expect("URL should have a host and port")[0];
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("failed to bind a port");
         url.set_port(listener.local_addr().ok().map(|address| address.port()))
             .expect("URL should have a host");
-        let line = watch::Sender::default();
-        let shared = line.clone();
+        let state = watch::Sender::default();
+        let shared = state.clone();
         tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
-                let line = shared.clone();
-                tokio::spawn(async move { connect(client, TcpStream::connect(server).await?, &line).await });
+                let state = shared.clone();
+                tokio::spawn(async move { connect(client, TcpStream::connect(server).await?, &state).await });
             }
         });
-        Self { url: String::from(url).trim_end_matches('/').to_owned(), line }
+        Self { url: String::from(url).trim_end_matches('/').to_owned(), state }
     }
 
     /// The server's URL through the proxy.
@@ -50,60 +50,60 @@ impl TcpProxy {
 
     /// Stops forwarding data, but keeps accepting connections.
     pub fn pause(&self) {
-        self.line.send_modify(|line| line.is_paused = true);
+        self.state.send_modify(|state| state.is_paused = true);
     }
 
     /// Also delivers the data held during the pause.
     pub fn resume(&self) {
-        self.line.send_modify(|line| line.is_paused = false);
+        self.state.send_modify(|state| state.is_paused = false);
     }
 
     /// Limits client-to-server bandwidth.
-    pub fn slow_to(&self, kbit_per_s: u32) {
-        self.line.send_modify(|line| line.kbit_per_s = Some(kbit_per_s));
+    pub fn throttle(&self, kbit_per_s: u32) {
+        self.state.send_modify(|state| state.kbit_per_s = Some(kbit_per_s));
     }
 
     /// Drops the next connection whose client sends more than `bytes`.
     pub fn break_after(&self, bytes: usize) {
-        self.line.send_modify(|line| line.breaks_after = Some(bytes));
+        self.state.send_modify(|state| state.breaks_after = Some(bytes));
     }
 
     /// Total bytes forwarded from clients.
-    pub fn sent(&self) -> usize {
-        self.line.borrow().sent
+    pub fn bytes_sent(&self) -> usize {
+        self.state.borrow().bytes_sent
     }
 }
 
-async fn connect(client: TcpStream, server: TcpStream, line: &watch::Sender<Line>) -> io::Result<()> {
+async fn connect(client: TcpStream, server: TcpStream, state: &watch::Sender<ProxyState>) -> io::Result<()> {
     let ((from_client, to_client), (from_server, to_server)) = (client.into_split(), server.into_split());
     tokio::select! {
-        ended = carry(from_client, to_server, line, true) => ended,
-        ended = carry(from_server, to_client, line, false) => ended,
+        result = forward(from_client, to_server, state, true) => result,
+        result = forward(from_server, to_client, state, false) => result,
     }
 }
 
-async fn carry(
+async fn forward(
     mut from: OwnedReadHalf,
     mut to: OwnedWriteHalf,
-    line: &watch::Sender<Line>,
-    is_sent: bool,
+    state: &watch::Sender<ProxyState>,
+    is_upload: bool,
 ) -> io::Result<()> {
-    let (mut buffer, mut carried, mut changes) = (vec![0; 4 * 1024], 0, line.subscribe());
+    let (mut buffer, mut forwarded, mut changes) = (vec![0; 4 * 1024], 0, state.subscribe());
     loop {
         let read = from.read(&mut buffer).await?;
-        let now = *changes.wait_for(|line| !line.is_paused).await.map_err(io::Error::other)?;
-        carried += read;
-        let breaks = is_sent && now.breaks_after.is_some_and(|bytes| carried > bytes);
+        let current = *changes.wait_for(|state| !state.is_paused).await.map_err(io::Error::other)?;
+        forwarded += read;
+        let breaks = is_upload && current.breaks_after.is_some_and(|bytes| forwarded > bytes);
         if breaks {
-            line.send_modify(|line| line.breaks_after = None);
+            state.send_modify(|state| state.breaks_after = None);
         }
         if read == 0 || breaks {
             return Ok(());
         }
-        if let Some(rate) = now.kbit_per_s.filter(|_| is_sent) {
+        if let Some(rate) = current.kbit_per_s.filter(|_| is_upload) {
             tokio::time::sleep(Duration::from_millis(read as u64 * 8) / rate).await;
         }
         to.write_all(&buffer[..read]).await?;
-        line.send_modify(|line| line.sent += if is_sent { read } else { 0 });
+        state.send_modify(|state| state.bytes_sent += if is_upload { read } else { 0 });
     }
 }

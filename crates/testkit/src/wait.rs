@@ -25,11 +25,11 @@ where
 /// Blocking version of [`wait_until`].
 #[track_caller]
 pub fn wait_until_blocking(what: &str, within: Duration, condition: impl FnMut() -> bool) {
-    assert!(holds_within(within, condition), "timed out after {within:?} waiting for: {what}");
+    assert!(poll_until(within, condition), "timed out after {within:?} waiting for: {what}");
 }
 
 #[expect(clippy::disallowed_methods, reason = "sleeps between polls of the condition")]
-pub(crate) fn holds_within(within: Duration, mut condition: impl FnMut() -> bool) -> bool {
+pub(crate) fn poll_until(within: Duration, mut condition: impl FnMut() -> bool) -> bool {
     let deadline = Instant::now() + within;
     loop {
         if condition() {

@@ -11,20 +11,20 @@ use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::{Bytes, Error, Message};
 use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
 
-const DEADLINE: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Debug)]
 pub struct WebSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
 
 #[derive(Debug, Clone, PartialEq)]
-pub enum Received {
+pub enum ReceivedFrame {
     Json(Value),
     /// The close code; `None` if the connection dropped without one.
     Closed(Option<u16>),
 }
 
 #[derive(Debug)]
-pub struct Refused {
+pub struct HandshakeRejection {
     pub status: u16,
     pub headers: Vec<(String, String)>,
     pub body: Vec<u8>,
@@ -32,7 +32,7 @@ pub struct Refused {
 
 impl WebSocket {
     /// Connects to a `ws://` URL. Panics if there is no server.
-    pub async fn connect(url: &str, headers: &[(&str, &str)]) -> Result<Self, Refused> {
+    pub async fn connect(url: &str, headers: &[(&str, &str)]) -> Result<Self, HandshakeRejection> {
         let mut request = url.into_client_request().expect("invalid URL");
         for (name, value) in headers {
             let name = HeaderName::from_bytes(name.as_bytes()).expect("invalid header name");
@@ -41,7 +41,7 @@ impl WebSocket {
         }
         match connect_async(request).await {
             Ok((stream, _)) => Ok(Self(stream)),
-            Err(Error::Http(response)) => Err(Refused {
+            Err(Error::Http(response)) => Err(HandshakeRejection {
                 status: response.status().as_u16(),
                 headers: response
                     .headers()
@@ -57,15 +57,15 @@ impl WebSocket {
     }
 
     /// Like all send methods, returns `false` if the connection is closed.
-    pub async fn say(&mut self, frame: &Value) -> bool {
+    pub async fn send_json(&mut self, frame: &Value) -> bool {
         self.send(Message::text(frame.to_string())).await
     }
 
-    pub async fn say_text(&mut self, text: &str) -> bool {
+    pub async fn send_text(&mut self, text: &str) -> bool {
         self.send(Message::text(text)).await
     }
 
-    pub async fn say_bytes(&mut self, bytes: Vec<u8>) -> bool {
+    pub async fn send_bytes(&mut self, bytes: Vec<u8>) -> bool {
         self.send(Message::binary(bytes)).await
     }
 
@@ -87,35 +87,37 @@ impl WebSocket {
     }
 
     /// Returns the next frame, handling pings automatically. Panics on timeout or on a non-JSON frame.
-    pub async fn receive(&mut self) -> Received {
-        let heard = async {
+    pub async fn receive(&mut self) -> ReceivedFrame {
+        let next_frame = async {
             loop {
                 match self.0.next().await {
                     Some(Ok(Message::Text(text))) => {
-                        return Received::Json(serde_json::from_str(&text).expect("frame should be JSON"));
+                        return ReceivedFrame::Json(
+                            serde_json::from_str(&text).expect("frame should be JSON"),
+                        );
                     }
                     Some(Ok(Message::Close(frame))) => {
-                        return Received::Closed(frame.map(|frame| frame.code.into()));
+                        return ReceivedFrame::Closed(frame.map(|frame| frame.code.into()));
                     }
                     Some(Ok(Message::Ping(_) | Message::Pong(_))) => {}
                     Some(Ok(other)) => panic!("unexpected frame: {other:?}"),
-                    Some(Err(_)) | None => return Received::Closed(None),
+                    Some(Err(_)) | None => return ReceivedFrame::Closed(None),
                 }
             }
         };
-        tokio::time::timeout(DEADLINE, heard).await.expect("timed out waiting for a frame")
+        tokio::time::timeout(TIMEOUT, next_frame).await.expect("timed out waiting for a frame")
     }
 
     /// Panics if the connection closes instead.
     pub async fn frame(&mut self) -> Value {
         match self.receive().await {
-            Received::Json(frame) => frame,
-            Received::Closed(code) => panic!("closed with {code:?}"),
+            ReceivedFrame::Json(frame) => frame,
+            ReceivedFrame::Closed(code) => panic!("closed with {code:?}"),
         }
     }
 
     /// Skips frames of other types. Panics if the connection closes first.
-    pub async fn frame_of(&mut self, kind: &str) -> Value {
+    pub async fn frame_of_type(&mut self, kind: &str) -> Value {
         loop {
             let frame = self.frame().await;
             if frame["type"] == kind {
@@ -125,9 +127,9 @@ impl WebSocket {
     }
 
     /// Skips frames until the connection closes, and returns the close code.
-    pub async fn end(&mut self) -> Option<u16> {
+    pub async fn wait_for_close(&mut self) -> Option<u16> {
         loop {
-            if let Received::Closed(code) = self.receive().await {
+            if let ReceivedFrame::Closed(code) = self.receive().await {
                 return code;
             }
         }

@@ -6,22 +6,22 @@ use std::time::Duration;
 
 use deskbell_testkit::{Process, free_port, wait_until_blocking};
 
-const SOON: Duration = Duration::from_secs(20);
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Spawns a copy of this test binary, which spawns a listener and is then killed.
 #[test]
-fn what_was_started_dies_with_the_process_that_started_it() {
+fn child_dies_with_its_parent() {
     let port = free_port();
     let mut command = Command::new(std::env::current_exe().unwrap());
     command.args(["--exact", "starts_a_listener_and_waits_to_be_killed", "--nocapture"]);
     let mut parent = Process::spawn("parent", command.env(PORT_VARIABLE, port.to_string()));
-    let listens = || TcpStream::connect(("127.0.0.1", port)).is_ok();
-    wait_until_blocking("the grandchild listens", SOON, listens);
+    let is_listening = || TcpStream::connect(("127.0.0.1", port)).is_ok();
+    wait_until_blocking("the grandchild listens", TIMEOUT, is_listening);
 
     // Kills only the parent: the grandchild has its own process group.
     parent.kill9();
 
-    wait_until_blocking("the grandchild is gone", SOON, || !listens());
+    wait_until_blocking("the grandchild is gone", TIMEOUT, || !is_listening());
 }
 
 const PORT_VARIABLE: &str = "DESKBELL_TEST_LISTENER_PORT";
@@ -34,7 +34,7 @@ fn starts_a_listener_and_waits_to_be_killed() {
     if std::env::var(IS_LISTENER).is_ok() {
         TcpListener::bind(format!("127.0.0.1:{port}")).unwrap().incoming().for_each(drop);
     }
-    let mut again = Command::new(std::env::current_exe().unwrap());
-    again.args(["--exact", "starts_a_listener_and_waits_to_be_killed"]).env(IS_LISTENER, "1");
-    Process::spawn("listener", again.env(PORT_VARIABLE, port)).wait(Duration::from_secs(60));
+    let mut command = Command::new(std::env::current_exe().unwrap());
+    command.args(["--exact", "starts_a_listener_and_waits_to_be_killed"]).env(IS_LISTENER, "1");
+    Process::spawn("listener", command.env(PORT_VARIABLE, port)).wait(Duration::from_secs(60));
 }

@@ -1,7 +1,7 @@
 //! Twilio's REST API: authentication, routes and errors.
 
 mod calls;
-mod create;
+mod create_message;
 mod read;
 
 use std::collections::HashMap;
@@ -18,7 +18,7 @@ use secrecy::ExposeSecret as _;
 use serde_json::json;
 
 use crate::faults::Operation;
-use crate::server::{Answer, Reply, has_content_type, json_reply, whole};
+use crate::server::{Reply, WireResponse, full_response, has_content_type, json_reply};
 use crate::sim::{RequestRecord, Sim};
 
 pub(crate) const VERSION: &str = "2010-04-01";
@@ -28,7 +28,7 @@ pub(crate) const ROOT: &str = "/2010-04-01/Accounts/";
 const API_KEY_SECRET: &str = "sim-api-key-secret";
 
 /// Twilio's magic test number that the account doesn't own. It owns every other number.
-const FOREIGN_NUMBER: &str = "+15005550007";
+const UNOWNED_NUMBER: &str = "+15005550007";
 
 pub(crate) struct ApiError {
     status: StatusCode,
@@ -44,7 +44,7 @@ impl ApiError {
         Self { status, code, message }
     }
 
-    const fn bad(code: u32, message: &'static str) -> Self {
+    const fn bad_request(code: u32, message: &'static str) -> Self {
         Self::new(StatusCode::BAD_REQUEST, code, message)
     }
 
@@ -59,7 +59,7 @@ impl ApiError {
     }
 }
 
-struct Call<'a> {
+struct ApiRequest<'a> {
     account: &'a str,
     /// The path after the account SID.
     resource: &'a str,
@@ -67,7 +67,7 @@ struct Call<'a> {
     params: HashMap<String, String>,
 }
 
-impl<'a> Call<'a> {
+impl<'a> ApiRequest<'a> {
     fn new(path: &'a str, request: &Request<Bytes>) -> Self {
         let (account, resource) = path.split_at(path.find(['/', '.']).unwrap_or(path.len()));
         let encoded: &[u8] = match request.method().as_str() {
@@ -84,8 +84,8 @@ impl<'a> Call<'a> {
     }
 }
 
-pub(crate) async fn answer(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Answer {
-    let (call, method) = (Call::new(path, request), request.method().as_str());
+pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> WireResponse {
+    let (api_request, method) = (ApiRequest::new(path, request), request.method().as_str());
     let (index, fault) = {
         let mut state = sim.state();
         let index = state.requests.len();
@@ -93,53 +93,57 @@ pub(crate) async fn answer(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
             number: index + 1,
             at: SystemClock.now(),
             method: method.to_owned(),
-            answer: "pending".to_owned(),
+            response_status: "pending".to_owned(),
         });
-        let fault = match (method, call.resource) {
+        let fault = match (method, api_request.resource) {
             ("POST", "/Messages.json" | "/Calls.json") => {
-                state.faults.strike(Operation::Create, call.param("To"))
+                state.faults.trigger(Operation::Create, api_request.param("To"))
             }
             ("GET", "/Messages.json" | "/Calls.json") => {
-                state.faults.strike(Operation::List, call.param("To"))
+                state.faults.trigger(Operation::List, api_request.param("To"))
             }
             _ => None,
         };
         (index, fault)
     };
     let process = async {
-        let reply = route(sim, &call, request).await.unwrap_or_else(ApiError::into_reply);
-        let latency = Duration::from_millis(sim.state().behaviour.latency_ms);
+        let reply = route(sim, &api_request, request).await.unwrap_or_else(ApiError::into_reply);
+        let latency = Duration::from_millis(sim.state().behavior.latency_ms);
         if !latency.is_zero() {
             tokio::time::sleep(latency).await;
         }
         reply
     };
     let answer = match fault {
-        Some(fault) => fault.answer(process).await,
-        None => whole(process.await),
+        Some(fault) => fault.respond(process).await,
+        None => full_response(process.await),
     };
-    sim.state().requests[index].answer = answer
+    sim.state().requests[index].response_status = answer
         .as_ref()
         .map_or_else(|_| "dropped".to_owned(), |response| response.status().as_u16().to_string());
     answer
 }
 
-async fn route(sim: &Arc<Sim>, call: &Call<'_>, request: &Request<Bytes>) -> Result<Reply, ApiError> {
-    authenticate(sim, call.account, request)?;
-    let content = match (request.method().as_str(), call.resource) {
-        ("POST", "/Messages.json") => return create::create(sim, call).await,
-        ("POST", "/Calls.json") => return calls::create(sim, call),
+async fn route(
+    sim: &Arc<Sim>,
+    api_request: &ApiRequest<'_>,
+    request: &Request<Bytes>,
+) -> Result<Reply, ApiError> {
+    authenticate(sim, api_request.account, request)?;
+    let content = match (request.method().as_str(), api_request.resource) {
+        ("POST", "/Messages.json") => return create_message::create(sim, api_request).await,
+        ("POST", "/Calls.json") => return calls::create(sim, api_request),
         (method, resource) if resource.contains("/Media") => {
-            return crate::media::api(&mut sim.state(), method, resource).ok_or(ApiError::NOT_FOUND);
+            return crate::media::handle(&mut sim.state(), method, resource).ok_or(ApiError::NOT_FOUND);
         }
-        ("GET", "/Messages.json") => read::list(&sim.state(), call)?,
-        ("GET", "/Calls.json") => calls::list(&sim.state(), call)?,
+        ("GET", "/Messages.json") => read::list(&sim.state(), api_request)?,
+        ("GET", "/Calls.json") => calls::list(&sim.state(), api_request)?,
         ("GET", resource) if resource.starts_with("/Calls/") => {
-            calls::fetch(&sim.state(), call).ok_or(ApiError::NOT_FOUND)?
+            calls::fetch(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?
         }
-        ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), call),
-        ("GET", ".json") => read::account(call),
-        ("GET", _) => read::message(&sim.state(), call).ok_or(ApiError::NOT_FOUND)?,
+        ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), api_request),
+        ("GET", ".json") => read::account(api_request),
+        ("GET", _) => read::message(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?,
         _ => return Err(ApiError::NOT_FOUND),
     };
     Ok(json_reply(StatusCode::OK, &content))

@@ -34,7 +34,7 @@ pub(crate) struct PhoneCall {
 }
 
 impl PhoneCall {
-    pub fn is_over(&self) -> bool {
+    pub fn has_ended(&self) -> bool {
         !matches!(self.status, Ringing | InProgress)
     }
 
@@ -78,7 +78,7 @@ impl From<&PhoneCall> for SimCall {
 /// Once a call is in progress, every action except `Press` hangs up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum PickUp {
+pub enum CalleeAction {
     Press(char),
     Voicemail,
     RingOut,
@@ -86,7 +86,7 @@ pub enum PickUp {
 }
 
 /// Ends the call if it's still ringing after `timeout`, or still in progress `time_limit` after that.
-pub(crate) fn watch(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
+pub(crate) fn enforce_timeouts(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
     let shared = Arc::clone(sim);
     sim.spawn(async move {
         tokio::time::sleep(timeout).await;
@@ -96,19 +96,25 @@ pub(crate) fn watch(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit:
     });
 }
 
-pub(crate) async fn pick_up(sim: &Sim, sid: &str, how: PickUp) -> Result<SimCall, &'static str> {
+pub(crate) async fn respond_to_call(
+    sim: &Sim,
+    sid: &str,
+    action: CalleeAction,
+) -> Result<SimCall, &'static str> {
     let (index, status) = {
         let state = sim.state();
-        let index = state.calls.iter().position(|call| call.sid == sid && !call.is_over());
+        let index = state.calls.iter().position(|call| call.sid == sid && !call.has_ended());
         let index = index.ok_or("call not found or already ended")?;
         (index, state.calls[index].status.clone())
     };
-    match how {
-        PickUp::Press(key @ ('0'..='9' | '*' | '#')) => press(sim, index, key).await,
-        PickUp::Press(_) => return Err("key must be 0-9, *, or #"),
-        PickUp::RingOut if status == Ringing => end(sim, index, status, NoAnswer).await,
-        PickUp::Busy if status == Ringing => end(sim, index, status, Busy).await,
-        PickUp::Voicemail | PickUp::RingOut | PickUp::Busy => end(sim, index, status, Completed).await,
+    match action {
+        CalleeAction::Press(key @ ('0'..='9' | '*' | '#')) => press(sim, index, key).await,
+        CalleeAction::Press(_) => return Err("key must be 0-9, *, or #"),
+        CalleeAction::RingOut if status == Ringing => end(sim, index, status, NoAnswer).await,
+        CalleeAction::Busy if status == Ringing => end(sim, index, status, Busy).await,
+        CalleeAction::Voicemail | CalleeAction::RingOut | CalleeAction::Busy => {
+            end(sim, index, status, Completed).await;
+        }
     }
     Ok(SimCall::from(&sim.state().calls[index]))
 }
@@ -117,7 +123,7 @@ async fn press(sim: &Sim, index: usize, key: char) {
     let (action, mut form) = {
         let mut state = sim.state();
         let call = &mut state.calls[index];
-        if call.is_over() {
+        if call.has_ended() {
             return;
         }
         call.status = InProgress;
@@ -125,7 +131,7 @@ async fn press(sim: &Sim, index: usize, key: char) {
     };
     if let Some(action) = action {
         form.add("Digits", key);
-        let Script { said, action } = ask(sim, &action, &form).await;
+        let Script { speech: said, action } = fetch_script(sim, &action, &form).await;
         let mut state = sim.state();
         let call = &mut state.calls[index];
         call.replies.push(said);
@@ -137,12 +143,12 @@ async fn press(sim: &Sim, index: usize, key: char) {
     end(sim, index, InProgress, Completed).await;
 }
 
-async fn ask(sim: &Sim, action: &Url, form: &Form) -> Script {
+async fn fetch_script(sim: &Sim, action: &Url, form: &Form) -> Script {
     let script = match sim.webhooks.post(action.as_str(), form, false).await {
-        Some((200..=299, twiml)) => Script::read(&twiml, Some(action)),
+        Some((200..=299, twiml)) => Script::parse(&twiml, Some(action)),
         _ => None,
     };
-    script.unwrap_or_else(|| Script { said: APPLICATION_ERROR.to_owned(), action: None })
+    script.unwrap_or_else(|| Script { speech: APPLICATION_ERROR.to_owned(), action: None })
 }
 
 /// Does nothing unless the call still has the status `from`.
@@ -155,7 +161,7 @@ async fn end(sim: &Sim, index: usize, from: CallStatus, to: CallStatus) {
         state.calls[index].status = to;
         let call = state.calls[index].clone();
         let mode = state.rules.get(&call.to).and_then(|rule| rule.callbacks);
-        (call, mode.unwrap_or(state.behaviour.callbacks))
+        (call, mode.unwrap_or(state.behavior.callbacks))
     };
     let Some(url) = &call.status_callback else { return };
     let times = match mode {
@@ -165,7 +171,7 @@ async fn end(sim: &Sim, index: usize, from: CallStatus, to: CallStatus) {
     };
     let form = call.form();
     for _ in 0..times {
-        let answer = sim.webhooks.post(url, &form, false).await.map(|(status, _)| status);
-        sim.state().callbacks.push(CallbackRecord { forged: false, answer });
+        let response_status = sim.webhooks.post(url, &form, false).await.map(|(status, _)| status);
+        sim.state().callbacks.push(CallbackRecord { forged: false, response_status });
     }
 }

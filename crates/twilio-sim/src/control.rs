@@ -12,14 +12,14 @@ use crate::server::{Reply, has_content_type, json_reply, reply};
 use crate::sim::Sim;
 use crate::{inbound, push};
 
-type Refusal = (StatusCode, String);
+type Rejection = (StatusCode, String);
 
-pub(crate) async fn answer(sim: &Sim, path: &str, request: &Request<Bytes>) -> Reply {
-    let refuse = |(status, error): Refusal| json_reply(status, &json!({ "error": error }));
-    route(sim, path, request).await.unwrap_or_else(refuse)
+pub(crate) async fn handle(sim: &Sim, path: &str, request: &Request<Bytes>) -> Reply {
+    let reject = |(status, error): Rejection| json_reply(status, &json!({ "error": error }));
+    route(sim, path, request).await.unwrap_or_else(reject)
 }
 
-async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply, Refusal> {
+async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply, Rejection> {
     let segments: Vec<&str> = path.split('/').collect();
     let unknown = || (StatusCode::NOT_FOUND, "unknown path or method".to_owned());
     let content: Value = match (request.method().as_str(), &segments[..]) {
@@ -32,7 +32,7 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
             json!({ "calls": calls })
         }
         ("POST", ["calls", sid]) => {
-            let call = call::pick_up(sim, sid, parse(request)?).await;
+            let call = call::respond_to_call(sim, sid, parse(request)?).await;
             json!(call.map_err(|error| (StatusCode::BAD_REQUEST, error.to_owned()))?)
         }
         ("POST", ["inbound"]) => {
@@ -49,7 +49,7 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
         }
         (method @ ("GET" | "PUT"), ["push", number]) => {
             let mut state = sim.state();
-            let device = push::find(&mut state, number).ok_or_else(unknown)?;
+            let device = push::find_device(&mut state, number).ok_or_else(unknown)?;
             if method == "PUT" {
                 device.status = parse(request)?;
             }
@@ -61,7 +61,7 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
 }
 
 /// Requires a JSON content type, which forces a CORS preflight for cross-site requests.
-fn parse<T: DeserializeOwned>(request: &Request<Bytes>) -> Result<T, Refusal> {
+fn parse<T: DeserializeOwned>(request: &Request<Bytes>) -> Result<T, Rejection> {
     if !has_content_type(request, "application/json") {
         return Err((StatusCode::UNSUPPORTED_MEDIA_TYPE, "send Content-Type: application/json".to_owned()));
     }

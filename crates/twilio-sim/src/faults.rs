@@ -11,7 +11,7 @@ use hyper::body::Frame;
 use hyper::header::{CONTENT_LENGTH, RETRY_AFTER};
 
 use crate::api::ApiError;
-use crate::server::{Answer, Reply, reply, whole};
+use crate::server::{Reply, WireResponse, full_response, reply};
 
 const INTERNAL_ERROR: ApiError =
     ApiError::new(StatusCode::INTERNAL_SERVER_ERROR, 20500, "Internal Server Error");
@@ -82,7 +82,7 @@ impl FaultSpec {
     }
 
     /// The request takes effect only if `process` is awaited.
-    pub(crate) async fn answer(&self, process: impl Future<Output = Reply>) -> Answer {
+    pub(crate) async fn respond(&self, process: impl Future<Output = Reply>) -> WireResponse {
         let delay = self.delay_ms.map(Duration::from_millis);
         let closed = Err(io::ErrorKind::ConnectionAborted.into());
         match self.kind {
@@ -92,9 +92,9 @@ impl FaultSpec {
             }
             FaultKind::AcceptThen500 => {
                 process.await;
-                self.refuse(INTERNAL_ERROR)
+                self.reject(INTERNAL_ERROR)
             }
-            FaultKind::Error500 => self.refuse(INTERNAL_ERROR),
+            FaultKind::Error500 => self.reject(INTERNAL_ERROR),
             FaultKind::Hang => {
                 if self.accept {
                     process.await;
@@ -102,20 +102,20 @@ impl FaultSpec {
                 tokio::time::sleep(delay.unwrap_or(Duration::MAX)).await;
                 closed
             }
-            FaultKind::SlowBody => slowly(process.await, delay.unwrap_or(Duration::from_secs(2))),
-            FaultKind::TruncatedJson => truncated(process.await),
+            FaultKind::SlowBody => slow_response(process.await, delay.unwrap_or(Duration::from_secs(2))),
+            FaultKind::TruncatedJson => truncated_response(process.await),
             FaultKind::Html502 => {
                 if self.accept {
                     process.await;
                 }
-                whole(reply(StatusCode::BAD_GATEWAY, "text/html", "<h1>502 Bad Gateway</h1>"))
+                full_response(reply(StatusCode::BAD_GATEWAY, "text/html", "<h1>502 Bad Gateway</h1>"))
             }
-            FaultKind::RateLimited => self.refuse(TOO_MANY_REQUESTS),
-            FaultKind::Unauthorized => self.refuse(ApiError::UNAUTHORIZED),
+            FaultKind::RateLimited => self.reject(TOO_MANY_REQUESTS),
+            FaultKind::Unauthorized => self.reject(ApiError::UNAUTHORIZED),
             FaultKind::ResetBeforeReading => Err(io::ErrorKind::ConnectionReset.into()),
             FaultKind::ApiError => {
                 let status = StatusCode::from_u16(self.status.unwrap_or(400)).expect("invalid HTTP status");
-                self.refuse(ApiError::new(
+                self.reject(ApiError::new(
                     status,
                     self.code.unwrap_or(20422),
                     "Rejected by a simulated fault",
@@ -124,58 +124,64 @@ impl FaultSpec {
         }
     }
 
-    fn refuse(&self, error: ApiError) -> Answer {
+    fn reject(&self, error: ApiError) -> WireResponse {
         let mut reply = error.into_reply();
         if let Some(value) = &self.retry_after {
             reply.headers_mut().insert(RETRY_AFTER, value.parse().expect("invalid header value"));
         }
-        whole(reply)
+        full_response(reply)
     }
 }
 
-fn slowly(reply: Reply, total: Duration) -> Answer {
-    let pieces: Vec<Bytes> =
+fn slow_response(reply: Reply, total: Duration) -> WireResponse {
+    let chunks: Vec<Bytes> =
         reply.body().chunks(reply.body().len().div_ceil(10)).map(Bytes::copy_from_slice).collect();
-    let delayed = move |piece| async move {
+    let delayed = move |chunk| async move {
         tokio::time::sleep(total / 10).await;
-        Ok(piece)
+        Ok(chunk)
     };
-    streamed(reply, stream::iter(pieces).then(delayed))
+    streamed_response(reply, stream::iter(chunks).then(delayed))
 }
 
-fn truncated(reply: Reply) -> Answer {
+fn truncated_response(reply: Reply) -> WireResponse {
     let half = reply.body().slice(..reply.body().len() / 2);
-    let flushed = |piece| async move {
+    let flushed = |chunk| async move {
         // Lets hyper write the first half before it sees the error.
         tokio::task::yield_now().await;
-        piece
+        chunk
     };
-    streamed(reply, stream::iter([Ok(half), Err(io::ErrorKind::ConnectionAborted.into())]).then(flushed))
+    streamed_response(
+        reply,
+        stream::iter([Ok(half), Err(io::ErrorKind::ConnectionAborted.into())]).then(flushed),
+    )
 }
 
 /// Sets `Content-Length` from the original body, but sends `chunks`.
-fn streamed(mut reply: Reply, pieces: impl Stream<Item = io::Result<Bytes>> + Send + 'static) -> Answer {
+fn streamed_response(
+    mut reply: Reply,
+    chunks: impl Stream<Item = io::Result<Bytes>> + Send + 'static,
+) -> WireResponse {
     let length = reply.body().len();
     reply.headers_mut().insert(CONTENT_LENGTH, length.into());
-    Ok(reply.map(|_| StreamBody::new(pieces.map(|piece| piece.map(Frame::data))).boxed_unsync()))
+    Ok(reply.map(|_| StreamBody::new(chunks.map(|chunk| chunk.map(Frame::data))).boxed_unsync()))
 }
 
 #[derive(Default)]
 pub(crate) struct Faults {
-    scripted: Vec<Scripted>,
+    scripted: Vec<ScriptedFault>,
     /// Not reset when faults are cleared.
-    pub strikes: usize,
+    pub total_triggered: usize,
 }
 
-struct Scripted {
+struct ScriptedFault {
     spec: FaultSpec,
     matched: u64,
-    struck: u64,
+    triggered: u64,
 }
 
 impl Faults {
     pub fn add(&mut self, spec: FaultSpec) {
-        self.scripted.push(Scripted { spec, matched: 0, struck: 0 });
+        self.scripted.push(ScriptedFault { spec, matched: 0, triggered: 0 });
     }
 
     pub fn clear(&mut self) {
@@ -183,18 +189,18 @@ impl Faults {
     }
 
     /// Counts the request against every matching fault and returns the first one that's due.
-    pub fn strike(&mut self, operation: Operation, to: Option<&str>) -> Option<FaultSpec> {
+    pub fn trigger(&mut self, operation: Operation, to: Option<&str>) -> Option<FaultSpec> {
         let mut chosen = None;
-        for Scripted { spec, matched, struck } in &mut self.scripted {
+        for ScriptedFault { spec, matched, triggered } in &mut self.scripted {
             if spec.on != operation || spec.to.as_deref().is_some_and(|only| Some(only) != to) {
                 continue;
             }
             *matched += 1;
-            let is_due = spec.times.is_none_or(|times| *struck < times)
+            let is_due = spec.times.is_none_or(|times| *triggered < times)
                 && spec.every.is_none_or(|every| matched.is_multiple_of(every));
             if is_due && chosen.is_none() {
-                *struck += 1;
-                self.strikes += 1;
+                *triggered += 1;
+                self.total_triggered += 1;
                 chosen = Some(spec.clone());
             }
         }

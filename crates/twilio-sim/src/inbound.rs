@@ -3,12 +3,12 @@
 use std::time::Duration;
 
 use deskbell_twilio::MessageStatus::Queued;
-use deskbell_twilio::callback::{OptOutType, opt_out_word};
+use deskbell_twilio::callback::{OptOutType, opt_out_keyword};
 use serde::{Deserialize, Serialize};
 
 use crate::api::{ROOT, is_phone_number};
 use crate::media::{Media, NewMedia};
-use crate::message::{Direction, Message, plan};
+use crate::message::{Direction, Message, plan_steps};
 use crate::settings::Outcome;
 use crate::sim::{Sim, State};
 use crate::webhooks::Form;
@@ -39,23 +39,23 @@ pub struct InboundReceipt {
 }
 
 pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt, &'static str> {
-    let (message, behaviour) = {
+    let (message, behavior) = {
         let mut state = sim.state();
-        let message = message_of(&sms, sim.account_sid.as_deref(), &mut state)?;
+        let message = build_message(&sms, sim.account_sid.as_deref(), &mut state)?;
         if !sms.forged {
             apply_opt_out(&mut state, &message);
             state.messages.push(message.clone());
         }
-        (message, state.behaviour.clone())
+        (message, state.behavior.clone())
     };
     let mut receipt = InboundReceipt::default();
-    let Some(url) = &behaviour.inbound_url else { return Ok(receipt) };
-    let form = form_of(&message, behaviour.advanced_opt_out);
+    let Some(url) = &behavior.inbound_url else { return Ok(receipt) };
+    let form = webhook_form(&message, behavior.advanced_opt_out);
     for _ in 0..sms.times.unwrap_or(1) {
-        let answer = sim.webhooks.post(url, &form, sms.forged).await;
-        receipt.answers.push(answer.as_ref().map(|(status, _)| *status));
-        if let Some((200..=299, twiml)) = answer {
-            receipt.replies.extend(reply_in(&twiml));
+        let response = sim.webhooks.post(url, &form, sms.forged).await;
+        receipt.answers.push(response.as_ref().map(|(status, _)| *status));
+        if let Some((200..=299, twiml)) = response {
+            receipt.replies.extend(parse_reply(&twiml));
         }
     }
     let mut state = sim.state();
@@ -63,7 +63,7 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
         let reply = Message {
             direction: Direction::Reply,
             service_sid: message.service_sid.clone(),
-            steps: plan(&[Queued], &Outcome::default(), Duration::from_millis(behaviour.step_ms)),
+            steps: plan_steps(&[Queued], &Outcome::default(), Duration::from_millis(behavior.step_ms)),
             ..Message::new(state.new_sid(), &message.account_sid, &message.to, &message.from, text)
         };
         state.messages.push(reply);
@@ -71,7 +71,11 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
     Ok(receipt)
 }
 
-fn message_of(sms: &NewInbound, account: Option<&str>, state: &mut State) -> Result<Message, &'static str> {
+fn build_message(
+    sms: &NewInbound,
+    account: Option<&str>,
+    state: &mut State,
+) -> Result<Message, &'static str> {
     if !is_phone_number(&sms.from) {
         return Err("from must be a phone number in international format");
     }
@@ -92,7 +96,7 @@ fn message_of(sms: &NewInbound, account: Option<&str>, state: &mut State) -> Res
 fn apply_opt_out(state: &mut State, message: &Message) {
     for sender in std::iter::once(&message.to).chain(&message.service_sid) {
         let pair = (message.from.clone(), sender.clone());
-        match opt_out_word(&message.body) {
+        match opt_out_keyword(&message.body) {
             Some(OptOutType::Stop) => state.opt_outs.insert(pair),
             Some(OptOutType::Start) => state.opt_outs.remove(&pair),
             Some(OptOutType::Help) | None => return,
@@ -100,8 +104,8 @@ fn apply_opt_out(state: &mut State, message: &Message) {
     }
 }
 
-fn form_of(message: &Message, advanced_opt_out: bool) -> Form {
-    let mut form = Form::about(message);
+fn webhook_form(message: &Message, advanced_opt_out: bool) -> Form {
+    let mut form = Form::for_message(message);
     form.add("SmsStatus", "received");
     form.add("Body", &message.body);
     form.add("NumMedia", message.media.len().to_string());
@@ -113,7 +117,7 @@ fn form_of(message: &Message, advanced_opt_out: bool) -> Form {
         form.add(&format!("MediaUrl{index}"), url);
         form.add(&format!("MediaContentType{index}"), &media.content_type);
     }
-    match opt_out_word(&message.body).filter(|_| advanced_opt_out) {
+    match opt_out_keyword(&message.body).filter(|_| advanced_opt_out) {
         Some(OptOutType::Stop) => form.add("OptOutType", "STOP"),
         Some(OptOutType::Start) => form.add("OptOutType", "START"),
         Some(OptOutType::Help) => form.add("OptOutType", "HELP"),
@@ -123,7 +127,7 @@ fn form_of(message: &Message, advanced_opt_out: bool) -> Form {
 }
 
 /// Supports only the TwiML that the notifier emits: at most one plain `<Message>`.
-fn reply_in(twiml: &str) -> Option<String> {
+fn parse_reply(twiml: &str) -> Option<String> {
     let (text, _) = twiml.split_once("<Message>")?.1.split_once("</Message>")?;
     Some(text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))
 }

@@ -19,11 +19,11 @@ mod sim;
 mod twiml;
 mod webhooks;
 
-pub use call::{PickUp, SimCall};
+pub use call::{CalleeAction, SimCall};
 pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
 pub use media::NewMedia;
 pub use message::AcceptedMessage;
 pub use push::Push;
-pub use settings::{Behaviour, CallbackMode, Outcome, RecipientRule, SimSettings};
+pub use settings::{Behavior, CallbackMode, Outcome, RecipientRule, SimSettings};
 pub use sim::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};

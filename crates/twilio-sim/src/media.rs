@@ -51,16 +51,16 @@ impl Media {
 }
 
 /// `resource` looks like `/Messages/SM…/Media/ME….json`.
-pub(crate) fn api(state: &mut State, method: &str, resource: &str) -> Option<Reply> {
+pub(crate) fn handle(state: &mut State, method: &str, resource: &str) -> Option<Reply> {
     let (sid, rest) = resource.strip_prefix("/Messages/")?.split_once("/Media")?;
     let message = state.messages.iter_mut().rfind(|message| message.sid == sid)?;
-    let mut kept = message.media.iter_mut().filter(|media| media.bytes.is_some());
+    let mut available = message.media.iter_mut().filter(|media| media.bytes.is_some());
     if (method, rest) == ("GET", ".json") {
         let list: Vec<_> =
-            kept.map(|media| json!({ "sid": media.sid, "content_type": media.content_type })).collect();
+            available.map(|media| json!({ "sid": media.sid, "content_type": media.content_type })).collect();
         return Some(json_reply(StatusCode::OK, &json!({ "media_list": list })));
     }
-    let media = kept.find(|media| rest.contains(&media.sid))?;
+    let media = available.find(|media| rest.contains(&media.sid))?;
     match (method, rest.ends_with(".json")) {
         ("DELETE", true) => media.bytes.take().map(|_| reply(StatusCode::NO_CONTENT, "text/plain", "")),
         ("GET", false) if media.late_for > 0 => {
@@ -68,9 +68,9 @@ pub(crate) fn api(state: &mut State, method: &str, resource: &str) -> Option<Rep
             None
         }
         ("GET", false) => {
-            let mut onwards = reply(StatusCode::TEMPORARY_REDIRECT, "text/plain", "");
-            onwards.headers_mut().insert(LOCATION, format!("{CDN}{}", media.sid).try_into().ok()?);
-            Some(onwards)
+            let mut redirect = reply(StatusCode::TEMPORARY_REDIRECT, "text/plain", "");
+            redirect.headers_mut().insert(LOCATION, format!("{CDN}{}", media.sid).try_into().ok()?);
+            Some(redirect)
         }
         _ => None,
     }

@@ -38,8 +38,8 @@ pub(crate) struct Step {
 }
 
 /// Schedules the statuses in `start`, then those in `outcome`, `interval` apart.
-pub(crate) fn plan(start: &[MessageStatus], outcome: &Outcome, interval: Duration) -> Vec<Step> {
-    let statuses = start.iter().cloned().chain(outcome.statuses.iter().map(|word| word.as_str().into()));
+pub(crate) fn plan_steps(start: &[MessageStatus], outcome: &Outcome, interval: Duration) -> Vec<Step> {
+    let statuses = start.iter().cloned().chain(outcome.statuses.iter().map(|name| name.as_str().into()));
     let step = |(index, status): (u32, MessageStatus)| Step {
         after: interval * index,
         error_code: outcome.error_code.filter(|_| matches!(status, Failed | Undelivered)),
@@ -60,7 +60,7 @@ pub(crate) struct Message {
     pub media: Vec<Media>,
     pub status_callback: Option<String>,
     pub created_at: Timestamp,
-    pub born: Instant,
+    pub created_instant: Instant,
     pub listed_after: Duration,
     /// Never empty.
     pub steps: Vec<Step>,
@@ -80,7 +80,7 @@ impl Message {
             media: Vec::new(),
             status_callback: None,
             created_at: SystemClock.now(),
-            born: Instant::now(),
+            created_instant: Instant::now(),
             listed_after: Duration::ZERO,
             steps: vec![Step { after: Duration::ZERO, status: Received, error_code: None }],
         }
@@ -91,7 +91,7 @@ impl Message {
     }
 
     pub fn current_step(&self) -> &Step {
-        let age = self.born.elapsed();
+        let age = self.created_instant.elapsed();
         self.steps.iter().rfind(|step| step.after <= age).unwrap_or(&self.steps[0])
     }
 
@@ -101,7 +101,7 @@ impl Message {
             .steps
             .iter()
             .find(|step| matches!(step.status, Sent | Delivered | Undelivered | Received))?;
-        (sent.after <= self.born.elapsed()).then(|| self.created_at.plus(sent.after))
+        (sent.after <= self.created_instant.elapsed()).then(|| self.created_at.plus(sent.after))
     }
 }
 

@@ -20,14 +20,14 @@ const HTML: &str = "text/html; charset=utf-8";
 const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; \
                       form-action 'none'; base-uri 'none'; frame-ancestors 'none'";
 
-pub(crate) fn answer(sim: &Sim, path: &str) -> Reply {
+pub(crate) fn handle(sim: &Sim, path: &str) -> Reply {
     let mut reply = match path {
         "/" => reply(
             StatusCode::OK,
             HTML,
-            include_str!("page/index.html").replace("<main></main>", &fragment(sim)),
+            include_str!("page/index.html").replace("<main></main>", &render_phones(sim)),
         ),
-        "/phones" => reply(StatusCode::OK, HTML, fragment(sim)),
+        "/phones" => reply(StatusCode::OK, HTML, render_phones(sim)),
         "/sim.js" => reply(StatusCode::OK, "text/javascript; charset=utf-8", include_str!("page/sim.js")),
         "/sim.css" => reply(StatusCode::OK, "text/css; charset=utf-8", include_str!("page/sim.css")),
         _ => reply(StatusCode::NOT_FOUND, "text/plain", "Not found.\n"),
@@ -46,15 +46,19 @@ pub(crate) fn answer(sim: &Sim, path: &str) -> Reply {
 /// A phone's thread with one of the business's numbers, newest message first.
 struct Phone<'a> {
     number: &'a str,
-    company: &'a str,
+    business: &'a str,
     messages: Vec<&'a Message>,
 }
 
 /// Renders the fragment that the script refreshes.
-fn fragment(sim: &Sim) -> String {
+fn render_phones(sim: &Sim) -> String {
     let state = sim.state();
     let phones = phones(&state);
-    let first = state.messages.iter().map(|message| ends(message).1).find(|company| company.starts_with('+'));
+    let first = state
+        .messages
+        .iter()
+        .map(|message| participants(message).1)
+        .find(|business| business.starts_with('+'));
     let first = escape(first.unwrap_or_default());
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");
     calls::push_latest(&mut html, &state.calls);
@@ -72,13 +76,13 @@ fn fragment(sim: &Sim) -> String {
 fn phones(state: &State) -> Vec<Phone<'_>> {
     let mut phones: Vec<Phone<'_>> = Vec::new();
     for message in state.messages.iter().rev() {
-        let (number, company) = ends(message);
-        match phones.iter().position(|phone| phone.number == number && phone.company == company) {
-            Some(known) if phones[known].messages.len() < MESSAGES_PER_PHONE_MAX => {
-                phones[known].messages.push(message);
+        let (number, business) = participants(message);
+        match phones.iter().position(|phone| phone.number == number && phone.business == business) {
+            Some(index) if phones[index].messages.len() < MESSAGES_PER_PHONE_MAX => {
+                phones[index].messages.push(message);
             }
             None if phones.len() < PHONES_MAX => {
-                phones.push(Phone { number, company, messages: vec![message] });
+                phones.push(Phone { number, business, messages: vec![message] });
             }
             Some(_) | None => {}
         }
@@ -87,7 +91,7 @@ fn phones(state: &State) -> Vec<Phone<'_>> {
 }
 
 /// Returns the phone's number and the business's number or sender name.
-fn ends(message: &Message) -> (&str, &str) {
+fn participants(message: &Message) -> (&str, &str) {
     match message.direction {
         Direction::Inbound => (&message.from, &message.to),
         Direction::Outbound | Direction::Reply => (&message.to, &message.from),
@@ -96,11 +100,11 @@ fn ends(message: &Message) -> (&str, &str) {
 
 fn push_phone(html: &mut String, phone: &Phone<'_>) {
     let number = escape(phone.number);
-    let company = escape(phone.company);
+    let business = escape(phone.business);
     let _ = write!(
         html,
-        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{company}\"><h2>{number} \
-         <small>with {company}</small></h2><ol>"
+        "<section class=\"phone\" data-number=\"{number}\" data-company=\"{business}\"><h2>{number} \
+         <small>with {business}</small></h2><ol>"
     );
     for message in phone.messages.iter().rev() {
         push_message(html, message);
@@ -116,7 +120,7 @@ fn push_phone(html: &mut String, phone: &Phone<'_>) {
 fn push_message(html: &mut String, message: &Message) {
     let step = message.current_step();
     let side = if message.direction == Direction::Inbound { "mine" } else { "theirs" };
-    let body = "(attachment) ".repeat(message.media.len()) + &with_links(&message.body);
+    let body = "(attachment) ".repeat(message.media.len()) + &linkify(&message.body);
     let status = escape(step.status.as_str());
     let code = step.error_code.map(|code| format!(" · {code}")).unwrap_or_default();
     let segments = match message.segments() {
@@ -133,20 +137,19 @@ fn push_message(html: &mut String, message: &Message) {
 }
 
 /// Escapes `text` and turns HTTP(S) URLs into links.
-fn with_links(text: &str) -> String {
+fn linkify(text: &str) -> String {
     let mut html = String::with_capacity(text.len() + 64);
     let mut rest = text;
     while let Some(start) = find_link(rest) {
-        let (before, link_on) = rest.split_at(start);
-        let end = link_on
-            .find(|c: char| c.is_whitespace() || matches!(c, '<' | '>' | '"'))
-            .unwrap_or(link_on.len());
-        let link = link_on[..end].trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
+        let (before, tail) = rest.split_at(start);
+        let end =
+            tail.find(|c: char| c.is_whitespace() || matches!(c, '<' | '>' | '"')).unwrap_or(tail.len());
+        let link = tail[..end].trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '\'']);
         html.push_str(&escape(before));
         let escaped = escape(link);
         let _ =
             write!(html, "<a href=\"{escaped}\" target=\"_blank\" rel=\"noopener noreferrer\">{escaped}</a>");
-        rest = &link_on[link.len()..];
+        rest = &tail[link.len()..];
     }
     html.push_str(&escape(rest));
     html
@@ -173,16 +176,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn links_can_be_tapped_and_nothing_else_is_markup() {
+    fn linkify_links_urls_and_escapes_markup() {
         assert_eq!(
-            with_links("<b>\"Hi\" https://a.example/r/x?y=1&z. Bye"),
+            linkify("<b>\"Hi\" https://a.example/r/x?y=1&z. Bye"),
             "&lt;b&gt;&quot;Hi&quot; <a href=\"https://a.example/r/x?y=1&amp;z\" target=\"_blank\" rel=\"noopener \
              noreferrer\">https://a.example/r/x?y=1&amp;z</a>. Bye"
         );
-        assert_eq!(
-            with_links("javascript:alert(1) http:// https://"),
-            "javascript:alert(1) http:// https://"
-        );
-        assert!(with_links("https://x\" onclick=\"y").starts_with("<a href=\"https://x\" target"));
+        assert_eq!(linkify("javascript:alert(1) http:// https://"), "javascript:alert(1) http:// https://");
+        assert!(linkify("https://x\" onclick=\"y").starts_with("<a href=\"https://x\" target"));
     }
 }

@@ -57,20 +57,20 @@ pub(crate) fn subscribe(sim: &Sim, server_key: &[u8]) -> (usize, Value) {
 }
 
 /// `path` starts with the device index.
-pub(crate) fn find<'a>(state: &'a mut State, path: &str) -> Option<&'a mut Device> {
+pub(crate) fn find_device<'a>(state: &'a mut State, path: &str) -> Option<&'a mut Device> {
     state.devices.get_mut(path.split('/').next()?.parse::<usize>().ok()?)
 }
 
-pub(crate) async fn answer(sim: &Sim, number: &str, request: &Request<Bytes>) -> Reply {
-    let taken =
-        find(&mut sim.state(), number).map_or(Err((404, "")), |device| device.take(request, &sim.url));
-    let (status, words) = match taken {
+pub(crate) async fn handle(sim: &Sim, number: &str, request: &Request<Bytes>) -> Reply {
+    let result = find_device(&mut sim.state(), number)
+        .map_or(Err((404, "")), |device| device.receive(request, &sim.url));
+    let (status, body) = match result {
         Ok(Some(status)) => (status, ""),
         Ok(None) => std::future::pending().await,
-        Err(refusal) => refusal,
+        Err(rejection) => rejection,
     };
     let mut reply =
-        reply(StatusCode::from_u16(status).unwrap_or(StatusCode::BAD_REQUEST), "text/plain", words);
+        reply(StatusCode::from_u16(status).unwrap_or(StatusCode::BAD_REQUEST), "text/plain", body);
     if status == 429 {
         reply.headers_mut().insert(RETRY_AFTER, HeaderValue::from_static("2"));
     }
@@ -78,10 +78,14 @@ pub(crate) async fn answer(sim: &Sim, number: &str, request: &Request<Bytes>) ->
 }
 
 impl Device {
-    fn take(&mut self, request: &Request<Bytes>, origin: &str) -> Result<Option<u16>, (u16, &'static str)> {
+    fn receive(
+        &mut self,
+        request: &Request<Bytes>,
+        origin: &str,
+    ) -> Result<Option<u16>, (u16, &'static str)> {
         let header =
             |name| request.headers().get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
-        let (key, claims) = verified(header("authorization")).ok_or((401, "no valid token"))?;
+        let (key, claims) = verify_vapid(header("authorization")).ok_or((401, "no valid token"))?;
         let contact = claims["sub"].as_str().unwrap_or_default();
         let is_topic = header("topic").len() <= 32 && !header("topic").contains(['+', '/', '=', ' ']);
         let rules = [
@@ -91,7 +95,7 @@ impl Device {
             (header("content-encoding") == "aes128gcm" && is_topic, (400, "wrong headers")),
             (request.body().len() <= BODY_MAX, (413, "")),
         ];
-        rules.into_iter().try_for_each(|(holds, refusal)| holds.then_some(()).ok_or(refusal))?;
+        rules.into_iter().try_for_each(|(is_valid, rejection)| is_valid.then_some(()).ok_or(rejection))?;
         let ttl = header("ttl").parse().map_err(|_| (400, "no TTL"))?;
         let content = self.decrypt(request.body()).ok_or((400, "the device can't decrypt the payload"))?;
         if self.status == Some(201) {
@@ -105,8 +109,8 @@ impl Device {
         let shared = self.key.diffie_hellman(&PublicKey::from_sec1_bytes(sender).ok()?);
         let own = self.key.public_key().to_sec1_point(false);
         let (mut secret, mut key, mut nonce) = ([0; 32], [0; 16], [0; 12]);
-        let both = [b"WebPush: info\0", own.as_bytes(), sender];
-        shared.extract::<Sha256>(Some(&self.auth)).expand_multi_info(&both, &mut secret).ok()?;
+        let info = [b"WebPush: info\0", own.as_bytes(), sender];
+        shared.extract::<Sha256>(Some(&self.auth)).expand_multi_info(&info, &mut secret).ok()?;
         let record = Hkdf::<Sha256>::new(Some(salt), &secret);
         record.expand(b"Content-Encoding: aes128gcm\0", &mut key).ok()?;
         record.expand(b"Content-Encoding: nonce\0", &mut nonce).ok()?;
@@ -117,7 +121,7 @@ impl Device {
 }
 
 /// Returns the token's public key and claims if its signature is valid.
-fn verified(authorization: &str) -> Option<(Vec<u8>, Value)> {
+fn verify_vapid(authorization: &str) -> Option<(Vec<u8>, Value)> {
     let (token, key) = authorization.strip_prefix("vapid t=")?.split_once(", k=")?;
     let (signed, signature) = token.rsplit_once('.')?;
     let (key, signature) =

@@ -26,7 +26,7 @@ const BODY_BYTES_MAX: usize = 7_000_000;
 pub(crate) type Reply = Response<Bytes>;
 
 /// The response as sent. An error closes the connection instead, and `ConnectionReset` resets it.
-pub(crate) type Answer = io::Result<Response<UnsyncBoxBody<Bytes, io::Error>>>;
+pub(crate) type WireResponse = io::Result<Response<UnsyncBoxBody<Bytes, io::Error>>>;
 
 pub(crate) async fn accept(listener: TcpListener, sim: Arc<Sim>) {
     loop {
@@ -55,23 +55,27 @@ async fn serve(mut stream: TcpStream, sim: Arc<Sim>) {
     }
 }
 
-async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> Answer {
+async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> WireResponse {
     let (parts, body) = request.into_parts();
     let Ok(body) = Limited::new(body, BODY_BYTES_MAX).collect().await else {
-        return whole(reply(StatusCode::PAYLOAD_TOO_LARGE, "text/plain", "The request is too large.\n"));
+        return full_response(reply(
+            StatusCode::PAYLOAD_TOO_LARGE,
+            "text/plain",
+            "The request is too large.\n",
+        ));
     };
     let request = Request::from_parts(parts, body.to_bytes());
     let path = request.uri().path();
     if let Some(path) = path.strip_prefix(api::ROOT) {
-        api::answer(&sim, path, &request).await
+        api::handle(&sim, path, &request).await
     } else if let Some(path) = path.strip_prefix("/control/") {
-        whole(control::answer(&sim, path, &request).await)
+        full_response(control::handle(&sim, path, &request).await)
     } else if let Some(sid) = path.strip_prefix(media::CDN) {
-        whole(media::download(&sim.state(), sid, &request))
+        full_response(media::download(&sim.state(), sid, &request))
     } else if let Some(device) = path.strip_prefix(push::ROOT) {
-        whole(push::answer(&sim, device, &request).await)
+        full_response(push::handle(&sim, device, &request).await)
     } else {
-        whole(page::answer(&sim, path))
+        full_response(page::handle(&sim, path))
     }
 }
 
@@ -90,6 +94,6 @@ pub(crate) fn json_reply(status: StatusCode, content: &Value) -> Reply {
     reply(status, "application/json", content.to_string())
 }
 
-pub(crate) fn whole(reply: Reply) -> Answer {
+pub(crate) fn full_response(reply: Reply) -> WireResponse {
     Ok(reply.map(|body| Full::new(body).map_err(|never| match never {}).boxed_unsync()))
 }

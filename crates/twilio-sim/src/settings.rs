@@ -17,7 +17,7 @@ pub struct SimSettings {
     pub auth_token: SecretString,
     /// Webhooks go to this scheme, host and port but are signed for their original URL, as behind a reverse proxy.
     pub callback_target: Option<Url>,
-    pub behaviour: Behaviour,
+    pub behavior: Behavior,
 }
 
 impl Default for SimSettings {
@@ -28,7 +28,7 @@ impl Default for SimSettings {
             account_sid: None,
             auth_token: "sim-auth-token".into(),
             callback_target: None,
-            behaviour: Behaviour::default(),
+            behavior: Behavior::default(),
         }
     }
 }
@@ -52,7 +52,7 @@ impl SimSettings {
             "ALLOW_NON_LOOPBACK" => self.allow_non_loopback = value.parse()?,
             "AUTH_TOKEN" => self.auth_token = value.into(),
             "CALLBACK_TARGET" => self.callback_target = Some(value.parse()?),
-            "INBOUND_URL" => self.behaviour.inbound_url = Some(value.parse::<Url>()?.into()),
+            "INBOUND_URL" => self.behavior.inbound_url = Some(value.parse::<Url>()?.into()),
             _ => bail!("unknown setting"),
         }
         Ok(())
@@ -60,7 +60,7 @@ impl SimSettings {
 }
 
 #[derive(Clone, Debug)]
-pub struct Behaviour {
+pub struct Behavior {
     /// Delays API responses. A message is accepted before the delay.
     pub latency_ms: u64,
     /// Time between a message's status changes.
@@ -76,7 +76,7 @@ pub struct Behaviour {
     pub advanced_opt_out: bool,
 }
 
-impl Default for Behaviour {
+impl Default for Behavior {
     fn default() -> Self {
         Self {
             latency_ms: 0,
@@ -134,7 +134,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn empty_and_foreign_variables_are_skipped_and_wrong_ones_named() {
+    fn from_variables_skips_empty_and_reports_invalid() {
         let read = |key: &str, value: &str| SimSettings::from_variables([(key.to_owned(), value.to_owned())]);
         assert_eq!(read("TWILIO_SIM_BIND", "127.0.0.1:9").unwrap().bind.port(), 9);
         assert_eq!(read("TWILIO_SIM_BIND", "").unwrap().bind.port(), 8090);

@@ -12,13 +12,13 @@ use secrecy::SecretString;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use crate::call::{self, PhoneCall, PickUp, SimCall};
+use crate::call::{self, CalleeAction, PhoneCall, SimCall};
 use crate::faults::{FaultSpec, Faults};
 use crate::inbound::{self, InboundReceipt, NewInbound};
 use crate::message::{AcceptedMessage, Direction, Message};
 use crate::push::{self, Device, Push};
 use crate::server;
-use crate::settings::{Behaviour, RecipientRule, SimSettings};
+use crate::settings::{Behavior, RecipientRule, SimSettings};
 use crate::webhooks::Webhooks;
 
 pub(crate) struct Sim {
@@ -42,7 +42,7 @@ impl Sim {
 }
 
 pub(crate) struct State {
-    pub behaviour: Behaviour,
+    pub behavior: Behavior,
     pub faults: Faults,
     pub rules: HashMap<String, RecipientRule>,
     /// (phone, sender) pairs that have opted out. The sender is a number or a Messaging Service.
@@ -56,9 +56,9 @@ pub(crate) struct State {
 }
 
 impl State {
-    fn new(behaviour: Behaviour) -> Self {
+    fn new(behavior: Behavior) -> Self {
         Self {
-            behaviour,
+            behavior,
             faults: Faults::default(),
             rules: HashMap::new(),
             opt_outs: HashSet::new(),
@@ -84,14 +84,14 @@ pub struct RequestRecord {
     pub at: Timestamp,
     pub method: String,
     /// The HTTP status, `pending`, or `dropped` if the connection closed without a response.
-    pub answer: String,
+    pub response_status: String,
 }
 
 #[derive(Clone, Debug)]
 pub struct CallbackRecord {
     pub forged: bool,
     /// `None` if the receiver didn't respond.
-    pub answer: Option<u16>,
+    pub response_status: Option<u16>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -124,7 +124,7 @@ impl TwilioSim {
             account_sid: settings.account_sid,
             auth_token: settings.auth_token,
             stop: CancellationToken::new(),
-            state: Mutex::new(State::new(settings.behaviour)),
+            state: Mutex::new(State::new(settings.behavior)),
         });
         sim.spawn(server::accept(listener, Arc::clone(&sim)));
         Ok(SimHandle { url, sim })
@@ -149,8 +149,8 @@ impl SimHandle {
     }
 
     /// Waits for the webhooks to respond or fail. Panics if the call doesn't exist or has ended.
-    pub async fn pick_up(&self, sid: &str, how: PickUp) {
-        call::pick_up(&self.sim, sid, how).await.expect("the call should be active");
+    pub async fn respond_to_call(&self, sid: &str, action: CalleeAction) {
+        call::respond_to_call(&self.sim, sid, action).await.expect("the call should be active");
     }
 
     pub fn requests(&self) -> Vec<RequestRecord> {
@@ -163,7 +163,8 @@ impl SimHandle {
 
     pub fn counts(&self) -> Counts {
         let state = self.sim.state();
-        let delivered = state.callbacks.iter().filter(|sent| matches!(sent.answer, Some(200..=299))).count();
+        let delivered =
+            state.callbacks.iter().filter(|sent| matches!(sent.response_status, Some(200..=299))).count();
         Counts {
             requests: state.requests.len(),
             accepted: state
@@ -171,13 +172,13 @@ impl SimHandle {
                 .iter()
                 .filter(|message| message.direction == Direction::Outbound)
                 .count(),
-            faults: state.faults.strikes,
+            faults: state.faults.total_triggered,
             callbacks_delivered: delivered,
             callbacks_failed: state.callbacks.len() - delivered,
         }
     }
 
-    pub fn script_fault(&self, fault: FaultSpec) {
+    pub fn inject_fault(&self, fault: FaultSpec) {
         self.sim.state().faults.add(fault);
     }
 
@@ -185,8 +186,8 @@ impl SimHandle {
         self.sim.state().faults.clear();
     }
 
-    pub fn update_behaviour(&self, change: impl FnOnce(&mut Behaviour)) {
-        change(&mut self.sim.state().behaviour);
+    pub fn update_behavior(&self, change: impl FnOnce(&mut Behavior)) {
+        change(&mut self.sim.state().behavior);
     }
 
     pub fn set_rule(&self, number: &str, rule: Option<RecipientRule>) {
@@ -203,7 +204,7 @@ impl SimHandle {
     }
 
     /// Sets the response status for pushes to a device; `None` hangs. Pushes are delivered only with 201.
-    pub fn answer_pushes(&self, device: usize, status: Option<u16>) {
+    pub fn set_push_status(&self, device: usize, status: Option<u16>) {
         self.sim.state().devices[device].status = status;
     }
 
@@ -230,9 +231,9 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn it_listens_only_on_loopback_unless_allowed() {
-        let everywhere = SimSettings { bind: "0.0.0.0:0".parse().unwrap(), ..SimSettings::default() };
-        let refusal = TwilioSim::start(everywhere).await.err().unwrap();
-        assert!(refusal.to_string().contains("TWILIO_SIM_ALLOW_NON_LOOPBACK"));
+    async fn non_loopback_bind_is_rejected_by_default() {
+        let all_interfaces = SimSettings { bind: "0.0.0.0:0".parse().unwrap(), ..SimSettings::default() };
+        let error = TwilioSim::start(all_interfaces).await.err().unwrap();
+        assert!(error.to_string().contains("TWILIO_SIM_ALLOW_NON_LOOPBACK"));
     }
 }

@@ -8,49 +8,49 @@ const ENTITIES: [(&str, char); 5] =
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Script {
     /// The spoken text, up to the first pause that follows speech.
-    pub said: String,
+    pub speech: String,
     /// The URL that receives keypresses.
     pub action: Option<Url>,
 }
 
 impl Script {
     /// `source` is the URL that returned the document. Returns `None` if the TwiML is invalid.
-    pub fn read(twiml: &str, source: Option<&Url>) -> Option<Self> {
+    pub fn parse(twiml: &str, source: Option<&Url>) -> Option<Self> {
         let mut rest = twiml.trim();
         if rest.starts_with("<?xml ") {
             rest = rest.split_once("?>")?.1;
         }
-        let mut reader = Reader { source, ..Reader::default() };
+        let mut parser = Parser { source, ..Parser::default() };
         while !rest.is_empty() {
             let (text, markup) = rest.split_once('<')?;
             let (tag, after) = markup.split_once('>')?;
-            reader.text(text)?;
-            reader.tag(tag)?;
+            parser.text(text)?;
+            parser.tag(tag)?;
             rest = after;
         }
-        (reader.has_begun && reader.open.is_empty())
-            .then(|| Self { said: reader.said.join(" "), action: reader.action })
+        (parser.has_root && parser.open.is_empty())
+            .then(|| Self { speech: parser.speech.join(" "), action: parser.action })
     }
 }
 
 #[derive(Default)]
-struct Reader<'a> {
+struct Parser<'a> {
     source: Option<&'a Url>,
     open: Vec<&'a str>,
-    has_begun: bool,
+    has_root: bool,
     is_round_over: bool,
-    said: Vec<String>,
+    speech: Vec<String>,
     action: Option<Url>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> Parser<'a> {
     fn text(&mut self, text: &str) -> Option<()> {
         if self.open.last() != Some(&"Say") {
             return text.trim().is_empty().then_some(());
         }
-        let words = unescape(text)?;
+        let spoken = unescape(text)?;
         if !self.is_round_over {
-            self.said.push(words);
+            self.speech.push(spoken);
         }
         Some(())
     }
@@ -61,15 +61,15 @@ impl<'a> Reader<'a> {
         }
         let inside = tag.trim_end_matches('/');
         let (name, attributes) = inside.split_once(' ').unwrap_or((inside, ""));
-        let attributes = read_attributes(attributes)?;
+        let attributes = parse_attributes(attributes)?;
         match (self.open.last().copied(), name) {
-            (None, "Response") if !self.has_begun => self.has_begun = true,
+            (None, "Response") if !self.has_root => self.has_root = true,
             (Some("Response"), "Gather") => {
                 let action = attributes.iter().find(|(name, _)| *name == "action");
                 let action = action.map_or("", |(_, value)| value.as_str());
                 self.action = Some(Url::options().base_url(self.source).parse(action).ok()?);
             }
-            (Some("Response" | "Gather"), "Pause") => self.is_round_over = !self.said.is_empty(),
+            (Some("Response" | "Gather"), "Pause") => self.is_round_over = !self.speech.is_empty(),
             (Some("Response" | "Gather"), "Say") | (Some("Response"), "Hangup") => {}
             _ => return None,
         }
@@ -80,7 +80,7 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn read_attributes(mut rest: &str) -> Option<Vec<(&str, String)>> {
+fn parse_attributes(mut rest: &str) -> Option<Vec<(&str, String)>> {
     let mut attributes = Vec::new();
     while !rest.trim().is_empty() {
         let (name, quoted) = rest.split_once("=\"")?;
@@ -96,9 +96,9 @@ fn unescape(text: &str) -> Option<String> {
     let mut pieces = text.split('&');
     let mut plain = pieces.next()?.to_owned();
     for piece in pieces {
-        let (meant, after) =
-            ENTITIES.iter().find_map(|(name, meant)| Some((*meant, piece.strip_prefix(*name)?)))?;
-        plain.push(meant);
+        let (character, after) =
+            ENTITIES.iter().find_map(|(name, character)| Some((*character, piece.strip_prefix(*name)?)))?;
+        plain.push(character);
         plain.push_str(after);
     }
     let is_allowed = |c: char| matches!(c, '\t' | '\n' | '\r' | ' '..='\u{FFFD}' | '\u{10000}'..);
@@ -110,8 +110,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_twilio_could_not_run_is_refused() {
-        assert_eq!(Script::read("<Response/>", None), Some(Script::default()));
+    fn invalid_twiml_is_rejected() {
+        assert_eq!(Script::parse("<Response/>", None), Some(Script::default()));
         for twiml in [
             "",
             "<Say>Hi</Say>",
@@ -121,7 +121,7 @@ mod tests {
             "<Response><Gather><Hangup/></Gather></Response>",
             "<Response><Gather action=\"/key\"/></Response>",
         ] {
-            assert_eq!(Script::read(twiml, None), None, "{twiml}");
+            assert_eq!(Script::parse(twiml, None), None, "{twiml}");
         }
     }
 }

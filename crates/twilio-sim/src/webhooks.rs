@@ -35,7 +35,7 @@ impl Form {
         form
     }
 
-    pub fn about(message: &Message) -> Self {
+    pub fn for_message(message: &Message) -> Self {
         let mut form = Self::new(&message.account_sid, &message.from, &message.to);
         form.add("MessageSid", &message.sid);
         form.add("SmsSid", &message.sid);
@@ -119,7 +119,7 @@ pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: Call
     let mut delay = Duration::ZERO;
     match mode {
         CallbackMode::Lost => return,
-        CallbackMode::Late => delay = Duration::from_millis(sim.state().behaviour.late_ms),
+        CallbackMode::Late => delay = Duration::from_millis(sim.state().behavior.late_ms),
         CallbackMode::Reordered => changes.reverse(),
         _ => {}
     }
@@ -128,7 +128,7 @@ pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: Call
     let shared = Arc::clone(sim);
     sim.spawn(async move {
         for step in &changes {
-            tokio::time::sleep_until(message.born + step.after + delay).await;
+            tokio::time::sleep_until(message.created_instant + step.after + delay).await;
             match mode {
                 CallbackMode::Forged => report(&shared, &url, &message, &FORGED_STEP, true).await,
                 CallbackMode::Duplicated => report(&shared, &url, &message, step, false).await,
@@ -144,7 +144,7 @@ pub(crate) async fn report_statuses(sim: &Arc<Sim>, message: Message, mode: Call
 }
 
 async fn report(sim: &Sim, url: &str, message: &Message, step: &Step, forged: bool) {
-    let mut form = Form::about(message);
+    let mut form = Form::for_message(message);
     form.add("MessageStatus", step.status.as_str());
     form.add("SmsStatus", step.status.as_str());
     if let Some(code) = step.error_code {
@@ -153,8 +153,8 @@ async fn report(sim: &Sim, url: &str, message: &Message, step: &Step, forged: bo
     if matches!(step.status, Delivered | Undelivered) {
         form.add("RawDlrDoneDate", strftime(message.created_at.plus(step.after), "%y%m%d%H%M"));
     }
-    let answer = sim.webhooks.post(url, &form, forged).await.map(|(status, _)| status);
-    sim.state().callbacks.push(CallbackRecord { forged, answer });
+    let response_status = sim.webhooks.post(url, &form, forged).await.map(|(status, _)| status);
+    sim.state().callbacks.push(CallbackRecord { forged, response_status });
 }
 
 #[cfg(test)]
@@ -162,7 +162,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_loopback_is_called() {
+    fn non_loopback_destinations_are_rejected() {
         let _ = rustls::crypto::ring::default_provider().install_default();
         let webhooks = Webhooks::new(&SimSettings::default()).unwrap();
         for url in ["http://127.0.0.1:1/x", "http://[::1]/x", "http://localhost:8082/x"] {

@@ -31,7 +31,7 @@ impl CallStatus {
             Self::NoAnswer => "no-answer",
             Self::Failed => "failed",
             Self::Canceled => "canceled",
-            Self::Other(word) => word,
+            Self::Other(value) => value,
         }
     }
 }
@@ -43,8 +43,8 @@ impl Default for CallStatus {
 }
 
 impl From<&str> for CallStatus {
-    fn from(word: &str) -> Self {
-        match word {
+    fn from(value: &str) -> Self {
+        match value {
             "queued" => Self::Queued,
             "ringing" => Self::Ringing,
             "in-progress" => Self::InProgress,
@@ -80,7 +80,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_id_has_to_be_readable() {
+    fn only_sid_must_be_valid() {
         let read = |json: &str| serde_json::from_str::<Call>(json);
         let call = read(r#"{"sid":"CA1","status":7,"date_created":"soon"}"#).unwrap();
         assert_eq!((call.status, call.date_created), (CallStatus::default(), None));

@@ -134,8 +134,8 @@ impl InboundMessage {
     }
 
     /// Advanced Opt-Out's result, or else a match against Twilio's standard keywords.
-    pub fn opt_out_word(&self) -> Option<OptOutType> {
-        self.opt_out_type.or_else(|| opt_out_word(&self.body))
+    pub fn opt_out_keyword(&self) -> Option<OptOutType> {
+        self.opt_out_type.or_else(|| opt_out_keyword(&self.body))
     }
 }
 
@@ -149,7 +149,7 @@ impl fmt::Debug for InboundMessage {
 }
 
 /// Matches the whole message, case-insensitively, against Twilio's standard keywords.
-pub fn opt_out_word(body: &str) -> Option<OptOutType> {
+pub fn opt_out_keyword(body: &str) -> Option<OptOutType> {
     match body.trim().to_ascii_uppercase().as_str() {
         "STOP" | "STOP." | "STOP!" | "STOPALL" | "UNSUBSCRIBE" | "END" | "QUIT" | "CANCEL" | "REVOKE"
         | "OPTOUT" => Some(OptOutType::Stop),

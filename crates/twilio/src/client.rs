@@ -4,7 +4,7 @@ mod calls;
 mod credentials;
 mod media;
 mod outcome;
-mod reading;
+mod read_response;
 mod request;
 mod transport;
 
@@ -59,10 +59,10 @@ impl Client {
         filter.append_to(&mut url);
         let mut messages = Vec::new();
         for _ in 0..page_limit {
-            let mut page: reading::Page = self.read(url).await?;
+            let mut page: read_response::MessagePage = self.read(url).await?;
             messages.append(&mut page.messages);
             match page.next_page_uri.filter(|uri| !uri.is_empty()) {
-                Some(uri) => url = reading::next_page(&self.settings.base_url, &uri)?,
+                Some(uri) => url = read_response::next_page(&self.settings.base_url, &uri)?,
                 None => break,
             }
         }
@@ -85,16 +85,16 @@ impl Client {
     pub async fn find_number(&self, number: &str) -> Result<Option<IncomingNumber>, ReadError> {
         let mut url = self.account_url("/IncomingPhoneNumbers.json");
         url.query_pairs_mut().append_pair("PhoneNumber", number);
-        let numbers: reading::Numbers = self.read(url).await?;
+        let numbers: read_response::NumberPage = self.read(url).await?;
         Ok(numbers.incoming_phone_numbers.into_iter().next())
     }
 
     async fn read<T: serde::de::DeserializeOwned>(&self, url: Url) -> Result<T, ReadError> {
-        reading::parse_read_response(self.authorized(self.http.get(url)).send().await).await
+        read_response::parse_read_response(self.authorized(self.http.get(url)).send().await).await
     }
 
     fn authorized(&self, request: reqwest::RequestBuilder) -> reqwest::RequestBuilder {
-        let (user, password) = self.settings.credentials.basic();
+        let (user, password) = self.settings.credentials.basic_auth();
         request.basic_auth(user, Some(password.expose_secret()))
     }
 

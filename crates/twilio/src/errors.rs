@@ -79,9 +79,9 @@ pub struct Explanation {
     pub class: ErrorClass,
 }
 
-pub const LOOK_UP_CODE: &str = "Look up the error code at www.twilio.com/docs/api/errors.";
+pub const UNKNOWN_CODE_REMEDY: &str = "Look up the error code at www.twilio.com/docs/api/errors.";
 
-pub fn known(code: u32) -> Option<Explanation> {
+pub fn lookup_code(code: u32) -> Option<Explanation> {
     let index = table::TABLE.binary_search_by_key(&code, |row| row.code).ok()?;
     let row = table::TABLE.get(index)?;
     Some(Explanation { title: row.title, remedy: row.remedy, class: row.class })
@@ -89,7 +89,7 @@ pub fn known(code: u32) -> Option<Explanation> {
 
 /// The minimum delay before resending an accepted message that failed with `code`, or `None` if resending
 /// wouldn't help.
-pub fn repeat_after(code: u32, now: Timestamp) -> Option<Duration> {
+pub fn resend_delay(code: u32, now: Timestamp) -> Option<Duration> {
     match code {
         // The brand's daily cap resets at midnight Pacific time.
         30_023 => Some(rest_of_pacific_day(now).unwrap_or(DAY)),
@@ -114,12 +114,12 @@ pub fn explain(code: u32) -> Explanation {
 
 /// Falls back on the phase if the code is absent or unknown.
 pub fn explain_in(code: Option<u32>, phase: Phase) -> Explanation {
-    match (code.and_then(known), phase) {
+    match (code.and_then(lookup_code), phase) {
         (Some(known), _) => known,
         (None, Phase::Create { status }) => unknown_at_create(status),
         (None, Phase::Delivery) => Explanation {
             title: "Twilio accepted the message but couldn't deliver it.",
-            remedy: LOOK_UP_CODE,
+            remedy: UNKNOWN_CODE_REMEDY,
             class: ErrorClass::PermanentRequest,
         },
     }
@@ -138,7 +138,7 @@ fn unknown_at_create(status: u16) -> Explanation {
             ErrorClass::Backoff,
         ),
         400..=499 if status != 408 => {
-            ("Twilio rejected the request.", LOOK_UP_CODE, ErrorClass::PermanentRequest)
+            ("Twilio rejected the request.", UNKNOWN_CODE_REMEDY, ErrorClass::PermanentRequest)
         }
         _ => (
             "Twilio didn't confirm whether it accepted the message.",

@@ -18,6 +18,8 @@ pub use client::{
     Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, NewCall, NewMessage, ReadError,
     SendError, Sender, http_client,
 };
-pub use errors::{ErrorClass, Explanation, LOOK_UP_CODE, Phase, explain, explain_in, known, repeat_after};
+pub use errors::{
+    ErrorClass, Explanation, Phase, UNKNOWN_CODE_REMEDY, explain, explain_in, lookup_code, resend_delay,
+};
 pub use message::{Account, Message, MessageStatus};
 pub use number::{Capabilities, IncomingNumber};

@@ -49,7 +49,7 @@ impl MessageStatus {
             Self::Received => "received",
             Self::Read => "read",
             Self::PartiallyDelivered => "partially_delivered",
-            Self::Other(word) => word,
+            Self::Other(value) => value,
         }
     }
 }
@@ -61,8 +61,8 @@ impl Default for MessageStatus {
 }
 
 impl From<&str> for MessageStatus {
-    fn from(word: &str) -> Self {
-        match word {
+    fn from(value: &str) -> Self {
+        match value {
             "accepted" => Self::Accepted,
             "scheduled" => Self::Scheduled,
             "canceled" => Self::Canceled,

@@ -24,10 +24,10 @@ const BODY_HASH_PARAMETER: &str = "bodySHA256";
 /// `url` is the public URL as Twilio was given it, query included; `params` are all decoded form parameters,
 /// untrimmed.
 pub fn validate(auth_token: &SecretString, signature: &str, url: &str, params: &[(String, String)]) -> bool {
-    let spellings = [without_port(url), with_port(url)];
+    let variants = [without_port(url), with_port(url)];
     let mut valid = subtle::Choice::from(0);
-    for spelling in spellings {
-        let expected = sign(auth_token, &spelling, params);
+    for variant in variants {
+        let expected = sign(auth_token, &variant, params);
         valid |= expected.as_bytes().ct_eq(signature.as_bytes());
     }
     valid.into()
@@ -35,7 +35,7 @@ pub fn validate(auth_token: &SecretString, signature: &str, url: &str, params: &
 
 /// Checks the signature of a JSON post: only the URL is signed, and its `bodySHA256` parameter covers the body.
 pub fn validate_body(auth_token: &SecretString, signature: &str, url: &str, body: &[u8]) -> bool {
-    let Some(claimed) = body_hash_in(url) else { return false };
+    let Some(claimed) = body_hash_param(url) else { return false };
     let actual = hex(&Sha256::digest(body));
     let same_body: bool = actual.as_bytes().ct_eq(claimed.to_ascii_lowercase().as_bytes()).into();
     validate(auth_token, signature, url, &[]) && same_body
@@ -57,7 +57,7 @@ pub fn sign(auth_token: &SecretString, url: &str, params: &[(String, String)]) -
     BASE64.encode(mac.finalize().into_bytes())
 }
 
-fn body_hash_in(url: &str) -> Option<Cow<'_, str>> {
+fn body_hash_param(url: &str) -> Option<Cow<'_, str>> {
     let (_, query) = url.split_once('?')?;
     let query = query.split('#').next().unwrap_or(query);
     form_urlencoded::parse(query.as_bytes())
@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn ports_are_found_behind_user_names_and_ipv6_addresses() {
+    fn port_variants_handle_userinfo_and_ipv6() {
         for (with, without) in [
             ("https://a.example:443/x?y=1:2", "https://a.example/x?y=1:2"),
             ("http://u:p@a.example:80", "http://u:p@a.example"),
@@ -122,13 +122,13 @@ mod tests {
     }
 
     #[test]
-    fn text_that_is_no_url_is_left_alone() {
+    fn non_url_is_unchanged() {
         assert_eq!(without_port("no url: at all"), "no url: at all");
         assert_eq!(with_port(""), "");
     }
 
     #[test]
-    fn hex_is_lower_case_and_keeps_leading_zeros() {
+    fn hex_is_lowercase_and_zero_padded() {
         assert_eq!(hex(&[0, 15, 255]), "000fff");
     }
 }

@@ -8,11 +8,11 @@ use url::Url;
 /// characters.
 const BYTES_MAX: usize = 4_000;
 const PART_CHARS_MAX: usize = 1_000;
-const CUT_STEP_CHARS: usize = 20;
+const TRUNCATE_STEP_CHARS: usize = 20;
 
 #[derive(Clone, Copy)]
 pub struct Speech<'a> {
-    pub words: &'a str,
+    pub text: &'a str,
     /// A BCP 47 tag. Falls back to English if unset or unsupported.
     pub locale: Option<&'a str>,
 }
@@ -28,17 +28,17 @@ pub fn announce(parts: &[Speech<'_>], action: Option<&Url>) -> String {
         if twiml.len() <= BYTES_MAX || chars_max == 0 {
             return twiml;
         }
-        chars_max = chars_max.saturating_sub(CUT_STEP_CHARS);
+        chars_max = chars_max.saturating_sub(TRUNCATE_STEP_CHARS);
     }
 }
 
 /// Speaks `text` once in English, then hangs up.
-pub fn say(words: &str) -> String {
-    response(&spoken(Speech { words, locale: None }, PART_CHARS_MAX))
+pub fn say(text: &str) -> String {
+    response(&say_verb(Speech { text, locale: None }, PART_CHARS_MAX))
 }
 
 fn announcement(parts: &[Speech<'_>], action: Option<&Url>, chars_max: usize) -> String {
-    let round: String = parts.iter().map(|part| spoken(*part, chars_max)).collect();
+    let round: String = parts.iter().map(|part| say_verb(*part, chars_max)).collect();
     let rounds = format!(r#"{round}<Pause length="1"/>{round}"#);
     let Some(action) = action else { return response(&rounds) };
     let action = escape(action.as_str()).replace('"', "&quot;");
@@ -52,15 +52,15 @@ fn response(verbs: &str) -> String {
 }
 
 /// Empty if there is nothing to say.
-fn spoken(speech: Speech<'_>, chars_max: usize) -> String {
-    let words: String = speech.words.chars().filter(|c| is_allowed_in_xml(*c)).take(chars_max).collect();
-    if words.trim().is_empty() {
+fn say_verb(speech: Speech<'_>, chars_max: usize) -> String {
+    let text: String = speech.text.chars().filter(|c| is_allowed_in_xml(*c)).take(chars_max).collect();
+    if text.trim().is_empty() {
         return String::new();
     }
-    let words = escape(&words);
+    let text = escape(&text);
     match speech.locale.and_then(voices::find) {
-        Some((language, voice)) => format!(r#"<Say language="{language}" voice="{voice}">{words}</Say>"#),
-        None => format!(r#"<Say language="en-US">{words}</Say>"#),
+        Some((language, voice)) => format!(r#"<Say language="{language}" voice="{voice}">{text}</Say>"#),
+        None => format!(r#"<Say language="en-US">{text}</Say>"#),
     }
 }
 
@@ -77,13 +77,13 @@ fn escape(text: &str) -> String {
 mod tests {
     use super::*;
 
-    fn english(words: &str) -> Speech<'_> {
-        Speech { words, locale: None }
+    fn english(text: &str) -> Speech<'_> {
+        Speech { text, locale: None }
     }
 
     #[test]
-    fn everything_is_said_twice_while_a_key_counts() {
-        let parts = [english("Urgent."), english(" "), Speech { words: "Hilfe", locale: Some("de-CH") }];
+    fn announcement_repeats_inside_optional_gather() {
+        let parts = [english("Urgent."), english(" "), Speech { text: "Hilfe", locale: Some("de-CH") }];
         let action: Url = "https://chat.example/key?a=1&b=2".parse().unwrap();
         let round =
             r#"<Say language="en-US">Urgent.</Say><Say language="de-DE" voice="Polly.Marlene">Hilfe</Say>"#;
@@ -95,17 +95,17 @@ mod tests {
     }
 
     #[test]
-    fn words_stay_text() {
+    fn speech_is_xml_escaped() {
         let twiml = say("</Say><Dial>1\u{0}\u{1b}\u{FFFF} & 😀");
         assert!(twiml.contains(">&lt;/Say&gt;&lt;Dial&gt;1 &amp; 😀</Say>"), "{twiml}");
     }
 
     #[test]
-    fn only_what_is_too_long_for_twilio_is_cut() {
-        for (length, is_whole) in [(200, true), (5_000, false)] {
+    fn only_oversized_parts_are_truncated() {
+        for (length, is_complete) in [(200, true), (5_000, false)] {
             let twiml = announce(&[english(&"&".repeat(length)), english("Press 1 to take it.")], None);
             assert!(twiml.len() <= BYTES_MAX);
-            assert_eq!(twiml.matches("&amp;").count() == 2 * length, is_whole);
+            assert_eq!(twiml.matches("&amp;").count() == 2 * length, is_complete);
             assert_eq!(twiml.matches(">Press 1 to take it.<").count(), 2);
         }
     }

@@ -4,7 +4,7 @@ use deskbell_twilio::MessageStatus;
 use deskbell_twilio::callback::{CallbackError, InboundMessage, OptOutType, StatusCallback, parse_form};
 
 #[test]
-fn a_status_callback_is_read_whatever_else_it_carries() {
+fn status_callback_ignores_unknown_fields() {
     let form = parse_form(
         b"AccountSid=AC1&From=%2B15005550006&MessageSid=SM1&MessageStatus=undelivered&SmsSid=SM1&To=%2B15558675310\
           &ErrorCode=30003&RawDlrDoneDate=2611230946&SomeFutureField=x+y%26z%3D1",
@@ -20,7 +20,7 @@ fn a_status_callback_is_read_whatever_else_it_carries() {
 }
 
 #[test]
-fn a_status_callback_needs_its_message_and_its_status() {
+fn status_callback_requires_sid_and_status() {
     let parse = |form: &[u8]| StatusCallback::parse(&parse_form(form));
     assert_eq!(parse(b"MessageStatus=sent"), Err(CallbackError { field: "MessageSid" }));
     assert_eq!(parse(b"MessageSid=SM1"), Err(CallbackError { field: "MessageStatus" }));
@@ -33,8 +33,8 @@ fn a_status_callback_needs_its_message_and_its_status() {
 }
 
 #[test]
-fn every_status_survives_its_own_word() {
-    for word in [
+fn statuses_round_trip() {
+    for name in [
         "queued",
         "sending",
         "sent",
@@ -49,14 +49,14 @@ fn every_status_survives_its_own_word() {
         "partially_delivered",
         "canceled",
     ] {
-        let status = MessageStatus::from(word);
-        assert!(!matches!(status, MessageStatus::Other(_)), "{word}");
-        assert_eq!(status.as_str(), word);
+        let status = MessageStatus::from(name);
+        assert!(!matches!(status, MessageStatus::Other(_)), "{name}");
+        assert_eq!(status.as_str(), name);
     }
 }
 
 #[test]
-fn an_inbound_message_keeps_its_text_as_it_is() {
+fn inbound_body_is_preserved() {
     let form = parse_form(
         b"MessageSid=SM2&From=%2B15558675310&To=%2B15005550006&Body=+Hi%0A%F0%9F%98%80+&NumMedia=2&MediaUrl0=https%3A%2F%2Fa%2F1\
           &MediaContentType0=image%2Fpng",
@@ -64,21 +64,21 @@ fn an_inbound_message_keeps_its_text_as_it_is() {
     let message = InboundMessage::parse(&form).unwrap();
     assert_eq!(message.body, " Hi\n😀 ");
     assert_eq!(message.media, [("https://a/1".to_owned(), "image/png".to_owned())]);
-    assert_eq!(message.opt_out_word(), None);
+    assert_eq!(message.opt_out_keyword(), None);
     assert!(!format!("{message:?}").contains("555"));
     assert_eq!(InboundMessage::parse(&form[..1]), Err(CallbackError { field: "From" }));
 }
 
 #[test]
-fn opt_out_words_count_only_as_the_whole_message() {
-    let said = |body: &str| {
+fn opt_out_keyword_must_be_whole_message() {
+    let keyword = |body: &str| {
         let form = format!("MessageSid=SM2&From=%2B1&To=%2B2&Body={body}");
-        InboundMessage::parse(&parse_form(form.as_bytes())).unwrap().opt_out_word()
+        InboundMessage::parse(&parse_form(form.as_bytes())).unwrap().opt_out_keyword()
     };
-    assert_eq!(said("stop"), Some(OptOutType::Stop));
-    assert_eq!(said("+Revoke%0A"), Some(OptOutType::Stop));
-    assert_eq!(said("UNSTOP"), Some(OptOutType::Start));
-    assert_eq!(said("info"), Some(OptOutType::Help));
-    assert_eq!(said("stop+it"), None);
-    assert_eq!(said("anything&OptOutType=STOP"), Some(OptOutType::Stop));
+    assert_eq!(keyword("stop"), Some(OptOutType::Stop));
+    assert_eq!(keyword("+Revoke%0A"), Some(OptOutType::Stop));
+    assert_eq!(keyword("UNSTOP"), Some(OptOutType::Start));
+    assert_eq!(keyword("info"), Some(OptOutType::Help));
+    assert_eq!(keyword("stop+it"), None);
+    assert_eq!(keyword("anything&OptOutType=STOP"), Some(OptOutType::Stop));
 }

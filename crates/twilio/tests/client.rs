@@ -10,7 +10,7 @@ use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, MessageStatus, NewMessage, ReadError,
     SendError, Sender,
 };
-use script::{Script, Step, answer};
+use script::{ScriptedServer, Step, respond};
 use secrecy::SecretString;
 
 const CREATED: &str = r#"{"sid":"SM1","status":"queued","num_segments":"2","error_code":null,
@@ -40,14 +40,14 @@ fn message() -> NewMessage {
 
 /// Sends a create request to a server that follows `steps`; returns the result and the requests it received.
 async fn create(steps: Vec<Step>) -> (Result<deskbell_twilio::Message, SendError>, Vec<String>) {
-    let script = Script::start(steps).await;
+    let script = ScriptedServer::start(steps).await;
     let result = client(&script.url, token()).create_message(&message()).await;
     (result, script.requests())
 }
 
 #[tokio::test]
-async fn a_created_message_is_returned_and_the_request_is_as_documented() {
-    let (created, requests) = create(vec![answer("201 Created", "application/json", CREATED)]).await;
+async fn create_sends_documented_request_and_returns_message() {
+    let (created, requests) = create(vec![respond("201 Created", "application/json", CREATED)]).await;
     let created = created.unwrap();
     assert_eq!(
         (created.sid.as_str(), created.status, created.num_segments),
@@ -68,8 +68,8 @@ async fn a_created_message_is_returned_and_the_request_is_as_documented() {
 }
 
 #[tokio::test]
-async fn an_api_key_authenticates_while_the_account_stays_in_the_path() {
-    let script = Script::start(vec![answer(
+async fn api_key_auth_keeps_account_sid_in_path() {
+    let script = ScriptedServer::start(vec![respond(
         "200 OK",
         "application/json",
         r#"{"sid":"AC1","status":"active","type":"Trial"}"#,
@@ -84,11 +84,11 @@ async fn an_api_key_authenticates_while_the_account_stays_in_the_path() {
 }
 
 #[tokio::test]
-async fn a_number_of_the_account_tells_where_answers_to_it_go() {
+async fn find_number_returns_webhook_url_and_capabilities() {
     let found = r#"{"page":0,"incoming_phone_numbers":[{"sid":"PN1","phone_number":"+14155550100",
         "sms_url":"https://demo.example","sms_method":"POST","capabilities":{"voice":true,"sms":true,"mms":false}}]}"#;
-    let json = |content| answer("200 OK", "application/json", content);
-    let script = Script::start(vec![json(found), json(r#"{"incoming_phone_numbers":[]}"#)]).await;
+    let json = |content| respond("200 OK", "application/json", content);
+    let script = ScriptedServer::start(vec![json(found), json(r#"{"incoming_phone_numbers":[]}"#)]).await;
     let client = client(&script.url, token());
     let number = client.find_number("+14155550100").await.unwrap().unwrap();
     assert_eq!((number.sms_url.as_deref(), number.capabilities.sms), (Some("https://demo.example"), true));
@@ -100,7 +100,7 @@ async fn a_number_of_the_account_tells_where_answers_to_it_go() {
 }
 
 #[tokio::test]
-async fn without_a_connection_nothing_was_sent() {
+async fn connection_failure_is_not_sent() {
     let closed = std::net::TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap();
     for base_url in [format!("http://{closed}"), "http://host.invalid".to_owned()] {
         let error = client(&base_url, token()).create_message(&message()).await.unwrap_err();
@@ -109,15 +109,15 @@ async fn without_a_connection_nothing_was_sent() {
 }
 
 #[tokio::test]
-async fn a_failed_tls_handshake_sent_nothing() {
-    let script = Script::start(vec![Step::Close]).await;
+async fn tls_handshake_failure_is_not_sent() {
+    let script = ScriptedServer::start(vec![Step::Close]).await;
     let base_url = script.url.replace("http:", "https:");
     let error = client(&base_url, token()).create_message(&message()).await.unwrap_err();
     assert!(matches!(error, SendError::NotSent { .. }), "{error:?}");
 }
 
 #[tokio::test]
-async fn every_unclear_answer_is_ambiguous_and_no_request_is_repeated() {
+async fn unclear_responses_are_ambiguous_and_not_retried() {
     let long = format!(r#"{{"sid":"SM1","body":"{}"}}"#, "x".repeat(100_000));
     for (name, step) in [
         ("closed without an answer", Step::Close),
@@ -125,42 +125,46 @@ async fn every_unclear_answer_is_ambiguous_and_no_request_is_repeated() {
         ("no answer in time", Step::Hang),
         (
             "500",
-            answer(
+            respond(
                 "500 Internal Server Error",
                 "application/json",
                 r#"{"code":20500,"message":"x","status":500}"#,
             ),
         ),
-        ("503", answer("503 Service Unavailable", "application/json", r#"{"code":20503}"#)),
-        ("502 in HTML", answer("502 Bad Gateway", "text/html", "<html>")),
-        ("408", answer("408 Request Timeout", "text/plain", "")),
-        ("201 without a body", answer("201 Created", "application/json", "")),
-        ("201 in HTML", answer("201 Created", "text/html", "<html>")),
-        ("201 without an id", answer("201 Created", "application/json", r#"{"status":"queued"}"#)),
-        ("201 with an empty id", answer("201 Created", "application/json", r#"{"sid":""}"#)),
-        ("201 of 100 kB", answer("201 Created", "application/json", &long)),
+        ("503", respond("503 Service Unavailable", "application/json", r#"{"code":20503}"#)),
+        ("502 in HTML", respond("502 Bad Gateway", "text/html", "<html>")),
+        ("408", respond("408 Request Timeout", "text/plain", "")),
+        ("201 without a body", respond("201 Created", "application/json", "")),
+        ("201 in HTML", respond("201 Created", "text/html", "<html>")),
+        ("201 without an id", respond("201 Created", "application/json", r#"{"status":"queued"}"#)),
+        ("201 with an empty id", respond("201 Created", "application/json", r#"{"sid":""}"#)),
+        ("201 of 100 kB", respond("201 Created", "application/json", &long)),
         (
             "201 cut off",
-            Step::Answer("HTTP/1.1 201 Created\r\nContent-Length: 500\r\n\r\n{\"sid\":\"SM1\"".into(), false),
+            Step::Respond(
+                "HTTP/1.1 201 Created\r\nContent-Length: 500\r\n\r\n{\"sid\":\"SM1\"".into(),
+                false,
+            ),
         ),
         (
             "201 cut off after its JSON",
-            Step::Answer(
+            Step::Respond(
                 "HTTP/1.1 201 Created\r\nContent-Length: 500\r\n\r\n{\"sid\":\"SM1\"}".into(),
                 false,
             ),
         ),
         (
             "redirect",
-            Step::Answer(
+            Step::Respond(
                 "HTTP/1.1 307 Temporary Redirect\r\nLocation: /other\r\nContent-Length: 0\r\n\r\n".into(),
                 true,
             ),
         ),
-        ("no HTTP", Step::Answer("SSH-2.0-OpenSSH\r\n\r\n".into(), false)),
+        ("no HTTP", Step::Respond("SSH-2.0-OpenSSH\r\n\r\n".into(), false)),
     ] {
         // The second step would serve a retry, if the client made one.
-        let (result, requests) = create(vec![step, answer("201 Created", "application/json", CREATED)]).await;
+        let (result, requests) =
+            create(vec![step, respond("201 Created", "application/json", CREATED)]).await;
         let error = result.unwrap_err();
         assert!(matches!(error, SendError::Ambiguous { .. }), "{name}: {error:?}");
         assert_eq!(error.class(), ErrorClass::Ambiguous);
@@ -169,18 +173,18 @@ async fn every_unclear_answer_is_ambiguous_and_no_request_is_repeated() {
 }
 
 #[tokio::test]
-async fn odd_fields_do_not_turn_an_accepted_message_into_an_unknown_one() {
+async fn malformed_optional_fields_are_ignored() {
     let odd = r#"{"sid":"SM1","status":null,"to":7,"num_segments":3,"error_code":"x","date_created":"yesterday","new":[{}]}"#;
-    let (created, _) = create(vec![answer("201 Created", "application/json", odd)]).await;
+    let (created, _) = create(vec![respond("201 Created", "application/json", odd)]).await;
     let created = created.unwrap();
     assert_eq!((created.sid.as_str(), created.num_segments, created.date_created), ("SM1", None, None));
 }
 
 #[tokio::test]
-async fn a_429_was_not_processed_and_carries_its_wait() {
+async fn rate_limit_error_includes_retry_after() {
     let limited = |headers: &str, body: &str| {
         let length = body.len();
-        Step::Answer(
+        Step::Respond(
             format!("HTTP/1.1 429 Too Many Requests\r\n{headers}Content-Length: {length}\r\n\r\n{body}"),
             true,
         )
@@ -204,9 +208,9 @@ async fn a_429_was_not_processed_and_carries_its_wait() {
 }
 
 #[tokio::test]
-async fn a_refusal_tells_its_code_and_class_and_hides_numbers() {
+async fn rejection_has_code_and_class_and_masks_numbers() {
     let body = r#"{"code":21211,"message":"The 'To' number +15558675310 is not a valid phone number.","status":400}"#;
-    let (result, _) = create(vec![answer("400 Bad Request", "application/json", body)]).await;
+    let (result, _) = create(vec![respond("400 Bad Request", "application/json", body)]).await;
     let error = result.unwrap_err();
     assert_eq!((error.code(), error.class()), (Some(21211), ErrorClass::PermanentRecipient));
     assert!(!format!("{error:?} {error}").contains("5558675310"));
@@ -214,7 +218,7 @@ async fn a_refusal_tells_its_code_and_class_and_hides_numbers() {
     for (status, class) in
         [("401 Unauthorized", ErrorClass::Config), ("400 Bad Request", ErrorClass::PermanentRequest)]
     {
-        let (result, _) = create(vec![answer(status, "text/html", "<html>")]).await;
+        let (result, _) = create(vec![respond(status, "text/html", "<html>")]).await;
         let error = result.unwrap_err();
         assert!(matches!(error, SendError::Rejected { code: None, .. }), "{error:?}");
         assert_eq!(error.class(), class);
@@ -222,12 +226,12 @@ async fn a_refusal_tells_its_code_and_class_and_hides_numbers() {
 }
 
 #[tokio::test]
-async fn a_connection_that_closes_between_two_requests_costs_neither_a_message_nor_a_double() {
-    let script = Script::start(vec![
-        answer("201 Created", "application/json", CREATED),
+async fn drop_on_reused_connection_is_ambiguous_and_not_retried() {
+    let script = ScriptedServer::start(vec![
+        respond("201 Created", "application/json", CREATED),
         // The server reads the second request on the reused connection, then closes it.
         Step::Close,
-        answer("201 Created", "application/json", CREATED),
+        respond("201 Created", "application/json", CREATED),
     ])
     .await;
     let client = client(&script.url, token());
@@ -238,10 +242,10 @@ async fn a_connection_that_closes_between_two_requests_costs_neither_a_message_n
 }
 
 #[tokio::test]
-async fn an_idle_connection_that_was_closed_is_replaced() {
-    let created = answer("201 Created", "application/json", CREATED);
-    let Step::Answer(bytes, _) = created.clone() else { unreachable!() };
-    let script = Script::start(vec![Step::Answer(bytes, false), created]).await;
+async fn closed_idle_connection_is_replaced() {
+    let created = respond("201 Created", "application/json", CREATED);
+    let Step::Respond(bytes, _) = created.clone() else { unreachable!() };
+    let script = ScriptedServer::start(vec![Step::Respond(bytes, false), created]).await;
     let client = client(&script.url, token());
     client.create_message(&message()).await.unwrap();
     script.closed().await;
@@ -250,9 +254,9 @@ async fn an_idle_connection_that_was_closed_is_replaced() {
 }
 
 #[tokio::test]
-async fn a_list_follows_its_pages_up_to_the_limit() {
+async fn list_follows_pages_up_to_limit() {
     let page = |sid: &str, next: &str| {
-        answer(
+        respond(
             "200 OK",
             "application/json",
             &format!(r#"{{"messages":[{{"sid":"{sid}"}}],"next_page_uri":{next}}}"#),
@@ -266,7 +270,7 @@ async fn a_list_follows_its_pages_up_to_the_limit() {
         ..ListFilter::default()
     };
 
-    let script = Script::start(vec![page("SM1", next), page("SM2", "null")]).await;
+    let script = ScriptedServer::start(vec![page("SM1", next), page("SM2", "null")]).await;
     let messages = client(&script.url, token()).list_messages(&filter, 9).await.unwrap();
     assert_eq!(messages.iter().map(|message| message.sid.as_str()).collect::<Vec<_>>(), ["SM1", "SM2"]);
     let requests = script.requests();
@@ -277,17 +281,17 @@ async fn a_list_follows_its_pages_up_to_the_limit() {
         requests[1].starts_with("GET /2010-04-01/Accounts/AC1/Messages.json?Page=1&PageToken=PASM1 HTTP")
     );
 
-    let script = Script::start(vec![page("SM1", next), page("SM2", next)]).await;
+    let script = ScriptedServer::start(vec![page("SM1", next), page("SM2", next)]).await;
     assert_eq!(client(&script.url, token()).list_messages(&filter, 1).await.unwrap().len(), 1);
     assert_eq!(script.requests().len(), 1);
 }
 
 #[tokio::test]
-async fn reading_errors_are_told_apart() {
-    let script = Script::start(vec![
-        answer("404 Not Found", "application/json", r#"{"code":20404,"status":404}"#),
-        answer("200 OK", "text/html", "<html>"),
-        answer("200 OK", "application/json", r#"{"messages":[],"next_page_uri":"https://evil.example/"}"#),
+async fn read_errors_are_classified() {
+    let script = ScriptedServer::start(vec![
+        respond("404 Not Found", "application/json", r#"{"code":20404,"status":404}"#),
+        respond("200 OK", "text/html", "<html>"),
+        respond("200 OK", "application/json", r#"{"messages":[],"next_page_uri":"https://evil.example/"}"#),
         Step::Close,
     ])
     .await;
@@ -295,7 +299,10 @@ async fn reading_errors_are_told_apart() {
     let error = client.fetch_message("SM/../1").await.unwrap_err();
     assert_eq!(error, ReadError::Api { status: 404, code: Some(20404), retry_after: None });
     assert!(script.requests()[0].starts_with("GET /2010-04-01/Accounts/AC1/Messages/SM%2F..%2F1.json HTTP"));
-    assert!(matches!(client.fetch_message("SM1").await, Err(ReadError::Unreadable(_))));
-    assert!(matches!(client.list_messages(&ListFilter::default(), 9).await, Err(ReadError::Unreadable(_))));
+    assert!(matches!(client.fetch_message("SM1").await, Err(ReadError::InvalidResponse(_))));
+    assert!(matches!(
+        client.list_messages(&ListFilter::default(), 9).await,
+        Err(ReadError::InvalidResponse(_))
+    ));
     assert!(matches!(client.fetch_message("SM1").await, Err(ReadError::Transport(_))));
 }

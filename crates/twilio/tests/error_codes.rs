@@ -2,21 +2,21 @@
 
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
-use deskbell_twilio::{ErrorClass, Phase, explain, explain_in, repeat_after};
+use deskbell_twilio::{ErrorClass, Phase, explain, explain_in, resend_delay};
 
 #[derive(serde::Deserialize)]
-struct Known {
+struct KnownCode {
     code: u32,
     class: String,
     phase: String,
 }
 
-fn fixture() -> Vec<Known> {
+fn fixture() -> Vec<KnownCode> {
     serde_json::from_str(include_str!("fixtures/errors.json")).unwrap()
 }
 
 #[test]
-fn every_known_code_has_its_class_in_every_phase() {
+fn known_codes_have_same_class_in_every_phase() {
     assert!(fixture().len() > 50);
     for known in fixture() {
         assert_eq!(explain(known.code).class.as_str(), known.class, "{} ({})", known.code, known.phase);
@@ -28,7 +28,7 @@ fn every_known_code_has_its_class_in_every_phase() {
 }
 
 #[test]
-fn explanations_are_sentences_in_plain_words() {
+fn explanations_are_complete_sentences() {
     let default = explain(1);
     for known in fixture() {
         let explanation = explain(known.code);
@@ -40,9 +40,9 @@ fn explanations_are_sentences_in_plain_words() {
 }
 
 #[test]
-fn what_an_allowance_has_no_room_for_is_repeated_when_it_may_have() {
+fn resend_delay_waits_for_quota_reset() {
     let hours =
-        |code, now: &str| repeat_after(code, now.parse().unwrap()).map(|pause| pause.as_secs_f64() / 3_600.0);
+        |code, now: &str| resend_delay(code, now.parse().unwrap()).map(|pause| pause.as_secs_f64() / 3_600.0);
     // Midnight Pacific Time is 8:00 UTC in winter and 7:00 UTC in summer.
     assert_eq!(hours(30_023, "2026-12-22T07:30:00Z"), Some(0.5));
     assert_eq!(hours(30_023, "2026-12-22T08:00:00Z"), Some(24.0));
@@ -53,7 +53,7 @@ fn what_an_allowance_has_no_room_for_is_repeated_when_it_may_have() {
 }
 
 #[test]
-fn unknown_codes_are_judged_by_the_phase() {
+fn unknown_codes_are_classified_by_phase() {
     let class = |code, phase| explain_in(code, phase).class;
     for (status, expected) in [
         (400, ErrorClass::PermanentRequest),

@@ -38,7 +38,7 @@ fn vectors() -> Vec<Vector> {
     serde_json::from_str::<Fixture>(include_str!("fixtures/signatures.json")).unwrap().vectors
 }
 
-fn altered(text: &str, index: usize) -> String {
+fn mutate_char(text: &str, index: usize) -> String {
     text.chars()
         .enumerate()
         .map(|(at, c)| match c {
@@ -59,7 +59,7 @@ fn url_indices_without_port(url: &str) -> Vec<usize> {
 }
 
 #[test]
-fn every_vector_has_the_verdict_of_twilios_library() {
+fn vectors_match_twilio_library() {
     assert!(vectors().len() > 20);
     for vector in vectors() {
         assert_eq!(vector.check(), vector.valid, "{}", vector.name);
@@ -67,14 +67,14 @@ fn every_vector_has_the_verdict_of_twilios_library() {
 }
 
 #[test]
-fn no_vector_survives_a_mutation_of_token_signature_or_body() {
+fn mutated_vectors_are_rejected() {
     for vector in vectors().into_iter().filter(|vector| vector.valid) {
         for index in 0..vector.signature.len() {
-            let mutant = Vector { signature: altered(&vector.signature, index), ..vector.clone() };
+            let mutant = Vector { signature: mutate_char(&vector.signature, index), ..vector.clone() };
             assert!(!mutant.check(), "{}: signature {index}", vector.name);
         }
         for index in 0..vector.auth_token.len() {
-            let mutant = Vector { auth_token: altered(&vector.auth_token, index), ..vector.clone() };
+            let mutant = Vector { auth_token: mutate_char(&vector.auth_token, index), ..vector.clone() };
             assert!(!mutant.check(), "{}: token {index}", vector.name);
         }
         for addition in ["Extra=1", "%00=%00"] {
@@ -88,7 +88,7 @@ fn no_vector_survives_a_mutation_of_token_signature_or_body() {
         let mutable = url_indices_without_port(&vector.url);
         assert!(mutable.len() > 10, "{}", vector.name);
         for index in mutable {
-            let mutant = Vector { url: altered(&vector.url, index), ..vector.clone() };
+            let mutant = Vector { url: mutate_char(&vector.url, index), ..vector.clone() };
             assert!(!mutant.check(), "{}: url {index}", vector.name);
         }
         let mutant = Vector { url: format!("{}x", vector.url), ..vector.clone() };
@@ -97,7 +97,7 @@ fn no_vector_survives_a_mutation_of_token_signature_or_body() {
 }
 
 #[test]
-fn the_hash_of_a_body_is_not_enough_without_a_signature_over_the_url() {
+fn body_validation_requires_signed_url_with_hash() {
     let token = SecretString::from("0123456789abcdef0123456789abcdef");
     let url = "https://chat.example.com/hook?bodySHA256=44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
     let signature = signature::sign(&token, url, &[]);
@@ -110,7 +110,7 @@ fn the_hash_of_a_body_is_not_enough_without_a_signature_over_the_url() {
 
 proptest! {
     #[test]
-    fn what_is_signed_is_valid_in_any_order_and_with_repeats(
+    fn signature_ignores_parameter_order_and_duplicates(
         params in prop::collection::vec((".{0,8}", ".{0,12}"), 0..8),
         path in "[a-z/?=&%]{0,20}",
     ) {
@@ -126,7 +126,7 @@ proptest! {
     }
 
     #[test]
-    fn no_url_and_no_header_panic(url in ".{0,40}", header in ".{0,40}", body in ".{0,20}") {
+    fn arbitrary_input_never_panics(url in ".{0,40}", header in ".{0,40}", body in ".{0,20}") {
         let token = SecretString::from("token");
         signature::validate(&token, &header, &url, &callback::parse_form(body.as_bytes()));
         signature::validate_body(&token, &header, &url, body.as_bytes());

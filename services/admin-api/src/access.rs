@@ -1,11 +1,11 @@
 //! Access control. The middleware runs before every route and denies by default: handlers can only extract a
 //! user that it has authenticated.
 
+pub(crate) mod api_token;
 mod origin;
 mod principal;
-pub(crate) mod token;
 
-pub(crate) use origin::same_origin;
+pub(crate) use origin::require_same_origin;
 pub(crate) use principal::{AdminUser, CurrentUser, LinkHolder};
 
 use std::time::Duration;
@@ -16,8 +16,8 @@ use actix_web::middleware::Next;
 use actix_web::web::Data;
 use actix_web::{Error, FromRequest as _, HttpMessage as _};
 use deskbell_domain::ConversationId;
-use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::user::UserRole;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::Session;
 
@@ -27,8 +27,8 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// An active session is extended after this interval or this fraction of its TTL, whichever is shorter.
-const PROLONG_EVERY: Duration = Duration::from_secs(60);
-const PROLONG_SHARE: u32 = 24;
+const EXTEND_INTERVAL: Duration = Duration::from_secs(60);
+const EXTEND_TTL_DIVISOR: u32 = 24;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
@@ -37,30 +37,30 @@ pub enum Access {
     User,
     Admin,
     /// Like `User`, but rejects API tokens. For managing the user's own login.
-    UserInPerson,
+    UserSession,
     /// Like `Admin`, but rejects API tokens. For granting access that could outlive a token.
-    AdminInPerson,
+    AdminSession,
     /// A browser that opened the chat in the path through a link (any chat, if the path has no ID).
     Link,
 }
 
 /// Rejects with a JSON problem under `/api/`, and with an HTML page elsewhere.
-pub(crate) async fn gate(
+pub(crate) async fn require_access(
     access: Access,
     request: ServiceRequest,
     next: Next<BoxBody>,
 ) -> Result<ServiceResponse, Error> {
-    match admit(access, &request).await {
+    match authorize(access, &request).await {
         Ok(()) => next.call(request).await,
         Err(problem) if request.path().starts_with("/api/") => Ok(request.error_response(problem)),
         Err(problem) => {
-            let page = link_pages::refusal(&problem);
+            let page = link_pages::problem_page(&problem);
             Ok(request.into_response(page))
         }
     }
 }
 
-async fn admit(access: Access, request: &ServiceRequest) -> Result<(), Problem> {
+async fn authorize(access: Access, request: &ServiceRequest) -> Result<(), Problem> {
     let state = request
         .app_data::<Data<AppState>>()
         .ok_or_else(|| Problem::internal("application state is missing"))?;
@@ -71,51 +71,51 @@ async fn admit(access: Access, request: &ServiceRequest) -> Result<(), Problem> 
     }
     match access {
         Access::Anyone => Ok(()),
-        Access::User | Access::Admin | Access::UserInPerson | Access::AdminInPerson => {
-            let user = match token::given(request.headers()) {
-                Some(_) if matches!(access, Access::UserInPerson | Access::AdminInPerson) => {
+        Access::User | Access::Admin | Access::UserSession | Access::AdminSession => {
+            let user = match api_token::from_headers(request.headers()) {
+                Some(_) if matches!(access, Access::UserSession | Access::AdminSession) => {
                     return Err(Problem::forbidden(
                         "API tokens can't perform this action. Log in to the admin panel.",
                     ));
                 }
-                Some(given) => token::holder(state, given).await?,
-                None => logged_in(state, request).await?,
+                Some(secret) => api_token::authenticate(state, secret).await?,
+                None => authenticate_session(state, request).await?,
             };
-            if matches!(access, Access::Admin | Access::AdminInPerson) && user.role != UserRole::Admin {
+            if matches!(access, Access::Admin | Access::AdminSession) && user.role != UserRole::Admin {
                 return Err(Problem::forbidden("only admins can do this"));
             }
             request.extensions_mut().insert(user);
             Ok(())
         }
         Access::Link => {
-            let holder = opened_by_link(state, request).await?;
+            let holder = authenticate_link(state, request).await?;
             request.extensions_mut().insert(holder);
             Ok(())
         }
     }
 }
 
-async fn logged_in(state: &AppState, request: &ServiceRequest) -> Result<CurrentUser, Problem> {
-    let nobody = || Problem::unauthorized("log in first: POST /api/v1/session");
-    let token = SessionCookie::Panel.token(&state.site, request.request()).ok_or_else(nobody)?.hash();
+async fn authenticate_session(state: &AppState, request: &ServiceRequest) -> Result<CurrentUser, Problem> {
+    let unauthorized = || Problem::unauthorized("log in first: POST /api/v1/session");
+    let token = SessionCookie::Panel.token(&state.site, request.request()).ok_or_else(unauthorized)?.hash();
     match state.store.session(token, state.now()).await.map_err(store_problem)? {
         Some((session, _)) if state.now() >= session.created_at.plus(state.site.session_lifetime) => {
             state.store.end_session(token).await.map_err(store_problem)?;
-            Err(nobody())
+            Err(unauthorized())
         }
         Some((session, user)) => {
-            prolong(state, token, &session).await;
+            extend_session(state, token, &session).await;
             Ok(CurrentUser::new(user, token, &session))
         }
-        None => Err(nobody()),
+        None => Err(unauthorized()),
     }
 }
 
 /// A failure is only logged, so that users can still open the panel while the database rejects writes.
-async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
+async fn extend_session(state: &AppState, token: TokenHash, session: &Session) {
     let ttl = state.site.session_ttl;
-    let left: Duration = session.expires_at.since(state.now());
-    if left < ttl - PROLONG_EVERY.min(ttl / PROLONG_SHARE)
+    let remaining: Duration = session.expires_at.since(state.now());
+    if remaining < ttl - EXTEND_INTERVAL.min(ttl / EXTEND_TTL_DIVISOR)
         && let Err(error) = state.store.extend_session(token, state.now().plus(ttl)).await
     {
         tracing::debug!(error = %error, "failed to extend session; retrying on the next request");
@@ -123,7 +123,7 @@ async fn prolong(state: &AppState, token: TokenHash, session: &Session) {
 }
 
 /// Uses the chat ID in the path, falling back to the browser's latest chat.
-async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<LinkHolder, Problem> {
+async fn authenticate_link(state: &AppState, request: &ServiceRequest) -> Result<LinkHolder, Problem> {
     let not_open = || Problem::unauthorized("open the link in your text first");
     let browser = SessionCookie::Chats.token(&state.site, request.request()).ok_or_else(not_open)?.hash();
     let id = match request.match_info().get("id") {
@@ -133,11 +133,11 @@ async fn opened_by_link(state: &AppState, request: &ServiceRequest) -> Result<Li
             opened.first().map(|latest| latest.conversation_id)
         }
     };
-    holder_of(state, browser, id.ok_or_else(not_open)?).await?.ok_or_else(not_open)
+    find_link_holder(state, browser, id.ok_or_else(not_open)?).await?.ok_or_else(not_open)
 }
 
 /// `None` unless the chat is currently open in this browser.
-pub(crate) async fn holder_of(
+pub(crate) async fn find_link_holder(
     state: &AppState,
     browser: TokenHash,
     id: ConversationId,

@@ -9,21 +9,22 @@ use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Probes, StrictTransport, bind};
-use deskbell_relay::{Relay, RelaySettings, beat};
+use deskbell_relay::{Relay, RelaySettings, run_heartbeat};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
 use crate::background::retention::RetentionSweeper;
 use crate::background::{
-    auto_answers, duty, files, follow_ups, outgoing, reaching, sharing, sms_answers, staff_reach,
+    auto_assignment, auto_replies, file_maintenance, follow_ups, offline_replies, outbound_jobs,
+    shift_notifications, sms_replies, staff_reachability,
 };
 use crate::live::Live;
 use crate::login::credentials::Credentials;
-use crate::outgoing::Courier;
+use crate::outbound::OutboundClients;
 use crate::readiness::probes;
-use crate::state::{AppState, Limits, Site};
-use crate::{bootstrap, panel, routes};
+use crate::state::{AppState, Limits, SiteConfig};
+use crate::{admin_panel, bootstrap, routes};
 
 /// How long to keep publishing events after the last request. Any left over stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -50,7 +51,7 @@ impl Application {
         clock: Arc<dyn Clock>,
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
-        panel::warn_unless_built();
+        admin_panel::warn_unless_built();
         let credentials = Credentials::new(settings)?;
         bootstrap::run(settings, &store, &*clock, &credentials.passwords).await?;
 
@@ -66,7 +67,10 @@ impl Application {
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("publishing events", relay.task);
         tasks.spawn("data retention", sweeper.run(shutdown.clone()));
-        tasks.spawn("heartbeat", beat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()));
+        tasks.spawn(
+            "heartbeat",
+            run_heartbeat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()),
+        );
 
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, live_tasks) =
@@ -82,19 +86,19 @@ impl Application {
         let state = Data::new(AppState {
             store,
             files,
-            file_trouble: Default::default(),
+            file_store_error: Default::default(),
             bus,
             clock,
             outbox: relay.events,
             credentials,
             limits: Limits::new(settings),
-            site: Site::new(settings),
-            courier: Courier::new(settings),
+            site: SiteConfig::new(settings),
+            outbound: OutboundClients::new(settings),
             live,
         });
         start_background(&mut tasks, &state.clone().into_inner(), &shutdown);
         let public_probes = probes.clone();
-        let strict_transport = StrictTransport::at(&settings.public.admin_url);
+        let strict_transport = StrictTransport::for_url(&settings.public.admin_url);
         let server = bind(&listener(settings), drained, move |config| {
             config.app_data(state.clone()).app_data(strict_transport.clone());
             public_probes.configure(config);
@@ -128,15 +132,15 @@ impl Application {
 }
 
 fn start_background(tasks: &mut Tasks, state: &Arc<AppState>, stop: &CancellationToken) {
-    tasks.spawn("SMS replies", sms_answers::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("offline replies", reaching::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("file maintenance", files::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("notification status", staff_reach::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("SMS replies", sms_replies::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("offline replies", offline_replies::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("file maintenance", file_maintenance::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("notification status", staff_reachability::run(Arc::clone(state), stop.clone()));
     tasks.spawn("follow-ups", follow_ups::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("shift notifications", duty::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("auto-assignment", sharing::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("auto-replies", auto_answers::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("webhooks and transcripts", outgoing::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("shift notifications", shift_notifications::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("auto-assignment", auto_assignment::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("auto-replies", auto_replies::run(Arc::clone(state), stop.clone()));
+    tasks.spawn("webhooks and transcripts", outbound_jobs::run(Arc::clone(state), stop.clone()));
 }
 
 fn listener(settings: &Settings) -> Listener {

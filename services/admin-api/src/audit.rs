@@ -1,7 +1,7 @@
 //! Audit log entries. They never contain a secret or a full phone number.
 
-use deskbell_domain::conversations::body::masked_address;
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::conversations::body::mask_email;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, InvitationId, UserId};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
@@ -27,7 +27,7 @@ impl Actor {
         Self { id: None, name: format!("{recipient_name} (by SMS)") }
     }
 
-    pub(crate) fn called(recipient_name: &str) -> Self {
+    pub(crate) fn call_recipient(recipient_name: &str) -> Self {
         Self { id: None, name: format!("{recipient_name} (by call)") }
     }
 
@@ -71,31 +71,31 @@ pub(crate) fn conversation_entry(
         ConversationChange::Reopen => "conversation.reopen",
         ConversationChange::Block => "conversation.block",
     };
-    entry(clock, actor, action, of_conversation(id), detail)
+    entry(clock, actor, action, conversation_target(id), detail)
 }
 
-pub(crate) fn of_conversation(id: ConversationId) -> String {
+pub(crate) fn conversation_target(id: ConversationId) -> String {
     format!("conversation:{id}")
 }
 
-pub(crate) fn conversation_of(entry: &AuditEntry) -> Option<ConversationId> {
+pub(crate) fn target_conversation_id(entry: &AuditEntry) -> Option<ConversationId> {
     entry.target.strip_prefix("conversation:")?.parse().ok()
 }
 
-pub(crate) fn of_invitation(id: InvitationId) -> String {
+pub(crate) fn invitation_target(id: InvitationId) -> String {
     format!("invitation:{id}")
 }
 
-pub(crate) fn of_user(id: UserId) -> String {
+pub(crate) fn user_target(id: UserId) -> String {
     format!("user:{id}")
 }
 
-pub(crate) fn about(recipient: &Recipient) -> Value {
+pub(crate) fn recipient_detail(recipient: &Recipient) -> Value {
     json!({
         "name": recipient.name,
         "user_id": recipient.user_id,
         "phone": recipient.phone.masked(),
-        "email": recipient.email.as_deref().map(masked_address),
+        "email": recipient.email.as_deref().map(mask_email),
         "email_when": recipient.email_when,
         "role": recipient.role,
         "types": recipient.types,
@@ -107,7 +107,7 @@ pub(crate) fn about(recipient: &Recipient) -> Value {
     })
 }
 
-pub(crate) fn about_user(user: &User) -> Value {
+pub(crate) fn user_detail(user: &User) -> Value {
     json!({
         "email": user.email,
         "name": user.name,
@@ -117,7 +117,7 @@ pub(crate) fn about_user(user: &User) -> Value {
 }
 
 /// The fields that differ between two objects, each as `{from, to}`.
-pub(crate) fn difference(before: &Value, after: &Value) -> Value {
+pub(crate) fn diff(before: &Value, after: &Value) -> Value {
     let (Some(before), Some(after)) = (before.as_object(), after.as_object()) else { return Value::Null };
     let keys = before.keys().chain(after.keys().filter(|key| !before.contains_key(*key)));
     let changed: Map<String, Value> = keys
@@ -132,11 +132,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_difference_names_what_changed_came_and_went() {
+    fn diff_reports_changed_added_and_removed_fields() {
         let before = json!({ "a": 1, "b": [1, 2], "gone": true });
         let after = json!({ "a": 1, "b": [2], "new": null });
         assert_eq!(
-            difference(&before, &after),
+            diff(&before, &after),
             json!({
                 "b": { "from": [1, 2], "to": [2] },
                 "gone": { "from": true, "to": null },

@@ -1,20 +1,20 @@
 //! Seeds an empty database with settings, recipients, and the first user or a setup code. After that, the
 //! database takes precedence ([`reseed`]). Safe when several processes start concurrently.
 
-mod later_start;
+mod reseed;
 
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, bail};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
-use deskbell_domain::people::token::SetupCode;
-use deskbell_domain::people::user::UserRole;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
+use deskbell_domain::team::token::SetupCode;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock, RecipientId, UserId};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::{FirstRecipients, FirstStartSettings};
+use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients};
 use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use rand::seq::IndexedRandom as _;
@@ -23,7 +23,7 @@ use serde_json::json;
 
 use crate::audit;
 use crate::audit::Actor;
-use crate::login::identity::MailAddress;
+use crate::login::identity::EmailAddress;
 use crate::login::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";
@@ -38,14 +38,14 @@ pub(crate) async fn run(
     clock: &dyn Clock,
     passwords: &Passwords,
 ) -> anyhow::Result<()> {
-    first_content(settings, store, clock).await?;
-    if !store.recipients().await?.iter().any(Recipient::is_texted) {
+    seed_database(settings, store, clock).await?;
+    if !store.recipients().await?.iter().any(Recipient::is_textable) {
         tracing::warn!(
             "no one will be texted about new chats; add a number in Mobile Notifications > Recipients, or \
              set OWNER_PHONE_NUMBER and restart"
         );
     }
-    first_user(settings, store, clock, passwords).await.context("couldn't create the first user")
+    ensure_first_user(settings, store, clock, passwords).await.context("couldn't create the first user")
 }
 
 /// Adds an admin from the command line. Fails if the address or password is invalid, or the address is taken.
@@ -56,7 +56,7 @@ pub async fn create_admin(
     password: SecretString,
 ) -> anyhow::Result<()> {
     let email =
-        MailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
+        EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let password = NewPassword::try_from(password).context("invalid password")?;
     if add_admin(store, clock, &Passwords::new(), &email, password, ("command line", "the password"))
         .await?
@@ -71,7 +71,7 @@ pub async fn create_admin(
 }
 
 /// With ADMIN_PASSWORD, creates the first user now; otherwise logs a setup code for use in the panel.
-async fn first_user(
+async fn ensure_first_user(
     settings: &Settings,
     store: &Store,
     clock: &dyn Clock,
@@ -81,11 +81,11 @@ async fn first_user(
         return Ok(());
     }
     let Some(password) = &settings.admin.password else {
-        return show_setup_code(settings, store, clock).await;
+        return log_setup_code(settings, store, clock).await;
     };
     let password = NewPassword::try_from(password.clone()).context("ADMIN_PASSWORD")?;
     let email = settings.admin.email.as_deref().unwrap_or(DEFAULT_EMAIL);
-    let email = MailAddress::parse(email).context("ADMIN_EMAIL")?;
+    let email = EmailAddress::parse(email).context("ADMIN_EMAIL")?;
     if let Some(admin) =
         add_admin(store, clock, passwords, &email, password, ("first start", "ADMIN_PASSWORD")).await?
     {
@@ -101,15 +101,15 @@ async fn first_user(
 /// Links the owner's recipient record to the first admin.
 pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: UserId) -> StoreResult<()> {
     let is_unlinked_owner =
-        |person: &Recipient| person.role == RecipientRole::Owner && person.user_id.is_none();
+        |recipient: &Recipient| recipient.role == RecipientRole::Owner && recipient.user_id.is_none();
     let Some(owner) = store.recipients().await?.into_iter().find(is_unlinked_owner) else { return Ok(()) };
-    let link = |person: &mut Recipient| {
-        let detail = json!({ "user_id": { "from": person.user_id.replace(admin), "to": admin } });
+    let link = |recipient: &mut Recipient| {
+        let detail = json!({ "user_id": { "from": recipient.user_id.replace(admin), "to": admin } });
         audit::entry(
             clock,
             &Actor::system("first start"),
             "recipient.update",
-            format!("recipient:{}", person.id),
+            format!("recipient:{}", recipient.id),
             detail,
         )
     };
@@ -121,7 +121,7 @@ pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: Us
 }
 
 /// Each process logs its own code. All recent codes are valid until one is used, so any process's log will do.
-async fn show_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
+async fn log_setup_code(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
     let code = SetupCode::generate(&mut rand::rng());
     store.add_setup_code(code.hash(), clock.now()).await?;
     let panel = settings.public.admin_url.as_str().trim_end_matches('/');
@@ -138,9 +138,9 @@ async fn add_admin(
     store: &Store,
     clock: &dyn Clock,
     passwords: &Passwords,
-    email: &MailAddress,
+    email: &EmailAddress,
     password: NewPassword,
-    (by, field): (&str, &'static str),
+    (actor_name, field): (&str, &'static str),
 ) -> anyhow::Result<Option<UserId>> {
     let user = User {
         id: UserId::mint(clock),
@@ -151,12 +151,12 @@ async fn add_admin(
         created_at: clock.now(),
         disabled_at: None,
     };
-    let (target, detail) = (audit::of_user(user.id), audit::about_user(&user));
-    let entry = audit::entry(clock, &Actor::system(by), "user.create", target, detail);
+    let (target, detail) = (audit::user_target(user.id), audit::user_detail(&user));
+    let entry = audit::entry(clock, &Actor::system(actor_name), "user.create", target, detail);
     Ok(store.add_user(&user, &entry).await?.then_some(user.id))
 }
 
-pub fn generated_password() -> String {
+pub fn generate_password() -> String {
     let mut rng = rand::rng();
     let mut group = || -> String {
         (0..PASSWORD_GROUP_CHARS)
@@ -166,16 +166,16 @@ pub fn generated_password() -> String {
     (0..PASSWORD_GROUPS).map(|_| group()).collect::<Vec<_>>().join("-")
 }
 
-async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
+async fn seed_database(settings: &Settings, store: &Store, clock: &dyn Clock) -> anyhow::Result<()> {
     let stored = store.settings().await?;
     if stored.version > 0 {
-        return later_start::run(&settings.notifications, &stored, store, clock).await;
+        return reseed::run(&settings.notifications, &stored, store, clock).await;
     }
-    let first = &settings.notifications;
-    let content = first_settings(first)?;
-    let people = without_repeats(first.first_recipients()?, clock);
-    store.seed_quick_replies(&QuickReplies::initial(clock)).await?;
-    if store.seed(&content, &people, clock.now()).await? {
+    let config = &settings.notifications;
+    let content = initial_settings(config)?;
+    let people = initial_recipients(config.seed_recipients()?, clock);
+    store.seed_quick_replies(&QuickReplies::defaults(clock)).await?;
+    if store.seed_settings(&content, &people, clock.now()).await? {
         tracing::info!(
             recipients = people.len(),
             "saved initial settings; make future changes in the admin panel"
@@ -184,12 +184,12 @@ async fn first_content(settings: &Settings, store: &Store, clock: &dyn Clock) ->
     Ok(())
 }
 
-fn first_settings(first: &FirstStartSettings) -> anyhow::Result<NotificationSettings> {
+fn initial_settings(config: &FirstStartSettings) -> anyhow::Result<NotificationSettings> {
     let content = NotificationSettings {
-        business_name: first.business_name.trim().to_owned(),
-        country: Some(first.default_country()),
-        time_zone: first.time_zone.clone(),
-        types: types_of(first),
+        business_name: config.business_name.trim().to_owned(),
+        country: Some(config.default_country()),
+        time_zone: config.time_zone.clone(),
+        types: initial_notice_types(config),
         ..NotificationSettings::default()
     };
     content.validate().context("BUSINESS_NAME, SMS_NOTIFICATION_TYPES")?;
@@ -197,8 +197,8 @@ fn first_settings(first: &FirstStartSettings) -> anyhow::Result<NotificationSett
 }
 
 /// `NewChat` implies `CustomerReply`.
-fn types_of(first: &FirstStartSettings) -> BTreeSet<NoticeType> {
-    let mut types: BTreeSet<NoticeType> = first.types.iter().copied().collect();
+fn initial_notice_types(config: &FirstStartSettings) -> BTreeSet<NoticeType> {
+    let mut types: BTreeSet<NoticeType> = config.types.iter().copied().collect();
     if types.contains(&NoticeType::NewChat) {
         types.insert(NoticeType::CustomerReply);
     }
@@ -206,38 +206,38 @@ fn types_of(first: &FirstStartSettings) -> BTreeSet<NoticeType> {
 }
 
 /// The owner comes first; duplicate numbers are dropped.
-fn without_repeats(numbers: FirstRecipients, clock: &dyn Clock) -> Vec<Recipient> {
+fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipient> {
     let owner = numbers.owner.map(|phone| (RecipientRole::Owner, phone));
     let managers = numbers.managers.into_iter().map(|phone| (RecipientRole::Manager, phone));
-    let mut people: Vec<Recipient> = Vec::new();
+    let mut recipients: Vec<Recipient> = Vec::new();
     for (role, phone) in owner.into_iter().chain(managers) {
-        if people.iter().any(|known| known.phone == phone) {
+        if recipients.iter().any(|existing| existing.phone == phone) {
             continue;
         }
-        let count = people.iter().filter(|known| known.role == role).count();
+        let count = recipients.iter().filter(|existing| existing.role == role).count();
         let name = match (role, count) {
             (RecipientRole::Owner, _) => "Owner".to_owned(),
             (RecipientRole::Manager, before) => format!("Manager {}", before + 1),
         };
-        people.push(Recipient {
+        recipients.push(Recipient {
             id: RecipientId::mint(clock),
             name,
             phone,
             role,
             types: None,
             quiet_hours: None,
-            position: i32::try_from(people.len()).unwrap_or(i32::MAX),
+            position: i32::try_from(recipients.len()).unwrap_or(i32::MAX),
             verified_at: Some(clock.now()),
             disabled_reason: None,
             user_id: None,
             email: None,
-            email_when: MailWhen::Never,
+            email_when: EmailPolicy::Never,
             texts_fail: false,
             has_device: false,
             text_after_s: 0,
-            absences: Vec::new(),
+            time_off: Vec::new(),
             created_at: clock.now(),
         });
     }
-    people
+    recipients
 }

@@ -12,7 +12,7 @@ const PREVIEW_MAX_CHARS: usize = 200;
 
 pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
-    in_outbox(EventId::mint(clock), event, clock, Some(trace))
+    to_outbox_event(EventId::mint(clock), event, clock, Some(trace))
 }
 
 /// `None` tests all recipients.
@@ -28,7 +28,7 @@ pub(crate) fn test_notification(
         requested_by: requested_by.to_string(),
         test_id: id.to_string(),
     });
-    in_outbox(id, event, clock, Some(trace))
+    to_outbox_event(id, event, clock, Some(trace))
 }
 
 /// Idempotent on `id`.
@@ -44,28 +44,28 @@ pub(crate) fn link_requested(
         recipient_id: recipient.to_string(),
         customer_name: conversation.name.clone().unwrap_or_default(),
     });
-    in_outbox(id, event, clock, Some(trace))
+    to_outbox_event(id, event, clock, Some(trace))
 }
 
 /// Reuses the original notification's delivery ID as the event ID, so the recipient is notified only once.
-pub(crate) fn chat_taken(
+pub(crate) fn chat_claimed(
     clock: &dyn Clock,
-    rang: DeliveryId,
+    delivery: DeliveryId,
     recipient: RecipientId,
     conversation: &Conversation,
-    taken_by: &str,
+    claimed_by: &str,
 ) -> OutboxEvent {
     let event = Event::ChatTaken(ChatTaken {
         conversation_id: conversation.id.to_string(),
         recipient_id: recipient.to_string(),
         customer_name: conversation.name.clone().unwrap_or_default(),
-        taken_by: taken_by.to_owned(),
+        taken_by: claimed_by.to_owned(),
         closed: conversation.status == ConversationStatus::Closed,
     });
-    in_outbox(EventId::from_uuid(rang.as_uuid()), event, clock, None)
+    to_outbox_event(EventId::from_uuid(delivery.as_uuid()), event, clock, None)
 }
 
-pub(crate) fn answer_receipt(
+pub(crate) fn reply_receipt(
     clock: &dyn Clock,
     id: EventId,
     recipient: RecipientId,
@@ -79,11 +79,11 @@ pub(crate) fn answer_receipt(
         receipt,
         in_thread,
     });
-    in_outbox(id, event, clock, None)
+    to_outbox_event(id, event, clock, None)
 }
 
 /// Notifies the group as if the chat were new.
-pub(crate) fn passed_on(
+pub(crate) fn chat_transferred(
     clock: &dyn Clock,
     conversation: &Conversation,
     first: &Message,
@@ -95,7 +95,7 @@ pub(crate) fn passed_on(
         message_id: first.id.to_string(),
         seq: 1,
         customer_name: conversation.name.clone().unwrap_or_default(),
-        preview: preview(&first.marked(), PREVIEW_MAX_CHARS),
+        preview: preview(&first.body_with_file_labels(), PREVIEW_MAX_CHARS),
         locale: conversation.locale.clone().unwrap_or_default(),
         group_id: group.to_string(),
         passed_on: true,
@@ -103,10 +103,10 @@ pub(crate) fn passed_on(
     };
     let is_urgent = conversation.is_urgent(clock.now());
     let event = if is_urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
-    in_outbox(EventId::mint(clock), event, clock, Some(trace))
+    to_outbox_event(EventId::mint(clock), event, clock, Some(trace))
 }
 
-fn in_outbox(id: EventId, event: Event, clock: &dyn Clock, trace: Option<RequestTrace>) -> OutboxEvent {
+fn to_outbox_event(id: EventId, event: Event, clock: &dyn Clock, trace: Option<RequestTrace>) -> OutboxEvent {
     let name = event.name().as_str().to_owned();
     let mut envelope = Envelope::new(id.as_uuid(), clock.now().as_micros(), event);
     if let Some(trace) = trace {

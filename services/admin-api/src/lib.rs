@@ -5,6 +5,7 @@
 //! event.
 
 mod access;
+mod admin_panel;
 mod application;
 mod audit;
 mod background;
@@ -17,23 +18,22 @@ mod link_pages;
 mod live;
 mod login;
 mod openapi;
-mod outgoing;
-mod paging;
-mod panel;
+mod outbound;
+mod pagination;
 mod problems;
-mod process;
 mod readiness;
 mod routes;
+mod standalone;
 mod state;
 mod view;
 
 pub use access::Access;
 pub use application::Application;
-pub use background::sms_answers::settle_sms_reply;
-pub use bootstrap::{create_admin, generated_password};
-pub use export::coverage::LEFT_OUT;
-pub use export::import::{ImportOptions, Imported, import};
+pub use background::sms_replies::settle_sms_reply;
+pub use bootstrap::{create_admin, generate_password};
+pub use export::coverage::EXCLUDED;
+pub use export::import::{ImportOptions, ImportSummary, import};
 pub use login::reset::reset_link;
 pub use openapi::document as openapi_document;
-pub use process::run;
 pub use routes::{Endpoint, endpoints};
+pub use standalone::run;

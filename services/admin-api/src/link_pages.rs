@@ -5,7 +5,7 @@
 
 use actix_web::HttpRequest;
 use deskbell_domain::ConversationId;
-use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::business::clock::BusinessClock;
 use deskbell_http::Problem;
 
 use crate::problems::store_problem;
@@ -16,13 +16,13 @@ mod files;
 mod form;
 mod icons;
 mod layout;
+mod linkify;
 mod status_line;
-mod tappable;
 
+pub(crate) mod actions;
 pub(crate) mod assets;
-pub(crate) mod change;
-pub(crate) mod follow;
 pub(crate) mod list_chats;
+pub(crate) mod live_events;
 pub(crate) mod open_link;
 pub(crate) mod renew_link;
 pub(crate) mod reply;
@@ -30,21 +30,21 @@ pub(crate) mod send_files;
 pub(crate) mod show_chat;
 pub(crate) mod show_link;
 
-pub(crate) use layout::refusal;
-pub(crate) use show_link::unknown;
+pub(crate) use layout::problem_page;
+pub(crate) use show_link::not_found_page;
 
-async fn company_clock(state: &AppState) -> Result<CompanyClock, Problem> {
+async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
     Ok(settings.clock(state.site.default_country, state.now()))
 }
 
 /// Whether a script is reloading an unattended page, in which case nothing is marked as seen.
-fn is_unwatched(request: &HttpRequest) -> bool {
+fn is_background_refresh(request: &HttpRequest) -> bool {
     request.query_string() == "unwatched=true"
 }
 
-const LIST: &str = "/r/chat";
+const CHAT_LIST_PATH: &str = "/r/chat";
 
-fn address(id: ConversationId) -> String {
+fn chat_path(id: ConversationId) -> String {
     format!("/r/chat/{id}")
 }

@@ -6,9 +6,9 @@
 
 mod encoder;
 pub(crate) mod frames;
+mod name_cache;
 mod panel_notifier;
 mod panels;
-mod people;
 mod presence;
 mod session;
 
@@ -17,31 +17,31 @@ use std::time::Duration;
 
 use deskbell_bus::Bus;
 use deskbell_domain::UserId;
-use deskbell_domain::conversations::files::FileAddresses;
+use deskbell_domain::conversations::files::FileUrlSigner;
 use deskbell_domain::phone::Country;
 use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, RoomsOptions};
 use deskbell_runtime::{CancellationToken, Tasks};
 use deskbell_store::{Store, StoreResult};
 
+use name_cache::NameCache;
 use panel_notifier::PanelNotifier;
 use panels::Panels;
-use people::People;
 
-pub(crate) use session::{Visit, visit};
+pub(crate) use session::{SessionContext, serve_connection};
 
 /// Per process.
 const PANELS_MAX: usize = 2_000;
 /// Allows for a whole office behind one IP address.
-const PANELS_OF_ONE_NETWORK_MAX: usize = 200;
+const PANELS_PER_NETWORK_MAX: usize = 200;
 /// Average interval for polling followed conversations, in case hints were lost.
-const LOOK_INTERVAL: Duration = Duration::from_secs(10);
+const POLL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// All open panels of this process.
 pub(crate) struct Live {
     pub(crate) rooms: Arc<Rooms>,
     pub(crate) registry: Arc<ConnectionRegistry>,
     panels: Arc<Panels>,
-    people: People,
+    name_cache: NameCache,
 }
 
 pub(crate) struct BackgroundTasks {
@@ -54,18 +54,18 @@ impl Live {
     pub(crate) async fn open(
         store: &Store,
         bus: &Bus,
-        addresses: &FileAddresses,
+        addresses: &FileUrlSigner,
         default_country: Country,
     ) -> StoreResult<(Self, BackgroundTasks)> {
         let clock = &addresses.clock;
         let registry = ConnectionRegistry::new(ConnectionLimits {
             connections: PANELS_MAX,
-            of_one_network: PANELS_OF_ONE_NETWORK_MAX,
+            per_network: PANELS_PER_NETWORK_MAX,
         });
-        let people = People::read(store.clone()).await?;
+        let name_cache = NameCache::load(store.clone()).await?;
         let panels = Arc::new(Panels::default());
-        let options = RoomsOptions { look_interval: LOOK_INTERVAL };
-        let encoder = encoder::agent_encoder(people.clone(), addresses.clone());
+        let options = RoomsOptions { refresh_interval: POLL_INTERVAL };
+        let encoder = encoder::agent_encoder(name_cache.clone(), addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
         let panel_notifier = PanelNotifier::new(
@@ -73,19 +73,19 @@ impl Live {
             bus.clone(),
             Arc::clone(clock),
             Arc::clone(&panels),
-            people.clone(),
+            name_cache.clone(),
             default_country,
         );
         let background = BackgroundTasks { updater, panel_notifier, registry: Arc::clone(&registry) };
-        Ok((Self { rooms, registry, panels, people }, background))
+        Ok((Self { rooms, registry, panels, name_cache }, background))
     }
 
     /// Whether the user has the panel open on any process and is not away.
-    pub(crate) fn is_at_desk(&self, user: UserId) -> bool {
-        self.at_desks().contains(&user)
+    pub(crate) fn is_available(&self, user: UserId) -> bool {
+        self.available_users().contains(&user)
     }
 
-    pub(crate) fn at_desks(&self) -> Vec<UserId> {
+    pub(crate) fn available_users(&self) -> Vec<UserId> {
         self.panels.available()
     }
 }

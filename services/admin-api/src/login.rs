@@ -7,5 +7,5 @@ pub(crate) mod known_browser;
 pub(crate) mod passkeys;
 pub(crate) mod passwords;
 pub(crate) mod reset;
-pub(crate) mod second_factor;
 pub(crate) mod sessions;
+pub(crate) mod two_factor;

@@ -11,7 +11,7 @@ use utoipa::{OpenApi, openapi};
 
 use crate::access::Access;
 use crate::live::frames::{ClientFrame, ServerFrame};
-use crate::outgoing::Webhook;
+use crate::outbound::WebhookPayload;
 use crate::routes::{Operations, endpoints};
 
 const SCHEME: &str = "session";
@@ -52,7 +52,7 @@ const TAGS: [(&str, &str); 11] = [
                        in the `Retry-After` header.\n\n\
                        **Webhooks.** See the `Webhook` schema for the payload format."
     ),
-    components(schemas(ProblemBody, ClientFrame, ServerFrame, Webhook))
+    components(schemas(ProblemBody, ClientFrame, ServerFrame, WebhookPayload))
 )]
 struct Document;
 
@@ -92,25 +92,25 @@ fn tag((name, heading): (&str, &str)) -> Tag {
 }
 
 fn describe_access(operation: &mut Operation, access: Access) {
-    let (who, schemes): (_, &[_]) = match access {
+    let (audience, schemes): (_, &[_]) = match access {
         Access::Anyone => ("Open to anyone. No authentication required.", &[]),
         Access::User => ("For agents and admins.", &[SCHEME, TOKEN_SCHEME]),
         Access::Admin => ("For admins.", &[SCHEME, TOKEN_SCHEME]),
-        Access::UserInPerson => ("For agents and admins. API tokens aren't accepted.", &[SCHEME]),
-        Access::AdminInPerson => ("For admins. API tokens aren't accepted.", &[SCHEME]),
+        Access::UserSession => ("For agents and admins. API tokens aren't accepted.", &[SCHEME]),
+        Access::AdminSession => ("For admins. API tokens aren't accepted.", &[SCHEME]),
         Access::Link => ("Requires a chat link.", &[SCHEME]),
     };
-    let told = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
-    operation.description = Some(format!("{told}{who}"));
+    let intro = operation.description.take().map(|text| format!("{text}\n\n")).unwrap_or_default();
+    operation.description = Some(format!("{intro}{audience}"));
     if access != Access::Anyone {
         operation.security = Some(
             schemes.iter().map(|scheme| SecurityRequirement::new::<_, _, String>(*scheme, [])).collect(),
         );
     }
-    operation.responses.responses.insert("default".to_owned(), RefOr::T(refused()));
+    operation.responses.responses.insert("default".to_owned(), RefOr::T(problem_response()));
 }
 
-fn refused() -> Response {
+fn problem_response() -> Response {
     ResponseBuilder::new()
         .description("The request failed. See `code` for the reason.")
         .content(deskbell_http::PROBLEM_JSON, Content::new(Some(Ref::from_schema_name("Problem"))))

@@ -38,11 +38,11 @@ pub(crate) fn number_taken() -> Problem {
         .with_field("/phone", "belongs to another recipient")
 }
 
-pub(crate) fn no_such_hook() -> Problem {
+pub(crate) fn no_such_webhook() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "hook_not_found", "Webhook not found")
 }
 
-pub(crate) fn no_mail() -> Problem {
+pub(crate) fn email_not_configured() -> Problem {
     Problem::conflict(
         "mail_not_set_up",
         "Email isn't set up. Ask your server administrator to set MAIL_URL and MAIL_FROM for admin-api.",

@@ -6,18 +6,18 @@ use actix_web::middleware::from_fn;
 use actix_web::web::{self, ServiceConfig};
 use deskbell_http::{DocumentedRoute, get_or_head};
 
-use crate::access::{Access, gate};
+use crate::access::{Access, require_access};
 use crate::endpoints::{
-    alerts, auto_answers, blocked_numbers, connections, conversations, export, follow, follow_ups, hooks,
-    invitations, me, notifications, numbers, operations, people, quick_replies, routing, session, setup,
-    site, tokens,
+    api_tokens, auto_replies, blocked_numbers, conversations, export, follow_ups, integrations, invitations,
+    live_events, me, notifications, operations, push, quick_replies, reports, routing, session, setup, team,
+    webhooks, widget_settings,
 };
-use crate::{link_pages, panel};
+use crate::{admin_panel, link_pages};
 
-use Access::{Admin, AdminInPerson, Anyone, Link, User, UserInPerson};
+use Access::{Admin, AdminSession, Anyone, Link, User, UserSession};
 
 /// The catch-all route, for paths that no other route matches. GET and HEAD only.
-const EVERYTHING_ELSE: &str = "/{place:.*}";
+const CATCH_ALL: &str = "/{place:.*}";
 
 pub struct Endpoint {
     /// GET also serves HEAD.
@@ -54,60 +54,60 @@ api! {
     Anyone:        setup::show_setup,
     Anyone:        setup::finish_setup,
     Anyone:        session::log_in,
-    UserInPerson:  session::log_out,
+    UserSession:  session::log_out,
     Anyone:        session::log_in_with_passkey,
     Anyone:        session::begin_passkey_login,
-    UserInPerson:  session::confirm_session,
+    UserSession:  session::confirm_session,
     User:          session::show_me,
-    UserInPerson:  me::edit_me,
+    UserSession:  me::edit_me,
     User:          session::set_availability,
-    UserInPerson:  session::change_password,
-    UserInPerson:  me::list_sessions,
-    UserInPerson:  me::log_out_everywhere,
-    UserInPerson:  me::end_session,
-    UserInPerson:  me::begin_totp,
-    UserInPerson:  me::end_totp,
-    UserInPerson:  me::confirm_totp,
-    UserInPerson:  me::list_passkeys,
-    UserInPerson:  me::add_passkey,
-    UserInPerson:  me::begin_passkey,
-    UserInPerson:  me::remove_passkey,
-    UserInPerson:  alerts::show,
-    UserInPerson:  alerts::edit,
-    UserInPerson:  alerts::save_device,
-    UserInPerson:  alerts::remove_device,
-    UserInPerson:  alerts::test,
-    UserInPerson:  alerts::note_shown,
-    User:          people::list_users,
-    AdminInPerson: people::add_user,
-    AdminInPerson: people::edit_user,
-    AdminInPerson: people::reset_user,
-    AdminInPerson: people::show_access,
-    AdminInPerson: invitations::list,
-    AdminInPerson: invitations::invite,
+    UserSession:  session::change_password,
+    UserSession:  me::list_sessions,
+    UserSession:  me::log_out_everywhere,
+    UserSession:  me::end_session,
+    UserSession:  me::begin_totp,
+    UserSession:  me::disable_totp,
+    UserSession:  me::confirm_totp,
+    UserSession:  me::list_passkeys,
+    UserSession:  me::add_passkey,
+    UserSession:  me::begin_passkey,
+    UserSession:  me::remove_passkey,
+    UserSession:  push::show,
+    UserSession:  push::edit,
+    UserSession:  push::save_device,
+    UserSession:  push::remove_device,
+    UserSession:  push::send_test,
+    UserSession:  push::record_shown,
+    User:          team::list_users,
+    AdminSession: team::add_user,
+    AdminSession: team::edit_user,
+    AdminSession: team::reset_password,
+    AdminSession: team::show_access,
+    AdminSession: invitations::list,
+    AdminSession: invitations::invite,
     Anyone:        invitations::show,
     Anyone:        invitations::accept,
-    AdminInPerson: invitations::withdraw,
+    AdminSession: invitations::revoke,
     // Notifications.
     User:          notifications::show_settings,
     Admin:         notifications::save_settings,
-    User:          notifications::show_default_urgent_words,
+    User:          notifications::show_default_urgent_keywords,
     User:          notifications::list_recipients,
     Admin:         notifications::add_recipient,
-    Admin:         notifications::order_recipients,
+    Admin:         notifications::reorder_recipients,
     Admin:         notifications::parse_phone,
     Admin:         notifications::edit_recipient,
     Admin:         notifications::remove_recipient,
     Admin:         routing::test_call,
     User:          routing::show,
     Admin:         routing::save,
-    User:          routing::rehearse,
-    User:          routing::show_duty,
-    User:          routing::add_absence,
-    User:          routing::remove_absence,
-    User:          routing::pass_on,
+    User:          routing::preview,
+    User:          routing::show_on_call,
+    User:          routing::add_time_off,
+    User:          routing::remove_time_off,
+    User:          routing::transfer,
     User:          notifications::preview,
-    User:          notifications::show_spend,
+    User:          notifications::show_usage,
     Admin:         notifications::send_test,
     Admin:         notifications::show_test,
     User:          notifications::list_deliveries,
@@ -134,7 +134,7 @@ api! {
     User:          conversations::list_notes,
     User:          conversations::add_note,
     User:          conversations::revoke_links,
-    User:          conversations::mail_transcript,
+    User:          conversations::email_transcript,
     User:          follow_ups::list,
     User:          follow_ups::set,
     User:          follow_ups::remove,
@@ -143,35 +143,35 @@ api! {
     User:          blocked_numbers::unblock,
     User:          quick_replies::show,
     Admin:         quick_replies::save,
-    User:          auto_answers::show,
-    Admin:         auto_answers::save,
-    UserInPerson:  follow,
+    User:          auto_replies::show,
+    Admin:         auto_replies::save,
+    UserSession:  live_events,
     // Reports and integrations.
-    User:          numbers,
+    User:          reports,
     Admin:         export::chats,
     Admin:         export::messages,
-    Admin:         export::everything,
-    User:          connections::show,
-    AdminInPerson: connections::save,
-    AdminInPerson: connections::show_identity,
-    AdminInPerson: connections::renew_identity,
-    AdminInPerson: connections::end_identity,
-    AdminInPerson: hooks::list,
-    AdminInPerson: hooks::add,
-    AdminInPerson: hooks::edit,
-    AdminInPerson: hooks::remove,
-    AdminInPerson: hooks::renew_secret,
-    Admin:         hooks::test,
-    Admin:         hooks::list_outgoing,
-    Admin:         hooks::send_again,
-    AdminInPerson: tokens::list,
-    AdminInPerson: tokens::add,
-    AdminInPerson: tokens::remove,
+    Admin:         export::all_data,
+    User:          integrations::show_post_chat,
+    AdminSession: integrations::save_post_chat,
+    AdminSession: integrations::show_identity_secret,
+    AdminSession: integrations::rotate_identity_secret,
+    AdminSession: integrations::delete_identity_secret,
+    AdminSession: webhooks::list,
+    AdminSession: webhooks::add,
+    AdminSession: webhooks::edit,
+    AdminSession: webhooks::remove,
+    AdminSession: webhooks::rotate_secret,
+    Admin:         webhooks::send_test,
+    Admin:         webhooks::list_jobs,
+    Admin:         webhooks::resend,
+    AdminSession: api_tokens::list,
+    AdminSession: api_tokens::add,
+    AdminSession: api_tokens::remove,
     // Widget settings and operations.
-    User:          site::show_site,
-    Admin:         site::save_site,
-    User:          site::list_installations,
-    User:          site::show_snippet,
+    User:          widget_settings::show,
+    Admin:         widget_settings::save,
+    User:          widget_settings::list_installations,
+    User:          widget_settings::show_snippet,
     Admin:         operations::list_audit,
     User:          operations::show_health,
     Admin:         operations::run_doctor,
@@ -184,44 +184,44 @@ api! {
 #[rustfmt::skip]
 fn pages() -> Vec<Endpoint> {
     vec![
-        line(Method::GET,    "/assets/page.css",                          Anyone, || web::to(link_pages::assets::stylesheet)),
-        line(Method::GET,    "/assets/page.js",                           Anyone, || web::to(link_pages::assets::chat_script)),
-        line(Method::GET,    "/assets/chats.js",                          Anyone, || web::to(link_pages::assets::list_script)),
-        line(Method::GET,    "/assets/{folder}/{module}",                 Anyone, || web::to(link_pages::assets::module)),
-        line(Method::GET,    "/r/chat",                                   Link,   || web::to(link_pages::list_chats::handle)),
-        line(Method::GET,    "/r/chat/{id}",                              Link,   || web::to(link_pages::show_chat::handle)),
-        line(Method::GET,    "/r/chat/{id}/live",                         Link,   || web::to(link_pages::follow::handle)),
-        line(Method::POST,   "/r/chat/{id}/reply",                        Link,   || web::to(link_pages::reply::handle)),
-        line(Method::POST,   "/r/chat/{id}/files",                        Link,   || web::to(link_pages::send_files::handle)),
-        line(Method::PUT,    "/r/chat/{id}/files/{file_id}",              Link,   || web::to(conversations::put_file::handle)),
-        line(Method::POST,   "/r/chat/{id}/take",                         Link,   || web::to(link_pages::change::take)),
-        line(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(link_pages::change::send_now)),
-        line(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(link_pages::change::end_wait)),
-        line(Method::POST,   "/r/chat/{id}/close",                        Link,   || web::to(link_pages::change::close)),
-        line(Method::POST,   "/r/chat/{id}/block",                        Link,   || web::to(link_pages::change::block)),
-        line(Method::POST,   "/r/chat/{id}/reopen",                       Link,   || web::to(link_pages::change::reopen)),
-        line(Method::GET,    "/r/{token}",                                Anyone, || web::to(link_pages::show_link::handle)),
-        line(Method::POST,   "/r/{token}",                                Anyone, || web::to(link_pages::open_link::handle)),
-        line(Method::POST,   "/r/{token}/renew",                          Anyone, || web::to(link_pages::renew_link::handle)),
-        line(Method::GET,    "/",                                         Anyone, || web::to(panel::home)),
-        line(Method::GET,    "/assets/{file}",                            Anyone, || web::to(panel::asset)),
-        line(Method::GET,    EVERYTHING_ELSE,                             Anyone, || web::to(panel::place)),
+        page_route(Method::GET,    "/assets/page.css",                          Anyone, || web::to(link_pages::assets::stylesheet)),
+        page_route(Method::GET,    "/assets/page.js",                           Anyone, || web::to(link_pages::assets::chat_script)),
+        page_route(Method::GET,    "/assets/chats.js",                          Anyone, || web::to(link_pages::assets::list_script)),
+        page_route(Method::GET,    "/assets/{folder}/{module}",                 Anyone, || web::to(link_pages::assets::module)),
+        page_route(Method::GET,    "/r/chat",                                   Link,   || web::to(link_pages::list_chats::handle)),
+        page_route(Method::GET,    "/r/chat/{id}",                              Link,   || web::to(link_pages::show_chat::handle)),
+        page_route(Method::GET,    "/r/chat/{id}/live",                         Link,   || web::to(link_pages::live_events::handle)),
+        page_route(Method::POST,   "/r/chat/{id}/reply",                        Link,   || web::to(link_pages::reply::handle)),
+        page_route(Method::POST,   "/r/chat/{id}/files",                        Link,   || web::to(link_pages::send_files::handle)),
+        page_route(Method::PUT,    "/r/chat/{id}/files/{file_id}",              Link,   || web::to(conversations::put_file::handle)),
+        page_route(Method::POST,   "/r/chat/{id}/take",                         Link,   || web::to(link_pages::actions::claim)),
+        page_route(Method::POST,   "/r/chat/{id}/send-now",                     Link,   || web::to(link_pages::actions::send_now)),
+        page_route(Method::POST,   "/r/chat/{id}/end-wait",                     Link,   || web::to(link_pages::actions::end_wait)),
+        page_route(Method::POST,   "/r/chat/{id}/close",                        Link,   || web::to(link_pages::actions::close)),
+        page_route(Method::POST,   "/r/chat/{id}/block",                        Link,   || web::to(link_pages::actions::block)),
+        page_route(Method::POST,   "/r/chat/{id}/reopen",                       Link,   || web::to(link_pages::actions::reopen)),
+        page_route(Method::GET,    "/r/{token}",                                Anyone, || web::to(link_pages::show_link::handle)),
+        page_route(Method::POST,   "/r/{token}",                                Anyone, || web::to(link_pages::open_link::handle)),
+        page_route(Method::POST,   "/r/{token}/renew",                          Anyone, || web::to(link_pages::renew_link::handle)),
+        page_route(Method::GET,    "/",                                         Anyone, || web::to(admin_panel::home)),
+        page_route(Method::GET,    "/assets/{file}",                            Anyone, || web::to(admin_panel::asset)),
+        page_route(Method::GET,    CATCH_ALL,                             Anyone, || web::to(admin_panel::fallback)),
     ]
 }
 
-fn line(method: Method, path: &str, access: Access, handler: fn() -> Route) -> Endpoint {
+fn page_route(method: Method, path: &str, access: Access, handler: fn() -> Route) -> Endpoint {
     Endpoint { method, path: path.to_owned(), access, handler }
 }
 
 /// Registers one resource per path, with an access check on every route.
 pub(crate) fn configure(config: &mut ServiceConfig) {
     let endpoints = endpoints();
-    for of_path in endpoints.chunk_by(|one, next| one.path == next.path) {
-        let mut resource = web::resource(of_path[0].path.as_str());
-        if of_path[0].path == EVERYTHING_ELSE {
+    for group in endpoints.chunk_by(|one, next| one.path == next.path) {
+        let mut resource = web::resource(group[0].path.as_str());
+        if group[0].path == CATCH_ALL {
             resource = resource.guard(get_or_head());
         }
-        config.service(of_path.iter().fold(resource, |resource, endpoint| resource.route(endpoint.gated())));
+        config.service(group.iter().fold(resource, |resource, endpoint| resource.route(endpoint.gated())));
     }
 }
 
@@ -233,6 +233,6 @@ impl Endpoint {
         } else {
             (self.handler)().method(self.method.clone())
         };
-        route.wrap(from_fn(move |request, next| gate(access, request, next)))
+        route.wrap(from_fn(move |request, next| require_access(access, request, next)))
     }
 }

@@ -7,7 +7,7 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, RecipientId, Timestamp, UserId};
 use deskbell_files::Files;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
-use deskbell_push::Services;
+use deskbell_push::ServiceAllowlist;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
@@ -17,7 +17,7 @@ use url::Url;
 use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::login::known_browser::Nonce;
-use crate::outgoing::Courier;
+use crate::outbound::OutboundClients;
 use crate::problems::store_problem;
 
 /// Shared by all unrecognized browsers, to limit an attacker with many IP addresses.
@@ -29,26 +29,26 @@ const CONFIRMATIONS_PER_HOUR: u32 = 60;
 const CHALLENGES_PER_IP_PER_MINUTE: u32 = 20;
 
 /// Push notifications are free, and getting a phone's settings right can take several tries.
-const TEST_ALERTS_PER_HOUR: u32 = 30;
-const PASSES_PER_HOUR: u32 = 60;
+const TEST_PUSHES_PER_HOUR: u32 = 30;
+const TRANSFERS_PER_HOUR: u32 = 60;
 const TRANSCRIPTS_PER_HOUR: u32 = 60;
-const HOOK_TESTS_PER_MINUTE: u32 = 20;
+const WEBHOOK_TESTS_PER_MINUTE: u32 = 20;
 const NEW_LINKS_PER_HOUR: u32 = 3;
 /// Shared by all users, because each run queries the provider.
-const DOCTORS_PER_MINUTE: u32 = 10;
+const DOCTOR_RUNS_PER_MINUTE: u32 = 10;
 
 pub(crate) struct AppState {
     pub(crate) store: Store,
     pub(crate) files: Files,
     /// The problem found by the last file store check, if any.
-    pub(crate) file_trouble: watch::Sender<Option<Check>>,
+    pub(crate) file_store_error: watch::Sender<Option<Check>>,
     pub(crate) bus: Bus,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) outbox: mpsc::Sender<OutboxEvent>,
     pub(crate) credentials: Credentials,
     pub(crate) limits: Limits,
-    pub(crate) site: Site,
-    pub(crate) courier: Courier,
+    pub(crate) site: SiteConfig,
+    pub(crate) outbound: OutboundClients,
     pub(crate) live: Live,
 }
 
@@ -85,17 +85,17 @@ pub(crate) struct Limits {
     pub(crate) confirmations: RateLimiter<UserId>,
     pub(crate) challenges_by_network: NetworkLimiter,
     pub(crate) tests: RateLimiter<()>,
-    pub(crate) test_alerts: RateLimiter<UserId>,
+    pub(crate) test_pushes: RateLimiter<UserId>,
     /// Limited because each transfer texts the receiving group.
-    pub(crate) passes: RateLimiter<UserId>,
+    pub(crate) transfers: RateLimiter<UserId>,
     pub(crate) new_links: RateLimiter<RecipientId>,
     pub(crate) doctor: RateLimiter<()>,
     pub(crate) transcripts: RateLimiter<UserId>,
-    pub(crate) hook_tests: RateLimiter<()>,
+    pub(crate) webhook_tests: RateLimiter<()>,
     /// Held while computing a report, which uses two database connections.
-    pub(crate) counting: Mutex<()>,
+    pub(crate) report_lock: Mutex<()>,
     /// Held while an export runs.
-    pub(crate) exporting: Arc<Mutex<()>>,
+    pub(crate) export_lock: Arc<Mutex<()>>,
 }
 
 impl Limits {
@@ -109,19 +109,19 @@ impl Limits {
             confirmations: RateLimiter::per_hour(CONFIRMATIONS_PER_HOUR),
             challenges_by_network: NetworkLimiter::per_minute(CHALLENGES_PER_IP_PER_MINUTE),
             tests: RateLimiter::per_hour(settings.admin.test_notifications_per_hour),
-            test_alerts: RateLimiter::per_hour(TEST_ALERTS_PER_HOUR),
-            passes: RateLimiter::per_hour(PASSES_PER_HOUR),
+            test_pushes: RateLimiter::per_hour(TEST_PUSHES_PER_HOUR),
+            transfers: RateLimiter::per_hour(TRANSFERS_PER_HOUR),
             new_links: RateLimiter::per_hour(NEW_LINKS_PER_HOUR),
-            doctor: RateLimiter::per_minute(DOCTORS_PER_MINUTE),
+            doctor: RateLimiter::per_minute(DOCTOR_RUNS_PER_MINUTE),
             transcripts: RateLimiter::per_hour(TRANSCRIPTS_PER_HOUR),
-            hook_tests: RateLimiter::per_minute(HOOK_TESTS_PER_MINUTE),
-            counting: Mutex::default(),
-            exporting: Arc::default(),
+            webhook_tests: RateLimiter::per_minute(WEBHOOK_TESTS_PER_MINUTE),
+            report_lock: Mutex::default(),
+            export_lock: Arc::default(),
         }
     }
 
     /// Rate limits a login attempt from an unrecognized browser.
-    pub(crate) fn count_stranger(&self, network: NetworkKey, email: &str) -> Result<(), Problem> {
+    pub(crate) fn check_anonymous_login(&self, network: NetworkKey, email: &str) -> Result<(), Problem> {
         let account = email.to_owned();
         self.logins_by_network.check(network)?;
         self.logins_by_account_and_network.check(&(account.clone(), network.widest()))?;
@@ -129,7 +129,7 @@ impl Limits {
     }
 }
 
-pub(crate) struct Site {
+pub(crate) struct SiteConfig {
     /// The admin panel's origin, as browsers serialize it.
     pub(crate) origin: String,
     pub(crate) secure: bool,
@@ -138,7 +138,7 @@ pub(crate) struct Site {
     pub(crate) publish_lease: Duration,
     pub(crate) default_country: Country,
     /// Health reports an alarm when a notice is overdue by more than this.
-    pub(crate) due_alarm: Duration,
+    pub(crate) overdue_threshold: Duration,
     /// The panel's URL, without a trailing slash.
     pub(crate) url: String,
     /// The chat's public URL.
@@ -146,12 +146,12 @@ pub(crate) struct Site {
     /// Days that deleted data stays in backups, or 0 if Deskbell doesn't create backups.
     pub(crate) backup_days: u16,
     pub(crate) doctor: Doctor,
-    pub(crate) alerts_off: Option<&'static str>,
-    pub(crate) push_services: Services,
+    pub(crate) push_disabled_reason: Option<&'static str>,
+    pub(crate) push_services: ServiceAllowlist,
     pub(crate) call_number: Option<String>,
 }
 
-impl Site {
+impl SiteConfig {
     pub(crate) fn new(settings: &Settings) -> Self {
         let url = &settings.public.admin_url;
         Self {
@@ -162,23 +162,23 @@ impl Site {
             session_lifetime: settings.admin.session_lifetime(),
             publish_lease: settings.outbox.lease(),
             default_country: settings.notifications.default_country(),
-            due_alarm: Duration::from_millis(settings.notifier.oldest_due_alarm_ms),
+            overdue_threshold: Duration::from_millis(settings.notifier.oldest_due_alarm_ms),
             chat_url: settings.public.chat_url.clone(),
             backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
-            doctor: Doctor::new(settings).of_one_service(),
+            doctor: Doctor::new(settings).for_single_service(),
             call_number: match settings.sms_provider() {
                 Ok(deskbell_runtime::settings::SmsProviderSettings::Twilio(account)) => {
                     account.call_number.clone()
                 }
                 _ => None,
             },
-            alerts_off: settings.push_contact().err(),
-            push_services: Services::new(&settings.push.services),
+            push_disabled_reason: settings.push_contact().err(),
+            push_services: ServiceAllowlist::new(&settings.push.services),
         }
     }
 
     /// CSP directives that allow photos and recordings, both uploaded and not yet sent.
-    pub(crate) fn policy_for_files(&self) -> String {
+    pub(crate) fn media_csp(&self) -> String {
         let chat = self.chat_url.origin().ascii_serialization();
         format!("img-src 'self' data: blob: {chat}; media-src blob: {chat}")
     }

@@ -1,21 +1,21 @@
 //! API response types. They are built from rows and decide what each role may see.
 
-pub(crate) mod alerts;
-pub(crate) mod chat_line;
+pub(crate) mod api_token;
 pub(crate) mod conversation;
+pub(crate) mod conversation_summary;
 pub(crate) mod cost;
-pub(crate) mod customers;
+pub(crate) mod customer_names;
 pub(crate) mod delivery;
-pub(crate) mod duty;
 pub(crate) mod health;
-pub(crate) mod hook;
 pub(crate) mod invitation;
 pub(crate) mod me;
 pub(crate) mod note;
+pub(crate) mod on_call;
 pub(crate) mod passkey;
-pub(crate) mod reach;
+pub(crate) mod push;
+pub(crate) mod reachability;
 pub(crate) mod recipient;
-pub(crate) mod rehearsal;
 pub(crate) mod routing;
-pub(crate) mod token;
+pub(crate) mod routing_preview;
 pub(crate) mod user;
+pub(crate) mod webhook;

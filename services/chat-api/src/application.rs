@@ -9,21 +9,21 @@ use deskbell_http::{BoundServer, Listener, Origins, Probes, StrictTransport, bin
 use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::Store;
 
-use crate::answer_time::AnswerTime;
 use crate::background::Background;
 use crate::business_hours::BusinessHours;
 use crate::chat_page::BasePath;
-use crate::front_page::PanelUrl;
+use crate::emergency_limits::EmergencyLimiter;
 use crate::installations::Installations;
-use crate::limits::Limits;
+use crate::landing_page::AdminUrl;
 use crate::live::{Live, VisitorPresence};
-use crate::loader::Loader;
-use crate::networks::Networks;
+use crate::rate_limits::RateLimits;
 use crate::readiness::probes;
+use crate::reply_time::ReplyTimeCache;
 use crate::routes::Routes;
 use crate::settings_watch::SettingsWatch;
 use crate::state::AppState;
-use crate::web_files;
+use crate::static_files;
+use crate::widget_loader::Loader;
 
 /// The chat API, bound to its port but not yet serving.
 pub struct Application {
@@ -43,8 +43,8 @@ impl Application {
         shutdown: CancellationToken,
     ) -> anyhow::Result<Self> {
         // Allow our own origin explicitly: a proxy may drop the port from the Host header.
-        let own = settings.public.chat_url.origin().ascii_serialization();
-        let origins = Origins::new(&[settings.chat_api.allowed_origins(), vec![own.clone()]].concat());
+        let own_origin = settings.public.chat_url.origin().ascii_serialization();
+        let origins = Origins::new(&[settings.chat_api.allowed_origins(), vec![own_origin.clone()]].concat());
         let (watch, refresher) = SettingsWatch::load(store.clone(), &bus, origins.clone())
             .await
             .context("couldn't load notification settings from the database")?;
@@ -53,7 +53,7 @@ impl Application {
             Background::spawn(settings, &store, &bus, &clock, (&watch, refresher), &shutdown);
         let hours = BusinessHours::new(watch.clone(), Arc::clone(&clock));
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
-        let (live, follower) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)
+        let (live, updater) = Live::open(&settings.chat_api, &store, &bus, hours.clone(), &files)
             .await
             .context("couldn't load the epoch from the database")?;
         // WebSockets are closed first: the HTTP server does not track them and would drop them.
@@ -65,15 +65,15 @@ impl Application {
             clock: Arc::clone(&clock),
             rooms: Arc::clone(&live.rooms),
             visits: Arc::clone(&live.visits),
-            look_interval: settings.chat_api.live_look_interval(),
+            poll_interval: settings.chat_api.live_refresh_interval(),
         };
-        background.spawn_live_tasks(&live, follower, hours, presence, &drained);
-        let limits = Limits::new(&settings.chat_api);
-        let networks = Networks::new(store.clone(), settings.chat_api.urgent_marks_per_hour);
-        let answer_time = AnswerTime::default();
+        background.spawn_live_tasks(&live, updater, hours, presence, &drained);
+        let limits = RateLimits::new(&settings.chat_api);
+        let networks = EmergencyLimiter::new(store.clone(), settings.chat_api.urgent_marks_per_hour);
+        let reply_time = ReplyTimeCache::default();
         let (installations, recorder) =
-            Installations::new(store.clone(), Arc::clone(&clock), origins.clone(), own);
-        background.record(recorder, &shutdown);
+            Installations::new(store.clone(), Arc::clone(&clock), origins.clone(), own_origin);
+        background.spawn_installation_recorder(recorder, &shutdown);
         let state = Data::new(AppState {
             store,
             ingest,
@@ -83,19 +83,20 @@ impl Application {
             settings: watch,
             clock,
             limits,
-            networks,
+            emergency_limiter: networks,
             live,
             installations,
-            answer_time,
+            reply_time,
         });
-        background.take_texts(state.clone().into_inner(), &shutdown);
+        background.spawn_inbound_sms(state.clone().into_inner(), &shutdown);
         let routes = Routes {
             state,
             probes: probes.clone(),
             origins,
-            strict_transport: StrictTransport::at(&settings.public.chat_url),
-            loader: Data::new(Loader::at(settings.public.chat_url.as_str())),
-            demo: web_files::demo_is_shown(settings).then(|| PanelUrl(settings.public.admin_url.to_string())),
+            strict_transport: StrictTransport::for_url(&settings.public.chat_url),
+            loader: Data::new(Loader::new(settings.public.chat_url.as_str())),
+            demo: static_files::is_demo_enabled(settings)
+                .then(|| AdminUrl(settings.public.admin_url.to_string())),
             base_path: BasePath(settings.public.chat_url.path().trim_end_matches('/').to_owned()),
         };
         let server = bind(&listener(settings), drained, move |config| routes.configure(config))?;

@@ -6,18 +6,18 @@ use std::time::Duration;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_live::RoomUpdater;
-use deskbell_relay::{Relay, RelaySettings, beat};
+use deskbell_relay::{Relay, RelaySettings, run_heartbeat};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::{IngestLimits, IngestWriter, Store};
 
 use crate::business_hours::BusinessHours;
-use crate::customer_texts;
-use crate::installations::Recorder;
+use crate::inbound_sms;
+use crate::installations::InstallationRecorder;
 use crate::live::{Live, VisitorPresence};
-use crate::settings_watch::{Refresher, SettingsWatch};
+use crate::settings_watch::{SettingsRefresher, SettingsWatch};
 use crate::state::AppState;
-use crate::wait_watch::WaitWatch;
+use crate::wait_monitor::WaitMonitor;
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -36,7 +36,7 @@ impl Background {
         store: &Store,
         bus: &Bus,
         clock: &Arc<dyn Clock>,
-        (watch, refresher): (&SettingsWatch, Refresher),
+        (watch, refresher): (&SettingsWatch, SettingsRefresher),
         shutdown: &CancellationToken,
     ) -> (Self, IngestWriter) {
         // Requests in flight still raise events during shutdown, so the relay has its own token.
@@ -51,7 +51,7 @@ impl Background {
         let lease = settings.outbox.lease();
         let limits = IngestLimits { publish_lease: lease, ..IngestLimits::default() };
         let (ingest, writer) = IngestWriter::spawn(store.clone(), limits, events.clone());
-        let waits = WaitWatch {
+        let waits = WaitMonitor {
             store: store.clone(),
             clock: Arc::clone(clock),
             settings: watch.clone(),
@@ -61,19 +61,26 @@ impl Background {
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
-        tasks.spawn("heartbeat", beat(store.clone(), Arc::clone(clock), "chat-api", shutdown.clone()));
+        tasks.spawn(
+            "heartbeat",
+            run_heartbeat(store.clone(), Arc::clone(clock), "chat-api", shutdown.clone()),
+        );
         tasks.spawn("monitoring unanswered chats", waits.run(shutdown.clone()));
-        let mut relaying = Tasks::new(shutdown.clone());
-        relaying.watch("publishing events", relay);
-        (Self { tasks, relay: relaying, relay_stop }, ingest)
+        let mut relay_tasks = Tasks::new(shutdown.clone());
+        relay_tasks.watch("publishing events", relay);
+        (Self { tasks, relay: relay_tasks, relay_stop }, ingest)
     }
 
-    pub(crate) fn record(&mut self, recorder: Recorder, stop: &CancellationToken) {
+    pub(crate) fn spawn_installation_recorder(
+        &mut self,
+        recorder: InstallationRecorder,
+        stop: &CancellationToken,
+    ) {
         self.tasks.spawn("recording widget installations", recorder.run(stop.clone()));
     }
 
-    pub(crate) fn take_texts(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
-        self.tasks.spawn("processing customer texts", customer_texts::run(state, stop.clone()));
+    pub(crate) fn spawn_inbound_sms(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
+        self.tasks.spawn("processing customer texts", inbound_sms::run(state, stop.clone()));
     }
 
     pub(crate) fn spawn_live_tasks(
@@ -87,7 +94,10 @@ impl Background {
         let registry = Arc::clone(&live.registry);
         let registry_stop = stop.clone();
         self.tasks.spawn("updating open chats", updater.run(stop.clone()));
-        self.tasks.spawn("announcing business hours", hours.announce(Arc::clone(&live.rooms), stop.clone()));
+        self.tasks.spawn(
+            "announcing business hours",
+            hours.broadcast_changes(Arc::clone(&live.rooms), stop.clone()),
+        );
         self.tasks.spawn("recording presence", presence.run(stop.clone()));
         self.tasks
             .spawn("maintaining connections", async move { registry.run_keepalive(registry_stop).await });
@@ -95,14 +105,14 @@ impl Background {
 
     /// Waits up to `DRAIN_TIMEOUT` for accepted messages to be stored and published. Fails if a task failed.
     pub(crate) async fn finish(self) -> anyhow::Result<()> {
-        let mut ended = Ok(());
+        let mut result = Ok(());
         drain("in-flight work", DRAIN_TIMEOUT, async {
-            ended = self.tasks.finish().await;
+            result = self.tasks.finish().await;
             self.relay_stop.cancel();
             let relayed = self.relay.finish().await;
-            ended = std::mem::replace(&mut ended, Ok(())).and(relayed);
+            result = std::mem::replace(&mut result, Ok(())).and(relayed);
         })
         .await;
-        ended
+        result
     }
 }

@@ -1,7 +1,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::company::opening_hours;
+use deskbell_domain::business::business_hours;
 use deskbell_domain::notices::reminders::stays_urgent;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_live::Rooms;
@@ -10,7 +10,7 @@ use tokio::time::MissedTickBehavior;
 
 use crate::settings_watch::SettingsWatch;
 
-const LOOK_INTERVAL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Availability {
@@ -31,29 +31,29 @@ impl BusinessHours {
         Self { settings, clock }
     }
 
-    pub(crate) fn now(&self) -> Availability {
+    pub(crate) fn availability(&self) -> Availability {
         let (settings, now) = (self.settings.current(), self.clock.now());
         let hours = settings.opening_hours.as_ref();
-        let open = opening_hours::is_open(hours, now);
+        let open = business_hours::is_open(hours, now);
         let open_again_at = hours.filter(|_| !open).and_then(|hours| hours.next_change(now));
-        Availability { open, open_again_at, can_notify: self.settings.senders().can_notify }
+        Availability { open, open_again_at, can_notify: self.settings.capabilities().can_notify }
     }
 
     /// Whether the conversation is still urgent, so staff are notified regardless of business hours.
-    pub(crate) fn are_alerted(&self, urgent_since: Option<Timestamp>) -> bool {
+    pub(crate) fn is_still_urgent(&self, urgent_since: Option<Timestamp>) -> bool {
         urgent_since.is_some_and(|at| stays_urgent(at, self.clock.now()))
     }
 
     /// Pushes the status to all rooms whenever availability changes.
-    pub(crate) async fn announce(self, rooms: Arc<Rooms>, stop: CancellationToken) {
-        let mut interval = tokio::time::interval(LOOK_INTERVAL);
+    pub(crate) async fn broadcast_changes(self, rooms: Arc<Rooms>, stop: CancellationToken) {
+        let mut interval = tokio::time::interval(POLL_INTERVAL);
         interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut told = self.now();
+        let mut last_sent = self.availability();
         while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            let now = self.now();
-            if now != told {
-                told = now;
-                rooms.tell_states();
+            let now = self.availability();
+            if now != last_sent {
+                last_sent = now;
+                rooms.broadcast_states();
             }
         }
     }

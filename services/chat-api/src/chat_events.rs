@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use deskbell_domain::conversations::body::preview;
-use deskbell_domain::conversations::urgency::UrgentWords;
+use deskbell_domain::conversations::urgency::UrgentKeywords;
 use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::network::EmergencyShare;
+use deskbell_domain::notices::network::UrgentQuotaUsage;
 use deskbell_domain::notices::reminders::WaitNotice;
 use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_events::v1;
@@ -36,15 +36,15 @@ impl EventContext<'_> {
     }
 }
 
-pub(crate) fn first_message(
+pub(crate) fn first_message_event(
     context: EventContext<'_>,
-    raised: MessageNotice,
+    notice: MessageNotice,
     chat: ChatEvent,
 ) -> PendingEvent {
     let event_id = EventId::mint(context.clock);
     let chat = ChatEvent { seq: FIRST_SEQ, ..chat };
-    let event = match (raised.urgency, raised.kind) {
-        (Some(urgency), _) => urgent(chat, urgency),
+    let event = match (notice.urgency, notice.kind) {
+        (Some(urgency), _) => urgent_event(chat, urgency),
         (None, NoticeType::OfflineHours) => Event::OfflineHours(chat),
         (None, _) => Event::NewChat(chat),
     };
@@ -55,30 +55,35 @@ pub(crate) fn first_message(
 }
 
 /// The event for a later urgent message. Encoded by the writer, which assigns the sequence number.
-pub(crate) fn urgent_message(context: EventContext<'_>, urgency: Urgency, chat: ChatEvent) -> PendingEvent {
+pub(crate) fn urgent_message_event(
+    context: EventContext<'_>,
+    urgency: Urgency,
+    chat: ChatEvent,
+) -> PendingEvent {
     let event_id = EventId::mint(context.clock);
-    let envelope = context.envelope(event_id, urgent(chat.clone(), urgency));
+    let envelope = context.envelope(event_id, urgent_event(chat.clone(), urgency));
     let encode = move |seq: i64| {
         let chat = ChatEvent { seq: seq.unsigned_abs(), ..chat.clone() };
-        Envelope { event: Some(urgent(chat, urgency)), ..envelope.clone() }.encode_to_vec()
+        Envelope { event: Some(urgent_event(chat, urgency)), ..envelope.clone() }.encode_to_vec()
     };
     PendingEvent { event_id, name: NoticeType::UrgentChat.as_str(), encode: Arc::new(encode) }
 }
 
 /// Builds the event for a customer who has been waiting since message `first`.
-pub(crate) fn waiting(
+pub(crate) fn wait_event(
     clock: &dyn Clock,
     WaitingCustomer { conversation, unanswered, urgent_message, .. }: &WaitingCustomer,
     first: &Message,
     notice: WaitNotice,
-    urgent_words: &UrgentWords,
+    urgent_keywords: &UrgentKeywords,
     now: Timestamp,
 ) -> OutboxEvent {
     let id = EventId::mint(clock);
-    let said: Vec<String> = unanswered.iter().map(Message::marked).collect();
-    let said: Vec<&str> = said.iter().map(String::as_str).collect();
-    let latest = in_short(&said);
-    let cause = urgent_message.as_ref().map(|message| preview(&message.marked(), CAUSE_MAX_CHARS));
+    let bodies: Vec<String> = unanswered.iter().map(Message::body_with_file_labels).collect();
+    let bodies: Vec<&str> = bodies.iter().map(String::as_str).collect();
+    let latest = combined_preview(&bodies);
+    let cause =
+        urgent_message.as_ref().map(|message| preview(&message.body_with_file_labels(), CAUSE_MAX_CHARS));
     let chat = ChatEvent {
         seq: first.seq.unsigned_abs(),
         urgent_preview: cause
@@ -99,9 +104,9 @@ pub(crate) fn waiting(
         (true, _) => {
             // With no reply yet and no urgent keyword, the customer must have marked the chat urgent.
             let is_only_marked = first.seq.unsigned_abs() == FIRST_SEQ
-                && !said.iter().any(|body| urgent_words.matches(body).is_some());
+                && !bodies.iter().any(|body| urgent_keywords.matches(body).is_some());
             let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
-            let emergency_share = told_share(EmergencyShare::Begun);
+            let emergency_share = encode_share(UrgentQuotaUsage::Begun);
             let urgent_seconds =
                 conversation.urgent_since.map_or(0, |since| now.since(since).as_secs().max(1));
             let urgent_seconds = urgent_seconds.min(chat.waiting_seconds);
@@ -126,22 +131,22 @@ pub(crate) fn waiting(
 const FIRST_MAX_CHARS: usize = 60;
 
 /// Joins the messages into a preview that always includes the latest, which may be the important one.
-fn in_short(said: &[&str]) -> String {
-    let all = said.join(" / ");
-    let (Some((first, later)), true) = (said.split_first(), all.chars().count() > PREVIEW_MAX_CHARS) else {
+fn combined_preview(bodies: &[&str]) -> String {
+    let all = bodies.join(" / ");
+    let (Some((first, later)), true) = (bodies.split_first(), all.chars().count() > PREVIEW_MAX_CHARS) else {
         return preview(&all, PREVIEW_MAX_CHARS);
     };
     let first = preview(first, if later.is_empty() { PREVIEW_MAX_CHARS } else { FIRST_MAX_CHARS });
-    let mut shown = String::new();
+    let mut tail = String::new();
     for message in later.iter().rev() {
-        let room = PREVIEW_MAX_CHARS - first.chars().count() - shown.chars().count();
+        let remaining = PREVIEW_MAX_CHARS - first.chars().count() - tail.chars().count();
         let message = format!(" / {}", preview(message, PREVIEW_MAX_CHARS - FIRST_MAX_CHARS - 3));
-        if message.chars().count() > room {
+        if message.chars().count() > remaining {
             break;
         }
-        shown.insert_str(0, &message);
+        tail.insert_str(0, &message);
     }
-    first + &shown
+    first + &tail
 }
 
 pub(crate) fn new_chat_event(
@@ -150,28 +155,28 @@ pub(crate) fn new_chat_event(
     visitor: &Visitor,
     preview: String,
 ) -> ChatEvent {
-    let of = |detail: &Option<String>| detail.clone().unwrap_or_default();
+    let or_empty = |detail: &Option<String>| detail.clone().unwrap_or_default();
     ChatEvent {
         conversation_id: id.to_string(),
         message_id: message_id.to_string(),
-        customer_name: of(&visitor.name),
+        customer_name: or_empty(&visitor.name),
         preview,
-        locale: of(&visitor.locale),
-        page_url: of(&visitor.page_url),
+        locale: or_empty(&visitor.locale),
+        page_url: or_empty(&visitor.page_url),
         group_id: visitor.group_id.map(|id| id.to_string()).unwrap_or_default(),
         ..ChatEvent::default()
     }
 }
 
 pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, preview: String) -> ChatEvent {
-    let of = |detail: &Option<String>| detail.clone().unwrap_or_default();
+    let or_empty = |detail: &Option<String>| detail.clone().unwrap_or_default();
     ChatEvent {
         conversation_id: conversation.id.to_string(),
         message_id: message_id.to_string(),
-        customer_name: of(&conversation.name),
+        customer_name: or_empty(&conversation.name),
         preview,
-        locale: of(&conversation.locale),
-        page_url: of(&conversation.page_url),
+        locale: or_empty(&conversation.locale),
+        page_url: or_empty(&conversation.page_url),
         group_id: conversation.group_id.map(|id| id.to_string()).unwrap_or_default(),
         assignee_id: match conversation.assignee() {
             Some(Assignee::User(id)) => id.to_string(),
@@ -182,19 +187,19 @@ pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, pre
     }
 }
 
-pub(crate) fn told_share(share: EmergencyShare) -> i32 {
-    let told = match share {
-        EmergencyShare::Untouched => v1::EmergencyShare::Unspecified,
-        EmergencyShare::Begun => v1::EmergencyShare::Begun,
-        EmergencyShare::UsedUp => v1::EmergencyShare::UsedUp,
+pub(crate) fn encode_share(share: UrgentQuotaUsage) -> i32 {
+    let encoded = match share {
+        UrgentQuotaUsage::Untouched => v1::EmergencyShare::Unspecified,
+        UrgentQuotaUsage::Begun => v1::EmergencyShare::Begun,
+        UrgentQuotaUsage::UsedUp => v1::EmergencyShare::UsedUp,
     };
-    told.into()
+    encoded.into()
 }
 
-fn urgent(chat: ChatEvent, urgency: Urgency) -> Event {
+fn urgent_event(chat: ChatEvent, urgency: Urgency) -> Event {
     let reason = match urgency {
-        Urgency::Visitor => UrgentReason::Visitor,
-        Urgency::Word => UrgentReason::Word,
+        Urgency::MarkedByVisitor => UrgentReason::Visitor,
+        Urgency::Keyword => UrgentReason::Word,
     };
     Event::UrgentChat(ChatEvent { urgent_reason: reason.into(), ..chat })
 }
@@ -204,13 +209,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_latest_words_are_told_in_any_case() {
-        assert_eq!(in_short(&["My tap drips", "12 Elm Street"]), "My tap drips / 12 Elm Street");
+    fn preview_always_includes_latest_message() {
+        assert_eq!(combined_preview(&["My tap drips", "12 Elm Street"]), "My tap drips / 12 Elm Street");
         let long = "water ".repeat(30);
-        let told = in_short(&[&long, "where is the valve", &long, "it has reached the fuse box"]);
-        assert!(told.starts_with("water ") && told.ends_with("... / it has reached the fuse box"), "{told}");
-        assert!(told.chars().count() <= PREVIEW_MAX_CHARS);
-        let last = in_short(&["Hello", &long, &long]);
+        let combined = combined_preview(&[&long, "where is the valve", &long, "it has reached the fuse box"]);
+        assert!(
+            combined.starts_with("water ") && combined.ends_with("... / it has reached the fuse box"),
+            "{combined}"
+        );
+        assert!(combined.chars().count() <= PREVIEW_MAX_CHARS);
+        let last = combined_preview(&["Hello", &long, &long]);
         assert!(last.starts_with("Hello / water") && last.ends_with("..."), "{last}");
     }
 }

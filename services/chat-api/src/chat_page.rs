@@ -10,7 +10,7 @@ use deskbell_domain::phone::tel_uri;
 use maud::Render as _;
 
 use crate::state::AppState;
-use crate::web_files::{FILES, PAGE_POLICY};
+use crate::static_files::{FILES, PAGE_CSP};
 
 /// The path of `PUBLIC_CHAT_URL`, without a trailing slash.
 #[derive(Clone)]
@@ -29,12 +29,13 @@ pub(crate) async fn handle(state: Data<AppState>, base: Data<BasePath>) -> HttpR
         ("{{name}}", &settings.business_name),
     ];
     let template = FILES.find("/chat/index.html").expect("the build embeds the chat page").plain;
-    let page =
-        values.into_iter().fold(String::from_utf8_lossy(template).into_owned(), |page, (place, value)| {
-            page.replace(place, &value.render().into_string())
+    let page = values
+        .into_iter()
+        .fold(String::from_utf8_lossy(template).into_owned(), |page, (placeholder, value)| {
+            page.replace(placeholder, &value.render().into_string())
         });
     HttpResponse::Ok()
         .content_type(ContentType::html())
-        .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_POLICY))
+        .insert_header((header::CONTENT_SECURITY_POLICY, PAGE_CSP))
         .body(page)
 }

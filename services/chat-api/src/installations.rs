@@ -10,32 +10,32 @@ use std::time::Duration;
 
 use actix_web::http::header;
 use actix_web::http::header::{HeaderMap, HeaderName};
-use deskbell_domain::company::site::WebOrigin;
+use deskbell_domain::business::widget_settings::WebOrigin;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_http::{NetworkKey, Origins, RateLimiter};
 use deskbell_runtime::CancellationToken;
 use deskbell_store::Store;
-use deskbell_store::model::site::WidgetLoad;
+use deskbell_store::model::widget_settings::WidgetLoad;
 use tokio::sync::mpsc;
 
-const AGAIN_AFTER: Duration = Duration::from_secs(60);
-const WEBSITES_MAX: usize = 100;
+const RECORD_INTERVAL: Duration = Duration::from_secs(60);
+const MAX_ORIGINS: usize = 100;
 /// Per network, at its widest prefix. Leaves room for an agency checking the websites it has built.
-const SIGHTINGS_PER_HOUR: u32 = 30;
+const LOADS_PER_HOUR: u32 = 30;
 
 #[derive(Clone)]
 pub(crate) struct Installations {
     clock: Arc<dyn Clock>,
     origins: Origins,
-    noted: Arc<Mutex<HashMap<WebOrigin, Timestamp>>>,
+    last_recorded: Arc<Mutex<HashMap<WebOrigin, Timestamp>>>,
     by_network: Arc<RateLimiter<NetworkKey>>,
-    own: String,
-    sightings: mpsc::Sender<WidgetLoad>,
+    own_origin: String,
+    loads: mpsc::Sender<WidgetLoad>,
 }
 
-pub(crate) struct Recorder {
+pub(crate) struct InstallationRecorder {
     store: Store,
-    sightings: mpsc::Receiver<WidgetLoad>,
+    loads: mpsc::Receiver<WidgetLoad>,
 }
 
 impl Installations {
@@ -44,27 +44,27 @@ impl Installations {
         store: Store,
         clock: Arc<dyn Clock>,
         origins: Origins,
-        own: String,
-    ) -> (Self, Recorder) {
-        let (sender, sightings) = mpsc::channel(WEBSITES_MAX);
+        own_origin: String,
+    ) -> (Self, InstallationRecorder) {
+        let (sender, loads) = mpsc::channel(MAX_ORIGINS);
         (
             Self {
                 clock,
                 origins,
-                noted: Arc::default(),
-                by_network: Arc::new(RateLimiter::per_hour(SIGHTINGS_PER_HOUR)),
-                own,
-                sightings: sender,
+                last_recorded: Arc::default(),
+                by_network: Arc::new(RateLimiter::per_hour(LOADS_PER_HOUR)),
+                own_origin,
+                loads: sender,
             },
-            Recorder { store, sightings },
+            InstallationRecorder { store, loads },
         )
     }
 
     /// Records the request's origin unless it is our own.
-    pub(crate) fn note(&self, headers: &HeaderMap, network: NetworkKey) {
+    pub(crate) fn record(&self, headers: &HeaderMap, network: NetworkKey) {
         let host = headers.get(header::HOST);
-        let Some(origin) = origin_of(headers) else { return };
-        if origin.as_str() == self.own || Origins::is_same_host(origin.as_str(), host) {
+        let Some(origin) = request_origin(headers) else { return };
+        if origin.as_str() == self.own_origin || Origins::is_same_host(origin.as_str(), host) {
             return;
         }
         let now = self.clock.now();
@@ -78,36 +78,36 @@ impl Installations {
                 );
             }
             // Dropped if the database is slow; the website is recorded again a minute later.
-            let _dropped = self.sightings.try_send(WidgetLoad { origin, allowed, at: now });
+            let _dropped = self.loads.try_send(WidgetLoad { origin, allowed, at: now });
         }
     }
 
     fn is_due(&self, origin: &WebOrigin, now: Timestamp, network: NetworkKey) -> bool {
-        let mut noted = self.noted.lock().unwrap_or_else(PoisonError::into_inner);
-        if noted.get(origin).is_some_and(|last| now.since(*last) < AGAIN_AFTER) {
+        let mut last_recorded = self.last_recorded.lock().unwrap_or_else(PoisonError::into_inner);
+        if last_recorded.get(origin).is_some_and(|last| now.since(*last) < RECORD_INTERVAL) {
             return false;
         }
-        if noted.len() >= WEBSITES_MAX {
-            noted.retain(|_, last| now.since(*last) < AGAIN_AFTER);
+        if last_recorded.len() >= MAX_ORIGINS {
+            last_recorded.retain(|_, last| now.since(*last) < RECORD_INTERVAL);
         }
-        if noted.len() >= WEBSITES_MAX || self.by_network.check(&network.widest()).is_err() {
+        if last_recorded.len() >= MAX_ORIGINS || self.by_network.check(&network.widest()).is_err() {
             return false;
         }
-        noted.insert(origin.clone(), now);
+        last_recorded.insert(origin.clone(), now);
         true
     }
 }
 
 /// Browsers send `Origin` for modules and API calls, but only `Referer` for the loader's classic script.
-fn origin_of(headers: &HeaderMap) -> Option<WebOrigin> {
+fn request_origin(headers: &HeaderMap) -> Option<WebOrigin> {
     let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok());
-    WebOrigin::of_page(text(header::ORIGIN).or_else(|| text(header::REFERER))?).ok()
+    WebOrigin::from_page_url(text(header::ORIGIN).or_else(|| text(header::REFERER))?).ok()
 }
 
-impl Recorder {
+impl InstallationRecorder {
     pub(crate) async fn run(mut self, stop: CancellationToken) {
-        while let Some(Some(sighting)) = stop.run_until_cancelled(self.sightings.recv()).await {
-            if let Err(error) = self.store.note_installation(&sighting).await {
+        while let Some(Some(load)) = stop.run_until_cancelled(self.loads.recv()).await {
+            if let Err(error) = self.store.record_installation(&load).await {
                 tracing::warn!(error = %error, "failed to record widget installation");
             }
         }

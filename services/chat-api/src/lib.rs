@@ -3,36 +3,36 @@
 //! Endpoints never publish events directly or see recipients' numbers: events go through the outbox, and the
 //! notifier decides who to notify. A message is committed before it's acknowledged.
 
-mod answer_time;
 mod application;
 mod background;
 mod business_hours;
 mod chat_events;
 mod chat_page;
-mod customer_texts;
+mod emergency_limits;
 mod endpoints;
-mod fields;
-mod front_page;
+mod field_errors;
+mod first_message;
+mod inbound_sms;
 mod installations;
-mod known_customer;
-mod limits;
+mod landing_page;
 mod live;
-mod loader;
-mod networks;
 mod openapi;
 mod problems;
-mod process;
+mod rate_limits;
 mod readiness;
+mod reply_time;
 mod routes;
 mod serve_file;
 mod settings_watch;
-mod starting;
+mod standalone;
 mod state;
+mod static_files;
 mod store_message;
+mod verified_customer;
 mod visitor_auth;
-pub mod wait_watch;
-mod web_files;
+pub mod wait_monitor;
+mod widget_loader;
 
 pub use application::Application;
 pub use openapi::document as openapi_document;
-pub use process::run;
+pub use standalone::run;

@@ -2,7 +2,7 @@
 
 mod encoder;
 pub(crate) mod frames;
-mod hello;
+mod handshake;
 mod presence;
 mod session;
 
@@ -17,7 +17,7 @@ use deskbell_store::{Store, StoreResult};
 use crate::business_hours::BusinessHours;
 
 pub(crate) use presence::{VisitorPresence, Visits};
-pub(crate) use session::{Visit, visit};
+pub(crate) use session::{SessionContext, serve_connection};
 
 pub(crate) struct Live {
     pub(crate) rooms: Arc<Rooms>,
@@ -35,9 +35,9 @@ impl Live {
     ) -> StoreResult<(Self, RoomUpdater)> {
         let registry = ConnectionRegistry::new(ConnectionLimits {
             connections: settings.live_connections,
-            of_one_network: settings.live_connections_per_ip,
+            per_network: settings.live_connections_per_ip,
         });
-        let options = RoomsOptions { look_interval: settings.live_look_interval() };
+        let options = RoomsOptions { refresh_interval: settings.live_refresh_interval() };
         let encoder = encoder::visitor_encoder(hours, files.addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;

@@ -196,8 +196,8 @@ impl IntoResponses for TranscriptProblems {
 }
 
 /// The `MessageProblems` responses with a different description for 409.
-fn with_conflict(meaning: &str) -> BTreeMap<String, RefOr<Response>> {
-    MessageProblems::responses().into_iter().chain(problems(&[("409", meaning)])).collect()
+fn with_conflict(description: &str) -> BTreeMap<String, RefOr<Response>> {
+    MessageProblems::responses().into_iter().chain(problems(&[("409", description)])).collect()
 }
 
 pub(crate) struct HandshakeProblems;
@@ -220,8 +220,8 @@ impl IntoResponses for OriginProblem {
     }
 }
 
-fn problems(described: &[(&str, &str)]) -> BTreeMap<String, RefOr<Response>> {
-    described
+fn problems(descriptions: &[(&str, &str)]) -> BTreeMap<String, RefOr<Response>> {
+    descriptions
         .iter()
         .map(|(status, description)| {
             let content = ContentBuilder::new().schema(Some(Ref::from_schema_name("Problem"))).build();

@@ -25,7 +25,7 @@ pub(crate) fn link_not_found() -> Problem {
         .with_detail("use the link in your most recent text, or start a new chat")
 }
 
-pub(crate) fn not_stored(error: IngestError) -> Problem {
+pub(crate) fn ingest_problem(error: IngestError) -> Problem {
     match error {
         IngestError::NotFound => conversation_not_found(),
         IngestError::Conflict => Problem::conflict(
@@ -45,12 +45,12 @@ pub(crate) fn storage_timeout() -> Problem {
 }
 
 /// Runs a query with [`STORAGE_TIMEOUT`]: 503 if the database is unavailable, a bare 500 for other errors.
-pub(crate) async fn read<T>(query: impl Future<Output = StoreResult<T>>) -> Result<T, Problem> {
-    let answer = timeout(STORAGE_TIMEOUT, query).await.map_err(|_elapsed| storage_timeout())?;
-    answer.map_err(unreadable)
+pub(crate) async fn run_query<T>(query: impl Future<Output = StoreResult<T>>) -> Result<T, Problem> {
+    let result = timeout(STORAGE_TIMEOUT, query).await.map_err(|_elapsed| storage_timeout())?;
+    result.map_err(store_problem)
 }
 
-pub(crate) fn unreadable(error: StoreError) -> Problem {
+pub(crate) fn store_problem(error: StoreError) -> Problem {
     match error {
         StoreError::Unavailable(cause) => storage_unavailable(cause),
         unexpected => Problem::internal(unexpected),

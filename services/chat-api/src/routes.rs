@@ -4,13 +4,14 @@ use deskbell_http::{Origins, Probes, StrictTransport};
 
 use crate::chat_page::{self, BasePath};
 use crate::endpoints::{
-    ask_for_transcript, change_contact, decline_link, follow_conversation, list_messages, open_link,
-    put_file, rate, send_message, show_after_chat, show_contact, show_widget, start_conversation,
+    change_contact, follow_conversation, list_messages, open_link, opt_out, rate_conversation,
+    request_transcript, send_message, show_contact, show_post_chat, show_widget, start_conversation,
+    upload_file,
 };
-use crate::front_page::{self, PanelUrl};
-use crate::loader::{self, Loader};
+use crate::landing_page::{self, AdminUrl};
 use crate::state::AppState;
-use crate::{serve_file, web_files};
+use crate::widget_loader::{self, Loader};
+use crate::{serve_file, static_files};
 
 const API: &str = "/api/v1";
 
@@ -18,15 +19,15 @@ deskbell_http::documented_routes! {
     start_conversation,
     list_messages,
     send_message,
-    put_file,
+    upload_file,
     follow_conversation,
     show_contact,
     change_contact,
-    show_after_chat,
-    rate,
-    ask_for_transcript,
+    show_post_chat,
+    rate_conversation,
+    request_transcript,
     open_link,
-    decline_link,
+    opt_out,
     show_widget,
 }
 
@@ -39,7 +40,7 @@ pub(crate) struct Routes {
     pub(crate) strict_transport: StrictTransport,
     pub(crate) loader: Data<Loader>,
     /// `None` when the demo page is hidden.
-    pub(crate) demo: Option<PanelUrl>,
+    pub(crate) demo: Option<AdminUrl>,
     pub(crate) base_path: BasePath,
 }
 
@@ -50,16 +51,18 @@ impl Routes {
             .service(
                 resource("/widget.js")
                     .app_data(self.loader.clone())
-                    .route(get().to(loader::handle))
-                    .route(head().to(loader::handle)),
+                    .route(get().to(widget_loader::handle))
+                    .route(head().to(widget_loader::handle)),
             )
             .service(
                 resource("/deskbell-react.tgz")
-                    .route(get().to(web_files::react_package))
-                    .route(head().to(web_files::react_package)),
+                    .route(get().to(static_files::react_package))
+                    .route(head().to(static_files::react_package)),
             )
             .service(
-                resource("/widget/{file}").route(get().to(web_files::part)).route(head().to(web_files::part)),
+                resource("/widget/{file}")
+                    .route(get().to(static_files::widget_chunk))
+                    .route(head().to(static_files::widget_chunk)),
             );
         let file = resource("/files/{key}/{grant}");
         config.service(file.route(get().to(serve_file::handle)).route(head().to(serve_file::handle)));
@@ -67,14 +70,20 @@ impl Routes {
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
         config.service(page.route(get().to(chat_page::handle)).route(head().to(chat_page::handle)));
         config.service(
-            resource("/chat/{file}").route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),
+            resource("/chat/{file}")
+                .route(get().to(static_files::page_asset))
+                .route(head().to(static_files::page_asset)),
         );
         if let Some(panel) = &self.demo {
-            let front = resource("/").app_data(Data::new(panel.clone()));
-            config.service(front.route(get().to(front_page::handle)).route(head().to(front_page::handle)));
+            let landing = resource("/").app_data(Data::new(panel.clone()));
+            config.service(
+                landing.route(get().to(landing_page::handle)).route(head().to(landing_page::handle)),
+            );
             for path in ["/demo", "/demo/{file}"] {
                 config.service(
-                    resource(path).route(get().to(web_files::of_page)).route(head().to(web_files::of_page)),
+                    resource(path)
+                        .route(get().to(static_files::page_asset))
+                        .route(head().to(static_files::page_asset)),
                 );
             }
         }

@@ -12,16 +12,16 @@ use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::FileId;
 use deskbell_domain::conversations::files::{
-    Attachment, Content, FileKind, Grant, GrantError, Size, StoredFile,
+    Attachment, FileKind, FileVariant, Grant, GrantError, StoredFile, UploadState,
 };
 use deskbell_http::{ClientIp, Problem};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
-use crate::problems::read;
+use crate::problems::run_query;
 use crate::state::AppState;
 
 /// A recording opened in its own tab needs `allow-same-origin` and `media-src` to play.
-const POLICY: &str = "default-src 'none'; img-src 'self'; media-src 'self'; style-src 'unsafe-inline'; sandbox allow-same-origin allow-downloads";
+const FILE_CSP: &str = "default-src 'none'; img-src 'self'; media-src 'self'; style-src 'unsafe-inline'; sandbox allow-same-origin allow-downloads";
 
 pub(crate) async fn handle(
     state: Data<AppState>,
@@ -47,33 +47,37 @@ async fn serve(
     grant: Grant<'_>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_read(client.network())?;
-    let file = read(state.store.file_by_key(key)).await?.ok_or_else(gone)?;
-    let Content::Here(stored) = &file.content else {
-        return Err(gone());
+    let file = run_query(state.store.file_by_key(key)).await?.ok_or_else(file_not_found)?;
+    let UploadState::Stored(stored) = &file.content else {
+        return Err(file_not_found());
     };
-    let size = grant.check(stored, state.clock.now()).map_err(|error| match error {
-        GrantError::Forged => gone(),
+    let size = grant.verify(stored, state.clock.now()).map_err(|error| match error {
+        GrantError::InvalidSignature => file_not_found(),
         GrantError::Expired => Problem::new(StatusCode::GONE, "address_expired", "Link expired")
             .with_detail("reload the chat and open the file again"),
     })?;
-    let storage = state.files.storage().map_err(|_| misplaced("DESKBELL__FILES__STORE isn't set"))?;
-    let length = if size == Size::Small { stored.small_bytes } else { stored.bytes }.unsigned_abs();
+    let storage =
+        state.files.storage().map_err(|_| missing_from_storage("DESKBELL__FILES__STORE isn't set"))?;
+    let length =
+        if size == FileVariant::Thumbnail { stored.small_bytes } else { stored.bytes }.unsigned_abs();
     let mut response = HttpResponse::Ok();
-    let range = match wanted(request, length) {
+    let range = match requested_range(request, length) {
         None => 0..length,
         Some(Some(range)) => {
-            let told = format!("bytes {}-{}/{length}", range.start, range.end - 1);
-            response.status(StatusCode::PARTIAL_CONTENT).insert_header((header::CONTENT_RANGE, told));
+            let content_range = format!("bytes {}-{}/{length}", range.start, range.end - 1);
+            response
+                .status(StatusCode::PARTIAL_CONTENT)
+                .insert_header((header::CONTENT_RANGE, content_range));
             range
         }
         Some(None) => {
-            let told = (header::CONTENT_RANGE, format!("bytes */{length}"));
-            return Ok(HttpResponse::RangeNotSatisfiable().insert_header(told).finish());
+            let content_range = (header::CONTENT_RANGE, format!("bytes */{length}"));
+            return Ok(HttpResponse::RangeNotSatisfiable().insert_header(content_range).finish());
         }
     };
-    let pieces =
-        storage.read(&size.name_of(key), range.clone()).await.map_err(|error| match error.kind() {
-            ErrorKind::NotFound => misplaced(&format!("{key} isn't in {storage}")),
+    let chunks =
+        storage.read(&size.object_name(key), range.clone()).await.map_err(|error| match error.kind() {
+            ErrorKind::NotFound => missing_from_storage(&format!("{key} isn't in {storage}")),
             _ => Problem::unavailable("couldn't load the file; try again in a moment", error),
         })?;
     Ok(response
@@ -83,38 +87,38 @@ async fn serve(
             disposition(&file, stored, request.query_string() == "download"),
         ))
         .insert_header((header::ACCEPT_RANGES, "bytes"))
-        .insert_header((header::CONTENT_SECURITY_POLICY, POLICY))
+        .insert_header((header::CONTENT_SECURITY_POLICY, FILE_CSP))
         .insert_header((header::CACHE_CONTROL, "private, max-age=3600"))
-        .body(SizedStream::new(range.end - range.start, pieces)))
+        .body(SizedStream::new(range.end - range.start, chunks)))
 }
 
 /// The 404 for a file that the chat still references but storage doesn't have.
-fn misplaced(cause: &str) -> Problem {
+fn missing_from_storage(cause: &str) -> Problem {
     tracing::warn!("can't serve a chat's file because {cause}: run `deskbell doctor`");
-    gone().with_detail("The server can't find this file in its file store. Ask the server administrator to check DESKBELL__FILES__STORE.")
+    file_not_found().with_detail("The server can't find this file in its file store. Ask the server administrator to check DESKBELL__FILES__STORE.")
 }
 
-fn gone() -> Problem {
+fn file_not_found() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "file_not_found", "File not found")
         .with_detail("the file was deleted, or the link is incomplete")
 }
 
 /// Parses the `Range` header, which Safari needs for audio. Returns `Some(None)` if the range is
 /// unsatisfiable, and `None` (the whole file) for multiple ranges.
-fn wanted(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
+fn requested_range(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
     let header::Range::Bytes(ranges) = header::Range::parse(request).ok()? else { return None };
     let [range] = &ranges[..] else { return None };
     Some(range.to_satisfiable_range(length).map(|(first, last)| first..last + 1))
 }
 
-fn disposition(file: &Attachment, stored: &StoredFile, is_saved: bool) -> String {
-    let ending = match &*stored.media_type {
+fn disposition(file: &Attachment, stored: &StoredFile, is_download: bool) -> String {
+    let extension = match &*stored.media_type {
         "image/jpeg" => "jpg",
         "audio/mp4" => "m4a",
         other => other.rsplit('/').next().unwrap_or(other),
     };
-    let own = || format!("{}-{:04x}.{ending}", file.kind, stored.key.as_uuid().as_u128() as u16);
-    let name = file.name.clone().unwrap_or_else(own);
-    let how = if is_saved || file.kind == FileKind::Document { "attachment" } else { "inline" };
+    let default_name = || format!("{}-{:04x}.{extension}", file.kind, stored.key.as_uuid().as_u128() as u16);
+    let name = file.name.clone().unwrap_or_else(default_name);
+    let how = if is_download || file.kind == FileKind::Document { "attachment" } else { "inline" };
     format!("{how}; filename*=UTF-8''{}", utf8_percent_encode(&name, NON_ALPHANUMERIC))
 }

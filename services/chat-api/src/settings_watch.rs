@@ -7,8 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_bus::{Bus, Hint};
-use deskbell_domain::company::site::SiteSettings;
-use deskbell_domain::reaching::{MailAudience, SenderKind};
+use deskbell_domain::business::widget_settings::WidgetSettings;
+use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_http::Origins;
 use deskbell_live::hint;
@@ -20,12 +20,12 @@ use tokio::time::{Instant, sleep_until};
 
 const REFRESH_INTERVAL: Duration = Duration::from_secs(5);
 /// A new installation gets its first settings from admin-api, which starts at the same time.
-const FIRST_INTERVAL: Duration = Duration::from_millis(250);
+const INITIAL_REFRESH_INTERVAL: Duration = Duration::from_millis(250);
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Senders {
+pub(crate) struct SendCapabilities {
     pub(crate) sender: Option<SenderKind>,
-    pub(crate) mail: Option<MailAudience>,
+    pub(crate) email: Option<EmailAudience>,
     /// Whether an urgent chat notifies staff.
     pub(crate) can_notify: bool,
 }
@@ -33,35 +33,39 @@ pub(crate) struct Senders {
 #[derive(Debug, Clone)]
 pub(crate) struct SettingsWatch {
     settings: watch::Receiver<Arc<NotificationSettings>>,
-    site: watch::Receiver<Arc<SiteSettings>>,
-    sender: watch::Receiver<Senders>,
+    site: watch::Receiver<Arc<WidgetSettings>>,
+    sender: watch::Receiver<SendCapabilities>,
 }
 
-pub(crate) struct Refresher {
+pub(crate) struct SettingsRefresher {
     store: Store,
     hints: broadcast::Receiver<Hint>,
     settings: watch::Sender<Arc<NotificationSettings>>,
     version: i64,
-    site: watch::Sender<Arc<SiteSettings>>,
+    site: watch::Sender<Arc<WidgetSettings>>,
     site_version: i64,
-    sender: watch::Sender<Senders>,
+    sender: watch::Sender<SendCapabilities>,
     origins: Origins,
     failing: bool,
 }
 
 impl SettingsWatch {
     /// Loads the settings, and keeps `origins` in sync with the websites they list.
-    pub(crate) async fn load(store: Store, bus: &Bus, origins: Origins) -> StoreResult<(Self, Refresher)> {
+    pub(crate) async fn load(
+        store: Store,
+        bus: &Bus,
+        origins: Origins,
+    ) -> StoreResult<(Self, SettingsRefresher)> {
         // Subscribe before reading, so a change in between is not missed.
         let hints = bus.hints();
         let stored = store.settings().await?;
-        let (stored_site, site_version) = store.site_section().await?;
-        origins.set_additional_origins(names(&stored_site));
+        let (stored_site, site_version) = store.widget_settings_section().await?;
+        origins.set_additional_origins(allowed_origins(&stored_site));
         let (settings, watched) = watch::channel(Arc::new(stored.settings));
         let (site, watched_site) = watch::channel(Arc::new(stored_site));
-        let (sender, watched_sender) = watch::channel(senders(&store).await?);
+        let (sender, watched_sender) = watch::channel(load_capabilities(&store).await?);
         let version = stored.version;
-        let refresher = Refresher {
+        let refresher = SettingsRefresher {
             store,
             hints,
             settings,
@@ -80,30 +84,30 @@ impl SettingsWatch {
     }
 
     /// The channels available to the notifier.
-    pub(crate) fn senders(&self) -> Senders {
+    pub(crate) fn capabilities(&self) -> SendCapabilities {
         *self.sender.borrow()
     }
 
-    pub(crate) fn site(&self) -> Arc<SiteSettings> {
+    pub(crate) fn site(&self) -> Arc<WidgetSettings> {
         Arc::clone(&self.site.borrow())
     }
 }
 
-impl Refresher {
+impl SettingsRefresher {
     pub(crate) async fn run(mut self, stop: CancellationToken) {
         // Cancellation is the normal exit.
-        let _stopped = stop.run_until_cancelled(self.follow()).await;
+        let _stopped = stop.run_until_cancelled(self.watch_changes()).await;
     }
 
-    async fn follow(&mut self) {
+    async fn watch_changes(&mut self) {
         let mut listening = true;
-        let mut next = self.next();
+        let mut deadline = self.next_refresh_at();
         loop {
             tokio::select! {
-                () = sleep_until(next) => {}
+                () = sleep_until(deadline) => {}
                 hint = self.hints.recv(), if listening => match hint {
                     Ok(hint) if hint::is_settings_changed(&hint) || hint.is_resync() => {}
-                    Ok(_about_something_else) => continue,
+                    Ok(_unrelated) => continue,
                     Err(RecvError::Lagged(_)) => {}
                     Err(RecvError::Closed) => {
                         listening = false;
@@ -112,52 +116,52 @@ impl Refresher {
                 },
             }
             self.refresh().await;
-            next = self.next();
+            deadline = self.next_refresh_at();
         }
     }
 
-    fn next(&self) -> Instant {
-        Instant::now() + if self.version == 0 { FIRST_INTERVAL } else { REFRESH_INTERVAL }
+    fn next_refresh_at(&self) -> Instant {
+        Instant::now() + if self.version == 0 { INITIAL_REFRESH_INTERVAL } else { REFRESH_INTERVAL }
     }
 
     async fn refresh(&mut self) {
-        match self.read().await {
+        match self.reload().await {
             Ok(()) => self.failing = false,
             Err(error) if !self.failing => {
                 self.failing = true;
                 tracing::warn!(error = %error, "failed to reload settings; keeping previous values");
             }
-            Err(_logged_before) => {}
+            Err(_already_logged) => {}
         }
     }
 
-    async fn read(&mut self) -> StoreResult<()> {
+    async fn reload(&mut self) -> StoreResult<()> {
         let stored = self.store.settings().await?;
         if stored.version != self.version {
             tracing::info!(settings.version = stored.version, "notification settings changed");
             self.version = stored.version;
             self.settings.send_replace(Arc::new(stored.settings));
         }
-        self.sender.send_replace(senders(&self.store).await?);
-        let (site, version) = self.store.site_section().await?;
+        self.sender.send_replace(load_capabilities(&self.store).await?);
+        let (site, version) = self.store.widget_settings_section().await?;
         if version != self.site_version {
             tracing::info!(settings.version = version, "website settings changed");
             self.site_version = version;
-            self.origins.set_additional_origins(names(&site));
+            self.origins.set_additional_origins(allowed_origins(&site));
             self.site.send_replace(Arc::new(site));
         }
         Ok(())
     }
 }
 
-async fn senders(store: &Store) -> StoreResult<Senders> {
-    Ok(Senders {
+async fn load_capabilities(store: &Store) -> StoreResult<SendCapabilities> {
+    Ok(SendCapabilities {
         sender: store.sender_kind().await?,
-        mail: store.mail_audience().await?,
+        email: store.email_audience().await?,
         can_notify: store.can_notify().await?,
     })
 }
 
-fn names(site: &SiteSettings) -> Vec<String> {
+fn allowed_origins(site: &WidgetSettings) -> Vec<String> {
     site.allowed_origins.iter().map(ToString::to_string).collect()
 }

@@ -1,19 +1,19 @@
 use std::sync::Arc;
 
 use deskbell_bus::Bus;
+use deskbell_domain::offline_replies::OfflineReplyPolicy;
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::Texting;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, ConversationId};
 use deskbell_files::Files;
 use deskbell_store::{IngestWriter, Store};
 
-use crate::answer_time::AnswerTime;
+use crate::emergency_limits::EmergencyLimiter;
 use crate::installations::Installations;
-use crate::limits::Limits;
 use crate::live::Live;
-use crate::networks::Networks;
-use crate::settings_watch::{Senders, SettingsWatch};
+use crate::rate_limits::RateLimits;
+use crate::reply_time::ReplyTimeCache;
+use crate::settings_watch::{SendCapabilities, SettingsWatch};
 
 pub(crate) struct AppState {
     /// For reading; messages go through `ingest`.
@@ -26,26 +26,26 @@ pub(crate) struct AppState {
     pub(crate) default_country: Country,
     pub(crate) settings: SettingsWatch,
     pub(crate) clock: Arc<dyn Clock>,
-    pub(crate) limits: Limits,
-    pub(crate) networks: Networks,
+    pub(crate) limits: RateLimits,
+    pub(crate) emergency_limiter: EmergencyLimiter,
     pub(crate) live: Live,
     pub(crate) installations: Installations,
-    pub(crate) answer_time: AnswerTime,
+    pub(crate) reply_time: ReplyTimeCache,
 }
 
 impl AppState {
     /// The offline reply rules as shown to customers. Omits recipients, so customers can't probe for staff or
     /// opted-out numbers.
-    pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> Texting<'a> {
-        let Senders { sender, mail, .. } = self.settings.senders();
-        Texting { settings, default_country: self.default_country, sender, mail, recipients: &[] }
+    pub(crate) fn texting<'a>(&self, settings: &'a NotificationSettings) -> OfflineReplyPolicy<'a> {
+        let SendCapabilities { sender, email, .. } = self.settings.capabilities();
+        OfflineReplyPolicy { settings, default_country: self.default_country, sender, email, recipients: &[] }
     }
 
-    pub(crate) fn takes_files(&self) -> bool {
-        self.files.has_place() && !self.settings.site().widget.refuses_files
+    pub(crate) fn accepts_files(&self) -> bool {
+        self.files.has_storage() && !self.settings.site().widget.refuses_files
     }
 
-    pub(crate) fn note_visit(&self, id: ConversationId) {
-        self.live.visits.note(id, self.clock.now());
+    pub(crate) fn record_visit(&self, id: ConversationId) {
+        self.live.visits.record(id, self.clock.now());
     }
 }

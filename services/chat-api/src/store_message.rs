@@ -3,26 +3,26 @@
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
 use deskbell_domain::conversations::body::{MessageBody, preview};
+use deskbell_domain::conversations::courtesy::{is_all_clear, needs_no_reply};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::conversations::thanks::{is_over, needs_no_answer};
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::notices::first_message::{Urgency, urgency_of};
-use deskbell_domain::notices::network::EmergencyShare;
-use deskbell_domain::notices::reminders::rings_as_urgent;
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
+use deskbell_domain::notices::network::UrgentQuotaUsage;
+use deskbell_domain::notices::reminders::should_raise_urgent;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
 use deskbell_store::model::conversation::Message;
-use deskbell_store::{AppendMessage, IngestError, Ingested, PendingEvent};
+use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent};
 use tokio::time::timeout;
 
 use crate::chat_events;
 use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
-use crate::networks::Source;
-use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, not_stored, read, storage_timeout};
+use crate::emergency_limits::Source;
+use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
 
 #[derive(Clone, Copy)]
@@ -41,18 +41,22 @@ pub(crate) struct Draft<'a> {
 }
 
 /// Rate-limits, validates and stores a message. Idempotent by `client_message_id`.
-pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> Result<Stored, Problem> {
+pub(crate) async fn send(
+    state: &AppState,
+    sender: Sender,
+    draft: Draft<'_>,
+) -> Result<StoredMessage, Problem> {
     state.limits.count_message(sender.network, sender.token_hash)?;
     let files = Attachments::parse(draft.files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
-    let body = MessageBody::beside(draft.body, &files)
+    let body = MessageBody::parse_with_files(draft.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
     state
         .limits
         .count_stored(sender.network, [body.as_str()].into_iter().chain(files.to_json().as_deref()))?;
     let Sender { conversation_id, token_hash, network, trace } = sender;
     let Draft { client_message_id, urgent, .. } = draft;
-    let message = FurtherMessage {
+    let message = IncomingMessage {
         conversation_id,
         token_hash,
         client_message_id,
@@ -60,16 +64,16 @@ pub(crate) async fn send(state: &AppState, sender: Sender, draft: Draft<'_>) -> 
         files,
         urgent,
         by_text: None,
-        is_quiet: false,
+        is_silent: false,
     };
     let stored = append(state, Source::Network(network), trace, message).await;
     if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
-        state.limits.forget_message(network, token_hash);
+        state.limits.refund_message(network, token_hash);
     }
     stored
 }
 
-pub(crate) struct FurtherMessage {
+pub(crate) struct IncomingMessage {
     pub(crate) conversation_id: ConversationId,
     pub(crate) token_hash: TokenHash,
     pub(crate) client_message_id: ClientMessageId,
@@ -78,21 +82,22 @@ pub(crate) struct FurtherMessage {
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
     /// Suppresses notifications: the text is an auto-reply, or its sender is blocked.
-    pub(crate) is_quiet: bool,
+    pub(crate) is_silent: bool,
 }
 
 pub(crate) async fn append(
     state: &AppState,
     source: Source,
     trace: RequestTrace,
-    message: FurtherMessage,
-) -> Result<Stored, Problem> {
+    message: IncomingMessage,
+) -> Result<StoredMessage, Problem> {
     let (clock, now) = (&*state.clock, state.clock.now());
-    let (message_id, words) = (MessageId::mint(clock), message.body.as_str());
-    let urgency = urgency_of(words, message.urgent, &state.settings.current()).filter(|_| !message.is_quiet);
+    let (message_id, text) = (MessageId::mint(clock), message.body.as_str());
+    let urgency =
+        detect_urgency(text, message.urgent, &state.settings.current()).filter(|_| !message.is_silent);
     let context = EventContext { clock, now, trace };
     let urgent_event = match urgency {
-        Some(urgency) => urgent(state, context, urgency, source, message_id, &message).await?,
+        Some(urgency) => build_urgent_event(state, context, urgency, source, message_id, &message).await?,
         None => None,
     };
     let command = AppendMessage {
@@ -102,23 +107,23 @@ pub(crate) async fn append(
         token_hash: message.token_hash,
         now,
         by_text: message.by_text,
-        needs_answer: urgent_event.is_some()
-            || !(message.is_quiet || (message.files.is_empty() && needs_no_answer(words))),
-        is_over: urgent_event.is_none() && !message.is_quiet && is_over(words),
+        needs_reply: urgent_event.is_some()
+            || !(message.is_silent || (message.files.is_empty() && needs_no_reply(text))),
+        ends_urgency: urgent_event.is_none() && !message.is_silent && is_all_clear(text),
         body: message.body.into_string(),
         files: message.files,
         urgent_event,
     };
     let emergency = command.urgent_event.is_some().then_some(message_id);
-    stored(state, emergency, write(state, command)).await
+    finish_write(state, emergency, write(state, command)).await
 }
 
 /// The writer checks only a conversation's first token, which saves most messages a query. Link tokens are
 /// looked up after it rejects them.
-async fn write(state: &AppState, command: AppendMessage) -> Result<Ingested, IngestError> {
+async fn write(state: &AppState, command: AppendMessage) -> Result<IngestedMessage, IngestError> {
     match state.ingest.append(command.clone()).await {
         Err(IngestError::NotFound) => {
-            let first = state.store.first_token_for(command.conversation_id, command.token_hash).await?;
+            let first = state.store.original_token_for(command.conversation_id, command.token_hash).await?;
             state
                 .ingest
                 .append(AppendMessage { token_hash: first.ok_or(IngestError::NotFound)?, ..command })
@@ -130,79 +135,80 @@ async fn write(state: &AppState, command: AppendMessage) -> Result<Ingested, Ing
 
 /// The event for an urgent message; `None` if it is downgraded or blocked. Only this rare path reads the
 /// conversation, for the customer's name.
-async fn urgent(
+async fn build_urgent_event(
     state: &AppState,
     context: EventContext<'_>,
     urgency: Urgency,
     source: Source,
     message_id: MessageId,
-    message: &FurtherMessage,
+    message: &IncomingMessage,
 ) -> Result<Option<PendingEvent>, Problem> {
-    let conversation = read(state.store.conversation(message.conversation_id)).await?;
+    let conversation = run_query(state.store.conversation(message.conversation_id)).await?;
     let conversation = conversation.ok_or_else(conversation_not_found)?;
     if conversation.is_blocked {
         return Ok(None);
     }
     let is_closed = conversation.status == ConversationStatus::Closed;
-    let share = if is_closed || rings_as_urgent(conversation.urgent_since, context.now) {
-        let networks = state.networks.of(source, &state.settings.current(), context.now).await?;
-        state.networks.admit(urgency, message_id, networks, context.now).await?
+    let share = if is_closed || should_raise_urgent(conversation.urgent_since, context.now) {
+        let networks =
+            state.emergency_limiter.shares_for(source, &state.settings.current(), context.now).await?;
+        state.emergency_limiter.admit(urgency, message_id, networks, context.now).await?
     } else {
         // Staff were just notified about this conversation and won't be again, so don't count it.
-        Some(EmergencyShare::Begun)
+        Some(UrgentQuotaUsage::Begun)
     };
-    let said = preview(&message.files.marked(message.body.as_str()), PREVIEW_MAX_CHARS);
-    let chat = chat_events::chat_event(&conversation, message_id, said);
+    let preview_text = preview(&message.files.with_label(message.body.as_str()), PREVIEW_MAX_CHARS);
+    let chat = chat_events::chat_event(&conversation, message_id, preview_text);
     Ok(share.map(|share| {
-        let chat = ChatEvent { emergency_share: chat_events::told_share(share), ..chat };
-        chat_events::urgent_message(context, urgency, chat)
+        let chat = ChatEvent { emergency_share: chat_events::encode_share(share), ..chat };
+        chat_events::urgent_message_event(context, urgency, chat)
     }))
 }
 
-pub(crate) struct Stored {
+pub(crate) struct StoredMessage {
     pub(crate) message: Message,
     /// 201 if this request stored the message, 200 if an earlier one did.
     pub(crate) status: StatusCode,
 }
 
 /// Awaits the writer, with a timeout. Refunds the emergency count unless the message is new.
-pub(crate) async fn stored(
+pub(crate) async fn finish_write(
     state: &AppState,
     emergency: Option<MessageId>,
-    outcome: impl Future<Output = Result<Ingested, IngestError>>,
-) -> Result<Stored, Problem> {
-    let stored = written(state, outcome).await;
+    outcome: impl Future<Output = Result<IngestedMessage, IngestError>>,
+) -> Result<StoredMessage, Problem> {
+    let stored = await_and_publish(state, outcome).await;
     let is_new = stored.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED);
     if let Some(message_id) = emergency.filter(|_| !is_new) {
-        read(state.store.discount_emergency(message_id)).await?;
+        run_query(state.store.cancel_urgent_mark(message_id)).await?;
     }
-    if let (Some(_), Ok(Stored { message, .. })) = (emergency, &stored) {
+    if let (Some(_), Ok(StoredMessage { message, .. })) = (emergency, &stored) {
         // Updates the customer's widget to show that staff are being notified.
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
     }
     stored
 }
 
-async fn written(
+async fn await_and_publish(
     state: &AppState,
-    outcome: impl Future<Output = Result<Ingested, IngestError>>,
-) -> Result<Stored, Problem> {
+    outcome: impl Future<Output = Result<IngestedMessage, IngestError>>,
+) -> Result<StoredMessage, Problem> {
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
-    let ingested = ingested.map_err(not_stored)?;
-    let (Ingested::Created(message) | Ingested::Repeated(message)) = &ingested;
+    let ingested = ingested.map_err(ingest_problem)?;
+    let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
     if message.by_text.is_none() {
-        state.note_visit(message.conversation_id);
+        state.record_visit(message.conversation_id);
     }
     match ingested {
-        Ingested::Created(message) => {
+        IngestedMessage::Created(message) => {
             state.live.rooms.publish(&message);
             hint::publish_activity(
                 &state.bus,
                 message.conversation_id,
                 ConversationActivity::Message { seq: message.seq },
             );
-            Ok(Stored { message, status: StatusCode::CREATED })
+            Ok(StoredMessage { message, status: StatusCode::CREATED })
         }
-        Ingested::Repeated(message) => Ok(Stored { message, status: StatusCode::OK }),
+        IngestedMessage::Duplicate(message) => Ok(StoredMessage { message, status: StatusCode::OK }),
     }
 }

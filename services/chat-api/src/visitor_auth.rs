@@ -4,11 +4,11 @@ use actix_web::dev::Payload;
 use actix_web::http::header;
 use actix_web::{FromRequest, HttpRequest};
 use deskbell_domain::ConversationId;
-use deskbell_domain::people::token::{TokenHash, VisitorToken};
+use deskbell_domain::team::token::{TokenHash, VisitorToken};
 use deskbell_http::Problem;
 use deskbell_store::Store;
 
-use crate::problems::{conversation_not_found, read};
+use crate::problems::{conversation_not_found, run_query};
 
 /// The hash of a well-formed bearer token, not yet checked against any conversation.
 #[derive(Debug, Clone, Copy)]
@@ -17,7 +17,7 @@ pub(crate) struct VisitorAuth(pub(crate) TokenHash);
 impl VisitorAuth {
     /// Fails with 404 if the token doesn't grant access to this conversation.
     pub(crate) async fn check(self, store: &Store, id: ConversationId) -> Result<(), Problem> {
-        read(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
+        run_query(store.visitor_may_read(id, self.0)).await?.then_some(()).ok_or_else(conversation_not_found)
     }
 }
 

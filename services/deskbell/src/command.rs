@@ -15,7 +15,7 @@ use std::path::PathBuf;
 
 use clap::{Parser, Subcommand};
 use deskbell_runtime::Settings;
-use deskbell_sms_notifier::faults::Faults;
+use deskbell_sms_notifier::fault_injection::Faults;
 use tokio_util::sync::CancellationToken;
 
 /// Deskbell: website chat that texts your team.
@@ -54,7 +54,7 @@ enum Command {
         to: String,
     },
     /// Import chats from a full admin panel export (safe to rerun).
-    Import(import::Import),
+    Import(import::ImportArgs),
     /// Manage admin panel users.
     #[command(subcommand)]
     Admin(admin::AdminCommand),
@@ -90,7 +90,7 @@ pub(crate) async fn execute(
     }
 }
 
-fn say(line: impl std::fmt::Display) -> anyhow::Result<()> {
+fn print_line(line: impl std::fmt::Display) -> anyhow::Result<()> {
     writeln!(std::io::stdout(), "{line}")?;
     Ok(())
 }

@@ -1,9 +1,9 @@
 //! Deskbell in one process: the three services on one store and one bus.
 
-mod own_store;
-mod upkeep;
+mod owned_store;
+mod sqlite_maintenance;
 
-pub use own_store::{OwnStore, open_own_store};
+pub use owned_store::{OwnedStore, open_owned_store};
 
 use std::sync::Arc;
 
@@ -12,18 +12,18 @@ use deskbell_domain::Clock;
 use deskbell_http::monitoring;
 use deskbell_relay::open_bus;
 use deskbell_runtime::Settings;
-use deskbell_sms_notifier::faults::Faults;
+use deskbell_sms_notifier::fault_injection::Faults;
 use tokio_util::sync::CancellationToken;
 
 /// Runs all three services until `shutdown`. If one fails, the others are stopped.
 pub async fn run_services(
     settings: &Settings,
-    store: OwnStore,
+    store: OwnedStore,
     clock: Arc<dyn Clock>,
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {
     // Takes the write lock, so run it before the services start writing.
-    let scrubbed = upkeep::checkpoint(&store, 0).await;
+    let scrubbed = sqlite_maintenance::checkpoint(&store, 0).await;
     let bus = open_bus(settings, "deskbell", Role::Consumer)?;
     // admin-api goes first: it seeds an empty database with the settings that the others read.
     let admin = deskbell_admin_api::Application::build(
@@ -60,8 +60,10 @@ pub async fn run_services(
         settings.public.chat_url,
         settings.public.admin_url,
     );
-    let (result, ()) =
-        tokio::join!(run_all(chat, admin, notifier, &shutdown), upkeep::run(&store, scrubbed, &shutdown));
+    let (result, ()) = tokio::join!(
+        run_all(chat, admin, notifier, &shutdown),
+        sqlite_maintenance::run(&store, scrubbed, &shutdown)
+    );
     bus.close().await;
     // Releases the lock file; only now may another process use the database.
     drop(store);

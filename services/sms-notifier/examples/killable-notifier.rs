@@ -4,16 +4,16 @@ use std::process::ExitCode;
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use anyhow::Context as _;
-use deskbell_sms_notifier::faults::{FaultPoint, Faults};
+use deskbell_sms_notifier::fault_injection::{FaultPoint, Faults};
 
 fn main() -> ExitCode {
     deskbell_runtime::main("sms-notifier", async |settings, shutdown| {
-        let wanted = std::env::args().nth(1).unwrap_or_default();
-        let (point, times) = wanted.split_once(':').context("usage: killable-notifier POINT:N")?;
+        let argument = std::env::args().nth(1).unwrap_or_default();
+        let (point, times) = argument.split_once(':').context("usage: killable-notifier POINT:N")?;
         let (point, times): (FaultPoint, u32) = (point.parse()?, times.parse()?);
-        let passed = AtomicU32::new(0);
-        let faults = Faults::scripted(move |here| {
-            if here == point && passed.fetch_add(1, Ordering::SeqCst) + 1 == times {
+        let hits = AtomicU32::new(0);
+        let faults = Faults::scripted(move |current| {
+            if current == point && hits.fetch_add(1, Ordering::SeqCst) + 1 == times {
                 std::process::abort();
             }
             Ok(())

@@ -8,7 +8,7 @@ use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
 use deskbell_mail::Mailer;
-use deskbell_relay::beat;
+use deskbell_relay::run_heartbeat;
 use deskbell_runtime::{Settings, Tasks, shutdown};
 use deskbell_store::Store;
 use tokio::sync::Notify;
@@ -16,9 +16,9 @@ use tokio_util::sync::CancellationToken;
 
 use crate::dispatcher::LaneOptions;
 use crate::engine::{Engine, EngineOptions, PushService};
-use crate::faults::Faults;
+use crate::fault_injection::Faults;
+use crate::inbound_sms::InboundSmsReceiver;
 use crate::mms::MmsFetcher;
-use crate::reception::Reception;
 use crate::routes::{AppState, configure, document};
 use crate::{consumer, dispatcher, maintenance, providers};
 
@@ -27,11 +27,11 @@ pub struct Application {
     bound: BoundServer,
     probes: Probes,
     engine: Engine,
-    mail_engine: Option<Engine>,
+    email_engine: Option<Engine>,
     push_engine: Engine,
     /// `None` if another notifier has the Twilio account and places the calls.
     call_engine: Option<Engine>,
-    reception: Arc<Reception>,
+    inbound_sms: Arc<InboundSmsReceiver>,
     mms: Option<MmsFetcher>,
     bus: Bus,
     clock: Arc<dyn Clock>,
@@ -54,15 +54,15 @@ impl Application {
         let (provider, auth_token) = providers::open(settings, Arc::clone(&clock))?;
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let mms = provider.media_client().map(|twilio| MmsFetcher { twilio, files, store: store.clone() });
-        let calls = provider.leaves_to().is_none().then(|| provider.calls());
+        let calls = provider.defers_to().is_none().then(|| provider.call_provider());
         let options = EngineOptions::from(settings);
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
-        let mailer = settings.mail.account().map(|account| Mailer::new(account, engine.mail_timeout()));
-        let mail_engine = mailer
+        let mailer = settings.email.account().map(|account| Mailer::new(account, engine.email_timeout()));
+        let email_engine = mailer
             .transpose()
             .context("MAIL_URL")?
-            .map(|mailer| engine.for_mail(Arc::new(providers::Smtp(mailer))));
+            .map(|mailer| engine.for_email(Arc::new(providers::Smtp(mailer))));
         let push_engine = engine.for_pushes(push_service(settings)?);
         let oldest_due_alarm = Duration::from_millis(settings.notifier.oldest_due_alarm_ms);
         let probes = Probes::new(
@@ -70,10 +70,10 @@ impl Application {
             dependencies(engine.store(), &bus, Arc::clone(&clock), oldest_due_alarm),
             &document(),
         );
-        let reception = Arc::new(Reception::new());
+        let inbound_sms = Arc::new(InboundSmsReceiver::new());
         let state = Data::new(AppState {
             engine: engine.clone(),
-            reception: Arc::clone(&reception),
+            inbound_sms: Arc::clone(&inbound_sms),
             auth_token,
             public_url: settings
                 .public
@@ -102,9 +102,9 @@ impl Application {
             probes,
             call_engine: calls.map(|calls| engine.for_calls(Arc::new(calls))),
             engine,
-            mail_engine,
+            email_engine,
             push_engine,
-            reception,
+            inbound_sms,
             mms,
             bus,
             clock,
@@ -128,43 +128,46 @@ impl Application {
         let wake = Arc::new(Notify::new());
         let (engine, bus, stop) = (|| self.engine.clone(), || self.bus.clone(), || self.shutdown.clone());
         let mut tasks = Tasks::new(stop());
-        if let Some(engine) = self.mail_engine {
+        if let Some(engine) = self.email_engine {
             // Microsoft allows three concurrent connections per mailbox.
             let lanes = self
                 .lanes
                 .map(|lane| LaneOptions { in_flight: if lane.urgent_only { 1 } else { 2 }, ..lane });
-            let ([lane, urgent_lane], settling) = dispatcher::open(&engine, lanes);
+            let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&engine, lanes);
             tasks.spawn("email sender", lane.run(Arc::clone(&wake), stop()));
             tasks.spawn("urgent email sender", urgent_lane.run(Arc::clone(&wake), stop()));
-            tasks.spawn("email result recorder", settling);
-            tasks.spawn("email maintenance", maintenance::run_beside_texts(engine, stop()));
+            tasks.spawn("email result recorder", recorder);
+            tasks.spawn("email maintenance", maintenance::run_reconciliation(engine, stop()));
         }
-        let ([lane, urgent_lane], settling) = dispatcher::open(&self.push_engine, self.lanes);
-        let planned = || Arc::clone(&self.engine.alerts_planned);
+        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&self.push_engine, self.lanes);
+        let planned = || Arc::clone(&self.engine.push_or_call_planned);
         tasks.spawn("push sender", lane.run(planned(), stop()));
         tasks.spawn("urgent push sender", urgent_lane.run(planned(), stop()));
-        tasks.spawn("push result recorder", settling);
-        tasks.spawn("push maintenance", maintenance::run_beside_texts(self.push_engine, stop()));
+        tasks.spawn("push result recorder", recorder);
+        tasks.spawn("push maintenance", maintenance::run_reconciliation(self.push_engine, stop()));
         if let Some(engine) = self.call_engine {
-            let ([lane, urgent_lane], settling) = dispatcher::open(&engine, self.lanes);
+            let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&engine, self.lanes);
             tasks.spawn("test call dialer", lane.run(planned(), stop()));
             tasks.spawn("call dialer", urgent_lane.run(planned(), stop()));
-            tasks.spawn("call result recorder", settling);
+            tasks.spawn("call result recorder", recorder);
             tasks.spawn("call maintenance", maintenance::run_for_calls(engine, stop()));
         }
-        let ([lane, urgent_lane], settling) = dispatcher::open(&self.engine, self.lanes);
-        let taking_up = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
-        tasks.spawn("event consumer", taking_up);
-        tasks.spawn("dead letter consumer", consumer::run_dead(engine(), bus(), Arc::clone(&wake), stop()));
+        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&self.engine, self.lanes);
+        let consuming = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
+        tasks.spawn("event consumer", consuming);
+        tasks.spawn(
+            "dead letter consumer",
+            consumer::run_dead_letters(engine(), bus(), Arc::clone(&wake), stop()),
+        );
         tasks.spawn("SMS sender", lane.run(Arc::clone(&wake), stop()));
         tasks.spawn("urgent SMS sender", urgent_lane.run(wake, stop()));
-        tasks.spawn("SMS result recorder", settling);
-        tasks.spawn("inbound SMS poller", self.reception.read_list(engine(), stop()));
+        tasks.spawn("SMS result recorder", recorder);
+        tasks.spawn("inbound SMS poller", self.inbound_sms.run_poller(engine(), stop()));
         if let Some(mms) = self.mms {
             tasks.spawn("MMS fetcher", mms.run(stop()));
         }
         let store = self.engine.store().clone();
-        tasks.spawn("database write check", beat(store, self.clock, "sms-notifier", stop()));
+        tasks.spawn("database write check", run_heartbeat(store, self.clock, "sms-notifier", stop()));
         tasks.spawn("SMS maintenance", maintenance::run(engine(), self.oldest_due_alarm, stop()));
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
@@ -176,7 +179,7 @@ impl Application {
 
 fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushService>>> {
     let Ok(contact) = settings.push_contact() else { return Ok(None) };
-    let services = deskbell_push::Services::new(&settings.push.services);
+    let services = deskbell_push::ServiceAllowlist::new(&settings.push.services);
     Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.twilio.request_timeout())?)))
 }
 

@@ -12,14 +12,14 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
 use crate::dispatcher::Lane;
-use crate::engine::{Engine, RawEvent, StepError, TakenUp};
+use crate::engine::{ConsumedBatch, Engine, RawEvent, StepError};
 
 const BATCH_MAX: usize = 64;
 /// Retry delay after a database error; the events stay unacknowledged meanwhile.
-const PAUSE: Duration = Duration::from_millis(500);
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 /// Maximum deliveries of an event, including those before it was dead-lettered (newer brokers keep counting).
 /// Bounded because the event itself may be crashing the process.
-const TRIES_MAX: u32 = DELIVERY_LIMIT + 4;
+const DELIVERY_COUNT_MAX: u32 = DELIVERY_LIMIT + 4;
 
 /// Sends notices that are already due through `lane`, and signals `wake` if any remain.
 pub(crate) async fn run(
@@ -33,11 +33,11 @@ pub(crate) async fn run(
     while let Some(Some(first)) = shutdown.run_until_cancelled(events.next()).await {
         let mut slots = lane.slots_for_events().await;
         // Limit the batch to the free slots. If there are none, still record a full batch.
-        let most = if slots.num_permits() == 0 { BATCH_MAX } else { slots.num_permits().min(BATCH_MAX) };
-        let batch = gather(first, &mut events, most);
-        let taken = loop {
-            let error = match take_up(&engine, &batch, slots.num_permits()).await {
-                Ok(taken) => break taken,
+        let limit = if slots.num_permits() == 0 { BATCH_MAX } else { slots.num_permits().min(BATCH_MAX) };
+        let batch = collect_batch(first, &mut events, limit);
+        let consumed = loop {
+            let error = match consume_batch(&engine, &batch, slots.num_permits()).await {
+                Ok(consumed) => break consumed,
                 Err(error) => error,
             };
             tracing::error!(
@@ -46,21 +46,21 @@ pub(crate) async fn run(
             );
             // Retry without claiming, so a failing claim neither blocks recording nor holds slots.
             slots = lane.no_slots();
-            if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
+            if shutdown.run_until_cancelled(tokio::time::sleep(RETRY_DELAY)).await.is_none() {
                 return;
             }
         };
-        lane.start(taken.attempts, slots);
-        if taken.leaves_some {
+        lane.start(consumed.attempts, slots);
+        if consumed.has_unclaimed {
             wake.notify_waiters();
         }
         acknowledge(batch).await;
     }
 }
 
-pub fn gather(first: ReceivedEvent, events: &mut EventConsumer, most: usize) -> Vec<ReceivedEvent> {
+pub fn collect_batch(first: ReceivedEvent, events: &mut EventConsumer, limit: usize) -> Vec<ReceivedEvent> {
     let mut batch = vec![first];
-    while batch.len() < most {
+    while batch.len() < limit {
         match events.next().now_or_never() {
             Some(Some(delivery)) => batch.push(delivery),
             _ => break,
@@ -70,38 +70,47 @@ pub fn gather(first: ReceivedEvent, events: &mut EventConsumer, most: usize) -> 
 }
 
 /// Records a batch and claims up to `slots` due notices. Acknowledge only after this succeeds.
-pub async fn take_up(engine: &Engine, batch: &[ReceivedEvent], slots: usize) -> Result<TakenUp, StepError> {
+pub async fn consume_batch(
+    engine: &Engine,
+    batch: &[ReceivedEvent],
+    slots: usize,
+) -> Result<ConsumedBatch, StepError> {
     let events: Vec<RawEvent<'_>> =
         batch.iter().map(|delivery| RawEvent { name: &delivery.event_name, body: &delivery.body }).collect();
-    engine.take_up(&events, slots).await
+    engine.consume(&events, slots).await
 }
 
 pub async fn acknowledge(batch: Vec<ReceivedEvent>) {
     // If the session is gone the broker redelivers, and the inbox deduplicates.
-    let _over = join_all(batch.into_iter().map(ReceivedEvent::ack)).await;
+    let _ack_result = join_all(batch.into_iter().map(ReceivedEvent::ack)).await;
 }
 
 /// Retries events that the broker gave up on, since the cause may have passed. Those that still fail are stored
 /// as dead letters for inspection and replay.
-pub(crate) async fn run_dead(engine: Engine, bus: Bus, wake: Arc<Notify>, shutdown: CancellationToken) {
-    let mut dead = bus.dead_letters();
-    while let Some(Some(delivery)) = shutdown.run_until_cancelled(dead.next()).await {
-        while let Err(error) = consume_dead(&engine, &delivery).await {
+pub(crate) async fn run_dead_letters(
+    engine: Engine,
+    bus: Bus,
+    wake: Arc<Notify>,
+    shutdown: CancellationToken,
+) {
+    let mut dead_letters = bus.dead_letters();
+    while let Some(Some(delivery)) = shutdown.run_until_cancelled(dead_letters.next()).await {
+        while let Err(error) = consume_dead_letter(&engine, &delivery).await {
             tracing::error!(name: "retry", error = %error, "failed to consume dead letter; retrying");
-            if shutdown.run_until_cancelled(tokio::time::sleep(PAUSE)).await.is_none() {
+            if shutdown.run_until_cancelled(tokio::time::sleep(RETRY_DELAY)).await.is_none() {
                 return;
             }
         }
-        let _over = delivery.ack().await;
+        let _ack_result = delivery.ack().await;
         wake.notify_waiters();
     }
 }
 
 /// Records the event, or else stores it as a dead letter. Acknowledge only after this succeeds.
-pub async fn consume_dead(engine: &Engine, delivery: &ReceivedEvent) -> Result<(), StepError> {
+pub async fn consume_dead_letter(engine: &Engine, delivery: &ReceivedEvent) -> Result<(), StepError> {
     let event = RawEvent { name: &delivery.event_name, body: &delivery.body };
-    if delivery.delivery_count < TRIES_MAX {
-        match engine.take_up(&[event], 0).await {
+    if delivery.delivery_count < DELIVERY_COUNT_MAX {
+        match engine.consume(&[event], 0).await {
             Err(error) if !error.is_transient() => {
                 tracing::warn!(error = %error, "failed to record event");
             }

@@ -8,7 +8,7 @@ use deskbell_store::{Claim, ClaimedAttempt};
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
 
-use crate::engine::{Ended, Engine};
+use crate::engine::{CompletedAttempt, Engine};
 use crate::slots::Slots;
 
 /// Maximum completed requests waiting to be recorded. Senders block when the queue is full.
@@ -16,8 +16,8 @@ const SETTLE_QUEUE_MAX: usize = 256;
 const SETTLE_BATCH_MAX: usize = 64;
 /// How long events wait for slots before being recorded unclaimed. The urgent lane then picks up urgent
 /// notices.
-const SLOTS_WITHIN: Duration = Duration::from_millis(20);
-const PAUSE: Duration = Duration::from_millis(500);
+const SLOT_WAIT_TIMEOUT: Duration = Duration::from_millis(20);
+const RETRY_DELAY: Duration = Duration::from_millis(500);
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct LaneOptions {
@@ -32,21 +32,21 @@ pub(crate) struct Lane {
     engine: Engine,
     options: LaneOptions,
     slots: Slots,
-    ended: mpsc::Sender<Ended>,
+    completed: mpsc::Sender<CompletedAttempt>,
 }
 
 /// Returns the lanes and a task that records outcomes until both lanes are dropped and nothing is in flight.
-pub(crate) fn open(
+pub(crate) fn open_lanes(
     engine: &Engine,
     options: [LaneOptions; 2],
 ) -> ([Arc<Lane>; 2], impl Future<Output = ()> + Send + 'static) {
-    let (ended, queue) = mpsc::channel(SETTLE_QUEUE_MAX);
+    let (completed, queue) = mpsc::channel(SETTLE_QUEUE_MAX);
     let lanes = options.map(|options| {
         Arc::new(Lane {
             engine: engine.clone(),
             options,
             slots: Slots::new(options.in_flight),
-            ended: ended.clone(),
+            completed: completed.clone(),
         })
     });
     (lanes, settle(engine.clone(), queue))
@@ -73,7 +73,9 @@ impl Lane {
 
     /// Slots for newly arrived events; empty while requests are slow.
     pub(crate) async fn slots_for_events(&self) -> OwnedSemaphorePermit {
-        tokio::time::timeout(SLOTS_WITHIN, self.slots.claim()).await.unwrap_or_else(|_late| self.no_slots())
+        tokio::time::timeout(SLOT_WAIT_TIMEOUT, self.slots.claim())
+            .await
+            .unwrap_or_else(|_elapsed| self.no_slots())
     }
 
     pub(crate) fn no_slots(&self) -> OwnedSemaphorePermit {
@@ -98,10 +100,10 @@ impl Lane {
         slots: (OwnedSemaphorePermit, Option<OwnedSemaphorePermit>),
     ) {
         match self.engine.send(&claimed).await {
-            Ok(end) => {
+            Ok(attempt) => {
                 // Release before recording the outcome: slots only limit requests in flight.
                 drop(slots);
-                let _stopped = self.ended.send(end).await;
+                let _stopped = self.completed.send(attempt).await;
             }
             Err(crash) => tracing::error!(error = %crash, "request aborted at a fault point"),
         }
@@ -113,7 +115,7 @@ impl Lane {
             Ok(claim) => claim,
             Err(pause) => return Some(pause),
         };
-        let is_full = claim.attempts.len() + claim.given_up + claim.held_back >= slots.num_permits();
+        let is_full = claim.attempts.len() + claim.abandoned + claim.deferred >= slots.num_permits();
         self.start(claim.attempts, slots);
         match claim.wait_until {
             Some(until) => Some(self.until(until)),
@@ -127,16 +129,16 @@ impl Lane {
     async fn claim(&self, limit: usize, expects_work: bool) -> Result<Claim, Duration> {
         let urgent_only = self.options.urgent_only;
         if urgent_only || !expects_work {
-            self.look(urgent_only).await?;
+            self.check_due(urgent_only).await?;
         }
-        self.engine.claim(limit, urgent_only).await.map_err(|error| pause_for(&error))
+        self.engine.claim(limit, urgent_only).await.map_err(|error| log_claim_error(&error))
     }
 
     /// `Err` holds how long to wait when nothing is due.
-    async fn look(&self, urgent_only: bool) -> Result<(), Duration> {
+    async fn check_due(&self, urgent_only: bool) -> Result<(), Duration> {
         let now = self.engine.clock().now();
         let next = self.engine.store().next_due_at(now, urgent_only).await;
-        match next.map_err(|error| pause_for(&error))? {
+        match next.map_err(|error| log_claim_error(&error))? {
             Some(at) if at <= now => Ok(()),
             Some(at) => Err(self.until(at)),
             None => Err(self.options.poll),
@@ -148,14 +150,14 @@ impl Lane {
     }
 }
 
-fn pause_for(error: &dyn std::fmt::Display) -> Duration {
+fn log_claim_error(error: &dyn std::fmt::Display) -> Duration {
     tracing::error!(name: "retry", error = %error, "failed to claim due notifications; retrying");
-    PAUSE
+    RETRY_DELAY
 }
 
 /// Records outcomes in batches, retrying until it succeeds. If the process dies first, the leases expire and
 /// the attempts are looked up at the provider.
-async fn settle(engine: Engine, mut queue: mpsc::Receiver<Ended>) {
+async fn settle(engine: Engine, mut queue: mpsc::Receiver<CompletedAttempt>) {
     let mut batch = Vec::with_capacity(SETTLE_BATCH_MAX);
     while queue.recv_many(&mut batch, SETTLE_BATCH_MAX).await > 0 {
         while let Err(error) = engine.settle(&batch).await {
@@ -165,7 +167,7 @@ async fn settle(engine: Engine, mut queue: mpsc::Receiver<Ended>) {
                 requests = batch.len(),
                 "failed to record request results; retrying"
             );
-            tokio::time::sleep(PAUSE).await;
+            tokio::time::sleep(RETRY_DELAY).await;
         }
         batch.clear();
     }

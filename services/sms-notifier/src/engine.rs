@@ -1,20 +1,20 @@
 //! The steps of a notice's lifecycle. Each is one function that reads, decides, and commits; callers do the
 //! looping.
 
-mod ask;
 mod call;
 mod claim;
-mod customers;
-mod expire;
+mod consume;
+mod email;
+mod expire_leases;
 mod hints;
 mod inbound;
-mod mail;
+mod offline_replies;
+mod poll_status;
 mod push;
 mod reconcile;
-mod report;
 mod send;
 mod settle;
-mod take_up;
+mod status_report;
 mod warnings;
 
 use std::fmt;
@@ -29,20 +29,20 @@ use deskbell_domain::notices::bundling::FloodRules;
 use deskbell_domain::phone::Country;
 use deskbell_live::hint::NoticeHint;
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::Reach;
+use deskbell_runtime::settings::Reachability;
 use deskbell_store::{Store, StoreError};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 use tokio::sync::Notify;
 
-use crate::faults::{Crash, Faults};
+use crate::fault_injection::{Crash, Faults};
 use crate::providers::Provider;
 use hints::HintSender;
 
+pub use consume::{ConsumedBatch, RawEvent};
 pub use push::PushService;
-pub use report::Report;
-pub use send::Ended;
-pub use take_up::{RawEvent, TakenUp};
+pub use send::CompletedAttempt;
+pub use status_report::AttemptReport;
 
 #[derive(Clone, Debug)]
 pub struct EngineOptions {
@@ -59,23 +59,23 @@ pub struct EngineOptions {
     /// Whether the chat is reachable from other machines.
     pub is_chat_public: bool,
     /// Whether the admin panel is reachable from other machines.
-    pub is_panel_public: bool,
+    pub is_admin_public: bool,
     /// Whether emails are sent, using the engine from [`Engine::for_email`].
-    pub has_mail: bool,
+    pub has_email: bool,
     /// Whether file storage is available for MMS attachments.
-    pub keeps_files: bool,
+    pub stores_files: bool,
     /// Determines the time format in texts if the business hasn't set a country.
     pub default_country: Country,
 }
 
 impl EngineOptions {
-    const fn customer_links_lead_nowhere(&self) -> bool {
-        self.is_panel_public && !self.is_chat_public
+    const fn are_customer_links_unreachable(&self) -> bool {
+        self.is_admin_public && !self.is_chat_public
     }
 }
 
 /// Poll Twilio sooner when it cannot call back.
-const WAIT_WITHOUT_CALLBACKS: Duration = Duration::from_secs(15);
+const POLL_DELAY_WITHOUT_CALLBACKS: Duration = Duration::from_secs(15);
 
 impl From<&Settings> for EngineOptions {
     fn from(settings: &Settings) -> Self {
@@ -86,14 +86,14 @@ impl From<&Settings> for EngineOptions {
             reconcile_window: notifier.reconcile_window(),
             resend_when_unresolved: notifier.resend_when_unresolved,
             backoff: Backoff {
-                first: Duration::from_millis(notifier.retry_delay_min_ms),
-                most: Duration::from_millis(notifier.retry_delay_max_ms),
+                initial: Duration::from_millis(notifier.retry_delay_min_ms),
+                max: Duration::from_millis(notifier.retry_delay_max_ms),
             },
             circuit_open: Duration::from_millis(notifier.circuit_open_ms),
-            ask_after: if settings.public.notifier_url.is_some() {
+            poll_after: if settings.public.notifier_url.is_some() {
                 notifier.receipt_wait()
             } else {
-                notifier.receipt_wait().min(WAIT_WITHOUT_CALLBACKS)
+                notifier.receipt_wait().min(POLL_DELAY_WITHOUT_CALLBACKS)
             },
             ..DeliveryPolicy::default()
         };
@@ -105,10 +105,10 @@ impl From<&Settings> for EngineOptions {
             link_ttl: settings.admin.link_ttl(),
             chat_url: settings.public.chat_url.as_str().trim_end_matches('/').to_owned(),
             customer_link_ttl: Duration::from_secs(settings.chat_api.customer_link_ttl_s),
-            is_chat_public: Reach::of(&settings.public.chat_url) != Reach::ThisMachine,
-            is_panel_public: Reach::of(&settings.public.admin_url) != Reach::ThisMachine,
-            has_mail: settings.mail.account().is_some(),
-            keeps_files: settings.file_place().is_some(),
+            is_chat_public: Reachability::from_url(&settings.public.chat_url) != Reachability::Loopback,
+            is_admin_public: Reachability::from_url(&settings.public.admin_url) != Reachability::Loopback,
+            has_email: settings.email.account().is_some(),
+            stores_files: settings.file_location().is_some(),
             default_country: settings.notifications.default_country(),
         }
     }
@@ -144,9 +144,9 @@ pub struct Engine {
     rng: Arc<Mutex<StdRng>>,
     hints: Option<Arc<HintSender>>,
     /// Whether this notifier or another has a mail server.
-    is_mail_on: Arc<AtomicBool>,
+    is_email_enabled: Arc<AtomicBool>,
     /// Wakes the push and call lanes.
-    pub(crate) alerts_planned: Arc<Notify>,
+    pub(crate) push_or_call_planned: Arc<Notify>,
 }
 
 impl fmt::Debug for Engine {
@@ -169,7 +169,7 @@ impl Engine {
         seed: [u8; 32],
     ) -> Self {
         let rng = Arc::new(Mutex::new(StdRng::from_seed(seed)));
-        let is_mail_on = Arc::new(options.has_mail.into());
+        let is_email_enabled = Arc::new(options.has_email.into());
         Self {
             store,
             clock,
@@ -178,8 +178,8 @@ impl Engine {
             faults,
             rng,
             hints: None,
-            is_mail_on,
-            alerts_planned: Arc::default(),
+            is_email_enabled,
+            push_or_call_planned: Arc::default(),
         }
     }
 

@@ -4,10 +4,10 @@
 
 use std::str::FromStr;
 
-use deskbell_domain::connections::hook::HookEvent;
+use deskbell_domain::integrations::webhooks::WebhookEvent;
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::network::{EmergencyShare, NetworkHash};
+use deskbell_domain::notices::network::{NetworkHash, UrgentQuotaUsage};
 use deskbell_domain::notices::recipients::Notice;
 use deskbell_domain::{ConversationId, EventId, Timestamp};
 use deskbell_events::DecodeError;
@@ -32,32 +32,32 @@ pub struct Notification {
 
 /// A message that can't be decoded, so retrying won't help.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Unreadable {
+pub struct InvalidEvent {
     pub event_id: Option<EventId>,
     pub reason: String,
 }
 
 #[derive(Debug, thiserror::Error)]
 #[error("the event's {0} is not valid")]
-pub struct BadField(&'static str);
+pub struct InvalidField(&'static str);
 
 /// Limit for stored customer text; an SMS shows far less.
-const KEPT_CHARS: usize = 200;
+const STORED_CHARS_MAX: usize = 200;
 /// A receipt may list six customers to choose from.
-const RECEIPT_CHARS: usize = 400;
+const RECEIPT_CHARS_MAX: usize = 400;
 
-fn kept(text: &str) -> String {
-    truncated(text, KEPT_CHARS)
+fn truncate_for_storage(text: &str) -> String {
+    truncate(text, STORED_CHARS_MAX)
 }
 
 /// Truncates untrusted text and strips NUL, which PostgreSQL rejects.
-fn truncated(text: &str, chars: usize) -> String {
+fn truncate(text: &str, chars: usize) -> String {
     text.chars().filter(|letter| *letter != '\0').take(chars).collect()
 }
 
 /// On failure, the caller stores the message as a dead letter.
-pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
-    let envelope = Envelope::decode(body).map_err(|error| Unreadable {
+pub fn decode_event(body: &[u8]) -> Result<DecodedEvent, InvalidEvent> {
+    let envelope = Envelope::decode(body).map_err(|error| InvalidEvent {
         event_id: match error {
             DecodeError::UnknownEvent { event_id } => Some(EventId::from_uuid(event_id)),
             _ => None,
@@ -67,7 +67,7 @@ pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
     let event_id = EventId::from_uuid(envelope.id().expect("decoded envelope has an ID"));
     let event = envelope.event.as_ref().expect("decoded envelope has an event");
     let notification = notification(event)
-        .map_err(|error| Unreadable { event_id: Some(event_id), reason: error.to_string() })?;
+        .map_err(|error| InvalidEvent { event_id: Some(event_id), reason: error.to_string() })?;
     Ok(DecodedEvent {
         event_id,
         occurred_at: envelope.occurred_at_micros().map(Timestamp::from_micros),
@@ -75,81 +75,87 @@ pub fn read(body: &[u8]) -> Result<DecodedEvent, Unreadable> {
     })
 }
 
-fn notification(event: &Event) -> Result<Option<Notification>, BadField> {
-    let to = |kind, only, conversation_id, facts| Notification {
-        notice: Notice { only, ..Notice::of(kind) },
+fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
+    let build = |kind, only, conversation_id, facts| Notification {
+        notice: Notice { only, ..Notice::new(kind) },
         conversation_id,
         facts,
     };
-    let says = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
+    let with_preview = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
     Ok(Some(match event {
         Event::SettingsChanged(_) => return Ok(None),
-        Event::NewChat(chat) => of_chat(NoticeType::NewChat, chat)?,
-        Event::UrgentChat(chat) => of_chat(NoticeType::UrgentChat, chat)?,
-        Event::OfflineHours(chat) => of_chat(NoticeType::OfflineHours, chat)?,
-        Event::CustomerReply(chat) => of_chat(NoticeType::CustomerReply, chat)?,
-        Event::UnassignedChat(chat) => of_chat(NoticeType::UnassignedChat, chat)?,
+        Event::NewChat(chat) => chat_notification(NoticeType::NewChat, chat)?,
+        Event::UrgentChat(chat) => chat_notification(NoticeType::UrgentChat, chat)?,
+        Event::OfflineHours(chat) => chat_notification(NoticeType::OfflineHours, chat)?,
+        Event::CustomerReply(chat) => chat_notification(NoticeType::CustomerReply, chat)?,
+        Event::UnassignedChat(chat) => chat_notification(NoticeType::UnassignedChat, chat)?,
         Event::TestNotification(test) => {
-            let facts = says("It works! You'll be notified of new chats like this.".to_owned());
-            to(NoticeKind::Test, optional_id(&test.recipient_id, "recipient_id")?, None, facts)
+            let facts = with_preview("It works! You'll be notified of new chats like this.".to_owned());
+            build(NoticeKind::Test, parse_optional_id(&test.recipient_id, "recipient_id")?, None, facts)
         }
         Event::LinkRequested(request) => {
-            let chat = Some(id(&request.conversation_id, "conversation_id")?);
-            let facts = NoticeFacts { customer_name: name(&request.customer_name), ..NoticeFacts::default() };
-            to(NoticeKind::NewLink, Some(id(&request.recipient_id, "recipient_id")?), chat, facts)
+            let chat = Some(parse_id(&request.conversation_id, "conversation_id")?);
+            let facts = NoticeFacts {
+                customer_name: optional_text(&request.customer_name),
+                ..NoticeFacts::default()
+            };
+            build(NoticeKind::NewLink, Some(parse_id(&request.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::ChatTaken(taken) => {
-            let chat = Some(id(&taken.conversation_id, "conversation_id")?);
-            let what = format!(
+            let chat = Some(parse_id(&taken.conversation_id, "conversation_id")?);
+            let preview = format!(
                 "{} {}",
-                kept(&taken.taken_by),
+                truncate_for_storage(&taken.taken_by),
                 if taken.closed { "closed it" } else { "claimed it" }
             );
-            let facts = NoticeFacts { customer_name: name(&taken.customer_name), ..says(what) };
-            to(NoticeKind::ChatTaken, Some(id(&taken.recipient_id, "recipient_id")?), chat, facts)
+            let facts =
+                NoticeFacts { customer_name: optional_text(&taken.customer_name), ..with_preview(preview) };
+            build(NoticeKind::ChatClaimed, Some(parse_id(&taken.recipient_id, "recipient_id")?), chat, facts)
         }
         Event::AnswerReceipt(receipt) => {
-            let recipient = Some(id(&receipt.recipient_id, "recipient_id")?);
-            let chat = optional_id(&receipt.conversation_id, "conversation_id")?;
+            let recipient = Some(parse_id(&receipt.recipient_id, "recipient_id")?);
+            let chat = parse_optional_id(&receipt.conversation_id, "conversation_id")?;
             let facts = NoticeFacts {
                 is_in_thread: receipt.in_thread,
-                ..says(truncated(&receipt.receipt, RECEIPT_CHARS))
+                ..with_preview(truncate(&receipt.receipt, RECEIPT_CHARS_MAX))
             };
-            to(NoticeKind::AnswerReceipt, recipient, chat, facts)
+            build(NoticeKind::ReplyReceipt, recipient, chat, facts)
         }
     }))
 }
 
-fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField> {
-    let conversation_id = Some(id(&chat.conversation_id, "conversation_id")?);
-    let only = optional_id(&chat.only_recipient_id, "only_recipient_id")?;
-    let in_place_of = (kind == NoticeType::UrgentChat).then(|| ordinary_type(chat));
+fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
+    let conversation_id = Some(parse_id(&chat.conversation_id, "conversation_id")?);
+    let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
+    let in_place_of = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
     let facts = NoticeFacts {
-        customer_name: name(&chat.customer_name),
-        preview: kept(&chat.preview),
-        urgent_preview: name(&chat.urgent_preview),
+        customer_name: optional_text(&chat.customer_name),
+        preview: truncate_for_storage(&chat.preview),
+        urgent_preview: optional_text(&chat.urgent_preview),
         waiting_s: chat.waiting_seconds,
         is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
         is_in_conversation: only.is_some(),
-        hook_event: match ordinary_type(chat) {
-            _ if kind == NoticeType::UnassignedChat => Some(HookEvent::Waiting),
-            NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(HookEvent::Waiting),
-            NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => Some(HookEvent::Started),
+        hook_event: match non_urgent_type(chat) {
+            _ if kind == NoticeType::UnassignedChat => Some(WebhookEvent::Waiting),
+            NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(WebhookEvent::Waiting),
+            NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => {
+                Some(WebhookEvent::Started)
+            }
             _ => None,
         },
-        locale: name(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
+        locale: optional_text(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
         network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
         emergency_share: match chat.emergency_share() {
-            v1::EmergencyShare::Unspecified => EmergencyShare::Untouched,
-            v1::EmergencyShare::Begun => EmergencyShare::Begun,
-            v1::EmergencyShare::UsedUp => EmergencyShare::UsedUp,
+            v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
+            v1::EmergencyShare::Begun => UrgentQuotaUsage::Begun,
+            v1::EmergencyShare::UsedUp => UrgentQuotaUsage::UsedUp,
         },
         ..NoticeFacts::default()
     };
     Ok(Notification {
         notice: Notice {
             kind: NoticeKind::Chat(kind),
-            in_place_of,
+            fallback_type: in_place_of,
             only,
             group: chat.group_id.parse().ok(),
             assignee: chat.assignee_id.parse().ok(),
@@ -161,7 +167,7 @@ fn of_chat(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, BadField>
 }
 
 /// The notice type that would apply if the chat weren't urgent.
-const fn ordinary_type(chat: &ChatEvent) -> NoticeType {
+const fn non_urgent_type(chat: &ChatEvent) -> NoticeType {
     match (chat.seq, chat.repeat) {
         (1, 0) => NoticeType::NewChat,
         (_, 0) => NoticeType::CustomerReply,
@@ -169,14 +175,14 @@ const fn ordinary_type(chat: &ChatEvent) -> NoticeType {
     }
 }
 
-fn id<Id: FromStr>(text: &str, field: &'static str) -> Result<Id, BadField> {
-    text.parse().map_err(|_| BadField(field))
+fn parse_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Id, InvalidField> {
+    text.parse().map_err(|_| InvalidField(field))
 }
 
-fn optional_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, BadField> {
-    if text.is_empty() { Ok(None) } else { id(text, field).map(Some) }
+fn parse_optional_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, InvalidField> {
+    if text.is_empty() { Ok(None) } else { parse_id(text, field).map(Some) }
 }
 
-fn name(text: &str) -> Option<String> {
-    Some(kept(text)).filter(|name| !name.is_empty())
+fn optional_text(text: &str) -> Option<String> {
+    Some(truncate_for_storage(text)).filter(|name| !name.is_empty())
 }

@@ -15,14 +15,14 @@ pub mod consumer;
 mod dispatcher;
 pub mod engine;
 pub mod events;
-pub mod faults;
+pub mod fault_injection;
+mod inbound_sms;
 mod maintenance;
 mod mms;
-mod process;
 pub mod providers;
-mod reception;
 mod routes;
 mod slots;
+mod standalone;
 
 pub use application::Application;
-pub use process::run;
+pub use standalone::run;

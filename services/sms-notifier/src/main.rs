@@ -1,6 +1,6 @@
 use std::process::ExitCode;
 
-use deskbell_sms_notifier::faults::Faults;
+use deskbell_sms_notifier::fault_injection::Faults;
 
 fn main() -> ExitCode {
     if let Some(code) = deskbell_files::decoder::run_if_requested()

@@ -14,9 +14,9 @@ use deskbell_twilio::Client;
 const BATCH: i64 = 50;
 const LEASE: Duration = Duration::from_secs(60);
 /// The retry delay is the message's age, clamped to this range.
-const PAUSE_MIN: Duration = Duration::from_secs(1);
-const PAUSE_MAX: Duration = Duration::from_secs(10 * 60);
-const TRIED_FOR: Duration = Duration::from_secs(24 * 3_600);
+const RETRY_DELAY_MIN: Duration = Duration::from_secs(1);
+const RETRY_DELAY_MAX: Duration = Duration::from_secs(10 * 60);
+const RETRY_WINDOW: Duration = Duration::from_secs(24 * 3_600);
 
 pub(crate) struct MmsFetcher {
     pub(crate) twilio: Client,
@@ -34,15 +34,15 @@ impl MmsFetcher {
         let now = || self.files.addresses.clock.now();
         for sid in self.store.mms_due(now(), BATCH).await? {
             let files = self.store.lease_mms(&sid, now(), now().plus(LEASE)).await?;
-            let Some(came_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
-            let again_at = self.fetch(&sid, &files).await.err().and_then(|error| {
-                let (age, error) = (now().since(came_at), format!("{error:#}"));
+            let Some(received_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
+            let retry_at = self.fetch(&sid, &files).await.err().and_then(|error| {
+                let (age, error) = (now().since(received_at), format!("{error:#}"));
                 tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from Twilio");
-                (age < TRIED_FOR).then(|| now().plus(age.clamp(PAUSE_MIN, PAUSE_MAX)))
+                (age < RETRY_WINDOW).then(|| now().plus(age.clamp(RETRY_DELAY_MIN, RETRY_DELAY_MAX)))
             });
-            match again_at {
-                Some(at) => self.store.fetch_mms_at(&sid, at).await?,
-                None => self.store.end_mms(&sid, now()).await?,
+            match retry_at {
+                Some(at) => self.store.schedule_mms_fetch(&sid, at).await?,
+                None => self.store.finish_mms(&sid, now()).await?,
             };
         }
         Ok(())
@@ -52,36 +52,36 @@ impl MmsFetcher {
         let mut media = self.twilio.list_media(sid).await?;
         let is_fetched = files.iter().all(|file| file.is_fetched);
         anyhow::ensure!(is_fetched || media.len() >= files.len(), "Twilio hasn't listed the attachments yet");
-        let (mut stored, mut is_whole) = (Vec::new(), true);
+        let (mut stored, mut all_stored) = (Vec::new(), true);
         for file in files {
             let Some(at) =
-                media.iter().position(|one| FileKind::of_mms(&one.content_type) == Some(file.kind))
+                media.iter().position(|item| FileKind::from_mms_type(&item.content_type) == Some(file.kind))
             else {
                 continue;
             };
-            let one = media.remove(at);
+            let item = media.remove(at);
             if !file.is_fetched {
                 match self
                     .files
-                    .keep_fetched(file.key, file.kind, self.twilio.fetch_media(sid, &one).await?)
+                    .save_fetched(file.key, file.kind, self.twilio.fetch_media(sid, &item).await?)
                     .await
                 {
-                    Err(FileError::Refused(refusal)) => {
+                    Err(FileError::Rejected(refusal)) => {
                         tracing::warn!(
                             sms.sid = sid,
                             ?refusal,
                             "failed to read MMS attachment; leaving it at Twilio"
                         );
-                        is_whole = false;
+                        all_stored = false;
                     }
-                    kept => kept?,
+                    result => result?,
                 }
             }
-            stored.push(one);
+            stored.push(item);
         }
         // Delete all or none: media is matched to files by position, so a partial delete would break a retry.
-        for one in stored.iter().filter(|_| is_whole) {
-            self.twilio.delete_media(sid, one).await?;
+        for item in stored.iter().filter(|_| all_stored) {
+            self.twilio.delete_media(sid, item).await?;
         }
         Ok(())
     }

@@ -2,7 +2,7 @@
 
 mod call;
 mod dry_run;
-mod mail;
+mod email;
 mod twilio;
 
 use std::fmt::Debug;
@@ -12,23 +12,23 @@ use std::time::Duration;
 use async_trait::async_trait;
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::delivery::{Delivery, Lookup, SendOutcome, TWILIO};
-use deskbell_domain::notices::calls::Calling;
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
-use deskbell_store::model::inbound_sms::SmsWish;
+use deskbell_store::model::inbound_sms::SmsKeyword;
 use secrecy::SecretString;
 
-pub use call::Calls;
-pub(crate) use call::{report_of_call, script};
+pub use call::CallProvider;
+pub(crate) use call::{call_status_report, call_twiml};
 pub use dry_run::DryRun;
-pub use mail::Smtp;
+pub use email::Smtp;
 pub use twilio::Twilio;
-pub(crate) use twilio::{received_by_webhook, report_of};
+pub(crate) use twilio::{message_status_report, sms_from_webhook};
 
 #[derive(Clone, Copy, Debug)]
-pub struct Outgoing<'a> {
+pub struct SendRequest<'a> {
     /// Goes into the callback URL.
     pub attempt_id: AttemptId,
     pub delivery: &'a Delivery,
@@ -42,7 +42,7 @@ pub struct Outgoing<'a> {
 }
 
 #[derive(Clone, Debug)]
-pub struct Sent {
+pub struct SendResult {
     pub outcome: SendOutcome,
     /// The provider's raw status.
     pub status: Option<String>,
@@ -69,7 +69,7 @@ pub struct LookupResult {
 
 impl LookupResult {
     /// The provider didn't respond, or has no such message.
-    pub const fn nothing(lookup: Lookup) -> Self {
+    pub const fn empty(lookup: Lookup) -> Self {
         Self { lookup, sid: None, status: None, code: None }
     }
 }
@@ -87,7 +87,7 @@ pub struct ReceivedSms {
     /// When the provider received it.
     pub received_at: Timestamp,
     /// Set if the text is a keyword such as STOP, START or HELP.
-    pub wish: Option<SmsWish>,
+    pub keyword: Option<SmsKeyword>,
 }
 
 #[async_trait]
@@ -106,25 +106,25 @@ pub trait Provider: Debug + Send + Sync {
     fn kind(&self) -> SenderKind;
 
     /// Makes one request, without retries.
-    async fn send(&self, text: &Outgoing<'_>) -> Sent;
+    async fn send(&self, request: &SendRequest<'_>) -> SendResult;
 
     /// The provider names whose notices this provider sends. admin-api always plans texts for `twilio`, so
     /// every real SMS provider must include it.
     fn claims_for(&self) -> &'static [&'static str];
 
     /// If this provider can't send, the provider to plan notices for when another notifier has it configured.
-    fn leaves_to(&self) -> Option<&'static str> {
+    fn defers_to(&self) -> Option<&'static str> {
         None
     }
 
     /// Fetches the status of an accepted message; `None` if the provider doesn't respond.
-    async fn ask(&self, _sid: &str) -> Option<LookupResult> {
+    async fn fetch_status(&self, _sid: &str) -> Option<LookupResult> {
         None
     }
 
     /// Searches the provider's records for attempts to one number; returns one result per query, in order.
     async fn look_up(&self, _to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
-        vec![LookupResult::nothing(Lookup::Missing); attempts.len()]
+        vec![LookupResult::empty(Lookup::Missing); attempts.len()]
     }
 
     /// Lists inbound SMS, oldest first; `None` if the provider doesn't respond.
@@ -133,12 +133,12 @@ pub trait Provider: Debug + Send + Sync {
     }
 
     /// For SMS providers: the call provider that uses the same account.
-    fn calls(&self) -> Calls {
-        Calls::default()
+    fn call_provider(&self) -> CallProvider {
+        CallProvider::default()
     }
 
     /// For call providers: which call features are available.
-    fn calling(&self) -> Option<Calling> {
+    fn call_capability(&self) -> Option<CallCapability> {
         None
     }
 
@@ -165,8 +165,8 @@ pub fn open(
                 "no SMS will be sent; texts are only logged here and in the delivery log"
             );
             // With a shared broker, another notifier may have the account that this one lacks.
-            let leaves_to = reason == DryRunReason::NoAccount && !settings.bus.is_memory();
-            Ok((Arc::new(DryRun { leaves_to: leaves_to.then_some(TWILIO) }), None))
+            let defers_to = reason == DryRunReason::NoAccount && !settings.bus.is_memory();
+            Ok((Arc::new(DryRun { defers_to: defers_to.then_some(TWILIO) }), None))
         }
     }
 }

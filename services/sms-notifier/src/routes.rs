@@ -1,7 +1,7 @@
-mod call_key;
+mod auth;
+mod call_keypress;
 mod call_status;
 mod inbound;
-mod signed;
 mod status;
 
 use std::error::Error;
@@ -14,7 +14,7 @@ use secrecy::SecretString;
 use utoipa::OpenApi;
 
 use crate::engine::Engine;
-use crate::reception::Reception;
+use crate::inbound_sms::InboundSmsReceiver;
 
 /// Twilio's forms are a few hundred bytes; an inbound MMS with ten attachments stays below this.
 const FORM_BYTES_MAX: usize = 64 * 1024;
@@ -22,7 +22,7 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 
 pub(crate) struct AppState {
     pub(crate) engine: Engine,
-    pub(crate) reception: Arc<Reception>,
+    pub(crate) inbound_sms: Arc<InboundSmsReceiver>,
     /// Verifies callback signatures. If `None`, all callbacks are rejected.
     pub(crate) auth_token: Option<SecretString>,
     /// The base URL that Twilio calls, without a trailing slash.
@@ -36,7 +36,7 @@ pub(crate) struct AppState {
 ))]
 struct Document;
 
-deskbell_http::documented_routes!(status, inbound, call_key, call_status);
+deskbell_http::documented_routes!(status, inbound, call_keypress, call_status);
 
 pub(crate) fn document() -> utoipa::openapi::OpenApi {
     Document::openapi().merge_from(Operations::openapi())

@@ -13,7 +13,7 @@ pub(crate) struct Slots {
     claims: Arc<Semaphore>,
     requests: Arc<Semaphore>,
     /// With this many claims free, a request could start immediately.
-    claims_to_begin: u32,
+    min_free_claims: u32,
 }
 
 impl Slots {
@@ -22,7 +22,7 @@ impl Slots {
         Self {
             claims: Arc::new(Semaphore::new(claims)),
             requests: Arc::new(Semaphore::new(in_flight)),
-            claims_to_begin: u32::try_from(claims - in_flight + 1).unwrap_or(u32::MAX),
+            min_free_claims: u32::try_from(claims - in_flight + 1).unwrap_or(u32::MAX),
         }
     }
 
@@ -30,7 +30,7 @@ impl Slots {
     /// notices behind others, and a transaction costs about the same for one notice as for many.
     pub(crate) async fn claim(&self) -> OwnedSemaphorePermit {
         let mut claims =
-            Arc::clone(&self.claims).acquire_many_owned(self.claims_to_begin).await.expect(NEVER_CLOSED);
+            Arc::clone(&self.claims).acquire_many_owned(self.min_free_claims).await.expect(NEVER_CLOSED);
         let others = u32::try_from(self.claims.available_permits()).unwrap_or(0);
         if let Ok(others) = Arc::clone(&self.claims).try_acquire_many_owned(others) {
             claims.merge(others);
@@ -55,7 +55,7 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn nothing_is_claimed_until_a_request_could_begin() {
+    async fn claim_waits_for_free_request_slot() {
         let slots = Slots::new(2);
         let mut claimed = slots.claim().await;
         assert_eq!(claimed.num_permits(), 16);

@@ -25,26 +25,26 @@ async fn main() -> Result<()> {
         None | Some("embedded") => Mode::Embedded,
         Some(other) => bail!("there is no mode {other}: say `services` or `embedded`"),
     };
-    let mut deskbell = Deployment::prepare(mode, Setup::ordinary()).await;
-    let mut scene = scene(&deskbell);
+    let mut deskbell = Deployment::prepare(mode, Setup::standard()).await;
+    let mut info = connection_info(&deskbell);
     if std::env::args().nth(2).is_some_and(|line| line == "slow") {
-        let proxy = TcpProxy::to(&deskbell.url(Service::ChatApi)).await;
-        proxy.slow_to(200);
+        let proxy = TcpProxy::start(&deskbell.url(Service::ChatApi)).await;
+        proxy.throttle(200);
         proxy.break_after(40_000);
-        deskbell.set("PUBLIC_CHAT_URL", &proxy.url());
-        scene["chat"] = proxy.url().into();
+        deskbell.set_env("PUBLIC_CHAT_URL", &proxy.url());
+        info["chat"] = proxy.url().into();
     }
     deskbell.start_all().await;
-    say(&scene.to_string())?;
+    print_line(&info.to_string())?;
     for line in std::io::stdin().lock().lines() {
-        obey(&mut deskbell, &line?).await?;
-        say("done")?;
+        run_command(&mut deskbell, &line?).await?;
+        print_line("done")?;
     }
     deskbell.stop();
     Ok(())
 }
 
-fn scene(deskbell: &Deployment) -> serde_json::Value {
+fn connection_info(deskbell: &Deployment) -> serde_json::Value {
     json!({
         "chat": deskbell.url(Service::ChatApi),
         "admin": deskbell.url(Service::AdminApi),
@@ -55,7 +55,7 @@ fn scene(deskbell: &Deployment) -> serde_json::Value {
     })
 }
 
-async fn obey(deskbell: &mut Deployment, line: &str) -> Result<()> {
+async fn run_command(deskbell: &mut Deployment, line: &str) -> Result<()> {
     let (verb, name) = line.split_once(' ').context("a line is a verb and a service")?;
     let service = match name {
         "chat-api" => Service::ChatApi,
@@ -71,7 +71,7 @@ async fn obey(deskbell: &mut Deployment, line: &str) -> Result<()> {
     Ok(())
 }
 
-fn say(line: &str) -> Result<()> {
+fn print_line(line: &str) -> Result<()> {
     let mut out = std::io::stdout().lock();
     writeln!(out, "{line}")?;
     Ok(out.flush()?)

@@ -1,4 +1,4 @@
-use deskbell_testkit::ReceivedMail;
+use deskbell_testkit::ReceivedEmail;
 use deskbell_twilio_sim::{AcceptedMessage, SimCall};
 use serde::Deserialize;
 use serde_json::Value;
@@ -22,12 +22,12 @@ pub struct Stored {
     pub recorded: Vec<RecordedEvent>,
     pub deliveries: Vec<Delivery>,
     pub attempts: Vec<Attempt>,
-    pub passes: Vec<Pass>,
+    pub transfers: Vec<Transfer>,
 }
 
 /// A transfer to another group, which announces the chat again.
 #[derive(Debug, Clone, Deserialize)]
-pub struct Pass {
+pub struct Transfer {
     /// The audit log entry's target.
     pub target: String,
 }
@@ -85,31 +85,32 @@ pub struct Text {
 }
 
 impl Text {
-    pub(crate) fn of_call(call: SimCall) -> Self {
-        let attempt_id = call.status_callback.and_then(|url| attempt_of(url.trim_end_matches("/status")));
+    pub(crate) fn from_call(call: SimCall) -> Self {
+        let attempt_id =
+            call.status_callback.and_then(|url| parse_attempt_id(url.trim_end_matches("/status")));
         Self { sid: call.sid, attempt_id, to: call.to }
     }
 
     /// An email identifies only its delivery, so any attempt of that delivery is used.
-    pub(crate) fn of_mail(mail: ReceivedMail, stored: &Stored) -> Self {
-        let sid = mail.header("Message-ID").unwrap_or_default();
+    pub(crate) fn from_email(email: ReceivedEmail, stored: &Stored) -> Self {
+        let sid = email.header("Message-ID").unwrap_or_default();
         let attempt = stored.attempts.iter().find(|attempt| sid.contains(&attempt.delivery_id.to_string()));
-        Self { attempt_id: attempt.map(|attempt| attempt.id), sid, to: mail.to }
+        Self { attempt_id: attempt.map(|attempt| attempt.id), sid, to: email.to }
     }
 }
 
 /// The simulator's messages that were sent through the API.
 pub fn texts(messages: &[AcceptedMessage]) -> Vec<Text> {
-    let asked_for = messages.iter().filter(|message| message.direction == "outbound-api");
-    asked_for
+    let outbound = messages.iter().filter(|message| message.direction == "outbound-api");
+    outbound
         .map(|message| Text {
             sid: message.sid.clone(),
-            attempt_id: message.status_callback.as_deref().and_then(attempt_of),
+            attempt_id: message.status_callback.as_deref().and_then(parse_attempt_id),
             to: message.to.clone(),
         })
         .collect()
 }
 
-pub(super) fn attempt_of(callback: &str) -> Option<Uuid> {
+pub(super) fn parse_attempt_id(callback: &str) -> Option<Uuid> {
     callback.rsplit('/').next()?.parse().ok()
 }

@@ -11,7 +11,7 @@ const ANNOUNCEMENTS: [&str; 2] = ["new_chat", "offline_hours"];
 /// The kind that announces a conversation whose first message is urgent.
 const URGENT: &str = "urgent_chat";
 
-pub(super) fn published(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_published(facts: &Facts) -> Vec<Violation> {
     let recorded: HashSet<Uuid> = facts.stored.recorded.iter().map(|recorded| recorded.id).collect();
     let events = facts.stored.events.iter();
     events
@@ -23,7 +23,7 @@ pub(super) fn published(facts: &Facts) -> Vec<Violation> {
         .collect()
 }
 
-pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_planned(facts: &Facts) -> Vec<Violation> {
     let deliveries = &facts.stored.deliveries;
     let mut announced: HashMap<Uuid, BTreeSet<Uuid>> = HashMap::new();
     let mut urgent: HashSet<Uuid> = HashSet::new();
@@ -35,10 +35,16 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
             urgent.insert(conversation_id);
         }
     }
-    let begun: BTreeSet<Uuid> = facts.stored.messages.iter().map(|message| message.conversation_id).collect();
-    let unannounced = begun.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
-    let passes = |id: &Uuid| {
-        facts.stored.passes.iter().filter(|pass| pass.target == format!("conversation:{id}")).count()
+    let started: BTreeSet<Uuid> =
+        facts.stored.messages.iter().map(|message| message.conversation_id).collect();
+    let unannounced = started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
+    let transfers = |id: &Uuid| {
+        facts
+            .stored
+            .transfers
+            .iter()
+            .filter(|transfer| transfer.target == format!("conversation:{id}"))
+            .count()
     };
     // A recipient who opts back in is notified of what they missed.
     let missed = |id: &Uuid| {
@@ -47,44 +53,47 @@ pub(super) fn planned(facts: &Facts) -> Vec<Violation> {
             .filter(|delivery| matches!(delivery.reason.as_deref(), Some("recipient_disabled" | "opted_out")))
             .count()
     };
-    let twice =
-        announced.iter().filter(|(id, events)| events.len() > 1 + passes(id) + missed(id)).map(|(id, _)| id);
+    let twice = announced
+        .iter()
+        .filter(|(id, events)| events.len() > 1 + transfers(id) + missed(id))
+        .map(|(id, _)| id);
     unannounced
         .map(|id| Violation::Unannounced(*id))
         .chain(twice.map(|id| Violation::AnnouncedTwice(*id)))
-        .chain(planned_twice(deliveries))
+        .chain(check_duplicates(deliveries))
         .collect()
 }
 
 /// A push is sent in addition to its text, to any number of devices, and may be repeated.
-fn is_alert(delivery: &Delivery) -> bool {
+fn is_push(delivery: &Delivery) -> bool {
     delivery.provider == "push"
 }
 
-fn planned_twice(deliveries: &[Delivery]) -> Vec<Violation> {
+fn check_duplicates(deliveries: &[Delivery]) -> Vec<Violation> {
     let mut seen = HashSet::new();
     // If two recipients share a number, one is notified and the other's notice is suppressed.
     let live = deliveries.iter().filter(|delivery| delivery.state != "suppressed");
-    let way = |delivery: &Delivery| (is_alert(delivery), delivery.provider == "call");
-    let doubled = live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, way(delivery))));
-    doubled.map(|delivery| Violation::PlannedTwice(delivery.event_id)).collect()
+    let channel = |delivery: &Delivery| (is_push(delivery), delivery.provider == "call");
+    let duplicates =
+        live.filter(|delivery| !seen.insert((delivery.event_id, &delivery.phone, channel(delivery))));
+    duplicates.map(|delivery| Violation::PlannedTwice(delivery.event_id)).collect()
 }
 
-pub(super) fn ended(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_settled(facts: &Facts) -> Vec<Violation> {
     let deliveries = facts.stored.deliveries.iter();
     deliveries
         .filter_map(|delivery| match delivery.state.as_str() {
             "accepted" | "sent" | "delivered" | "simulated" => None,
             "suppressed" | "failed" | "undelivered" | "unknown" => {
-                let silent = delivery.reason.as_deref().unwrap_or_default().is_empty();
-                silent.then(|| Violation::Unexplained(delivery.id, delivery.state.clone()))
+                let lacks_reason = delivery.reason.as_deref().unwrap_or_default().is_empty();
+                lacks_reason.then(|| Violation::Unexplained(delivery.id, delivery.state.clone()))
             }
             _ => Some(Violation::Unsettled(delivery.id, delivery.state.clone())),
         })
         .collect()
 }
 
-pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_texts(facts: &Facts) -> Vec<Violation> {
     let notice_of: HashMap<Uuid, Uuid> =
         facts.stored.attempts.iter().map(|attempt| (attempt.id, attempt.delivery_id)).collect();
     let mut texts: HashMap<Uuid, usize> = HashMap::new();
@@ -95,15 +104,15 @@ pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
             None => violations.push(Violation::Unaccounted(text.sid.clone())),
         }
     }
-    let judged =
-        facts.stored.deliveries.iter().filter(|delivery| !is_alert(delivery)).filter_map(|delivery| {
+    let mismatches =
+        facts.stored.deliveries.iter().filter(|delivery| !is_push(delivery)).filter_map(|delivery| {
             let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
             // A text that failed at the carrier can be canceled before its retry.
             let failed = usize::from(delivery.resend.as_deref() == Some("after_carrier_failure"));
             match delivery.state.as_str() {
                 _ if texts > 1 && delivery.resend.is_none() => Some(Violation::TextedTwice(id, texts)),
                 "suppressed" | "simulated" if texts > failed => {
-                    Some(Violation::TextedInSilence(id, delivery.state.clone()))
+                    Some(Violation::TextedWhileSuppressed(id, delivery.state.clone()))
                 }
                 "accepted" | "sent" | "delivered" | "undelivered" if texts == 0 => {
                     Some(Violation::NeverTexted(id, delivery.state.clone()))
@@ -111,6 +120,6 @@ pub(super) fn texted(facts: &Facts) -> Vec<Violation> {
                 _ => None,
             }
         });
-    violations.extend(judged);
+    violations.extend(mismatches);
     violations
 }

@@ -26,14 +26,14 @@ fn message(client_message_id: Uuid, body: &str, seq: i64) -> Message {
 }
 
 /// A two-message chat that notified the owner.
-fn sound() -> Facts {
+fn valid_facts() -> Facts {
     Facts {
         sent: vec![sent(FIRST, "a", 1), sent(SECOND, "b", 2)],
         stored: Stored {
             messages: vec![message(FIRST, "a", 1), message(SECOND, "b", 2)],
             events: vec![Event { id: EVENT, name: "new_chat".to_owned(), published_at: Some(json!(1)) }],
             recorded: vec![RecordedEvent { id: EVENT }],
-            passes: Vec::new(),
+            transfers: Vec::new(),
             deliveries: vec![Delivery {
                 id: NOTICE,
                 event_id: EVENT,
@@ -55,32 +55,32 @@ fn text(sid: &str, attempt_id: Option<Uuid>) -> Text {
     Text { sid: sid.to_owned(), attempt_id, to: "+14155552671".to_owned() }
 }
 
-fn after(change: impl FnOnce(&mut Facts)) -> Vec<Violation> {
-    let mut facts = sound();
+fn violations_after(change: impl FnOnce(&mut Facts)) -> Vec<Violation> {
+    let mut facts = valid_facts();
     change(&mut facts);
     violations(&facts)
 }
 
-fn in_state(state: &str) -> Vec<Violation> {
-    after(|facts| facts.stored.deliveries[0].state = state.to_owned())
+fn violations_in_state(state: &str) -> Vec<Violation> {
+    violations_after(|facts| facts.stored.deliveries[0].state = state.to_owned())
 }
 
 #[test]
-fn a_sound_chat_is_passed() {
-    assert_eq!(after(|_| ()), []);
+fn accepts_valid_chat() {
+    assert_eq!(violations_after(|_| ()), []);
 }
 
 #[test]
-fn a_message_that_was_sent_twice_and_acknowledged_once_is_passed() {
+fn accepts_retried_message_acknowledged_once() {
     let again = SentMessage { acknowledged: None, ..sent(FIRST, "a", 1) };
-    assert_eq!(after(|facts| facts.sent.insert(0, again.clone())), []);
-    assert_eq!(after(|facts| facts.sent.push(again)), []);
+    assert_eq!(violations_after(|facts| facts.sent.insert(0, again.clone())), []);
+    assert_eq!(violations_after(|facts| facts.sent.push(again)), []);
 }
 
 #[test]
-fn a_message_that_was_never_acknowledged_may_be_stored_or_not() {
-    assert_eq!(after(|facts| facts.sent[1].acknowledged = None), []);
-    let unstored = after(|facts| {
+fn unacknowledged_message_may_be_missing() {
+    assert_eq!(violations_after(|facts| facts.sent[1].acknowledged = None), []);
+    let unstored = violations_after(|facts| {
         facts.sent[1].acknowledged = None;
         facts.stored.messages.pop();
     });
@@ -88,27 +88,27 @@ fn a_message_that_was_never_acknowledged_may_be_stored_or_not() {
 }
 
 #[test]
-fn a_lost_message_is_seen() {
-    assert_eq!(after(|facts| drop(facts.stored.messages.pop())), [Violation::Lost(SECOND)]);
+fn detects_lost_message() {
+    assert_eq!(violations_after(|facts| drop(facts.stored.messages.pop())), [Violation::Lost(SECOND)]);
 }
 
 #[test]
-fn a_doubled_message_is_seen() {
-    let doubled = after(|facts| facts.stored.messages.push(message(SECOND, "b", 3)));
-    assert_eq!(doubled, [Violation::Doubled(SECOND)]);
+fn detects_duplicate_message() {
+    let doubled = violations_after(|facts| facts.stored.messages.push(message(SECOND, "b", 3)));
+    assert_eq!(doubled, [Violation::Duplicated(SECOND)]);
 }
 
 #[test]
-fn altered_bytes_are_seen() {
-    let altered = after(|facts| facts.stored.messages[0].body.push(' '));
+fn detects_altered_body() {
+    let altered = violations_after(|facts| facts.stored.messages[0].body.push(' '));
     assert_eq!(altered, [Violation::Altered(FIRST)]);
 }
 
 #[test]
-fn a_gap_and_a_number_that_was_not_promised_are_seen() {
-    let misplaced = after(|facts| facts.stored.messages[1].seq = 3);
+fn detects_sequence_gap_and_wrong_position() {
+    let misplaced = violations_after(|facts| facts.stored.messages[1].seq = 3);
     assert_eq!(misplaced, [Violation::Misplaced(SECOND), Violation::Gap(CONVERSATION)]);
-    let same = after(|facts| {
+    let same = violations_after(|facts| {
         facts.stored.messages[1].seq = 1;
         facts.sent[1].acknowledged = None;
     });
@@ -116,20 +116,20 @@ fn a_gap_and_a_number_that_was_not_promised_are_seen() {
 }
 
 #[test]
-fn a_message_from_nowhere_is_seen() {
-    assert_eq!(after(|facts| drop(facts.sent.pop())), [Violation::Invented(SECOND)]);
+fn detects_message_that_was_never_sent() {
+    assert_eq!(violations_after(|facts| drop(facts.sent.pop())), [Violation::NeverSent(SECOND)]);
 }
 
 #[test]
-fn an_event_that_did_not_arrive_is_seen() {
-    let unpublished = after(|facts| facts.stored.events[0].published_at = None);
+fn detects_unpublished_and_unrecorded_events() {
+    let unpublished = violations_after(|facts| facts.stored.events[0].published_at = None);
     assert_eq!(unpublished, [Violation::Unpublished(EVENT)]);
-    assert_eq!(after(|facts| facts.stored.recorded.clear()), [Violation::Unrecorded(EVENT)]);
+    assert_eq!(violations_after(|facts| facts.stored.recorded.clear()), [Violation::Unrecorded(EVENT)]);
 }
 
 #[test]
-fn a_chat_that_nobody_was_told_of_is_seen() {
-    let silent = after(|facts| {
+fn detects_unannounced_chat() {
+    let silent = violations_after(|facts| {
         facts.stored.deliveries.clear();
         facts.texts.clear();
     });
@@ -137,13 +137,13 @@ fn a_chat_that_nobody_was_told_of_is_seen() {
 }
 
 #[test]
-fn an_urgent_first_message_announces_its_chat() {
-    assert_eq!(after(|facts| facts.stored.deliveries[0].kind = "urgent_chat".to_owned()), []);
+fn urgent_notice_counts_as_announcement() {
+    assert_eq!(violations_after(|facts| facts.stored.deliveries[0].kind = "urgent_chat".to_owned()), []);
 }
 
 #[test]
-fn a_chat_that_was_announced_twice_is_seen() {
-    let twice = after(|facts| {
+fn detects_chat_announced_twice() {
+    let twice = violations_after(|facts| {
         let first = facts.stored.deliveries[0].clone();
         let second = Delivery { id: id(50), event_id: id(40), ..first };
         facts.stored.deliveries.push(second);
@@ -154,27 +154,28 @@ fn a_chat_that_was_announced_twice_is_seen() {
 }
 
 #[test]
-fn two_notices_of_an_event_for_one_number_are_seen() {
-    let second = Delivery { id: id(50), state: "failed".to_owned(), ..sound().stored.deliveries[0].clone() };
+fn detects_duplicate_notice_for_one_number() {
+    let second =
+        Delivery { id: id(50), state: "failed".to_owned(), ..valid_facts().stored.deliveries[0].clone() };
     let second = Delivery { reason: Some("refused".to_owned()), ..second };
-    let twice = after(|facts| facts.stored.deliveries.push(second.clone()));
+    let twice = violations_after(|facts| facts.stored.deliveries.push(second.clone()));
     assert_eq!(twice, [Violation::PlannedTwice(EVENT)]);
     let suppressed = Delivery { state: "suppressed".to_owned(), ..second };
-    assert_eq!(after(|facts| facts.stored.deliveries.push(suppressed)), []);
+    assert_eq!(violations_after(|facts| facts.stored.deliveries.push(suppressed)), []);
 }
 
 #[test]
-fn a_notice_that_has_not_ended_is_seen() {
+fn detects_unsettled_notice() {
     for state in ["ready", "sending", "ambiguous", "anything new"] {
-        assert_eq!(in_state(state), [Violation::Unsettled(NOTICE, state.to_owned())]);
+        assert_eq!(violations_in_state(state), [Violation::Unsettled(NOTICE, state.to_owned())]);
     }
 }
 
 #[test]
-fn a_notice_that_ended_badly_without_a_reason_is_seen() {
+fn detects_failure_without_reason() {
     for state in ["failed", "undelivered", "unknown"] {
-        assert_eq!(in_state(state), [Violation::Unexplained(NOTICE, state.to_owned())]);
-        let explained = after(|facts| {
+        assert_eq!(violations_in_state(state), [Violation::Unexplained(NOTICE, state.to_owned())]);
+        let explained = violations_after(|facts| {
             facts.stored.deliveries[0].state = state.to_owned();
             facts.stored.deliveries[0].reason = Some("carrier".to_owned());
         });
@@ -183,10 +184,10 @@ fn a_notice_that_ended_badly_without_a_reason_is_seen() {
 }
 
 #[test]
-fn a_second_sms_is_seen_unless_it_is_flagged() {
+fn detects_duplicate_sms_unless_flagged() {
     let again = |facts: &mut Facts| facts.texts.push(text("SM2", Some(ATTEMPT)));
-    assert_eq!(after(again), [Violation::TextedTwice(NOTICE, 2)]);
-    let flagged = after(|facts| {
+    assert_eq!(violations_after(again), [Violation::TextedTwice(NOTICE, 2)]);
+    let flagged = violations_after(|facts| {
         again(facts);
         facts.stored.deliveries[0].resend = Some("possible_duplicate".to_owned());
     });
@@ -194,8 +195,8 @@ fn a_second_sms_is_seen_unless_it_is_flagged() {
 }
 
 #[test]
-fn an_sms_of_a_second_attempt_counts_for_the_same_notice() {
-    let again = after(|facts| {
+fn detects_duplicate_sms_across_attempts() {
+    let again = violations_after(|facts| {
         facts.stored.attempts.push(Attempt { id: id(60), delivery_id: NOTICE });
         facts.texts.push(text("SM2", Some(id(60))));
     });
@@ -203,31 +204,34 @@ fn an_sms_of_a_second_attempt_counts_for_the_same_notice() {
 }
 
 #[test]
-fn an_sms_that_the_log_denies_is_seen() {
+fn detects_sms_for_suppressed_notice() {
     let reason = |facts: &mut Facts| facts.stored.deliveries[0].reason = Some("type_off".to_owned());
-    let denied = after(|facts| {
+    let denied = violations_after(|facts| {
         facts.stored.deliveries[0].state = "suppressed".to_owned();
         reason(facts);
     });
-    assert_eq!(denied, [Violation::TextedInSilence(NOTICE, "suppressed".to_owned())]);
+    assert_eq!(denied, [Violation::TextedWhileSuppressed(NOTICE, "suppressed".to_owned())]);
 }
 
 #[test]
-fn an_sms_that_never_went_out_is_seen() {
-    let claimed = after(|facts| facts.texts.clear());
+fn detects_delivered_notice_without_sms() {
+    let claimed = violations_after(|facts| facts.texts.clear());
     assert_eq!(claimed, [Violation::NeverTexted(NOTICE, "delivered".to_owned())]);
 }
 
 #[test]
-fn an_sms_that_nobody_planned_is_seen() {
+fn detects_unplanned_sms() {
     for attempt in [None, Some(id(99))] {
-        let stray = after(|facts| facts.texts.push(text("SM2", attempt)));
+        let stray = violations_after(|facts| facts.texts.push(text("SM2", attempt)));
         assert_eq!(stray, [Violation::Unaccounted("SM2".to_owned())]);
     }
 }
 
 #[test]
-fn callback_addresses_name_their_attempt() {
-    assert_eq!(facts::attempt_of(&format!("http://127.0.0.1:1/twilio/status/{ATTEMPT}")), Some(ATTEMPT));
-    assert_eq!(facts::attempt_of("http://127.0.0.1:1/elsewhere"), None);
+fn parses_attempt_id_from_callback_url() {
+    assert_eq!(
+        facts::parse_attempt_id(&format!("http://127.0.0.1:1/twilio/status/{ATTEMPT}")),
+        Some(ATTEMPT)
+    );
+    assert_eq!(facts::parse_attempt_id("http://127.0.0.1:1/elsewhere"), None);
 }

@@ -5,10 +5,10 @@ use uuid::Uuid;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Violation {
     Lost(Uuid),
-    Doubled(Uuid),
+    Duplicated(Uuid),
     Altered(Uuid),
     Misplaced(Uuid),
-    Invented(Uuid),
+    NeverSent(Uuid),
     Gap(Uuid),
     Unpublished(Uuid),
     Unrecorded(Uuid),
@@ -18,7 +18,7 @@ pub enum Violation {
     Unsettled(Uuid, String),
     Unexplained(Uuid, String),
     TextedTwice(Uuid, usize),
-    TextedInSilence(Uuid, String),
+    TextedWhileSuppressed(Uuid, String),
     NeverTexted(Uuid, String),
     Unaccounted(String),
 }
@@ -27,10 +27,10 @@ impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Lost(id) => write!(f, "message {id} was acknowledged and is not stored"),
-            Self::Doubled(id) => write!(f, "message {id} is stored more than once"),
+            Self::Duplicated(id) => write!(f, "message {id} is stored more than once"),
             Self::Altered(id) => write!(f, "message {id} is stored with other bytes than were sent"),
             Self::Misplaced(id) => write!(f, "message {id} is not stored where its acknowledgement said"),
-            Self::Invented(id) => write!(f, "message {id} is stored and no visitor has sent it"),
+            Self::NeverSent(id) => write!(f, "message {id} is stored and no visitor has sent it"),
             Self::Gap(id) => write!(f, "the numbers of conversation {id} do not run from 1 without a gap"),
             Self::Unpublished(id) => write!(f, "event {id} was never published"),
             Self::Unrecorded(id) => write!(f, "event {id} was never recorded by its consumer"),
@@ -42,7 +42,7 @@ impl fmt::Display for Violation {
             Self::TextedTwice(id, texts) => {
                 write!(f, "notice {id} went out as {texts} SMS and is not flagged")
             }
-            Self::TextedInSilence(id, state) => {
+            Self::TextedWhileSuppressed(id, state) => {
                 write!(f, "notice {id} went out as SMS although it is {state}")
             }
             Self::NeverTexted(id, state) => write!(f, "notice {id} is {state} and no SMS went out"),

@@ -13,7 +13,7 @@ pub(super) struct Addresses {
 }
 
 impl Addresses {
-    pub(super) fn choose() -> Self {
+    pub(super) fn allocate() -> Self {
         Self { chat_api: free_port(), admin_api: free_port(), sms_notifier: free_port() }
     }
 

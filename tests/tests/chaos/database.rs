@@ -3,19 +3,19 @@
 use deskbell_e2e::Mode;
 use deskbell_testkit::{PostgresServer, shared};
 
-use crate::{MESSAGES_BETWEEN, impatient, judge, kills, start, visitors};
+use crate::{MESSAGES_BETWEEN_KILLS, chaos_setup, kill_count, start, start_load, stop_and_verify};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn killed_postgres_loses_nothing_that_was_acknowledged() {
+async fn acknowledged_messages_survive_postgres_crash() {
     let mut server = PostgresServer::start().expect("PostgreSQL starts");
     let database = server.create_database("deskbell").expect("database is created");
     let vhost = shared::vhost();
-    let setup = impatient().on(database.url(), &vhost.url());
+    let setup = chaos_setup().with_servers(database.url(), &vhost.url());
     let deskbell = start(Mode::Services, setup).await;
-    let load = visitors(&deskbell);
-    for _kill in 0..kills() {
-        load.goes_on(MESSAGES_BETWEEN).await;
+    let load = start_load(&deskbell);
+    for _kill in 0..kill_count() {
+        load.wait_for_acks(MESSAGES_BETWEEN_KILLS).await;
         server.restart().expect("PostgreSQL restarts");
     }
-    judge(&deskbell, load, &format!("PostgreSQL killed {} times", kills())).await;
+    stop_and_verify(&deskbell, load, &format!("PostgreSQL killed {} times", kill_count())).await;
 }

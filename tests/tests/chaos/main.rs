@@ -3,19 +3,19 @@
 //! By default each is killed a few times; `DESKBELL_TEST_CHAOS=long` (`make chaos`) raises the count.
 
 mod broker;
-mod customers;
+mod chat_api;
 mod database;
 mod notifier;
-mod process;
+mod offline_replies;
 mod webhooks;
 
 use deskbell_e2e::{Deployment, Load, Mode, Setup};
 
 /// Concurrent customers, each sending about eight messages a second.
 const VISITORS: usize = 8;
-const MESSAGES_BETWEEN: usize = 40;
+const MESSAGES_BETWEEN_KILLS: usize = 40;
 
-fn kills() -> usize {
+fn kill_count() -> usize {
     if is_long() { 20 } else { 2 }
 }
 
@@ -25,8 +25,8 @@ fn is_long() -> bool {
 }
 
 /// Republishes unrecorded events quickly.
-fn impatient() -> Setup {
-    Setup::ordinary().with("DESKBELL__OUTBOX__REPUBLISH_AFTER_MS", "3000")
+fn chaos_setup() -> Setup {
+    Setup::standard().with("DESKBELL__OUTBOX__REPUBLISH_AFTER_MS", "3000")
 }
 
 /// Starts a deployment with a high daily cap.
@@ -42,28 +42,28 @@ async fn start(mode: Mode, setup: Setup) -> Deployment {
     deskbell
 }
 
-fn visitors(deskbell: &Deployment) -> Load {
-    some_visitors(deskbell, VISITORS)
+fn start_load(deskbell: &Deployment) -> Load {
+    start_load_with(deskbell, VISITORS)
 }
 
-fn some_visitors(deskbell: &Deployment, visitors: usize) -> Load {
+fn start_load_with(deskbell: &Deployment, visitors: usize) -> Load {
     Load::start(&deskbell.website, deskbell.ledger(), visitors)
 }
 
 /// Stops the load, lets it settle, and checks that nothing is lost or duplicated and every notice was texted.
-async fn judge(deskbell: &Deployment, load: Load, what: &str) {
-    load.goes_on(MESSAGES_BETWEEN).await;
+async fn stop_and_verify(deskbell: &Deployment, load: Load, label: &str) {
+    load.wait_for_acks(MESSAGES_BETWEEN_KILLS).await;
     load.stop().await;
-    deskbell.settled().await;
-    deskbell.check().await;
+    deskbell.wait_until_settled().await;
+    deskbell.check_invariants().await;
     let facts = deskbell.facts().await;
     let (notices, texts) = (&facts.stored.deliveries, facts.texts.len());
     let flagged = notices.iter().filter(|notice| notice.resend.is_some()).count();
     let unsent =
         notices.iter().filter(|notice| matches!(notice.state.as_str(), "suppressed" | "failed")).count();
     eprintln!(
-        "{what}: {} messages acknowledged, {} notices, {texts} SMS, {flagged} notices flagged as possibly doubled",
-        deskbell.ledger().acknowledgements(),
+        "{label}: {} messages acknowledged, {} notices, {texts} SMS, {flagged} notices flagged as possibly doubled",
+        deskbell.ledger().ack_count(),
         notices.len(),
     );
     assert_eq!(unsent, 0, "no notice should be suppressed or failed");

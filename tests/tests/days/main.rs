@@ -1,60 +1,60 @@
 //! Minute-by-minute scripts of a business's day: who writes, who replies, and which texts are sent. The
 //! handwritten `.txt` files show the effect of any change to notification or SMS reply routing.
 
-mod company;
+mod runner;
 
-use company::{CHAT_NUMBERS, Company};
 use deskbell_e2e::Setup;
+use runner::{CHAT_NUMBERS, ScriptRunner};
 use similar::TextDiff;
 
 /// In winter, so that London time matches UTC.
 const FIRST_DAY: &str = "2026-02-03";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn three_days_of_a_company() {
-    lived_through(two_companies().0, Setup::ordinary()).await;
+async fn three_typical_days_match_script() {
+    assert_script(three_day_scripts().0, Setup::standard()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn answers_by_sms_reach_the_right_customer() {
-    lived_through(include_str!("answers_by_sms.txt"), Setup::ordinary()).await;
+async fn sms_replies_reach_correct_customer() {
+    assert_script(include_str!("answers_by_sms.txt"), Setup::standard()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn answers_follow_customers_who_have_left() {
-    lived_through(include_str!("customers_who_left.txt"), Setup::ordinary()).await;
+async fn replies_reach_offline_customers() {
+    assert_script(include_str!("customers_who_left.txt"), Setup::standard()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn mails_go_where_texts_do_not() {
-    lived_through(include_str!("mail.txt"), Setup::ordinary().with_mail()).await;
+async fn email_is_sent_when_texting_is_unavailable() {
+    assert_script(include_str!("mail.txt"), Setup::standard().with_email()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_chat_has_a_number_while_there_are_enough() {
+async fn chats_get_own_number_while_available() {
     let numbers = CHAT_NUMBERS.map(|(_, number)| number).join(",");
-    lived_through(include_str!("chat_numbers.txt"), Setup::ordinary().with("TWILIO_CHAT_NUMBERS", &numbers))
+    assert_script(include_str!("chat_numbers.txt"), Setup::standard().with("TWILIO_CHAT_NUMBERS", &numbers))
         .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_text_follows_each_alert_that_nobody_has_looked_at() {
-    lived_through(include_str!("app.txt"), Setup::ordinary()).await;
+async fn unopened_push_falls_back_to_text() {
+    assert_script(include_str!("app.txt"), Setup::standard()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_company_that_takes_turns_is_called_at_night() {
-    lived_through(two_companies().1, Setup::ordinary()).await;
+async fn on_call_rotation_gets_calls_at_night() {
+    assert_script(three_day_scripts().1, Setup::standard()).await;
 }
 
-fn two_companies() -> (&'static str, &'static str) {
+fn three_day_scripts() -> (&'static str, &'static str) {
     let both = include_str!("three_days.txt");
     let (first, second) = both.split_at(both.find("\nANOTHER COMPANY").expect("file has a second script"));
     (first, second.trim_start())
 }
 
 /// SMS actions in the three-day script, and their equivalents in the app.
-const IN_THE_APP: [(&str, &str); 7] = [
+const APP_SUBSTITUTIONS: [(&str, &str); 7] = [
     ("Sam texts: Yes, how", "Sam answers Jo: Yes, how"),
     ("Sam texts: I will", "Sam answers Jo: I will"),
     ("12:31  Leo texts: 1", "12:31  Leo takes: Tom"),
@@ -65,35 +65,36 @@ const IN_THE_APP: [(&str, &str); 7] = [
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_readme_says_how_many_texts_the_app_saves() {
-    let (without, _) = two_companies();
-    let mut company = Company::open(FIRST_DAY, Setup::ordinary()).await;
-    company.look_at_alerts = true;
+async fn docs_match_number_of_texts_saved_by_app() {
+    let (without, _) = three_day_scripts();
+    let mut runner = ScriptRunner::start(FIRST_DAY, Setup::standard()).await;
+    runner.opens_pushes = true;
     for person in ["Sam", "Mia", "Leo"] {
-        company.install(person, "text after 60").await;
+        runner.install_app(person, "text after 60").await;
     }
-    let script =
-        IN_THE_APP.iter().fold(without.to_owned(), |script, (by_sms, in_app)| script.replace(by_sms, in_app));
+    let script = APP_SUBSTITUTIONS
+        .iter()
+        .fold(without.to_owned(), |script, (by_sms, in_app)| script.replace(by_sms, in_app));
     for line in script.lines() {
-        company.live_through(line).await;
+        runner.run_line(line).await;
     }
     let texts = |days: &str| -> usize {
         let people = days.lines().filter_map(|line| line.split_once("    SMS to ")?.1.split(':').next());
         people.map(|people| people.split(',').count()).sum()
     };
-    let claim = format!("{} texts instead of {}", texts(&company.close().await), texts(without));
+    let claim = format!("{} texts instead of {}", texts(&runner.finish().await), texts(without));
     assert!(
         include_str!("../../../docs/mobile-app.md").contains(&claim),
         "docs/mobile-app.md should say: {claim}"
     );
 }
 
-async fn lived_through(expected: &str, setup: Setup) {
-    let mut company = Company::open(FIRST_DAY, setup).await;
+async fn assert_script(expected: &str, setup: Setup) {
+    let mut runner = ScriptRunner::start(FIRST_DAY, setup).await;
     for line in expected.lines() {
-        company.live_through(line).await;
+        runner.run_line(line).await;
     }
-    let told = company.close().await;
-    let difference = TextDiff::from_lines(expected, &told);
-    assert_eq!(expected, told, "\n{}", difference.unified_diff().context_radius(2));
+    let transcript = runner.finish().await;
+    let diff = TextDiff::from_lines(expected, &transcript);
+    assert_eq!(expected, transcript, "\n{}", diff.unified_diff().context_radius(2));
 }

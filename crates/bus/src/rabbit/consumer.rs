@@ -17,7 +17,7 @@ use crate::received_event::Settlement;
 #[derive(Debug)]
 pub(crate) struct RabbitConsumer {
     bus: Arc<Shared>,
-    links: watch::Receiver<Option<Arc<OpenConnection>>>,
+    connections: watch::Receiver<Option<Arc<OpenConnection>>>,
     queue: &'static str,
     /// Runs as a task so it can't be canceled halfway, which would leave an orphaned consumer on the broker.
     subscribing: Option<JoinHandle<Option<Subscription>>>,
@@ -26,14 +26,14 @@ pub(crate) struct RabbitConsumer {
 
 #[derive(Debug)]
 struct Subscription {
-    link: Arc<OpenConnection>,
+    connection: Arc<OpenConnection>,
     channel: Channel,
     deliveries: lapin::Consumer,
 }
 
 impl RabbitConsumer {
     pub(super) fn new(bus: Arc<Shared>, queue: &'static str) -> Self {
-        Self { links: bus.links.clone(), bus, queue, subscribing: None, subscription: None }
+        Self { connections: bus.connections.clone(), bus, queue, subscribing: None, subscription: None }
     }
 
     pub(crate) async fn next(&mut self) -> Option<ReceivedEvent> {
@@ -43,9 +43,11 @@ impl RabbitConsumer {
             }
             let subscription = self.subscription.as_mut()?;
             match subscription.deliveries.next().await {
-                Some(Ok(delivery)) => return Some(wrap(delivery, &subscription.channel, &self.bus)),
-                Some(Err(error)) => subscription.link.fail(&error),
-                None => subscription.link.fail(&"the broker canceled the consumer"),
+                Some(Ok(delivery)) => {
+                    return Some(to_received_event(delivery, &subscription.channel, &self.bus));
+                }
+                Some(Err(error)) => subscription.connection.fail(&error),
+                None => subscription.connection.fail(&"the broker canceled the consumer"),
             }
             self.subscription = None;
         }
@@ -53,10 +55,10 @@ impl RabbitConsumer {
 
     /// Cancel safe.
     async fn subscribe(&mut self) -> Option<Subscription> {
-        let (links, prefetch) = (&self.links, self.bus.consume.prefetch);
+        let (connections, prefetch) = (&self.connections, self.bus.consume.prefetch);
         let subscribing = self
             .subscribing
-            .get_or_insert_with(|| tokio::spawn(subscribe(links.clone(), self.queue, prefetch)));
+            .get_or_insert_with(|| tokio::spawn(subscribe(connections.clone(), self.queue, prefetch)));
         let subscription = subscribing.await;
         self.subscribing = None;
         subscription.ok()?
@@ -65,26 +67,28 @@ impl RabbitConsumer {
 
 /// Retries in each new session. `None` once the bus is closed.
 async fn subscribe(
-    mut links: watch::Receiver<Option<Arc<OpenConnection>>>,
+    mut connections: watch::Receiver<Option<Arc<OpenConnection>>>,
     queue: &'static str,
     prefetch: u16,
 ) -> Option<Subscription> {
-    let usable = |link: &Option<Arc<OpenConnection>>| link.as_ref().is_some_and(|link| link.is_usable());
+    let usable = |connection: &Option<Arc<OpenConnection>>| {
+        connection.as_ref().is_some_and(|connection| connection.is_usable())
+    };
     loop {
-        let link = links.wait_for(usable).await.ok()?.clone()?;
-        match subscribe_on(&link, queue, prefetch).await {
-            Ok((channel, deliveries)) => return Some(Subscription { link, channel, deliveries }),
-            Err(error) => link.fail(&error),
+        let connection = connections.wait_for(usable).await.ok()?.clone()?;
+        match subscribe_on(&connection, queue, prefetch).await {
+            Ok((channel, deliveries)) => return Some(Subscription { connection, channel, deliveries }),
+            Err(error) => connection.fail(&error),
         }
     }
 }
 
 async fn subscribe_on(
-    link: &OpenConnection,
+    connection: &OpenConnection,
     queue: &str,
     prefetch: u16,
 ) -> lapin::Result<(Channel, lapin::Consumer)> {
-    let channel = link.create_channel().await?;
+    let channel = connection.create_channel().await?;
     channel.basic_qos(prefetch, BasicQosOptions::default()).await?;
     let tag = "".into();
     let options = BasicConsumeOptions::default();
@@ -92,7 +96,7 @@ async fn subscribe_on(
     Ok((channel, deliveries))
 }
 
-fn wrap(delivery: message::Delivery, channel: &Channel, bus: &Shared) -> ReceivedEvent {
+fn to_received_event(delivery: message::Delivery, channel: &Channel, bus: &Shared) -> ReceivedEvent {
     let consume = &bus.consume;
     let delivery_count = properties::delivery_count(&delivery.properties);
     let routing_key = delivery.routing_key.to_string();

@@ -45,13 +45,13 @@ mod tests {
     }
 
     #[test]
-    fn hints_of_any_size_arrive_in_order() {
+    fn hints_round_trip_in_order() {
         let sent = [hint(1, 0), hint(MAX_HINT_TOPIC_BYTES, MAX_HINT_BODY_BYTES), hint(0, 7)];
         assert_eq!(decode(encode(&sent)), sent);
     }
 
     #[test]
-    fn what_is_cut_off_or_no_text_ends_the_list() {
+    fn decode_stops_at_truncated_or_non_utf8_entry() {
         let sent = [hint(3, 5), hint(3, 5)];
         let whole = encode(&sent);
         for length in 0..whole.len() {

@@ -13,28 +13,28 @@ use crate::{Event, PublishError};
 pub(super) struct OpenConnection {
     connection: Arc<Connection>,
     publisher: mpsc::Sender<Job>,
-    failure: Arc<Failure>,
+    failure: Arc<FailureSignal>,
 }
 
 #[derive(Debug, Default)]
-pub(super) struct Failure {
+pub(super) struct FailureSignal {
     reason: OnceLock<String>,
-    happened: CancellationToken,
+    signal: CancellationToken,
 }
 
 impl OpenConnection {
     pub(super) fn new(connection: Connection, limits: PublishLimits) -> Self {
-        let (connection, failure) = (Arc::new(connection), Arc::<Failure>::default());
+        let (connection, failure) = (Arc::new(connection), Arc::<FailureSignal>::default());
         let publisher = Publisher::spawn(Arc::clone(&connection), Arc::clone(&failure), limits);
         Self { connection, publisher, failure }
     }
 
     /// Queues the event and waits for its confirm.
     pub(super) async fn publish(&self, event: &Event) -> Result<(), PublishError> {
-        let (done, verdict) = oneshot::channel();
+        let (done, result) = oneshot::channel();
         let job = Job { event: event.clone(), done };
-        self.publisher.send(job).await.map_err(|_over| PublishError::NotConnected)?;
-        verdict.await.unwrap_or(Err(PublishError::ConnectionLost))
+        self.publisher.send(job).await.map_err(|_closed| PublishError::NotConnected)?;
+        result.await.unwrap_or(Err(PublishError::ConnectionLost))
     }
 
     pub(super) async fn create_channel(&self) -> lapin::Result<Channel> {
@@ -47,12 +47,12 @@ impl OpenConnection {
     }
 
     pub(super) fn is_usable(&self) -> bool {
-        !self.failure.happened.is_cancelled() && self.connection.status().connected()
+        !self.failure.signal.is_cancelled() && self.connection.status().connected()
     }
 
     /// Waits for [`Self::fail`] and returns its reason.
     pub(super) async fn failure(&self) -> String {
-        self.failure.happened().await
+        self.failure.wait().await
     }
 
     pub(super) async fn close(&self) -> lapin::Result<()> {
@@ -61,15 +61,15 @@ impl OpenConnection {
     }
 }
 
-impl Failure {
+impl FailureSignal {
     /// Only the first reason is kept.
     pub(super) fn report(&self, reason: &impl Display) {
         self.reason.get_or_init(|| reason.to_string());
-        self.happened.cancel();
+        self.signal.cancel();
     }
 
-    pub(super) async fn happened(&self) -> String {
-        self.happened.cancelled().await;
+    pub(super) async fn wait(&self) -> String {
+        self.signal.cancelled().await;
         self.reason.get().cloned().unwrap_or_default()
     }
 }

@@ -10,7 +10,7 @@ const CONTENT_TYPE: &str = "application/x-protobuf";
 const DELIVERY_COUNT: &str = "x-delivery-count";
 const FIRST_DEATH_REASON: &str = "x-first-death-reason";
 
-pub(super) fn of(event: &Event) -> BasicProperties {
+pub(super) fn for_event(event: &Event) -> BasicProperties {
     BasicProperties::default()
         .with_delivery_mode(PERSISTENT)
         .with_content_type(CONTENT_TYPE.into())

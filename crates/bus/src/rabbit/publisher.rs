@@ -17,10 +17,10 @@ use lapin::{Channel, Confirmation, Connection, PublisherConfirm};
 use tokio::sync::{Semaphore, mpsc, oneshot};
 use tokio::time::timeout;
 
-use super::open_connection::Failure;
+use super::open_connection::FailureSignal;
 use super::properties;
 use super::topology::EVENTS_EXCHANGE;
-use crate::{ConfirmOutcome, Event, PublishError, verdict};
+use crate::{ConfirmOutcome, Event, PublishError, check_confirm};
 
 /// Groups in flight: the next is sent while the broker stores the previous one.
 const GROUPS_MAX: usize = 4;
@@ -43,22 +43,22 @@ pub(super) struct PublishLimits {
 /// Publishes on one connection until it fails or all senders are dropped.
 pub(super) struct Publisher {
     connection: Arc<Connection>,
-    failure: Arc<Failure>,
+    failure: Arc<FailureSignal>,
     group_max: usize,
     timeout: Duration,
-    free: Mutex<Vec<Channel>>,
+    idle_channels: Mutex<Vec<Channel>>,
 }
 
 impl Publisher {
     pub(super) fn spawn(
         connection: Arc<Connection>,
-        failure: Arc<Failure>,
+        failure: Arc<FailureSignal>,
         limits: PublishLimits,
     ) -> mpsc::Sender<Job> {
         let group_max = usize::from(limits.concurrency).div_ceil(GROUPS_MAX).max(1);
         let (jobs, queue) = mpsc::channel(group_max);
         let publisher =
-            Self { connection, failure, group_max, timeout: limits.timeout, free: Mutex::default() };
+            Self { connection, failure, group_max, timeout: limits.timeout, idle_channels: Mutex::default() };
         tokio::spawn(Arc::new(publisher).run(queue));
         jobs
     }
@@ -69,11 +69,11 @@ impl Publisher {
             // Acquire the slot first, so that events arriving while all slots are busy form one group.
             let slot = Arc::clone(&slots).acquire_owned().await.expect("the semaphore is never closed");
             let mut group = Vec::new();
-            let taken = tokio::select! {
-                taken = queue.recv_many(&mut group, self.group_max) => taken,
-                _reason = self.failure.happened() => 0,
+            let count = tokio::select! {
+                count = queue.recv_many(&mut group, self.group_max) => count,
+                _reason = self.failure.wait() => 0,
             };
-            if taken == 0 {
+            if count == 0 {
                 return;
             }
             let publisher = Arc::clone(&self);
@@ -85,22 +85,22 @@ impl Publisher {
     }
 
     async fn publish(&self, group: Vec<Job>) {
-        let verdicts: Vec<_> = match timeout(self.timeout, self.try_publish(&group)).await {
-            Ok(Ok(outcomes)) => outcomes.into_iter().map(verdict).collect(),
+        let results: Vec<_> = match timeout(self.timeout, self.try_publish(&group)).await {
+            Ok(Ok(outcomes)) => outcomes.into_iter().map(check_confirm).collect(),
             Ok(Err(error)) => return self.failure.report(&error),
             Err(_elapsed) => vec![Err(PublishError::Timeout); group.len()],
         };
-        for (job, verdict) in group.into_iter().zip(verdicts) {
+        for (job, verdict) in group.into_iter().zip(results) {
             // A caller that stopped waiting will publish again.
-            let _gone = job.done.send(verdict);
+            let _ignored = job.done.send(verdict);
         }
     }
 
     /// Returns the outcomes in the order of `group`.
     async fn try_publish(&self, group: &[Job]) -> lapin::Result<Vec<ConfirmOutcome>> {
-        let channel = match self.take() {
+        let channel = match self.take_idle_channel() {
             Some(channel) => channel,
-            None => self.open().await?,
+            None => self.open_channel().await?,
         };
         let confirms = try_join_all(group.iter().map(|job| publish_on(&channel, &job.event))).await?;
         let (mut acked, mut returned) = (Vec::with_capacity(group.len()), HashSet::new());
@@ -118,24 +118,26 @@ impl Publisher {
         Ok(group.iter().zip(acked).map(outcome).collect())
     }
 
-    async fn open(&self) -> lapin::Result<Channel> {
+    async fn open_channel(&self) -> lapin::Result<Channel> {
         let channel = self.connection.create_channel().await?;
         channel.confirm_select(ConfirmSelectOptions::default()).await?;
         Ok(channel)
     }
 
     /// The channel is closed unless it's returned to the pool.
-    fn take(&self) -> Option<Channel> {
+    fn take_idle_channel(&self) -> Option<Channel> {
         self.lock().pop()
     }
 
     fn lock(&self) -> MutexGuard<'_, Vec<Channel>> {
-        self.free.lock().expect("lock is not poisoned")
+        self.idle_channels.lock().expect("lock is not poisoned")
     }
 }
 
 async fn publish_on(channel: &Channel, event: &Event) -> lapin::Result<PublisherConfirm> {
     let options = BasicPublishOptions { mandatory: true, ..Default::default() };
     let key = event.name.as_str().into();
-    channel.basic_publish(EVENTS_EXCHANGE.into(), key, options, &event.body, properties::of(event)).await
+    channel
+        .basic_publish(EVENTS_EXCHANGE.into(), key, options, &event.body, properties::for_event(event))
+        .await
 }

@@ -33,7 +33,7 @@ const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 const HINT_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(super) struct SessionSenders {
-    pub(super) links: watch::Sender<Option<Arc<OpenConnection>>>,
+    pub(super) connections: watch::Sender<Option<Arc<OpenConnection>>>,
     pub(super) health: watch::Sender<Health>,
     pub(super) hints: broadcast::Sender<Hint>,
 }
@@ -45,7 +45,7 @@ pub(super) struct Supervisor {
     role: Role,
     publish_limits: PublishLimits,
     connect_timeout: Duration,
-    outlets: SessionSenders,
+    senders: SessionSenders,
     hints_to_send: mpsc::Receiver<Hint>,
     closed: CancellationToken,
 }
@@ -61,7 +61,7 @@ impl Supervisor {
     pub(super) fn new(
         mut uri: AMQPUri,
         settings: &BusSettings,
-        outlets: SessionSenders,
+        senders: SessionSenders,
         hints_to_send: mpsc::Receiver<Hint>,
         closed: CancellationToken,
     ) -> Self {
@@ -77,7 +77,7 @@ impl Supervisor {
                 timeout: settings.publish_timeout,
             },
             connect_timeout: settings.connect_timeout,
-            outlets,
+            senders,
             hints_to_send,
             closed,
         }
@@ -107,7 +107,7 @@ impl Supervisor {
         }
         metrics::gauge!("bus_connected").set(0.0);
         let closed = Health { connected: false, blocked: None, last_error: None };
-        self.outlets.health.send_replace(closed);
+        self.senders.health.send_replace(closed);
     }
 
     async fn open(&self) -> Result<Session, String> {
@@ -141,7 +141,7 @@ impl Supervisor {
     async fn run_session(&mut self, mut session: Session) -> String {
         self.report_up(&session.link);
         let end = self.run_event_loop(&mut session).await;
-        self.outlets.links.send_replace(None);
+        self.senders.connections.send_replace(None);
         // Fail in-flight requests now instead of letting them time out.
         session.link.fail(&end);
         let _ = timeout(CLOSE_TIMEOUT, session.link.close()).await;
@@ -160,7 +160,7 @@ impl Supervisor {
                     }
                 }
                 hints = next_hints(&mut session.hints) => match hints {
-                    Some(hints) => hints.into_iter().for_each(|hint| drop(self.outlets.hints.send(hint))),
+                    Some(hints) => hints.into_iter().for_each(|hint| drop(self.senders.hints.send(hint))),
                     None => return "the connection was closed".to_owned(),
                 },
                 1.. = self.hints_to_send.recv_many(&mut to_send, HINTS_MAX) => {
@@ -176,11 +176,11 @@ impl Supervisor {
         match event {
             Some(Event::ConnectionBlocked(reason)) => {
                 tracing::warn!(bus.reason = %reason, "broker is blocking publishers");
-                self.outlets.health.send_modify(|health| health.blocked = Some(reason));
+                self.senders.health.send_modify(|health| health.blocked = Some(reason));
             }
             Some(Event::ConnectionUnblocked) => {
                 tracing::info!("broker unblocked publishers");
-                self.outlets.health.send_modify(|health| health.blocked = None);
+                self.senders.health.send_modify(|health| health.blocked = None);
             }
             Some(Event::Error(error)) if !link.is_usable() => return Some(error.to_string()),
             // A channel error, such as a rejected declaration. The code using the channel also receives it.
@@ -191,7 +191,7 @@ impl Supervisor {
     }
 
     async fn send_hints(&self, channel: &Channel, hints: &[Hint]) {
-        let blocked = self.outlets.health.borrow().blocked.is_some();
+        let blocked = self.senders.health.borrow().blocked.is_some();
         let (options, body) = (BasicPublishOptions::default(), encode(hints));
         let publish = channel.basic_publish(
             LIVE_EXCHANGE.into(),
@@ -208,15 +208,15 @@ impl Supervisor {
     fn report_up(&self, link: &Arc<OpenConnection>) {
         tracing::info!(bus.host = %self.uri.authority.host, bus.port = self.uri.authority.port, "connected to the broker");
         metrics::gauge!("bus_connected").set(1.0);
-        self.outlets.health.send_replace(Health { connected: true, blocked: None, last_error: None });
-        self.outlets.links.send_replace(Some(Arc::clone(link)));
+        self.senders.health.send_replace(Health { connected: true, blocked: None, last_error: None });
+        self.senders.connections.send_replace(Some(Arc::clone(link)));
         // Fails only when there are no receivers yet.
-        let _ = self.outlets.hints.send(Hint::resync());
+        let _ = self.senders.hints.send(Hint::resync());
     }
 
     /// A repeated error is logged only once.
     fn report_down(&self, end: String, retry_in: Duration) {
-        if self.outlets.health.borrow().last_error.as_deref() == Some(&end) {
+        if self.senders.health.borrow().last_error.as_deref() == Some(&end) {
             return;
         }
         tracing::warn!(
@@ -227,7 +227,7 @@ impl Supervisor {
             "broker connection unavailable",
         );
         metrics::gauge!("bus_connected").set(0.0);
-        self.outlets.health.send_replace(Health { connected: false, blocked: None, last_error: Some(end) });
+        self.senders.health.send_replace(Health { connected: false, blocked: None, last_error: Some(end) });
     }
 }
 

@@ -14,30 +14,30 @@ use lapin::types::FieldTable;
 use lapin::{BasicProperties, Channel, Connection, ConnectionProperties};
 use serde_json::{Value, json};
 
-use crate::backend::{connect, next, publish, settings, soon};
+use crate::harness::{connect, next, publish, settings, with_timeout};
 
 const USERS: [&str; 3] = ["chat-api", "sms-notifier", "admin-api"];
 const VHOST: &str = "deskbell";
 
-fn deploy(file: &str) -> PathBuf {
+fn deploy_path(file: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../deploy/rabbitmq").join(file)
 }
 
 fn read(file: &str) -> String {
-    std::fs::read_to_string(deploy(file)).unwrap()
+    std::fs::read_to_string(deploy_path(file)).unwrap()
 }
 
 fn definitions() -> Value {
     serde_json::from_str(&read("definitions.json")).unwrap()
 }
 
-fn stated(list: &str) -> BTreeSet<BTreeMap<String, String>> {
+fn from_definitions(list: &str) -> BTreeSet<BTreeMap<String, String>> {
     let definitions = definitions();
     let entries = definitions[list].as_array().unwrap().iter();
     entries.map(|entry| fields(entry.as_object().unwrap().iter())).collect()
 }
 
-fn declared(entries: impl Iterator<Item = Value>) -> BTreeSet<BTreeMap<String, String>> {
+fn from_code(entries: impl Iterator<Item = Value>) -> BTreeSet<BTreeMap<String, String>> {
     entries.map(|entry| fields(entry.as_object().unwrap().iter())).collect()
 }
 
@@ -46,19 +46,19 @@ fn fields<'a>(entry: impl Iterator<Item = (&'a String, &'a Value)>) -> BTreeMap<
 }
 
 #[test]
-fn the_definitions_state_the_exchanges_of_the_code() {
-    let code = declared(EXCHANGES.iter().map(|exchange| {
+fn definitions_match_exchanges() {
+    let code = from_code(EXCHANGES.iter().map(|exchange| {
         json!({
             "name": exchange.name, "vhost": VHOST, "type": format!("{:?}", exchange.kind).to_lowercase(), "durable": exchange.durable,
             "auto_delete": false, "internal": false, "arguments": {},
         })
     }));
-    assert_eq!(stated("exchanges"), code);
+    assert_eq!(from_definitions("exchanges"), code);
 }
 
 #[test]
-fn the_definitions_state_the_queues_of_the_code() {
-    let code = declared(QUEUES.iter().map(|queue| {
+fn definitions_match_queues() {
+    let code = from_code(QUEUES.iter().map(|queue| {
         let arguments = queue.arguments.iter().map(|(name, value)| {
             let value = match *value {
                 Argument::Text(text) => json!(text),
@@ -71,22 +71,22 @@ fn the_definitions_state_the_queues_of_the_code() {
             "name": queue.name, "vhost": VHOST, "durable": true, "auto_delete": false, "arguments": arguments,
         })
     }));
-    assert_eq!(stated("queues"), code);
+    assert_eq!(from_definitions("queues"), code);
 }
 
 #[test]
-fn the_definitions_state_the_bindings_of_the_code() {
-    let code = declared(BINDINGS.iter().map(|binding| {
+fn definitions_match_bindings() {
+    let code = from_code(BINDINGS.iter().map(|binding| {
         json!({
             "source": binding.exchange, "vhost": VHOST, "destination": binding.queue,
             "destination_type": "queue", "routing_key": binding.routing_key, "arguments": {},
         })
     }));
-    assert_eq!(stated("bindings"), code);
+    assert_eq!(from_definitions("bindings"), code);
 }
 
 #[test]
-fn there_are_no_users_but_the_services_and_none_has_a_password_in_the_repository() {
+fn definitions_list_only_service_users_without_passwords() {
     let definitions = definitions();
     let users = definitions["users"].as_array().unwrap();
     assert_eq!(users.iter().map(|user| user["name"].as_str().unwrap()).collect::<Vec<_>>(), USERS);
@@ -94,19 +94,19 @@ fn there_are_no_users_but_the_services_and_none_has_a_password_in_the_repository
 }
 
 #[test]
-fn the_broker_takes_no_larger_messages_than_are_published() {
+fn broker_message_limit_matches_event_limit() {
     assert!(read("rabbitmq.conf").contains(&format!("\nmax_message_size = {MAX_EVENT_BODY_BYTES}\n")));
 }
 
 #[test]
-fn a_missing_password_is_an_error() {
+fn missing_password_is_an_error() {
     let output = with_passwords().env_remove("RABBITMQ_ADMIN_API_PASSWORD").output().unwrap();
     assert!(!output.status.success());
     assert!(String::from_utf8_lossy(&output.stderr).contains("RABBITMQ_ADMIN_API_PASSWORD"));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn on_a_deployed_broker_each_service_can_do_its_work_and_nothing_else() {
+async fn deployed_broker_grants_least_privilege() {
     let folder = tempfile::tempdir().unwrap();
     let file = folder.path().join("definitions.json");
     let output = with_passwords().output().unwrap();
@@ -117,19 +117,19 @@ async fn on_a_deployed_broker_each_service_can_do_its_work_and_nothing_else() {
         .replace("disk_free_limit.absolute = 1GB", "disk_free_limit.absolute = 50MB");
     let server = RabbitServer::start_with(&configuration).unwrap();
 
-    every_service_does_its_work(&server).await;
+    assert_services_have_required_access(&server).await;
     for user in ["chat-api", "admin-api"] {
-        may_not_consume(&server, user, EVENTS_QUEUE).await;
-        may_not_consume(&server, user, DEAD_QUEUE).await;
+        assert_cannot_consume(&server, user, EVENTS_QUEUE).await;
+        assert_cannot_consume(&server, user, DEAD_QUEUE).await;
     }
     for user in USERS {
-        may_not_declare(&server, user).await;
-        may_not_forge_dead_letters(&server, user).await;
+        assert_cannot_declare(&server, user).await;
+        assert_cannot_forge_dead_letters(&server, user).await;
     }
-    nobody_else_gets_in(&server).await;
+    assert_other_logins_fail(&server).await;
 }
 
-async fn every_service_does_its_work(server: &RabbitServer) {
+async fn assert_services_have_required_access(server: &RabbitServer) {
     let bus = |user, role| {
         let settings = settings(url(server, user)).with_role(role);
         async move { connect(&BusSettings { connection_name: user.to_owned(), ..settings }).await }
@@ -156,17 +156,17 @@ async fn every_service_does_its_work(server: &RabbitServer) {
     let mut hints = admin_api.hints();
     let hint = Hint { topic: "conversation.1".into(), body: "{}".into() };
     chat_api.send_hint(hint.clone());
-    assert_eq!(soon("the hint", hints.recv()).await.unwrap(), hint);
+    assert_eq!(with_timeout("the hint", hints.recv()).await.unwrap(), hint);
 }
 
-async fn may_not_consume(server: &RabbitServer, user: &str, queue: &str) {
+async fn assert_cannot_consume(server: &RabbitServer, user: &str, queue: &str) {
     let channel = channel(server, user).await;
     let options = BasicConsumeOptions::default();
     let result = channel.basic_consume(queue.into(), "".into(), options, FieldTable::default()).await;
     assert_refused(result.map(drop), &format!("{user} consumes {queue}"));
 }
 
-async fn may_not_declare(server: &RabbitServer, user: &str) {
+async fn assert_cannot_declare(server: &RabbitServer, user: &str) {
     for queue in ["other", EVENTS_QUEUE, "deskbell.live.other.1"] {
         let options = QueueDeclareOptions { durable: true, ..Default::default() };
         let channel = channel(server, user).await;
@@ -175,7 +175,7 @@ async fn may_not_declare(server: &RabbitServer, user: &str) {
     }
 }
 
-async fn may_not_forge_dead_letters(server: &RabbitServer, user: &str) {
+async fn assert_cannot_forge_dead_letters(server: &RabbitServer, user: &str) {
     let channel = channel(server, user).await;
     channel.confirm_select(ConfirmSelectOptions::default()).await.unwrap();
     let options = BasicPublishOptions::default();
@@ -184,7 +184,7 @@ async fn may_not_forge_dead_letters(server: &RabbitServer, user: &str) {
     assert_refused(publish.await.unwrap().await.map(drop), &format!("{user} publishes dead letters"));
 }
 
-async fn nobody_else_gets_in(server: &RabbitServer) {
+async fn assert_other_logins_fail(server: &RabbitServer) {
     for (user, password) in [("guest", "guest"), ("chat-api", ""), ("chat-api", "wrong")] {
         let url = server.broker().url_for(user, password, VHOST);
         let connection = Connection::connect(&url, ConnectionProperties::default()).await;
@@ -214,7 +214,7 @@ fn password(user: &str) -> String {
 
 fn with_passwords() -> Command {
     let mut command = Command::new("/bin/sh");
-    command.arg(deploy("with-passwords.sh")).arg(deploy("definitions.json"));
+    command.arg(deploy_path("with-passwords.sh")).arg(deploy_path("definitions.json"));
     for user in USERS {
         let variable = format!("RABBITMQ_{}_PASSWORD", user.to_uppercase().replace('-', "_"));
         command.env(variable, password(user));

@@ -1,9 +1,9 @@
 #![expect(clippy::unwrap_used, reason = "clippy doesn't recognize the contract functions as tests")]
 
-mod backend;
-mod broken;
+mod broker_failures;
 mod contract;
 mod deployment;
-mod handles;
+mod harness;
+mod lifecycle;
 mod routing;
 mod tls;

@@ -5,7 +5,7 @@ use deskbell_bus::{Bus, PublishError};
 use deskbell_testkit::{TestVhost, shared};
 use serde_json::json;
 
-use crate::backend::{connect, event, next, settings};
+use crate::harness::{connect, event, next, settings};
 
 async fn bus_that_routes_only(name: &str) -> (Bus, TestVhost) {
     let vhost = shared::vhost();
@@ -17,7 +17,7 @@ async fn bus_that_routes_only(name: &str) -> (Bus, TestVhost) {
 }
 
 #[tokio::test]
-async fn an_event_that_no_queue_takes_is_not_published_although_it_is_confirmed() {
+async fn unroutable_event_fails_despite_confirm() {
     let (bus, _vhost) = bus_that_routes_only("routed").await;
     assert_eq!(bus.publish(&event("unrouted", "x")).await, Err(PublishError::Unroutable));
     assert_eq!(bus.publish(&event("routed", "y")).await, Ok(()));
@@ -25,7 +25,7 @@ async fn an_event_that_no_queue_takes_is_not_published_although_it_is_confirmed(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn with_many_under_way_each_publisher_hears_of_its_own_event() {
+async fn concurrent_publishers_each_get_their_own_result() {
     let (bus, _vhost) = bus_that_routes_only("routed").await;
     let publishers: Vec<_> = (0..600)
         .map(|number| {
@@ -42,7 +42,7 @@ async fn with_many_under_way_each_publisher_hears_of_its_own_event() {
 }
 
 #[tokio::test]
-async fn a_full_queue_refuses_events() {
+async fn full_queue_rejects_events() {
     let vhost = shared::vhost();
     let policy = json!({
         "pattern": format!("^{EVENTS_QUEUE}$"), "apply-to": "queues", "definition": { "max-length": 3 },
@@ -58,11 +58,11 @@ async fn a_full_queue_refuses_events() {
             break;
         }
     }
-    assert_eq!(refused, Some(PublishError::Refused));
+    assert_eq!(refused, Some(PublishError::Rejected));
 }
 
 #[tokio::test]
-async fn an_event_of_a_stranger_without_properties_arrives() {
+async fn external_event_without_properties_is_delivered() {
     let vhost = shared::vhost();
     let bus = connect(&settings(vhost.url())).await;
     let publish = format!("/api/exchanges/{}/{EVENTS_EXCHANGE}/publish", vhost.name());
@@ -78,7 +78,7 @@ async fn an_event_of_a_stranger_without_properties_arrives() {
 }
 
 #[tokio::test]
-async fn a_queue_that_somebody_deletes_is_declared_again() {
+async fn deleted_queue_is_redeclared() {
     let vhost = shared::vhost();
     let bus = connect(&settings(vhost.url())).await;
     let mut consumer = bus.events();
@@ -88,7 +88,7 @@ async fn a_queue_that_somebody_deletes_is_declared_again() {
     vhost.broker().delete(&format!("/api/queues/{}/{EVENTS_QUEUE}", vhost.name())).unwrap();
 
     let after = tokio::spawn(async move { next(&mut consumer).await.body.clone() });
-    deskbell_testkit::wait_until("the event is published", crate::backend::SOON, || async {
+    deskbell_testkit::wait_until("the event is published", crate::harness::WAIT_TIMEOUT, || async {
         bus.publish(&event("new_chat", "after")).await.is_ok()
     })
     .await;

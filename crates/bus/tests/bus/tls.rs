@@ -4,13 +4,13 @@ use deskbell_bus::{Bus, BusSettings};
 use deskbell_testkit::{RabbitServer, free_port, wait_until};
 use rcgen::{BasicConstraints, CertificateParams, CertifiedIssuer, IsCa, KeyPair};
 
-use crate::backend::{SOON, connect, next, publish, settings};
+use crate::harness::{WAIT_TIMEOUT, connect, next, publish, settings};
 
 #[tokio::test(flavor = "multi_thread")]
-async fn amqps_is_spoken_with_a_broker_whose_authority_is_trusted_and_with_no_other() {
+async fn amqps_requires_trusted_ca() {
     let folder = tempfile::tempdir().unwrap();
     let port = free_port();
-    let trusted = certificates(folder.path());
+    let trusted = write_certificates(folder.path());
     let _server = RabbitServer::start_with(&configuration(folder.path(), port)).unwrap();
     let url = format!("amqps://guest:guest@localhost:{port}");
 
@@ -18,14 +18,15 @@ async fn amqps_is_spoken_with_a_broker_whose_authority_is_trusted_and_with_no_ot
     publish(&bus, "secret").await;
     next(&mut bus.events()).await.ack().await.unwrap();
 
-    let distrustful = Bus::open(&settings(&url)).unwrap();
-    wait_until("an error is reported", SOON, || async { distrustful.health().last_error.is_some() }).await;
-    let reason = distrustful.health().last_error.unwrap();
+    let without_ca = Bus::open(&settings(&url)).unwrap();
+    wait_until("an error is reported", WAIT_TIMEOUT, || async { without_ca.health().last_error.is_some() })
+        .await;
+    let reason = without_ca.health().last_error.unwrap();
     assert!(reason.contains("certificate"), "{reason}");
 }
 
 /// Writes a server certificate and key for `localhost`; returns the CA certificate.
-fn certificates(folder: &Path) -> String {
+fn write_certificates(folder: &Path) -> String {
     let mut authority = CertificateParams::default();
     authority.is_ca = IsCa::Ca(BasicConstraints::Unconstrained);
     let authority = CertifiedIssuer::self_signed(authority, KeyPair::generate().unwrap()).unwrap();

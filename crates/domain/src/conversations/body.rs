@@ -3,11 +3,11 @@
 //! All of it is untrusted input. The types limit size and shape, and redact `Debug` to keep it out of logs.
 //! They don't sanitize markup: always render the values as plain text.
 
-mod details;
-mod mail;
+mod customer_details;
+mod email;
 
-pub use details::{ContactEmail, ContactPhone, CustomerName, DetailError, Locale, PageUrl};
-pub use mail::{is_same_mailbox, mail_address, mailable, mailto_uri, masked_address};
+pub use customer_details::{ContactEmail, ContactPhone, CustomerName, DetailError, Locale, PageUrl};
+pub use email::{find_email_address, is_same_mailbox, mailto_uri, mask_email, normalize_email};
 
 use std::fmt;
 
@@ -37,10 +37,10 @@ pub enum BodyError {
 
 impl MessageBody {
     pub fn parse(raw: &str) -> Result<Self, BodyError> {
-        Self::beside(raw, &Attachments::default())
+        Self::parse_with_files(raw, &Attachments::default())
     }
 
-    pub fn beside(raw: &str, files: &Attachments) -> Result<Self, BodyError> {
+    pub fn parse_with_files(raw: &str, files: &Attachments) -> Result<Self, BodyError> {
         let text = raw.trim();
         if text.is_empty() && files.is_empty() {
             return Err(BodyError::Empty);
@@ -87,14 +87,14 @@ pub fn single_line(text: &str) -> impl Iterator<Item = char> {
 
 /// The text as a [`single_line`], truncated to `max_chars` including a trailing `...`.
 pub fn preview(text: &str, max_chars: usize) -> String {
-    const MARK: &str = "...";
+    const ELLIPSIS: &str = "...";
     let mut line: Vec<char> = single_line(text).take(max_chars.saturating_add(1)).collect();
     if line.len() <= max_chars {
         return line.into_iter().collect();
     }
-    line.truncate(max_chars.saturating_sub(MARK.len()));
+    line.truncate(max_chars.saturating_sub(ELLIPSIS.len()));
     let kept: String = line.into_iter().collect();
-    format!("{}{}", kept.trim_end(), &MARK[..MARK.len().min(max_chars)])
+    format!("{}{}", kept.trim_end(), &ELLIPSIS[..ELLIPSIS.len().min(max_chars)])
 }
 
 #[cfg(test)]
@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn bytes_stay_as_sent() {
+    fn content_is_preserved_byte_for_byte() {
         let sent = "e\u{301}\r\n\t\u{7}\u{200d}<b>\u{202e}x";
         assert_eq!(MessageBody::parse(sent).unwrap().as_str(), sent);
     }
@@ -140,20 +140,20 @@ mod tests {
     }
 
     #[test]
-    fn debug_shows_no_text() {
+    fn debug_output_redacts_text() {
         assert_eq!(format!("{:?}", MessageBody::parse("secret").unwrap()), "MessageBody(6 bytes)");
     }
 
     proptest! {
         #[test]
-        fn what_parses_is_the_trimmed_input(raw in any::<String>()) {
+        fn parsed_body_equals_trimmed_input(raw in any::<String>()) {
             if let Ok(body) = MessageBody::parse(&raw) {
                 prop_assert_eq!(body.as_str(), raw.trim());
             }
         }
 
         #[test]
-        fn previews_fit_and_hold_no_control_characters(raw in "(?s).{1,60}", max in 0usize..40) {
+        fn preview_fits_limit_without_control_characters(raw in "(?s).{1,60}", max in 0usize..40) {
             if let Ok(body) = MessageBody::parse(&raw) {
                 let preview = preview(body.as_str(), max);
                 prop_assert!(preview.chars().count() <= max);

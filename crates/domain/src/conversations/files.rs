@@ -1,8 +1,8 @@
 //! Attachments: photos, PDFs, and voice messages. A message declares its files and is stored immediately; the
 //! uploads follow.
 
-mod address;
-mod mark;
+mod label;
+mod signed_url;
 #[cfg(test)]
 mod tests;
 
@@ -13,14 +13,14 @@ use serde::{Deserialize, Serialize};
 use super::body::single_line;
 use crate::FileId;
 
-pub use address::{FileAddresses, FileState, FileView, Grant, GrantError};
+pub use signed_url::{FileState, FileUrlSigner, FileView, Grant, GrantError};
 
 pub const FILES_PER_MESSAGE: usize = 10;
 pub const FILE_BYTES_MAX: usize = 25_000_000;
 pub const FILES_PER_CHAT: i64 = 200;
 pub const CHAT_BYTES_MAX: i64 = 100_000_000;
 /// After this long, a pending upload is shown as missing, though it's still accepted.
-pub const AWAITED_FOR: Duration = Duration::from_secs(3_600);
+pub const UPLOAD_OVERDUE_AFTER: Duration = Duration::from_secs(3_600);
 const NAME_CHARS_MAX: usize = 100;
 const DURATION_MAX_MS: u32 = 125_000;
 
@@ -41,7 +41,7 @@ crate::stable_names!(FileKind { Photo = "photo", Document = "document", Voice = 
 
 impl FileKind {
     /// `None` for unsupported MMS media, including audio: browsers can't play the formats phones record.
-    pub fn of_mms(media_type: &str) -> Option<Self> {
+    pub fn from_mms_type(media_type: &str) -> Option<Self> {
         match media_type.split(';').next()?.trim().strip_prefix("image/") {
             Some("jpeg" | "jpg" | "png" | "gif" | "heic" | "heif") => Some(Self::Photo),
             _ => (media_type == "application/pdf").then_some(Self::Document),
@@ -65,28 +65,28 @@ pub struct Attachment {
     #[cfg_attr(feature = "openapi", schema(nullable = false, maximum = 2_147_483_647))]
     pub duration_ms: Option<u32>,
     #[serde(skip)]
-    pub content: Content,
+    pub content: UploadState,
 }
 
 impl Attachment {
     pub const fn new(id: FileId, kind: FileKind) -> Self {
-        Self { id, kind, name: None, duration_ms: None, content: Content::Coming }
+        Self { id, kind, name: None, duration_ms: None, content: UploadState::Pending }
     }
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum Content {
+pub enum UploadState {
     #[default]
-    Coming,
+    Pending,
     /// The sender can retry the upload.
-    Refused,
-    Here(StoredFile),
+    Rejected,
+    Stored(StoredFile),
     Removed,
 }
 
-impl Content {
-    pub const fn is_wanted(&self) -> bool {
-        matches!(self, Self::Coming | Self::Refused)
+impl UploadState {
+    pub const fn accepts_upload(&self) -> bool {
+        matches!(self, Self::Pending | Self::Rejected)
     }
 }
 
@@ -107,16 +107,16 @@ pub struct StoredFile {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Size {
+pub enum FileVariant {
     Full,
-    Small,
+    Thumbnail,
 }
 
-crate::stable_names!(Size { Full = "full", Small = "small" });
+crate::stable_names!(FileVariant { Full = "full", Thumbnail = "small" });
 
-impl Size {
+impl FileVariant {
     /// The file's name in the folder or bucket.
-    pub fn name_of(self, key: FileId) -> String {
+    pub fn object_name(self, key: FileId) -> String {
         format!("{key}.{self}")
     }
 }
@@ -131,13 +131,13 @@ pub struct Attachments(Vec<Attachment>);
 
 impl Attachments {
     /// Drops duplicate IDs and fields that don't apply to the file's kind.
-    pub fn parse(announced: Vec<Attachment>) -> Result<Self, TooManyFiles> {
-        if announced.len() > FILES_PER_MESSAGE {
+    pub fn parse(declared: Vec<Attachment>) -> Result<Self, TooManyFiles> {
+        if declared.len() > FILES_PER_MESSAGE {
             return Err(TooManyFiles);
         }
-        let mut files: Vec<Attachment> = Vec::with_capacity(announced.len());
-        for Attachment { id, kind, name, duration_ms, .. } in announced {
-            let name = name.filter(|_| kind == FileKind::Document).and_then(|name| file_name(&name));
+        let mut files: Vec<Attachment> = Vec::with_capacity(declared.len());
+        for Attachment { id, kind, name, duration_ms, .. } in declared {
+            let name = name.filter(|_| kind == FileKind::Document).and_then(|name| sanitize_file_name(&name));
             let duration_ms =
                 duration_ms.filter(|_| kind == FileKind::Voice).map(|ms| ms.min(DURATION_MAX_MS));
             if files.iter().all(|file| file.id != id) {
@@ -177,12 +177,13 @@ impl std::ops::DerefMut for Attachments {
 
 /// Returns a single-line name ending in `.pdf`, without directories or bidi controls that could spoof the
 /// extension.
-fn file_name(typed: &str) -> Option<String> {
-    let turns_text = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
-    let name: String = single_line(typed.rsplit(['/', '\\']).next()?).filter(|c| !turns_text(c)).collect();
+fn sanitize_file_name(input: &str) -> Option<String> {
+    let is_bidi_control = |c: &char| matches!(c, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}');
+    let name: String =
+        single_line(input.rsplit(['/', '\\']).next()?).filter(|c| !is_bidi_control(c)).collect();
     let stem = name
         .rsplit_once('.')
-        .filter(|(_, ending)| ending.eq_ignore_ascii_case("pdf"))
+        .filter(|(_, extension)| extension.eq_ignore_ascii_case("pdf"))
         .map_or(&*name, |(stem, _)| stem);
     let stem: String = stem.chars().take(NAME_CHARS_MAX - ".pdf".len()).collect();
     (!stem.trim().is_empty()).then(|| format!("{}.pdf", stem.trim()))

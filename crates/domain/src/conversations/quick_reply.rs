@@ -40,7 +40,7 @@ pub enum QuickReplyError {
 
 impl QuickReplies {
     /// The quick replies that a new installation starts with.
-    pub fn initial(clock: &dyn Clock) -> Self {
+    pub fn defaults(clock: &dyn Clock) -> Self {
         let replies = [
             ("On my way", "We're on our way."),
             ("Please send a photo", "Could you send us a photo of the problem?"),
@@ -61,12 +61,12 @@ impl QuickReplies {
             return Err(QuickReplyError::TooMany);
         }
         let mut ids = HashSet::new();
-        for (place, reply) in replies.iter_mut().enumerate() {
+        for (index, reply) in replies.iter_mut().enumerate() {
             if !ids.insert(reply.id) {
-                return Err(QuickReplyError::Id(place));
+                return Err(QuickReplyError::Id(index));
             }
-            reply.title = text(&reply.title, TITLE_MAX_CHARS).ok_or(QuickReplyError::Title(place))?;
-            reply.body = text(&reply.body, BODY_MAX_CHARS).ok_or(QuickReplyError::Body(place))?;
+            reply.title = text(&reply.title, TITLE_MAX_CHARS).ok_or(QuickReplyError::Title(index))?;
+            reply.body = text(&reply.body, BODY_MAX_CHARS).ok_or(QuickReplyError::Body(index))?;
         }
         Ok(Self(replies))
     }
@@ -86,9 +86,9 @@ const TITLES: [&str; 14] =
 
 /// Replaces `{name}` with the customer's first name, or removes it along with its comma. The admin panel has
 /// the same logic.
-pub fn with_name(text: &str, name: Option<&str>) -> String {
+pub fn fill_name(text: &str, name: Option<&str>) -> String {
     match name.and_then(first_name) {
-        Some(name) => text.replace("{name}", &capitalised(name)),
+        Some(name) => text.replace("{name}", &capitalize(name)),
         None => {
             let text = text.replace(", {name}", "").replace(" {name}", "");
             let Some(rest) = text.strip_prefix("{name}") else { return text.replace("{name}", "") };
@@ -109,7 +109,7 @@ fn first_name(name: &str) -> Option<&str> {
 }
 
 /// Title-cases "ADA" and "mary-jane", but leaves mixed case such as "McKay" alone.
-fn capitalised(name: &str) -> String {
+fn capitalize(name: &str) -> String {
     if name != name.to_lowercase() && name != name.to_uppercase() {
         return name.to_owned();
     }
@@ -140,37 +140,37 @@ mod tests {
     }
 
     #[test]
-    fn what_is_wrong_is_named_with_its_place() {
-        let good = || reply(1, " On my way ", "We are on our way.");
-        assert_eq!(QuickReplies::parse(vec![good()]).unwrap().as_slice()[0].title, "On my way");
-        let refused = |second| QuickReplies::parse(vec![good(), second]).unwrap_err();
-        assert_eq!(refused(reply(1, "Other", "Other")), QuickReplyError::Id(1));
-        assert_eq!(refused(reply(2, " ", "Other")), QuickReplyError::Title(1));
-        assert_eq!(refused(reply(2, "a\0", "Other")), QuickReplyError::Title(1));
-        assert_eq!(refused(reply(2, "Other", &"x".repeat(1_001))), QuickReplyError::Body(1));
+    fn validation_error_includes_field_and_index() {
+        let valid = || reply(1, " On my way ", "We are on our way.");
+        assert_eq!(QuickReplies::parse(vec![valid()]).unwrap().as_slice()[0].title, "On my way");
+        let error_for = |second| QuickReplies::parse(vec![valid(), second]).unwrap_err();
+        assert_eq!(error_for(reply(1, "Other", "Other")), QuickReplyError::Id(1));
+        assert_eq!(error_for(reply(2, " ", "Other")), QuickReplyError::Title(1));
+        assert_eq!(error_for(reply(2, "a\0", "Other")), QuickReplyError::Title(1));
+        assert_eq!(error_for(reply(2, "Other", &"x".repeat(1_001))), QuickReplyError::Body(1));
         let many = (0..51).map(|id| reply(id, "Other", "Other")).collect();
         assert_eq!(QuickReplies::parse(many), Err(QuickReplyError::TooMany));
     }
 
     #[test]
-    fn the_name_is_one_plain_word_or_left_out() {
-        assert_eq!(with_name("Hello {name}, I come.", Some(" Zoë-Ann O'Neil")), "Hello Zoë-Ann, I come.");
+    fn name_placeholder_uses_plain_first_name_or_is_removed() {
+        assert_eq!(fill_name("Hello {name}, I come.", Some(" Zoë-Ann O'Neil")), "Hello Zoë-Ann, I come.");
         for name in
             [None, Some(""), Some("Mrs Jones"), Some("Dr. Li"), Some("evil.example"), Some("07700 900121")]
         {
-            assert_eq!(with_name("Hello {name}, I come.", name), "Hello, I come.", "{name:?}");
+            assert_eq!(fill_name("Hello {name}, I come.", name), "Hello, I come.", "{name:?}");
         }
         assert_eq!(
-            ["ADA", "mary-jane", "McKay"].map(|name| with_name("{name}", Some(name))),
+            ["ADA", "mary-jane", "McKay"].map(|name| fill_name("{name}", Some(name))),
             ["Ada", "Mary-Jane", "McKay"]
         );
-        assert_eq!(with_name("Send a photo, {name}.", None), "Send a photo.");
-        assert_eq!(with_name("{name}, we are late.", None), "We are late.");
+        assert_eq!(fill_name("Send a photo, {name}.", None), "Send a photo.");
+        assert_eq!(fill_name("{name}, we are late.", None), "We are late.");
     }
 
     proptest! {
         #[test]
-        fn what_is_taken_keeps_its_bounds_and_is_taken_again(title in "\\PC{0,60}", body in ".{0,1100}") {
+        fn parsing_is_bounded_and_idempotent(title in "\\PC{0,60}", body in ".{0,1100}") {
             if let Ok(replies) = QuickReplies::parse(vec![reply(1, &title, &body)]) {
                 let one = &replies.as_slice()[0];
                 prop_assert!((1..=TITLE_MAX_CHARS).contains(&one.title.chars().count()));

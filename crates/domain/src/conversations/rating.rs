@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-const WORDS_MAX: usize = 500;
+const COMMENT_MAX_CHARS: usize = 500;
 /// Enough for a rating, a correction, and a comment. Each change triggers webhooks.
 pub const CHANGES_MAX: i32 = 4;
 
@@ -17,8 +17,8 @@ pub enum Rating {
 
 crate::stable_names!(Rating { Good = "good", Bad = "bad" });
 
-pub fn words(typed: &str) -> Option<String> {
-    let kept: String =
-        typed.trim().chars().filter(|c| *c == '\n' || !c.is_control()).take(WORDS_MAX).collect();
-    Some(kept).filter(|kept| !kept.is_empty())
+pub fn sanitize_comment(input: &str) -> Option<String> {
+    let comment: String =
+        input.trim().chars().filter(|c| *c == '\n' || !c.is_control()).take(COMMENT_MAX_CHARS).collect();
+    Some(comment).filter(|comment| !comment.is_empty())
 }

@@ -6,17 +6,18 @@ use serde::Serialize;
 use unicode_normalization::char::{decompose_canonical, is_combining_mark};
 
 /// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
-const SPELT_IN_SEVERAL_WAYS: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
+const FOLDABLE_RANGES: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
 /// Characters shown before and after a match. An inbox row fits about 40.
-const AROUND: (usize, usize) = (16, 80);
+const SNIPPET_CONTEXT: (usize, usize) = (16, 80);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Search(Vec<char>);
+pub struct SearchQuery(Vec<char>);
 
 /// A search match with its surrounding text. Render it as plain text, never as HTML.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
-pub struct Hit {
+#[cfg_attr(feature = "openapi", schema(as = Hit))]
+pub struct SearchMatch {
     /// Whether the match is in a note instead of a message.
     pub in_note: bool,
     /// A few words before the match.
@@ -27,18 +28,18 @@ pub struct Hit {
     pub after: String,
 }
 
-impl Search {
+impl SearchQuery {
     pub fn new(text: &str) -> Self {
-        Self(letters(text).map(|(_, letter)| letter).collect())
+        Self(folded_chars(text).map(|(_, letter)| letter).collect())
     }
 
     /// For each letter, the characters that match it. Assumes that the searched text has "ß" replaced by "ss".
-    pub fn spellings(&self) -> Vec<Vec<char>> {
+    pub fn variants(&self) -> Vec<Vec<char>> {
         let mut all: Vec<Vec<char>> = self.0.iter().map(|letter| vec![*letter]).collect();
-        for written in SPELT_IN_SEVERAL_WAYS.into_iter().flatten() {
-            let letter = plain(written);
-            for spellings in all.iter_mut().filter(|known| known[0] == letter && letter != written) {
-                spellings.push(written);
+        for written in FOLDABLE_RANGES.into_iter().flatten() {
+            let letter = fold_char(written);
+            for variants in all.iter_mut().filter(|known| known[0] == letter && letter != written) {
+                variants.push(written);
             }
         }
         all
@@ -51,34 +52,34 @@ impl Search {
     }
 
     /// The first match in a message or note.
-    pub fn hit(&self, text: &str, in_note: bool) -> Option<Hit> {
-        let (places, written): (Vec<usize>, Vec<char>) = letters(text).unzip();
+    pub fn find_match(&self, text: &str, in_note: bool) -> Option<SearchMatch> {
+        let (offsets, written): (Vec<usize>, Vec<char>) = folded_chars(text).unzip();
         let first = written.windows(self.0.len().max(1)).position(|part| part == self.0)?;
-        let (from, last) = (places[first], places[first + self.0.len() - 1]);
-        let to = places[first..].iter().copied().find(|place| *place > last).unwrap_or(text.len());
-        let before = match text[..from].char_indices().rev().nth(AROUND.0) {
+        let (from, last) = (offsets[first], offsets[first + self.0.len() - 1]);
+        let to = offsets[first..].iter().copied().find(|offset| *offset > last).unwrap_or(text.len());
+        let before = match text[..from].char_indices().rev().nth(SNIPPET_CONTEXT.0) {
             Some((cut, _)) => {
                 let words = &text[cut..from];
                 format!("…{}", words.split_once(' ').map_or(words, |(_, whole)| whole))
             }
             None => text[..from].to_owned(),
         };
-        let after = text[to..].chars().take(AROUND.1).collect();
-        Some(Hit { in_note, before, found: text[from..to].to_owned(), after })
+        let after = text[to..].chars().take(SNIPPET_CONTEXT.1).collect();
+        Some(SearchMatch { in_note, before, found: text[from..to].to_owned(), after })
     }
 }
 
 /// The text's normalized characters, each with its byte offset.
-fn letters(text: &str) -> impl Iterator<Item = (usize, char)> {
+fn folded_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
     let is_accent = |written: char| is_combining_mark(written) && written <= '\u{36f}';
-    text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(place, written)| {
-        let (letter, times) = if written == 'ß' { ('s', 2) } else { (plain(written), 1) };
-        std::iter::repeat_n((place, letter), times)
+    text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(offset, written)| {
+        let (letter, times) = if written == 'ß' { ('s', 2) } else { (fold_char(written), 1) };
+        std::iter::repeat_n((offset, letter), times)
     })
 }
 
-fn plain(written: char) -> char {
-    if !SPELT_IN_SEVERAL_WAYS.iter().any(|range| range.contains(&written)) {
+fn fold_char(written: char) -> char {
+    if !FOLDABLE_RANGES.iter().any(|range| range.contains(&written)) {
         return written;
     }
     let mut base = None;
@@ -100,13 +101,13 @@ fn plain(written: char) -> char {
 mod tests {
     use super::*;
 
-    fn shown(search: &str, text: &str) -> Option<String> {
-        let hit = Search::new(search).hit(text, false)?;
+    fn highlight(search: &str, text: &str) -> Option<String> {
+        let hit = SearchQuery::new(search).find_match(text, false)?;
         Some(format!("{}[{}]{}", hit.before, hit.found, hit.after))
     }
 
     #[test]
-    fn a_hit_shows_the_words_as_they_were_written() {
+    fn match_preserves_original_spelling() {
         for (search, text, expected) in [
             ("jose", "Ask for JOSÉ, please", "Ask for [JOSÉ], please"),
             ("josé", "Jose\u{301} is in", "[Jose\u{301}] is in"),
@@ -118,8 +119,8 @@ mod tests {
                 "…but the spare [key] is under the mat",
             ),
         ] {
-            assert_eq!(shown(search, text).as_deref(), Some(expected));
+            assert_eq!(highlight(search, text).as_deref(), Some(expected));
         }
-        assert_eq!([shown("jose", "Josh"), shown("\u{301}", "José")], [None, None]);
+        assert_eq!([highlight("jose", "Josh"), highlight("\u{301}", "José")], [None, None]);
     }
 }

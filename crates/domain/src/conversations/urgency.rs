@@ -10,8 +10,8 @@
 //! time or only asks a question (see `false_positives`). Neither applies to custom phrases.
 
 mod arabic;
-mod calm;
 mod defaults;
+mod false_positives;
 mod language;
 mod rule;
 mod situations;
@@ -28,22 +28,22 @@ use aho_corasick::AhoCorasick;
 use serde::{Deserialize, Serialize};
 
 use crate::text::simplify::{simplify, simplify_phrase};
-use language::without_digraphs;
-use rule::{Parts, Rule};
+use language::fold_digraphs;
+use rule::{Clauses, Rule};
 
 pub const LANGUAGES_MAX: usize = 32;
 /// Across all languages.
-pub const WORDS_MAX: usize = 1_000;
-pub const WORD_MAX_CHARS: usize = 60;
+pub const KEYWORDS_MAX: usize = 1_000;
+pub const KEYWORD_MAX_CHARS: usize = 60;
 
 /// The owner's urgent keywords and their matcher.
 ///
 /// Serialized as a map from language tag to list: `{"en": ["burst pipe", "flood"], "es": ["fuga de gas"]}`.
 #[derive(Clone, Serialize, Deserialize)]
 #[serde(try_from = "BTreeMap<String, Vec<String>>", into = "BTreeMap<String, Vec<String>>")]
-pub struct UrgentWords(Arc<Lists>);
+pub struct UrgentKeywords(Arc<KeywordLists>);
 
-struct Lists {
+struct KeywordLists {
     by_language: BTreeMap<String, Vec<String>>,
     /// Built on the first search: most readers of the settings never search.
     matcher: OnceLock<Matcher>,
@@ -51,7 +51,7 @@ struct Lists {
 
 struct Matcher {
     /// A prefilter that finds every rule's required substrings in one pass.
-    signs: AhoCorasick,
+    needles: AhoCorasick,
     rules: Vec<Candidate>,
 }
 
@@ -60,38 +60,41 @@ struct Candidate {
     word: String,
     rule: Rule,
     /// Prefilter pattern indexes. A matching text contains at least one from each row.
-    signs: Vec<Vec<usize>>,
+    needles: Vec<Vec<usize>>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-pub enum UrgentWordsError {
+pub enum UrgentKeywordsError {
     #[error("urgent_words: can't have more than 32 languages")]
     TooManyLanguages,
     #[error("urgent_words: the keys must be language tags such as en or pt-BR")]
     Language,
     #[error("urgent_words: can't have more than 1,000 keywords")]
-    TooManyWords,
+    TooManyKeywords,
     /// Empty, longer than [`KEYWORD_MAX_CHARS`], lacking letters and digits, or containing control
     /// characters.
     #[error("urgent_words: {word:?} ({language}) must be a word or phrase of 1 to 60 characters")]
-    Word { language: String, word: String },
+    InvalidKeyword { language: String, word: String },
 }
 
-impl UrgentWords {
-    pub fn new(by_language: BTreeMap<String, Vec<String>>) -> Result<Self, UrgentWordsError> {
+impl UrgentKeywords {
+    pub fn new(by_language: BTreeMap<String, Vec<String>>) -> Result<Self, UrgentKeywordsError> {
         if by_language.len() > LANGUAGES_MAX {
-            return Err(UrgentWordsError::TooManyLanguages);
+            return Err(UrgentKeywordsError::TooManyLanguages);
         }
-        if by_language.values().map(Vec::len).sum::<usize>() > WORDS_MAX {
-            return Err(UrgentWordsError::TooManyWords);
+        if by_language.values().map(Vec::len).sum::<usize>() > KEYWORDS_MAX {
+            return Err(UrgentKeywordsError::TooManyKeywords);
         }
         for (language, words) in &by_language {
-            crate::conversations::body::Locale::parse(language).map_err(|_| UrgentWordsError::Language)?;
-            if let Some(word) = words.iter().find(|word| !is_word(word)) {
-                return Err(UrgentWordsError::Word { language: language.clone(), word: word.clone() });
+            crate::conversations::body::Locale::parse(language).map_err(|_| UrgentKeywordsError::Language)?;
+            if let Some(word) = words.iter().find(|word| !is_valid_keyword(word)) {
+                return Err(UrgentKeywordsError::InvalidKeyword {
+                    language: language.clone(),
+                    word: word.clone(),
+                });
             }
         }
-        Ok(Self(Arc::new(Lists { by_language, matcher: OnceLock::new() })))
+        Ok(Self(Arc::new(KeywordLists { by_language, matcher: OnceLock::new() })))
     }
 
     /// The first keyword that matches the text, as the owner wrote it.
@@ -119,17 +122,17 @@ pub fn is_hazard(text: &str) -> bool {
 
 /// Detects the language of a hazard report, since an SMS has no locale. Tries `preferred` first, then
 /// English.
-pub fn hazard_language(text: &str, usual: &str) -> Option<&'static str> {
+pub fn hazard_language(text: &str, preferred: &str) -> Option<&'static str> {
     let mut lists: Vec<_> = DEFAULT.by_language().iter().collect();
-    lists.sort_by_key(|(language, _)| (!usual.starts_with(*language), *language != "en"));
+    lists.sort_by_key(|(language, _)| (!preferred.starts_with(*language), *language != "en"));
     lists.into_iter().find_map(|(language, words)| {
-        let is_sought = |word: &str| defaults::is_hazard(word) && words.iter().any(|own| own == word);
-        DEFAULT.matcher().find(text, is_sought).map(|_| language.as_str())
+        let accepts = |word: &str| defaults::is_hazard(word) && words.iter().any(|own| own == word);
+        DEFAULT.matcher().find(text, accepts).map(|_| language.as_str())
     })
 }
 
-fn is_word(word: &str) -> bool {
-    let is_short = word.chars().count() <= WORD_MAX_CHARS;
+fn is_valid_keyword(word: &str) -> bool {
+    let is_short = word.chars().count() <= KEYWORD_MAX_CHARS;
     is_short && !word.chars().any(char::is_control) && simplify_phrase(word).is_some()
 }
 
@@ -140,88 +143,92 @@ impl Matcher {
         for (language, words) in by_language {
             for word in words {
                 let Some(rule) = Rule::new(language, word) else { continue };
-                let mut number = |sign| {
+                let mut number = |needle| {
                     let next = numbers.len();
-                    *numbers.entry(sign).or_insert(next)
+                    *numbers.entry(needle).or_insert(next)
                 };
-                let signs = rule.signs().into_iter().map(|row| row.into_iter().map(&mut number).collect());
-                rules.push(Candidate { word: word.clone(), signs: signs.collect(), rule });
+                let needles =
+                    rule.needles().into_iter().map(|row| row.into_iter().map(&mut number).collect());
+                rules.push(Candidate { word: word.clone(), needles: needles.collect(), rule });
             }
         }
-        let mut signs: Vec<_> = numbers.into_iter().collect();
-        signs.sort_unstable_by_key(|(_, number)| *number);
-        let signs = AhoCorasick::new(signs.into_iter().map(|(sign, _)| sign))
+        let mut needles: Vec<_> = numbers.into_iter().collect();
+        needles.sort_unstable_by_key(|(_, number)| *number);
+        let needles = AhoCorasick::new(needles.into_iter().map(|(needle, _)| needle))
             .expect("a few thousand short patterns are far below the automaton's limits");
-        Self { signs, rules }
+        Self { needles, rules }
     }
 
     /// The first matching phrase for which `accepts` returns true.
-    fn find(&self, text: &str, is_sought: impl Fn(&str) -> bool) -> Option<&str> {
-        self.find_as_spelled(text, |candidate| is_sought(&candidate.word)).or_else(|| {
-            self.find_as_spelled(&spelling::corrected(text)?, |candidate| {
-                candidate.rule.is_built_in() && is_sought(&candidate.word)
+    fn find(&self, text: &str, accepts: impl Fn(&str) -> bool) -> Option<&str> {
+        self.find_as_spelled(text, |candidate| accepts(&candidate.word)).or_else(|| {
+            self.find_as_spelled(&spelling::correct_typos(text)?, |candidate| {
+                candidate.rule.is_built_in() && accepts(&candidate.word)
             })
         })
     }
 
-    fn find_as_spelled(&self, text: &str, is_sought: impl Fn(&Candidate) -> bool) -> Option<&str> {
+    fn find_as_spelled(&self, text: &str, accepts: impl Fn(&Candidate) -> bool) -> Option<&str> {
         let simplified = simplify(text);
-        let without_digraphs = match without_digraphs(&simplified) {
+        let without_digraphs = match fold_digraphs(&simplified) {
             Cow::Owned(other) => other,
             Cow::Borrowed(_) => String::new(),
         };
-        let mut is_there = vec![false; self.signs.patterns_len()];
+        let mut is_present = vec![false; self.needles.patterns_len()];
         for text in [&simplified, &without_digraphs] {
-            self.signs.find_overlapping_iter(text).for_each(|sign| is_there[sign.pattern()] = true);
+            self.needles.find_overlapping_iter(text).for_each(|needle| is_present[needle.pattern()] = true);
         }
-        let parts = LazyCell::new(|| Parts::of(text));
-        let may_be_in =
-            |candidate: &&Candidate| candidate.signs.iter().all(|row| row.iter().any(|sign| is_there[*sign]));
-        let mut candidates = self.rules.iter().filter(may_be_in).filter(|rule| is_sought(rule));
+        let parts = LazyCell::new(|| Clauses::parse(text));
+        let passes_prefilter = |candidate: &&Candidate| {
+            candidate.needles.iter().all(|row| row.iter().any(|needle| is_present[*needle]))
+        };
+        let mut candidates = self.rules.iter().filter(passes_prefilter).filter(|rule| accepts(rule));
         let can_wait = |candidate: &Candidate| {
-            candidate.rule.is_built_in() && calm::can_wait(&simplified, defaults::is_hazard(&candidate.word))
+            candidate.rule.is_built_in()
+                && false_positives::can_wait(&simplified, defaults::is_hazard(&candidate.word))
         };
         candidates
-            .find(|candidate| candidate.rule.is_in(&parts, &simplified) && !can_wait(candidate))
+            .find(|candidate| candidate.rule.matches(&parts, &simplified) && !can_wait(candidate))
             .map(|candidate| candidate.word.as_str())
     }
 }
 
 /// Shared, because every read of the settings uses it.
-static DEFAULT: LazyLock<UrgentWords> =
-    LazyLock::new(|| UrgentWords::new(defaults::by_language()).expect("the built-in lists are well-formed"));
+static DEFAULT: LazyLock<UrgentKeywords> = LazyLock::new(|| {
+    UrgentKeywords::new(defaults::by_language()).expect("the built-in lists are well-formed")
+});
 
-impl Default for UrgentWords {
+impl Default for UrgentKeywords {
     /// Household emergency keywords in English, Spanish, French, German, Portuguese, and Arabic.
     fn default() -> Self {
         DEFAULT.clone()
     }
 }
 
-impl PartialEq for UrgentWords {
+impl PartialEq for UrgentKeywords {
     fn eq(&self, other: &Self) -> bool {
         self.by_language() == other.by_language()
     }
 }
 
-impl Eq for UrgentWords {}
+impl Eq for UrgentKeywords {}
 
-impl fmt::Debug for UrgentWords {
+impl fmt::Debug for UrgentKeywords {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("UrgentWords").field(self.by_language()).finish()
     }
 }
 
-impl TryFrom<BTreeMap<String, Vec<String>>> for UrgentWords {
-    type Error = UrgentWordsError;
+impl TryFrom<BTreeMap<String, Vec<String>>> for UrgentKeywords {
+    type Error = UrgentKeywordsError;
 
     fn try_from(by_language: BTreeMap<String, Vec<String>>) -> Result<Self, Self::Error> {
         Self::new(by_language)
     }
 }
 
-impl From<UrgentWords> for BTreeMap<String, Vec<String>> {
-    fn from(words: UrgentWords) -> Self {
+impl From<UrgentKeywords> for BTreeMap<String, Vec<String>> {
+    fn from(words: UrgentKeywords) -> Self {
         words.by_language().clone()
     }
 }

@@ -9,7 +9,7 @@ use super::{
     Transition, after_status,
 };
 use crate::notices::budget::CIRCUIT_MAX;
-use crate::people::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
+use crate::team::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use crate::time::Timestamp;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -116,29 +116,29 @@ pub enum Rejection {
 /// `is_latest` is false if the delivery has a newer attempt, in which case only success counts.
 pub fn after_send(
     progress: &Progress,
-    current: bool,
+    is_latest: bool,
     outcome: &SendOutcome,
     policy: &DeliveryPolicy,
     jitter: Jitter,
     now: Timestamp,
 ) -> Option<Transition> {
     if let SendOutcome::Accepted { report, .. } = outcome {
-        return after_status(progress, current, report, policy, now);
+        return after_status(progress, is_latest, report, policy, now);
     }
     // A status callback that arrived before the response takes precedence.
-    if !current || !matches!(progress.state, DeliveryState::Sending | DeliveryState::Ambiguous) {
+    if !is_latest || !matches!(progress.state, DeliveryState::Sending | DeliveryState::Ambiguous) {
         return None;
     }
-    let pause = policy.backoff.after(progress.attempts, jitter);
+    let delay = policy.backoff.delay_after(progress.attempts, jitter);
     Some(match outcome {
         SendOutcome::Accepted { .. } => return None,
         SendOutcome::Simulated => Transition::to(DeliveryState::Simulated),
-        SendOutcome::NotSent => again(DeliveryReason::NotSent, now.plus(pause)),
+        SendOutcome::NotSent => retry_unsent(DeliveryReason::NotSent, now.plus(delay)),
         SendOutcome::RateLimited { retry_after } => {
-            again(DeliveryReason::RateLimited, now.plus(pause.max(retry_after.unwrap_or_default())))
+            retry_unsent(DeliveryReason::RateLimited, now.plus(delay.max(retry_after.unwrap_or_default())))
         }
         SendOutcome::Rejected { code, rejection } => {
-            Transition { code: *code, ..refused(*rejection, progress, policy, now) }
+            Transition { code: *code, ..after_rejection(*rejection, progress, policy, now) }
         }
         SendOutcome::Ambiguous => ambiguous(DeliveryReason::NoClearAnswer, now),
     })
@@ -146,46 +146,52 @@ pub fn after_send(
 
 /// Immediately retries a failed text from the main number, since the per-chat number may be the cause. Has no
 /// effect on the recipient or the account.
-pub fn or_from_main_number(transition: Transition, now: Timestamp) -> Transition {
+pub fn fall_back_to_main_number(transition: Transition, now: Timestamp) -> Transition {
     let has_failed = matches!(transition.state, DeliveryState::Failed | DeliveryState::Undelivered);
     if !has_failed && transition.reason != Some(DeliveryReason::Configuration) {
         return transition;
     }
     let Transition { code, refund, .. } = transition;
     let resend = (!refund).then_some(Resend::AfterCarrierFailure);
-    Transition { code, refund, resend, ..again(DeliveryReason::ChatNumberFailed, now) }
+    Transition { code, refund, resend, ..retry_unsent(DeliveryReason::ChatNumberFailed, now) }
 }
 
 /// Marks the outcome as ambiguous and schedules a lookup for `now`.
 pub(super) fn ambiguous(reason: DeliveryReason, now: Timestamp) -> Transition {
-    Transition { next_at: Some(now), ..Transition::because(DeliveryState::Ambiguous, reason) }
+    Transition { next_at: Some(now), ..Transition::with_reason(DeliveryState::Ambiguous, reason) }
 }
 
 /// Refunds and retries an attempt that definitely wasn't sent.
-fn again(reason: DeliveryReason, next_at: Timestamp) -> Transition {
-    let ready = Transition::because(DeliveryState::Ready, reason);
+fn retry_unsent(reason: DeliveryReason, next_at: Timestamp) -> Transition {
+    let ready = Transition::with_reason(DeliveryState::Ready, reason);
     Transition { next_at: Some(next_at), refund: true, ..ready }
 }
 
 /// The longest retry delay after a [`Rejection::Sender`].
-const HELD_UP_MAX: Duration = Duration::from_secs(3_600);
+const MAX_SENDER_RETRY_DELAY: Duration = Duration::from_secs(3_600);
 
 /// Retries with backoff, without opening the circuit. After a few attempts the recipient counts as unreachable.
-fn held_up(progress: &Progress, policy: &DeliveryPolicy, now: Timestamp) -> Transition {
-    let pauses = Backoff { first: policy.circuit_open * 2, most: HELD_UP_MAX };
-    let next_at = now.plus(pauses.after(progress.attempts, Jitter(u8::MAX)));
+fn after_sender_rejection(progress: &Progress, policy: &DeliveryPolicy, now: Timestamp) -> Transition {
+    let backoff = Backoff { initial: policy.circuit_open * 2, max: MAX_SENDER_RETRY_DELAY };
+    let next_at = now.plus(backoff.delay_after(progress.attempts, Jitter(u8::MAX)));
     let is_stuck = progress.attempts as usize >= TEXTS_FAIL_AFTER;
-    let effect = if is_stuck { Effect::TextsFail } else { Effect::None };
-    Transition { effect, ..again(DeliveryReason::Configuration, next_at) }
+    let effect = if is_stuck { Effect::TextsFailing } else { Effect::None };
+    Transition { effect, ..retry_unsent(DeliveryReason::Configuration, next_at) }
 }
 
-fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, now: Timestamp) -> Transition {
+fn after_rejection(
+    rejection: Rejection,
+    progress: &Progress,
+    policy: &DeliveryPolicy,
+    now: Timestamp,
+) -> Transition {
     let failed = |reason, effect| Transition {
         refund: true,
         effect,
-        ..Transition::because(DeliveryState::Failed, reason)
+        ..Transition::with_reason(DeliveryState::Failed, reason)
     };
-    let paused = |reason, until| Transition { effect: Effect::OpenCircuit(until), ..again(reason, until) };
+    let paused =
+        |reason, until| Transition { effect: Effect::OpenCircuit(until), ..retry_unsent(reason, until) };
     match rejection {
         Rejection::Recipient => {
             failed(DeliveryReason::BadNumber, Effect::DisableRecipient(DisabledReason::BadNumber))
@@ -199,7 +205,7 @@ fn refused(rejection: Rejection, progress: &Progress, policy: &DeliveryPolicy, n
         Rejection::Call(reason) => failed(reason, Effect::None),
         Rejection::Request => failed(DeliveryReason::Refused, Effect::None),
         Rejection::NotAllowed => failed(DeliveryReason::NotAllowed, Effect::None),
-        Rejection::Sender => held_up(progress, policy, now),
+        Rejection::Sender => after_sender_rejection(progress, policy, now),
         Rejection::Configuration => {
             paused(DeliveryReason::Configuration, now.plus(policy.circuit_open.min(CIRCUIT_MAX)))
         }

@@ -198,7 +198,7 @@ impl DeliveryReason {
     }
 
     /// The store keeps these reasons separately, where queries don't see them, so each must be terminal.
-    pub const fn is_new(self) -> bool {
+    pub const fn is_unknown_to_previous_release(self) -> bool {
         matches!(
             self,
             Self::NotInTurn
@@ -213,20 +213,20 @@ impl DeliveryReason {
 
     /// What happened, as a sentence for users.
     pub const fn title(self) -> &'static str {
-        self.words().0
+        self.title_and_remedy().0
     }
 
     /// What users can do about it, or what happens automatically.
     pub const fn remedy(self) -> &'static str {
-        self.words().1
+        self.title_and_remedy().1
     }
 
     #[expect(clippy::too_many_lines, reason = "lookup table")]
-    const fn words(self) -> (&'static str, &'static str) {
+    const fn title_and_remedy(self) -> (&'static str, &'static str) {
         const NOTHING: &str = DeliveryReason::NO_ACTION;
         const CALL: &str = "Call the customer.";
-        const AGAIN: &str = "No action needed. We'll retry automatically.";
-        const LOOKED_UP: &str = "No action needed. We'll check the message's status before resending it.";
+        const WILL_RETRY: &str = "No action needed. We'll retry automatically.";
+        const WILL_CHECK: &str = "No action needed. We'll check the message's status before resending it.";
         const ASK: &str = "Ask the recipient if it arrived, and check that the customer got a reply.";
         match self {
             Self::NoRecipients => ("There are no recipients to notify.", "Add a recipient."),
@@ -261,8 +261,8 @@ impl DeliveryReason {
                 "The message expired before it could be sent.",
                 "Make sure the customer got a reply, then check Settings > Health for the cause.",
             ),
-            Self::NotSent => ("Couldn't connect to the provider. The message wasn't sent.", AGAIN),
-            Self::RateLimited => ("The provider is temporarily limiting messages.", AGAIN),
+            Self::NotSent => ("Couldn't connect to the provider. The message wasn't sent.", WILL_RETRY),
+            Self::RateLimited => ("The provider is temporarily limiting messages.", WILL_RETRY),
             Self::Configuration => (
                 "There's a problem with the provider account or its settings.",
                 "Run `deskbell doctor` to find out what needs fixing.",
@@ -288,17 +288,17 @@ impl DeliveryReason {
                 "Send a test notification. If that fails too, check the provider's logs.",
             ),
             Self::NoClearAnswer => {
-                ("The provider didn't confirm the message, but it may have been sent.", LOOKED_UP)
+                ("The provider didn't confirm the message, but it may have been sent.", WILL_CHECK)
             }
-            Self::Interrupted => ("The service was interrupted while sending this message.", LOOKED_UP),
-            Self::LookingUp => ("The message isn't in the provider's logs yet.", LOOKED_UP),
+            Self::Interrupted => ("The service was interrupted while sending this message.", WILL_CHECK),
+            Self::LookingUp => ("The message isn't in the provider's logs yet.", WILL_CHECK),
             Self::NotFound => (
                 "The provider has no record of the message.",
                 "No action needed. We'll resend it once, so it may arrive twice.",
             ),
             Self::NeverFound => ("The provider has no record of the message.", ASK),
             Self::ProviderSilent => ("The provider never confirmed the message.", ASK),
-            Self::CarrierBusy => ("The carrier was temporarily unable to deliver the text.", AGAIN),
+            Self::CarrierBusy => ("The carrier was temporarily unable to deliver the text.", WILL_RETRY),
             Self::CarrierRefused => (
                 "The carrier didn't deliver the text.",
                 "Check that the phone is on and has a signal, then send a test notification.",

@@ -15,7 +15,7 @@ pub enum Lookup {
     /// The lookup succeeded and the message is not listed.
     Missing,
     /// The lookup itself failed.
-    NoAnswer,
+    Failed,
 }
 
 /// Handles a lease that expired mid-request because the worker crashed or hung.
@@ -41,39 +41,39 @@ pub fn after_lookup(
         return None;
     }
     let age = now.since(started_at);
-    let too_old = policy.is_too_old(progress, now);
-    let unknown = |reason| Some(Transition::because(DeliveryState::Unknown, reason));
+    let expired = policy.is_expired(progress, now);
+    let unknown = |reason| Some(Transition::with_reason(DeliveryState::Unknown, reason));
     // Resend once at most: if two messages went missing, a third will not help.
-    let is_repeated = policy.resend_when_unresolved && progress.resend.is_none() && !too_old;
-    let longest = if is_repeated && progress.is_urgent { URGENT_WINDOW } else { Duration::MAX };
+    let can_resend = policy.resend_when_unresolved && progress.resend.is_none() && !expired;
+    let longest = if can_resend && progress.is_urgent { URGENT_WINDOW } else { Duration::MAX };
     let window = policy.reconcile_window.min(longest);
     match lookup {
         Lookup::Found(report) => after_status(progress, true, &report, policy, now),
-        Lookup::NoAnswer if too_old => unknown(DeliveryReason::ProviderSilent),
-        Lookup::NoAnswer => Some(look_up_later(age, window, now)),
-        Lookup::Missing if age < window => Some(look_up_later(age, window, now)),
-        Lookup::Missing if is_repeated => Some(Transition {
+        Lookup::Failed if expired => unknown(DeliveryReason::ProviderSilent),
+        Lookup::Failed => Some(schedule_lookup(age, window, now)),
+        Lookup::Missing if age < window => Some(schedule_lookup(age, window, now)),
+        Lookup::Missing if can_resend => Some(Transition {
             next_at: Some(now),
             resend: Some(Resend::PossibleDuplicate),
-            ..Transition::because(DeliveryState::Ready, DeliveryReason::NotFound)
+            ..Transition::with_reason(DeliveryState::Ready, DeliveryReason::NotFound)
         }),
         Lookup::Missing => unknown(DeliveryReason::NeverFound),
     }
 }
 
 /// How long a message without a final status is polled; some carriers never confirm anything.
-const ASKED_FOR: Duration = Duration::from_secs(6 * 3_600);
+const MAX_POLL_AGE: Duration = Duration::from_secs(6 * 3_600);
 
 /// When to next poll an accepted message's status. The delay equals the time since the request began
 /// (`started_at`). Returns `None` once polling should stop.
-pub fn ask_again_at(started_at: Timestamp, policy: &DeliveryPolicy, now: Timestamp) -> Option<Timestamp> {
+pub fn next_poll_at(started_at: Timestamp, policy: &DeliveryPolicy, now: Timestamp) -> Option<Timestamp> {
     let age = now.since(started_at);
-    (age < ASKED_FOR).then(|| now.plus(age.max(policy.ask_after)))
+    (age < MAX_POLL_AGE).then(|| now.plus(age.max(policy.poll_after)))
 }
 
 /// Delays by half the attempt's age, between 2 and 60 seconds, but not past the end of the window.
-fn look_up_later(age: Duration, window: Duration, now: Timestamp) -> Transition {
+fn schedule_lookup(age: Duration, window: Duration, now: Timestamp) -> Transition {
     let left = window.checked_sub(age).filter(|left| !left.is_zero()).unwrap_or(Duration::MAX);
-    let pause = (age / 2).clamp(Duration::from_secs(2), Duration::from_secs(60)).min(left);
-    ambiguous(DeliveryReason::LookingUp, now.plus(pause))
+    let delay = (age / 2).clamp(Duration::from_secs(2), Duration::from_secs(60)).min(left);
+    ambiguous(DeliveryReason::LookingUp, now.plus(delay))
 }

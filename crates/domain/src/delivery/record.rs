@@ -4,15 +4,15 @@ use std::time::Duration;
 
 use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
-use crate::notices::bundling::MOMENT;
+use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
-use crate::people::recipient::{Recipient, RecipientRole};
-use crate::reaching::TRIED_FOR;
+use crate::offline_replies::SEND_DEADLINE;
+use crate::team::recipient::{Recipient, RecipientRole};
 use crate::time::{Clock, Timestamp};
 
 /// Priorities below this are urgent.
-pub const URGENT_BELOW: i32 = 2;
+pub const URGENT_PRIORITY_LIMIT: i32 = 2;
 /// Texts to customers are sent last.
 const CUSTOMER_PRIORITY: i32 = 4;
 
@@ -20,13 +20,13 @@ const CUSTOMER_PRIORITY: i32 = 4;
 pub const DRY_RUN: &str = "dry_run";
 pub const TWILIO: &str = "twilio";
 /// The provider and sender name for emails.
-pub const MAIL: &str = "mail";
+pub const EMAIL: &str = "mail";
 /// The provider and sender name for push notifications.
 pub const PUSH: &str = "push";
 /// The provider and sender name for phone calls.
 pub const CALL: &str = "call";
 /// Each of these is counted and compared separately from texts.
-pub const BESIDE_TEXTS: [&str; 3] = [MAIL, PUSH, CALL];
+pub const NON_SMS_PROVIDERS: [&str; 3] = [EMAIL, PUSH, CALL];
 
 /// The delivery of one notice to one recipient or customer. Field order must match the store's column order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -127,7 +127,7 @@ impl Delivery {
             kind: self.kind,
             facts: NoticeFacts { waiting_s, ..self.facts },
             suppressed: None,
-            due_at: now.plus(MOMENT),
+            due_at: now.plus(BATCH_DELAY),
             text_after_s: 0,
         };
         let Self { recipient_id, recipient_name, recipient_role, phone, provider, .. } = self;
@@ -147,7 +147,7 @@ impl Delivery {
             .filter(|_| self.is_text() || self.is_call() || transition.state.is_unsettled());
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
             // Cap the backoff so the delivery fails in time for someone to call the customer.
-            self.next_at = self.next_at.min(Some(self.created_at.plus(TRIED_FOR)));
+            self.next_at = self.next_at.min(Some(self.created_at.plus(SEND_DEADLINE)));
         }
         self.due_at = transition.due_at.unwrap_or(self.due_at);
         self.updated_at = now;
@@ -158,7 +158,7 @@ impl Delivery {
         if self.is_to_customer() {
             return CUSTOMER_PRIORITY;
         }
-        let urgent = if self.kind.is_urgent() { 0 } else { URGENT_BELOW };
+        let urgent = if self.kind.is_urgent() { 0 } else { URGENT_PRIORITY_LIMIT };
         urgent + i32::from(self.recipient_role != RecipientRole::Owner.as_str())
     }
 
@@ -167,7 +167,7 @@ impl Delivery {
     }
 
     /// Whether the message is known not to have arrived and never will.
-    pub fn has_reached_nobody(&self) -> bool {
+    pub fn is_definitely_undelivered(&self) -> bool {
         match self.state {
             DeliveryState::Suppressed => self.attempts == 0,
             DeliveryState::Failed | DeliveryState::Undelivered => {
@@ -178,11 +178,11 @@ impl Delivery {
     }
 
     pub fn is_text(&self) -> bool {
-        !BESIDE_TEXTS.contains(&&*self.provider)
+        !NON_SMS_PROVIDERS.contains(&&*self.provider)
     }
 
-    pub fn is_mail(&self) -> bool {
-        self.provider == MAIL
+    pub fn is_email(&self) -> bool {
+        self.provider == EMAIL
     }
 
     pub fn is_push(&self) -> bool {
@@ -212,7 +212,7 @@ impl Delivery {
     }
 
     /// Sequence number of the last reply included or referenced; 0 for other notice kinds.
-    pub fn answer_seq(&self) -> i64 {
+    pub fn reply_seq(&self) -> i64 {
         self.facts.answer.as_ref().map_or(0, |answer| answer.seq)
     }
 

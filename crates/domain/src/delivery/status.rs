@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{DeliveryPolicy, DeliveryReason, DeliveryState, Effect, Progress, Rejection, Resend, Transition};
-use crate::people::recipient::DisabledReason;
+use crate::team::recipient::DisabledReason;
 use crate::time::Timestamp;
 
 /// A message's status as the provider reports it (Twilio, Messages resource).
@@ -40,17 +40,17 @@ pub struct StatusReport {
     /// What the code says about the recipient or the account.
     pub rejection: Option<Rejection>,
     /// The minimum delay before the one retry of a transient failure (30003, 30008, …).
-    pub repeat_after: Option<Duration>,
+    pub retry_after: Option<Duration>,
 }
 
 impl From<ProviderStatus> for StatusReport {
     fn from(status: ProviderStatus) -> Self {
-        Self { status, code: None, rejection: None, repeat_after: None }
+        Self { status, code: None, rejection: None, retry_after: None }
     }
 }
 
 /// If a retry is delayed longer than this, the other recipients are notified that texts are failing.
-const PASSES_WITHIN: Duration = Duration::from_secs(10 * 60);
+const MAX_SILENT_RETRY_DELAY: Duration = Duration::from_secs(10 * 60);
 
 /// Ignores a status that doesn't outrank the current state. After a resend for a carrier failure, late or
 /// duplicate reports about the first message count only if it was delivered after all.
@@ -58,37 +58,37 @@ const PASSES_WITHIN: Duration = Duration::from_secs(10 * 60);
 /// Failures are also ignored if a newer attempt exists (`is_latest` is false) or a resend is scheduled.
 pub fn after_status(
     progress: &Progress,
-    current: bool,
+    is_latest: bool,
     report: &StatusReport,
     policy: &DeliveryPolicy,
     now: Timestamp,
 ) -> Option<Transition> {
     let state = report.status.state();
-    let bad = matches!(state, DeliveryState::Undelivered | DeliveryState::Failed);
-    let is_of_earlier_one = !current || (progress.state == DeliveryState::Ready && progress.resend.is_some());
-    if state.rank() <= progress.state.rank() || (bad && is_of_earlier_one) {
+    let is_failure = matches!(state, DeliveryState::Undelivered | DeliveryState::Failed);
+    let is_earlier_attempt =
+        !is_latest || (progress.state == DeliveryState::Ready && progress.resend.is_some());
+    if state.rank() <= progress.state.rank() || (is_failure && is_earlier_attempt) {
         return None;
     }
-    let is_of_failed_one = is_of_earlier_one && progress.resend == Some(Resend::AfterCarrierFailure);
-    if is_of_failed_one && state != DeliveryState::Delivered {
+    let is_failed_attempt = is_earlier_attempt && progress.resend == Some(Resend::AfterCarrierFailure);
+    if is_failed_attempt && state != DeliveryState::Delivered {
         return None;
     }
-    if !bad {
-        let ask_at = (state != DeliveryState::Delivered).then(|| now.plus(policy.ask_after));
-        return Some(Transition { next_at: ask_at, ..Transition::to(state) });
+    if !is_failure {
+        let poll_at = (state != DeliveryState::Delivered).then(|| now.plus(policy.poll_after));
+        return Some(Transition { next_at: poll_at, ..Transition::to(state) });
     }
     let code = report.code;
-    let pause =
-        report.repeat_after.filter(|_| progress.resend.is_none() && !policy.is_too_old(progress, now));
-    if let Some(pause) = pause {
-        let again_at = now.plus(pause.max(policy.backoff.most));
+    let delay = report.retry_after.filter(|_| progress.resend.is_none() && !policy.is_expired(progress, now));
+    if let Some(delay) = delay {
+        let retry_at = now.plus(delay.max(policy.backoff.max));
         return Some(Transition {
-            next_at: Some(again_at),
-            due_at: Some(again_at),
+            next_at: Some(retry_at),
+            due_at: Some(retry_at),
             code,
-            effect: if pause > PASSES_WITHIN { Effect::TextsFail } else { Effect::None },
+            effect: if delay > MAX_SILENT_RETRY_DELAY { Effect::TextsFailing } else { Effect::None },
             resend: Some(Resend::AfterCarrierFailure),
-            ..Transition::because(DeliveryState::Ready, DeliveryReason::CarrierBusy)
+            ..Transition::with_reason(DeliveryState::Ready, DeliveryReason::CarrierBusy)
         });
     }
     let (reason, effect) = match report.rejection {
@@ -101,5 +101,5 @@ pub fn after_status(
         Some(Rejection::Call(reason)) => (reason, Effect::None),
         _ => (DeliveryReason::CarrierRefused, Effect::None),
     };
-    Some(Transition { code, effect, ..Transition::because(state, reason) })
+    Some(Transition { code, effect, ..Transition::with_reason(state, reason) })
 }

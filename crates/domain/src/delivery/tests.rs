@@ -11,21 +11,21 @@ fn progress(state: DeliveryState) -> Progress {
     Progress { state, attempts: 1, resend: None, due_at: NOW, is_urgent: false }
 }
 
-fn sent(state: DeliveryState, outcome: &SendOutcome) -> Option<Transition> {
+fn apply_outcome(state: DeliveryState, outcome: &SendOutcome) -> Option<Transition> {
     after_send(&progress(state), true, outcome, &DeliveryPolicy::default(), Jitter(0), NOW)
 }
 
 #[test]
-fn an_unclear_answer_is_never_ready_to_be_sent_again() {
-    let transition = sent(DeliveryState::Sending, &SendOutcome::Ambiguous).unwrap();
+fn ambiguous_outcome_is_not_retried_or_refunded() {
+    let transition = apply_outcome(DeliveryState::Sending, &SendOutcome::Ambiguous).unwrap();
     assert_eq!(transition.state, DeliveryState::Ambiguous);
     assert!(!transition.refund, "the message may have been billed");
 }
 
 #[test]
-fn what_certainly_was_not_sent_is_tried_again_and_refunded() {
+fn unsent_attempt_is_retried_and_refunded() {
     for outcome in [SendOutcome::NotSent, SendOutcome::RateLimited { retry_after: None }] {
-        let transition = sent(DeliveryState::Sending, &outcome).unwrap();
+        let transition = apply_outcome(DeliveryState::Sending, &outcome).unwrap();
         assert_eq!(transition.state, DeliveryState::Ready);
         assert!(transition.refund);
         assert!(transition.next_at.unwrap() > NOW);
@@ -33,67 +33,67 @@ fn what_certainly_was_not_sent_is_tried_again_and_refunded() {
 }
 
 #[test]
-fn retry_after_is_obeyed() {
+fn retry_after_is_honored() {
     let outcome = SendOutcome::RateLimited { retry_after: Some(Duration::from_secs(7)) };
     assert_eq!(
-        sent(DeliveryState::Sending, &outcome).unwrap().next_at,
+        apply_outcome(DeliveryState::Sending, &outcome).unwrap().next_at,
         Some(NOW.plus(Duration::from_secs(7)))
     );
 }
 
 #[test]
-fn each_refusal_has_its_own_remedy() {
-    let refused = |rejection| {
-        sent(DeliveryState::Sending, &SendOutcome::Rejected { code: Some(1), rejection }).unwrap()
+fn rejections_map_to_expected_transitions() {
+    let reject = |rejection| {
+        apply_outcome(DeliveryState::Sending, &SendOutcome::Rejected { code: Some(1), rejection }).unwrap()
     };
-    assert_eq!(refused(Rejection::OptedOut).effect, Effect::DisableRecipient(DisabledReason::OptedOut));
-    assert_eq!(refused(Rejection::Recipient).state, DeliveryState::Failed);
-    assert_eq!(refused(Rejection::Request).effect, Effect::None);
-    for of_one_number in [Rejection::NotAllowed, Rejection::Sender] {
-        assert_eq!(refused(of_one_number).effect, Effect::None, "other recipients are unaffected");
+    assert_eq!(reject(Rejection::OptedOut).effect, Effect::DisableRecipient(DisabledReason::OptedOut));
+    assert_eq!(reject(Rejection::Recipient).state, DeliveryState::Failed);
+    assert_eq!(reject(Rejection::Request).effect, Effect::None);
+    for per_number in [Rejection::NotAllowed, Rejection::Sender] {
+        assert_eq!(reject(per_number).effect, Effect::None, "other recipients are unaffected");
     }
-    assert_eq!(refused(Rejection::Sender).state, DeliveryState::Ready, "the sender may be misconfigured");
-    assert_eq!(refused(Rejection::Configuration).state, DeliveryState::Ready);
-    assert!(matches!(refused(Rejection::Configuration).effect, Effect::OpenCircuit(_)));
-    let Effect::OpenCircuit(until) = refused(Rejection::DailyLimit).effect else {
+    assert_eq!(reject(Rejection::Sender).state, DeliveryState::Ready, "the sender may be misconfigured");
+    assert_eq!(reject(Rejection::Configuration).state, DeliveryState::Ready);
+    assert!(matches!(reject(Rejection::Configuration).effect, Effect::OpenCircuit(_)));
+    let Effect::OpenCircuit(until) = reject(Rejection::DailyLimit).effect else {
         panic!("expected an open circuit")
     };
     assert_eq!(until.since(NOW), Duration::from_secs(3_600), "the limit is a rolling 24 hours");
 }
 
 #[test]
-fn whom_the_sender_cannot_text_is_tried_less_and_less_often() {
+fn sender_rejection_backs_off() {
     let outcome = SendOutcome::Rejected { code: Some(21_606), rejection: Rejection::Sender };
     let after = |attempts| {
         let progress = Progress { attempts, ..progress(DeliveryState::Sending) };
         after_send(&progress, true, &outcome, &DeliveryPolicy::default(), Jitter(0), NOW).unwrap()
     };
-    let pause = |attempts| after(attempts).next_at.unwrap().since(NOW).as_secs() / 60;
+    let delay = |attempts| after(attempts).next_at.unwrap().since(NOW).as_secs() / 60;
     assert!(
-        pause(1) < pause(2) && pause(2) < pause(4) && pause(9) < 60,
+        delay(1) < delay(2) && delay(2) < delay(4) && delay(9) < 60,
         "delay grows but stays under an hour"
     );
     assert_eq!(
-        [1, 2, 3, 9].map(|attempts| after(attempts).effect == Effect::TextsFail),
+        [1, 2, 3, 9].map(|attempts| after(attempts).effect == Effect::TextsFailing),
         [false, false, true, true]
     );
 }
 
 #[test]
-fn an_early_callback_outranks_the_answer_that_follows() {
+fn early_callback_outranks_send_response() {
     for state in [DeliveryState::Sent, DeliveryState::Delivered] {
         let accepted = SendOutcome::Accepted { sid: "SM1".into(), report: ProviderStatus::Accepted.into() };
-        assert_eq!(sent(state, &accepted), None);
-        assert_eq!(sent(state, &SendOutcome::Ambiguous), None);
+        assert_eq!(apply_outcome(state, &accepted), None);
+        assert_eq!(apply_outcome(state, &SendOutcome::Ambiguous), None);
     }
 }
 
 #[test]
-fn silence_of_the_list_never_ends_the_window() {
+fn failed_lookup_does_not_end_reconcile_window() {
     let policy = DeliveryPolicy::default();
     let ambiguous = progress(DeliveryState::Ambiguous);
     let late = NOW.plus(Duration::from_secs(3_600));
-    let transition = after_lookup(&ambiguous, Lookup::NoAnswer, NOW, &policy, late).unwrap();
+    let transition = after_lookup(&ambiguous, Lookup::Failed, NOW, &policy, late).unwrap();
     assert_eq!(transition.state, DeliveryState::Ambiguous);
     let transition = after_lookup(&ambiguous, Lookup::Missing, NOW, &policy, late).unwrap();
     assert_eq!(
@@ -106,7 +106,7 @@ fn silence_of_the_list_never_ends_the_window() {
 }
 
 #[test]
-fn an_urgent_text_that_is_not_found_is_sent_again_soon() {
+fn missing_urgent_text_is_resent_sooner() {
     let policy = DeliveryPolicy::default();
     let state_after = |progress: Progress, lookup, seconds| {
         let now = NOW.plus(Duration::from_secs(seconds));
@@ -117,7 +117,7 @@ fn an_urgent_text_that_is_not_found_is_sent_again_soon() {
     assert_eq!(state_after(urgent, Lookup::Missing, 39), DeliveryState::Ambiguous);
     assert_eq!(state_after(urgent, Lookup::Missing, 40), DeliveryState::Ready);
     assert_eq!(
-        state_after(urgent, Lookup::NoAnswer, 40),
+        state_after(urgent, Lookup::Failed, 40),
         DeliveryState::Ambiguous,
         "a failed lookup proves nothing"
     );
@@ -138,11 +138,11 @@ fn an_urgent_text_that_is_not_found_is_sent_again_soon() {
 }
 
 #[test]
-fn a_text_that_may_have_arrived_does_not_count_as_not_sent() {
+fn possibly_delivered_text_is_unknown_not_suppressed() {
     let waiting = progress(DeliveryState::Ready);
-    assert_eq!(no_longer_due(&waiting, DeliveryReason::Answered).state, DeliveryState::Suppressed);
+    assert_eq!(cancel_obsolete(&waiting, DeliveryReason::Answered).state, DeliveryState::Suppressed);
     let repeated = Progress { resend: Some(Resend::PossibleDuplicate), ..waiting };
-    let ended = no_longer_due(&repeated, DeliveryReason::Answered);
+    let ended = cancel_obsolete(&repeated, DeliveryReason::Answered);
     assert_eq!((ended.state, ended.reason), (DeliveryState::Unknown, Some(DeliveryReason::Answered)));
     let unknown = Progress { state: ended.state, ..repeated };
     let arrived =
@@ -151,9 +151,9 @@ fn a_text_that_may_have_arrived_does_not_count_as_not_sent() {
 }
 
 #[test]
-fn a_passing_carrier_failure_is_repeated_once() {
+fn transient_carrier_failure_is_retried_once() {
     let failure = StatusReport {
-        repeat_after: Some(Duration::ZERO),
+        retry_after: Some(Duration::ZERO),
         code: Some(30_008),
         ..ProviderStatus::Undelivered.into()
     };
@@ -166,20 +166,20 @@ fn a_passing_carrier_failure_is_repeated_once() {
 }
 
 #[test]
-fn the_repeat_waits_for_as_long_as_the_code_says() {
+fn retry_delay_follows_error_code() {
     let blocked = Duration::from_secs(24 * 3_600);
-    let failure = StatusReport { repeat_after: Some(blocked), ..ProviderStatus::Undelivered.into() };
+    let failure = StatusReport { retry_after: Some(blocked), ..ProviderStatus::Undelivered.into() };
     let policy = DeliveryPolicy::default();
     let again = after_status(&progress(DeliveryState::Sent), true, &failure, &policy, NOW).unwrap();
     let then = NOW.plus(blocked);
     assert_eq!((again.next_at, again.due_at), (Some(then), Some(then)));
-    assert_eq!(again.effect, Effect::TextsFail, "teammates are warned of a long delay");
+    assert_eq!(again.effect, Effect::TextsFailing, "teammates are warned of a long delay");
     let due = Progress { due_at: then, ..progress(DeliveryState::Ready) };
-    assert_eq!(if_too_old(&due, &policy, then), None);
+    assert_eq!(fail_if_expired(&due, &policy, then), None);
 }
 
 #[test]
-fn bad_news_of_an_earlier_attempt_says_nothing_of_the_delivery() {
+fn failure_of_earlier_attempt_is_ignored() {
     let policy = DeliveryPolicy::default();
     let sending = progress(DeliveryState::Sending);
     assert_eq!(
@@ -198,7 +198,7 @@ fn bad_news_of_an_earlier_attempt_says_nothing_of_the_delivery() {
 }
 
 #[test]
-fn what_is_found_at_the_provider_is_believed_like_a_callback() {
+fn lookup_result_is_applied_like_callback() {
     let policy = DeliveryPolicy::default();
     let ambiguous = progress(DeliveryState::Ambiguous);
     let found = |report| after_lookup(&ambiguous, Lookup::Found(report), NOW, &policy, NOW).unwrap();
@@ -209,18 +209,18 @@ fn what_is_found_at_the_provider_is_believed_like_a_callback() {
 }
 
 #[test]
-fn whoever_did_not_get_their_text_is_told_why() {
+fn terminal_failures_always_have_reason() {
     let policy = DeliveryPolicy::default();
     let silent = DeliveryPolicy { expire_after: Duration::ZERO, ..policy };
     let ambiguous = progress(DeliveryState::Ambiguous);
     let rejected = SendOutcome::Rejected { code: None, rejection: Rejection::Request };
     let ended = [
-        if_too_old(&ambiguous, &silent, NOW),
-        Some(withdraw(DeliveryReason::DailyCap)),
-        after_lookup(&ambiguous, Lookup::NoAnswer, NOW, &silent, NOW),
+        fail_if_expired(&ambiguous, &silent, NOW),
+        Some(suppress(DeliveryReason::DailyCap)),
+        after_lookup(&ambiguous, Lookup::Failed, NOW, &silent, NOW),
         after_status(&ambiguous, true, &StatusReport::from(ProviderStatus::Undelivered), &policy, NOW),
         after_status(&ambiguous, true, &StatusReport::from(ProviderStatus::Failed), &policy, NOW),
-        sent(DeliveryState::Sending, &rejected),
+        apply_outcome(DeliveryState::Sending, &rejected),
     ];
     for transition in ended {
         let transition = transition.unwrap();
@@ -240,7 +240,7 @@ fn any_status() -> impl Strategy<Value = ProviderStatus> {
 
 proptest! {
     #[test]
-    fn every_order_of_the_same_callbacks_ends_alike_when_one_is_final(
+    fn callback_order_does_not_affect_final_state(
         statuses in Just([ProviderStatus::Accepted, ProviderStatus::Sent, ProviderStatus::Delivered]).prop_shuffle(),
     ) {
         let policy = DeliveryPolicy::default();
@@ -254,7 +254,7 @@ proptest! {
     }
 
     #[test]
-    fn a_status_only_rises(statuses in prop::collection::vec(any_status(), 0..20)) {
+    fn status_never_regresses(statuses in prop::collection::vec(any_status(), 0..20)) {
         let policy = DeliveryPolicy::default();
         let mut now = progress(DeliveryState::Sending);
         for status in statuses {

@@ -9,7 +9,7 @@
 
 use std::time::Duration;
 
-use crate::company::clock::CompanyDay;
+use crate::business::clock::LocalDay;
 use crate::time::Timestamp;
 
 /// How far a fast sender may run ahead of its rate.
@@ -18,7 +18,7 @@ const TEXT_SEGMENTS_MAX: u32 = 10;
 /// The longest a circuit stays open before sending is retried, whatever the cause.
 pub const CIRCUIT_MAX: Duration = Duration::from_secs(3_600);
 /// Applies to customers and to recipients separately. Ordinary mailboxes may send about 500 a day.
-pub const MAILS_PER_DAY: u32 = 200;
+pub const EMAILS_PER_DAY: u32 = 200;
 const URGENT_RESERVE_MIN: u32 = 5;
 
 /// How much of the cap's emergency reserve a message may use.
@@ -27,7 +27,7 @@ pub enum Reserve {
     Nothing,
     /// The other half is kept for networks that have raised no emergency that day.
     Half,
-    Whole,
+    Full,
 }
 
 /// One row in the database per sender.
@@ -35,12 +35,12 @@ pub enum Reserve {
 pub struct SenderBudget {
     /// When the sender may start the next message.
     pub next_free_at: Timestamp,
-    /// The day that `segments` counts, as [`BusinessDay::number`].
+    /// The day that `segments` counts, as [`LocalDay::number`].
     pub day: i64,
     /// Segments reserved on that day.
     pub segments: u32,
     /// The highest usage threshold the owner has been warned about that day.
-    pub told_segments: u32,
+    pub warned_segments: u32,
     /// Nothing is sent before this instant, because of a configuration or account error.
     pub circuit_until: Option<Timestamp>,
 }
@@ -50,7 +50,7 @@ pub struct SpendRules {
     /// Send time per segment. On Twilio, a US long code sends one segment per second.
     pub segment_time: Duration,
     pub daily_cap: u32,
-    pub today: CompanyDay,
+    pub today: LocalDay,
 }
 
 impl SpendRules {
@@ -60,7 +60,7 @@ impl SpendRules {
     }
 
     /// The longest that one text can keep the sender busy.
-    fn longest_text(&self) -> Duration {
+    fn max_busy_time(&self) -> Duration {
         self.slack() + self.segment_time.saturating_mul(TEXT_SEGMENTS_MAX)
     }
 
@@ -75,7 +75,7 @@ impl SpendRules {
             - match reserve {
                 Reserve::Nothing => self.urgent_reserve(),
                 Reserve::Half => self.urgent_reserve().div_ceil(2),
-                Reserve::Whole => 0,
+                Reserve::Full => 0,
             }
     }
 }
@@ -104,7 +104,7 @@ impl SenderBudget {
             next_free_at: Timestamp::from_micros(0),
             day: 0,
             segments: 0,
-            told_segments: 0,
+            warned_segments: 0,
             circuit_until: None,
         }
     }
@@ -124,7 +124,7 @@ impl SenderBudget {
         if self.segments.saturating_add(segments) > rules.cap(reserve) {
             return Admission::CapReached;
         }
-        let admission = self.admit_beside_cap(segments, rules, now);
+        let admission = self.admit_uncapped(segments, rules, now);
         if admission == Admission::Granted {
             self.segments += segments;
         }
@@ -132,8 +132,8 @@ impl SenderBudget {
     }
 
     /// Applies only the rate limit and the circuit: texts to customers have their own cap.
-    pub fn admit_beside_cap(&mut self, segments: u32, rules: &SpendRules, now: Timestamp) -> Admission {
-        self.next_free_at = self.next_free_at.within(rules.longest_text(), now);
+    pub fn admit_uncapped(&mut self, segments: u32, rules: &SpendRules, now: Timestamp) -> Admission {
+        self.next_free_at = self.next_free_at.reset_if_beyond(rules.max_busy_time(), now);
         let admitted_from = self.open_circuit(now).unwrap_or(self.next_free_at.minus(rules.slack()));
         if admitted_from > now {
             return Admission::Wait(admitted_from);
@@ -143,36 +143,36 @@ impl SenderBudget {
     }
 
     fn open_circuit(&mut self, now: Timestamp) -> Option<Timestamp> {
-        self.circuit_until = self.circuit_until.map(|until| until.within(CIRCUIT_MAX, now));
+        self.circuit_until = self.circuit_until.map(|until| until.reset_if_beyond(CIRCUIT_MAX, now));
         self.circuit_until.filter(|until| *until > now)
     }
 
     /// Refunds a message that definitely wasn't sent. `day` is the day of the reservation.
-    pub fn refund(&mut self, segments: u32, day: CompanyDay) {
+    pub fn refund(&mut self, segments: u32, day: LocalDay) {
         if day.number == self.day {
             self.segments = self.segments.saturating_sub(segments);
         }
     }
 
     /// The cap warning to send the owner now, if any. Each is sent once a day.
-    pub fn cap_warning(&mut self, was_refused: bool, rules: &SpendRules) -> Option<CapWarning> {
+    pub fn cap_warning(&mut self, was_rejected: bool, rules: &SpendRules) -> Option<CapWarning> {
         let near = rules.daily_cap - rules.daily_cap / 5;
-        let (news, of) = if was_refused {
+        let (warning, threshold) = if was_rejected {
             (CapWarning::Reached, rules.daily_cap)
         } else if self.segments >= near {
             (CapWarning::Near, near)
         } else {
             return None;
         };
-        let is_new = self.told_segments < of;
-        self.told_segments = self.told_segments.max(of);
-        is_new.then_some(news)
+        let is_new = self.warned_segments < threshold;
+        self.warned_segments = self.warned_segments.max(threshold);
+        is_new.then_some(warning)
     }
 
-    fn roll_over(&mut self, today: CompanyDay) {
+    fn roll_over(&mut self, today: LocalDay) {
         // A stored day beyond tomorrow means that the clock has since been set back.
         if today.number > self.day || today.number + 1 < self.day {
-            (self.day, self.segments, self.told_segments) = (today.number, 0, 0);
+            (self.day, self.segments, self.warned_segments) = (today.number, 0, 0);
         }
     }
 }
@@ -184,42 +184,47 @@ mod tests {
     use super::*;
 
     const START: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
-    const TODAY: CompanyDay = CompanyDay { number: 20_601, ends_at: START };
-    const TOMORROW: CompanyDay = CompanyDay { number: 20_602, ..TODAY };
+    const TODAY: LocalDay = LocalDay { number: 20_601, ends_at: START };
+    const TOMORROW: LocalDay = LocalDay { number: 20_602, ..TODAY };
     const RULES: SpendRules =
         SpendRules { segment_time: Duration::from_millis(500), daily_cap: 20, today: TODAY };
 
-    fn ask(budget: &mut SenderBudget, reserve: Reserve, count: usize, daily_cap: u32) -> Vec<Admission> {
+    fn admit_many(
+        budget: &mut SenderBudget,
+        reserve: Reserve,
+        count: usize,
+        daily_cap: u32,
+    ) -> Vec<Admission> {
         let rules = SpendRules { segment_time: Duration::ZERO, daily_cap, ..RULES };
-        let answers = (0..count).map(|_| budget.admit(1, reserve, &rules, START)).collect::<Vec<_>>();
-        answers.into_iter().filter(|answer| *answer == Admission::Granted).collect()
+        let admissions = (0..count).map(|_| budget.admit(1, reserve, &rules, START)).collect::<Vec<_>>();
+        admissions.into_iter().filter(|admission| *admission == Admission::Granted).collect()
     }
 
     #[test]
-    fn a_part_is_for_emergencies() {
+    fn part_of_cap_is_reserved_for_emergencies() {
         for (daily_cap, parts) in
             [(500, [450, 25, 25]), (60, [54, 3, 3]), (20, [15, 2, 3]), (3, [2, 0, 1]), (1, [1, 0, 0])]
         {
             let mut budget = SenderBudget::unused();
-            let found = [Reserve::Nothing, Reserve::Half, Reserve::Whole]
-                .map(|reserve| ask(&mut budget, reserve, 1_000, daily_cap).len());
+            let found = [Reserve::Nothing, Reserve::Half, Reserve::Full]
+                .map(|reserve| admit_many(&mut budget, reserve, 1_000, daily_cap).len());
             assert_eq!(found, parts, "of {daily_cap}");
         }
     }
 
     #[test]
-    fn a_cap_of_nothing_is_reached_at_once() {
+    fn zero_cap_admits_nothing() {
         let rules = SpendRules { daily_cap: 0, ..RULES };
-        assert_eq!(SenderBudget::unused().admit(1, Reserve::Whole, &rules, START), Admission::CapReached);
+        assert_eq!(SenderBudget::unused().admit(1, Reserve::Full, &rules, START), Admission::CapReached);
     }
 
     #[test]
-    fn each_news_is_told_once_a_day() {
+    fn each_cap_warning_fires_once_per_day() {
         let rules = SpendRules { daily_cap: 100, ..RULES };
         let mut budget = SenderBudget { segments: 79, ..SenderBudget::unused() };
-        let mut at = |segments, was_refused, rules: &SpendRules| {
+        let mut at = |segments, was_rejected, rules: &SpendRules| {
             budget.segments = segments;
-            budget.cap_warning(was_refused, rules)
+            budget.cap_warning(was_rejected, rules)
         };
         assert_eq!(at(79, false, &rules), None);
         assert_eq!(at(80, false, &rules), Some(CapWarning::Near));
@@ -232,17 +237,17 @@ mod tests {
     }
 
     #[test]
-    fn a_refund_counts_only_on_its_own_day() {
+    fn refund_applies_only_to_reservation_day() {
         let mut budget = SenderBudget::unused();
-        budget.admit(3, Reserve::Whole, &RULES, START);
+        budget.admit(3, Reserve::Full, &RULES, START);
         budget.refund(3, TOMORROW);
         assert_eq!(budget.segments, 3);
         budget.refund(3, TODAY);
         assert_eq!(budget.segments, 0);
-        budget.admit(3, Reserve::Whole, &RULES, START);
+        budget.admit(3, Reserve::Full, &RULES, START);
         budget.admit(
             1,
-            Reserve::Whole,
+            Reserve::Full,
             &SpendRules { today: TOMORROW, ..RULES },
             START.plus(Duration::from_secs(60)),
         );
@@ -250,46 +255,46 @@ mod tests {
     }
 
     #[test]
-    fn an_open_circuit_holds_everything_back_until_it_closes() {
+    fn open_circuit_blocks_sends_until_it_closes() {
         let until = START.plus(Duration::from_secs(60));
         let mut budget = SenderBudget { circuit_until: Some(until), ..SenderBudget::unused() };
-        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Wait(until));
-        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, until), Admission::Granted);
+        assert_eq!(budget.admit(1, Reserve::Full, &RULES, START), Admission::Wait(until));
+        assert_eq!(budget.admit(1, Reserve::Full, &RULES, until), Admission::Granted);
     }
 
     #[test]
-    fn a_clock_that_was_ahead_holds_nothing_back_once_it_is_right() {
+    fn clock_rollback_does_not_block_sends() {
         for ahead_s in [20, 5 * 3_600, 3 * 86_400] {
             let ahead = START.plus(Duration::from_secs(ahead_s));
             let mut budget =
                 SenderBudget { circuit_until: Some(ahead.plus(CIRCUIT_MAX)), ..SenderBudget::unused() };
-            assert_eq!(budget.admit(1, Reserve::Whole, &RULES, ahead.plus(CIRCUIT_MAX)), Admission::Granted);
+            assert_eq!(budget.admit(1, Reserve::Full, &RULES, ahead.plus(CIRCUIT_MAX)), Admission::Granted);
             assert_eq!(
-                budget.admit(1, Reserve::Whole, &RULES, START),
+                budget.admit(1, Reserve::Full, &RULES, START),
                 Admission::Granted,
                 "{ahead_s} s ahead"
             );
             assert!(
-                matches!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Wait(_)),
+                matches!(budget.admit(1, Reserve::Full, &RULES, START), Admission::Wait(_)),
                 "rate limit still applies"
             );
         }
     }
 
     #[test]
-    fn a_day_that_has_not_come_takes_no_room_from_today() {
-        let in_three_days = SpendRules { today: CompanyDay { number: TODAY.number + 3, ..TODAY }, ..RULES };
+    fn future_day_usage_does_not_count_today() {
+        let in_three_days = SpendRules { today: LocalDay { number: TODAY.number + 3, ..TODAY }, ..RULES };
         let mut budget = SenderBudget::unused();
         for _ in 0..2 {
-            budget.admit(10, Reserve::Whole, &in_three_days, START);
+            budget.admit(10, Reserve::Full, &in_three_days, START);
             budget.next_free_at = START;
         }
-        assert_eq!(budget.admit(1, Reserve::Whole, &in_three_days, START), Admission::CapReached);
-        assert_eq!(budget.admit(1, Reserve::Whole, &RULES, START), Admission::Granted);
+        assert_eq!(budget.admit(1, Reserve::Full, &in_three_days, START), Admission::CapReached);
+        assert_eq!(budget.admit(1, Reserve::Full, &RULES, START), Admission::Granted);
     }
 
     #[test]
-    fn a_fast_sender_is_given_a_step_at_once_and_its_rate_over_time() {
+    fn fast_sender_bursts_then_follows_rate() {
         let rules = SpendRules { segment_time: Duration::from_millis(10), daily_cap: 1_000, ..RULES };
         let mut budget = SenderBudget::unused();
         let mut granted_at = |now| {
@@ -305,12 +310,12 @@ mod tests {
 
     proptest! {
         #[test]
-        fn rate_and_cap_hold_in_every_order(asks in prop::collection::vec((1u32..4, any::<bool>(), 0u64..900_000), 1..200)) {
+        fn rate_and_cap_hold_for_any_sequence(requests in prop::collection::vec((1u32..4, any::<bool>(), 0u64..900_000), 1..200)) {
             let mut budget = SenderBudget::unused();
             let (mut now, mut granted) = (START, Vec::new());
-            for (segments, urgent, gap_us) in asks {
+            for (segments, urgent, gap_us) in requests {
                 now = now.plus(Duration::from_micros(gap_us));
-                let reserve = if urgent { Reserve::Whole } else { Reserve::Nothing };
+                let reserve = if urgent { Reserve::Full } else { Reserve::Nothing };
                 if budget.admit(segments, reserve, &RULES, now) == Admission::Granted {
                     granted.push((now, segments));
                 }

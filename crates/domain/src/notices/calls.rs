@@ -9,7 +9,7 @@ use crate::time::Timestamp;
 
 const GAP: Duration = Duration::from_mins(3);
 const HOUR: Duration = Duration::from_hours(1);
-pub const COUNTED_FOR: Duration = Duration::from_hours(24);
+pub const CALL_LIMIT_WINDOW: Duration = Duration::from_hours(24);
 /// Only a chat's first calls to each phone can use the reserve.
 const RESERVED_PER_CHAT: usize = 2;
 
@@ -26,19 +26,19 @@ const fn limits(reserve: Reserve) -> Limits {
     match reserve {
         Reserve::Nothing => Limits { per_hour: 4, per_day: 40, gap: GAP },
         Reserve::Half => Limits { per_hour: 6, per_day: 50, gap: GAP },
-        Reserve::Whole => Limits { per_hour: 12, per_day: 80, gap: Duration::from_mins(1) },
+        Reserve::Full => Limits { per_hour: 12, per_day: 80, gap: Duration::from_mins(1) },
     }
 }
 
 /// The call features this deployment supports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Calling {
+pub enum CallCapability {
     /// Twilio can't reach this server to report key presses.
-    WithoutKeys,
-    WithKeys,
+    WithoutKeypad,
+    WithKeypad,
 }
 
-crate::stable_names!(Calling { WithoutKeys = "calls_without_keys", WithKeys = "calls_with_keys" });
+crate::stable_names!(CallCapability { WithoutKeypad = "calls_without_keys", WithKeypad = "calls_with_keys" });
 
 /// Calls within [`CALL_LIMIT_WINDOW`], excluding test calls.
 #[derive(Clone, Debug, Default)]
@@ -54,15 +54,16 @@ impl RecentCalls {
         now: Timestamp,
     ) -> Result<Timestamp, DeliveryReason> {
         let to_phone = || self.0.iter().filter(|(to, ..)| *to == recipient);
-        let has_reserve = to_phone().filter(|(_, about, _)| *about == chat).count() < RESERVED_PER_CHAT;
+        let has_reserve =
+            to_phone().filter(|(_, call_chat, _)| *call_chat == chat).count() < RESERVED_PER_CHAT;
         let limits = limits(if has_reserve { reserve } else { Reserve::Nothing });
         let this_hour = to_phone().filter(|(.., at)| now.since(*at) < HOUR).count();
         if this_hour >= limits.per_hour || self.0.len() >= limits.per_day {
             return Err(DeliveryReason::CallLimit);
         }
-        let free_at = to_phone().map(|(_, about, at)| {
-            let gap = if *about == chat { GAP } else { limits.gap };
-            at.plus(gap).within(gap, now)
+        let free_at = to_phone().map(|(_, call_chat, at)| {
+            let gap = if *call_chat == chat { GAP } else { limits.gap };
+            at.plus(gap).reset_if_beyond(gap, now)
         });
         Ok(free_at.fold(now, Ord::max))
     }
@@ -88,24 +89,24 @@ mod tests {
     use crate::time::ManualClock;
 
     #[test]
-    fn one_chat_calls_every_three_minutes_and_four_times_an_hour_at_most() {
+    fn chat_calls_at_most_every_three_minutes_and_four_times_per_hour() {
         let (mut calls, sam) = (RecentCalls::default(), RecipientId::mint(&ManualClock::new(NOW)));
-        let mut rings = |minute: &u64| {
+        let mut is_admitted = |minute: &u64| {
             let now = NOW.plus(Duration::from_mins(*minute));
-            calls.admit(sam, None, Reserve::Whole, now) == Ok(now)
+            calls.admit(sam, None, Reserve::Full, now) == Ok(now)
         };
-        assert_eq!((0..70).filter(&mut rings).collect::<Vec<_>>(), [0, 3, 6, 9, 60, 63, 66, 69]);
-        assert_eq!((70..1_400).filter(rings).count(), 40 - 8);
+        assert_eq!((0..70).filter(&mut is_admitted).collect::<Vec<_>>(), [0, 3, 6, 9, 60, 63, 66, 69]);
+        assert_eq!((70..1_400).filter(is_admitted).count(), 40 - 8);
     }
 
     #[test]
-    fn a_day_long_flood_delays_another_network_by_a_minute_at_most() {
+    fn all_day_flood_delays_other_network_at_most_one_minute() {
         let clock = ManualClock::new(NOW);
         let (mut calls, sam) = (RecentCalls::default(), RecipientId::mint(&clock));
         for minute in 0..1_400 {
             let now = NOW.plus(Duration::from_mins(minute));
             let _flood = calls.admit(sam, Some(ConversationId::mint(&clock)), Reserve::Half, now);
-            assert!(calls.next_at(sam, None, Reserve::Whole, now).unwrap().since(now).as_secs() <= 60);
+            assert!(calls.next_at(sam, None, Reserve::Full, now).unwrap().since(now).as_secs() <= 60);
         }
         assert_eq!(calls.0.len(), 50);
     }

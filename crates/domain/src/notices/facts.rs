@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::network::{EmergencyShare, NetworkHash};
+use super::network::{NetworkHash, UrgentQuotaUsage};
 use super::recipients::Notice;
-use crate::connections::hook::HookEvent;
-use crate::people::recipient::Recipient;
+use crate::integrations::webhooks::WebhookEvent;
+use crate::team::recipient::Recipient;
 
 /// Stored with the delivery, so that composing the text does not read the conversation again.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -35,8 +35,8 @@ pub struct NoticeFacts {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub network: Option<NetworkHash>,
     /// For an urgent chat: how much of its urgent quota the network had used.
-    #[serde(default, skip_serializing_if = "EmergencyShare::is_untouched")]
-    pub emergency_share: EmergencyShare,
+    #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_untouched")]
+    pub emergency_share: UrgentQuotaUsage,
     /// Who was on call, if that's why the notice was suppressed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_duty: Option<String>,
@@ -51,14 +51,14 @@ pub struct NoticeFacts {
     pub claimed_by: Option<String>,
     /// The webhook event to emit when the notice is planned. Not stored.
     #[serde(skip)]
-    pub hook_event: Option<HookEvent>,
+    pub hook_event: Option<WebhookEvent>,
     /// Set for replies that are texted to a customer or weren't delivered.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub answer: Option<AnswerFacts>,
+    pub answer: Option<ReplyFacts>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AnswerFacts {
+pub struct ReplyFacts {
     /// The sequence number of the last reply in the conversation.
     pub seq: i64,
     pub locale: Option<String>,
@@ -112,7 +112,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reminder_that_was_held_back_tells_the_whole_wait() {
+    fn held_back_reminder_reports_total_wait() {
         let after_an_hour = |waiting_s| {
             let facts = NoticeFacts { waiting_s, ..NoticeFacts::default() };
             facts.waiting_s_after(Duration::from_secs(3_600))

@@ -6,9 +6,9 @@ use crate::time::Timestamp;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Urgency {
-    Visitor,
+    MarkedByVisitor,
     /// The message contains an urgent keyword.
-    Word,
+    Keyword,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,11 +31,11 @@ pub fn notice_for_first_message(
     MessageNotice { kind, urgency }
 }
 
-pub fn urgency_of(text: &str, is_marked: bool, settings: &NotificationSettings) -> Option<Urgency> {
+pub fn detect_urgency(text: &str, is_marked: bool, settings: &NotificationSettings) -> Option<Urgency> {
     if settings.urgent_words.matches(text).is_some() {
-        return Some(Urgency::Word);
+        return Some(Urgency::Keyword);
     }
-    (settings.visitor_may_mark_urgent && is_marked).then_some(Urgency::Visitor)
+    (settings.visitor_may_mark_urgent && is_marked).then_some(Urgency::MarkedByVisitor)
 }
 
 #[cfg(test)]
@@ -43,12 +43,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_mark_counts_only_where_it_decides_and_is_allowed() {
+    fn urgent_mark_applies_only_if_allowed_and_no_keyword_matches() {
         let settings = NotificationSettings::default();
-        assert_eq!(urgency_of("Gas leak in the kitchen!", true, &settings), Some(Urgency::Word));
-        assert_eq!(urgency_of("Hello", true, &settings), Some(Urgency::Visitor));
-        assert_eq!(urgency_of("Hello", false, &settings), None);
+        assert_eq!(detect_urgency("Gas leak in the kitchen!", true, &settings), Some(Urgency::Keyword));
+        assert_eq!(detect_urgency("Hello", true, &settings), Some(Urgency::MarkedByVisitor));
+        assert_eq!(detect_urgency("Hello", false, &settings), None);
         let forbidden = NotificationSettings { visitor_may_mark_urgent: false, ..settings };
-        assert_eq!(urgency_of("Hello", true, &forbidden), None);
+        assert_eq!(detect_urgency("Hello", true, &forbidden), None);
     }
 }

@@ -58,50 +58,50 @@ pub struct KindRules {
     /// or with notifications turned off.
     pub can_wait: bool,
     /// Whether unverified numbers receive this kind. Such texts must never link to a chat.
-    pub(super) reaches_unverified: bool,
+    pub(super) allows_unverified: bool,
     /// The suppression reason once the requested action is done; `None` to send regardless.
     pub(super) when_settled: Option<DeliveryReason>,
     /// Whether the notice allocates a per-chat number for the recipient.
     pub opens_thread: bool,
     /// The path and fragment of the admin page to link to instead of a conversation.
-    pub panel_page: Option<(&'static str, &'static str)>,
+    pub admin_page: Option<(&'static str, &'static str)>,
 }
 
 /// The first words of a text.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Headline {
     /// `{wait}` is replaced with the customer's wait time.
-    pub(super) words: &'static str,
+    pub(super) text: &'static str,
     pub(super) before_name: &'static str,
     /// The separator before the name of the customer's writing system; `None` if the customer isn't quoted.
     pub(super) before_script: Option<&'static str>,
 }
 
 /// Base rules for a system notice that is sent immediately.
-const fn plain(words: &'static str, before_name: &'static str) -> KindRules {
+const fn plain(text: &'static str, before_name: &'static str) -> KindRules {
     KindRules {
-        headline: Headline { words, before_name, before_script: None },
+        headline: Headline { text, before_name, before_script: None },
         overdue_headline: None,
         lists_names: false,
         segments: 1,
         reserve: Reserve::Nothing,
         lane: None,
         can_wait: false,
-        reaches_unverified: false,
+        allows_unverified: false,
         when_settled: None,
         opens_thread: false,
-        panel_page: None,
+        admin_page: None,
     }
 }
 
 /// Base rules for a notice that quotes a waiting customer.
-const fn chat(words: &'static str, before_name: &'static str, before_script: &'static str) -> KindRules {
+const fn chat(text: &'static str, before_name: &'static str, before_script: &'static str) -> KindRules {
     KindRules {
-        headline: Headline { words, before_name, before_script: Some(before_script) },
+        headline: Headline { text, before_name, before_script: Some(before_script) },
         can_wait: true,
         when_settled: Some(DeliveryReason::Answered),
         opens_thread: true,
-        ..plain(words, before_name)
+        ..plain(text, before_name)
     }
 }
 
@@ -146,7 +146,7 @@ kinds! {
             overdue_headline: Some(chat("URGENT, waiting {wait}", ": ", ", in ").headline),
             // Customers describe the emergency first and give the address last.
             segments: 2,
-            reserve: Reserve::Whole,
+            reserve: Reserve::Full,
             lane: Some(FloodLane::Urgent),
             ..chat("URGENT chat", " from ", " in ")
         },
@@ -163,36 +163,36 @@ kinds! {
     without {
         /// An admin clicked "Send test".
         Test = "test_notification" => KindRules {
-            reserve: Reserve::Whole,
-            reaches_unverified: true,
+            reserve: Reserve::Full,
+            allows_unverified: true,
             ..plain("Test notification", ": ")
         },
         /// A recipient asked for a new link because theirs is used or expired.
         NewLink = "new_link" => plain("New link to your chat", " with "),
         /// Someone claimed an urgent chat that recipients were notified of.
-        ChatTaken = "chat_taken" => plain("Urgent chat", " with "),
+        ChatClaimed = "chat_taken" => plain("Urgent chat", " with "),
         /// The daily limit of texts is nearly or fully used up.
         DailyLimit = "daily_limit" => KindRules {
-            reserve: Reserve::Whole,
-            reaches_unverified: true,
-            panel_page: Some(("notifications?", "#limits")),
+            reserve: Reserve::Full,
+            allows_unverified: true,
+            admin_page: Some(("notifications?", "#limits")),
             ..plain("Daily text limit", ": ")
         },
         /// Texts to another recipient are failing.
         RecipientUnreachable = "recipient_unreachable" => KindRules {
             can_wait: true,
-            panel_page: Some(("notifications?", "")),
+            admin_page: Some(("notifications?", "")),
             ..plain("Can't text", " ")
         },
         /// The outcome of an SMS reply, when it isn't obvious.
-        AnswerReceipt = "answer_receipt" => KindRules {
-            lists_names: true, segments: 3, reserve: Reserve::Whole,
+        ReplyReceipt = "answer_receipt" => KindRules {
+            lists_names: true, segments: 3, reserve: Reserve::Full,
             ..plain("Your reply", ": ")
         },
         /// An unread reply, texted to the customer. Composed by `CustomerText`.
-        CustomerAnswer = "customer_answer" => KindRules { lists_names: true, ..plain("Your reply", ": ") },
+        OfflineReply = "customer_answer" => KindRules { lists_names: true, ..plain("Your reply", ": ") },
         /// A reply didn't reach the customer, who may have an emergency.
-        CustomerUnreached = "customer_unreached" => KindRules {
+        ReplyUndelivered = "customer_unreached" => KindRules {
             // The customer's number must not be cut off.
             segments: 2,
             reserve: Reserve::Half,
@@ -201,34 +201,34 @@ kinds! {
             ..plain("Reply not delivered to", " ")
         },
         /// Acknowledges a customer's text to the business. Composed by `receipt`.
-        CustomerReceipt = "customer_receipt" => Self::CustomerAnswer.rules(),
+        CustomerReceipt = "customer_receipt" => Self::OfflineReply.rules(),
         /// A teammate assigned a chat to the recipient.
-        HandedOver = "handed_over" => KindRules {
+        Assigned = "handed_over" => KindRules {
             can_wait: true,
             when_settled: Some(DeliveryReason::TakenUp),
             opens_thread: true,
             ..plain("Chat", " with ")
         },
         /// The recipient has asked to be reminded of a conversation.
-        FollowUp = "follow_up" => Self::HandedOver.rules(),
+        FollowUp = "follow_up" => Self::Assigned.rules(),
         /// The recipient's shift is starting, or a teammate is covering it.
-        OnDuty = "on_duty" => KindRules {
+        OnCall = "on_duty" => KindRules {
             // The dates must not be cut off.
             segments: 2,
             can_wait: true,
             ..plain("On call", ": ")
         },
         /// A webhook was disabled.
-        HookOff = "hook_off" => KindRules {
+        WebhookDisabled = "hook_off" => KindRules {
             can_wait: true,
-            panel_page: Some(("connections?", "")),
+            admin_page: Some(("connections?", "")),
             ..plain("Webhook turned off", ": ")
         },
     }
 }
 
 impl NoticeKind {
-    pub const TO_CUSTOMERS: [Self; 2] = [Self::CustomerAnswer, Self::CustomerReceipt];
+    pub const TO_CUSTOMERS: [Self; 2] = [Self::OfflineReply, Self::CustomerReceipt];
 
     /// Whether it ignores quiet hours and is sent before all other notices.
     pub const fn is_urgent(self) -> bool {
@@ -282,7 +282,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_kind_is_a_type_or_a_test() {
+    fn kind_parses_from_stable_name() {
         assert_eq!("new_chat".parse::<NoticeKind>().unwrap(), NoticeKind::Chat(NoticeType::NewChat));
         assert_eq!("test_notification".parse::<NoticeKind>().unwrap(), NoticeKind::Test);
         assert!("new_chats".parse::<NoticeKind>().is_err());

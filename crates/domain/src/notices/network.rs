@@ -67,9 +67,9 @@ impl DailySecret {
 
 /// How many emergencies a network may raise, as a multiple of the limit for a single address.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NetworkShare {
+pub struct NetworkQuota {
     pub network: NetworkHash,
-    pub times: u32,
+    pub multiplier: u32,
     /// How many of the network's urgent chats per day can use the full reserve.
     pub reserved: u32,
 }
@@ -77,7 +77,7 @@ pub struct NetworkShare {
 /// How much of their urgent chat quota the customer's networks have used.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum EmergencyShare {
+pub enum UrgentQuotaUsage {
     /// No emergency that day, or unknown.
     #[default]
     Untouched,
@@ -87,15 +87,15 @@ pub enum EmergencyShare {
     UsedUp,
 }
 
-impl EmergencyShare {
+impl UrgentQuotaUsage {
     pub const fn is_untouched(&self) -> bool {
         matches!(self, Self::Untouched)
     }
 
     /// `raised` holds that day's emergencies and uses of the reserve. `per_hour` is the limit for one address; 0 means unlimited.
-    pub fn after(
+    pub fn from_history(
         raised: &[(NetworkHash, Timestamp)],
-        shares: &[NetworkShare],
+        quotas: &[NetworkQuota],
         per_hour: u32,
         now: Timestamp,
     ) -> Self {
@@ -104,12 +104,12 @@ impl EmergencyShare {
             own.count() >= usize::try_from(limit).unwrap_or(usize::MAX)
         };
         if per_hour > 0
-            && shares
+            && quotas
                 .iter()
-                .any(|share| has_reached(share.network, per_hour.saturating_mul(share.times), HOUR))
+                .any(|share| has_reached(share.network, per_hour.saturating_mul(share.multiplier), HOUR))
         {
             Self::UsedUp
-        } else if shares
+        } else if quotas
             .iter()
             .any(|share| has_reached(share.network.reserve_key(), share.reserved, Duration::MAX))
         {
@@ -128,38 +128,38 @@ mod tests {
 
     /// Quota usage for a narrow and a wide network, each given as (urgent chats in the last hour, earlier
     /// ones).
-    fn share(narrow: (usize, usize), wide: (usize, usize)) -> EmergencyShare {
-        let networks = [(1, 1), (2, 4)].map(|(number, times)| NetworkShare {
+    fn share(narrow: (usize, usize), wide: (usize, usize)) -> UrgentQuotaUsage {
+        let networks = [(1, 1), (2, 4)].map(|(number, multiplier)| NetworkQuota {
             network: NetworkHash::from_number(number),
-            times,
+            multiplier,
             reserved: 1,
         });
         let earlier = NOW.minus(HOUR);
-        let raised = [(networks[0], narrow), (networks[1], wide)].map(|(share, (lately, before))| {
-            [vec![(share.network, NOW); lately], vec![(share.network, earlier); before]].concat()
+        let raised = [(networks[0], narrow), (networks[1], wide)].map(|(share, (recent, before))| {
+            [vec![(share.network, NOW); recent], vec![(share.network, earlier); before]].concat()
         });
         let first =
             Vec::from_iter((narrow != (0, 0)).then_some((networks[0].network.reserve_key(), earlier)));
-        EmergencyShare::after(&[raised.concat(), first].concat(), &networks, 5, NOW)
+        UrgentQuotaUsage::from_history(&[raised.concat(), first].concat(), &networks, 5, NOW)
     }
 
     #[test]
-    fn an_address_raises_five_in_an_hour_and_a_wide_network_more() {
-        assert_eq!(share((0, 0), (3, 0)), EmergencyShare::Untouched);
-        assert_eq!(share((0, 1), (0, 0)), EmergencyShare::Begun);
-        assert_eq!(share((4, 9), (4, 0)), EmergencyShare::Begun);
-        assert_eq!(share((5, 0), (5, 0)), EmergencyShare::UsedUp);
+    fn hourly_quota_scales_with_network_size() {
+        assert_eq!(share((0, 0), (3, 0)), UrgentQuotaUsage::Untouched);
+        assert_eq!(share((0, 1), (0, 0)), UrgentQuotaUsage::Begun);
+        assert_eq!(share((4, 9), (4, 0)), UrgentQuotaUsage::Begun);
+        assert_eq!(share((5, 0), (5, 0)), UrgentQuotaUsage::UsedUp);
         assert_eq!(
             [19, 20].map(|wide| share((0, 0), (wide, 0))),
-            [EmergencyShare::Untouched, EmergencyShare::UsedUp]
+            [UrgentQuotaUsage::Untouched, UrgentQuotaUsage::UsedUp]
         );
     }
 
     #[test]
-    fn a_hash_tells_networks_apart_and_days_too() {
+    fn hash_differs_by_network_and_day() {
         let [today, tomorrow] = [1, 2].map(|byte| DailySecret::from_bytes(&[byte; 32]).unwrap());
         let hashes = [today.hash(7, 64), today.hash(8, 64), today.hash(7, 48), tomorrow.hash(7, 64)];
-        assert!(hashes.iter().enumerate().all(|(place, hash)| !hashes[..place].contains(hash)));
+        assert!(hashes.iter().enumerate().all(|(index, hash)| !hashes[..index].contains(hash)));
         assert_eq!(today.hash(7, 64), hashes[0]);
     }
 }

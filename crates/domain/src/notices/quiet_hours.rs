@@ -11,28 +11,32 @@
 
 use super::facts::NoticeFacts;
 use super::kind::{NoticeKind, NoticeType};
-use crate::people::recipient::Recipient;
 use crate::settings::NotificationSettings;
+use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
 /// The maximum number of consecutive closed and quiet periods to skip. A longer pause is ignored.
 const PAUSES_MAX: usize = 8;
 
 /// `now`, or the end of the recipient's quiet hours.
-pub(crate) fn ends_for(recipient: &Recipient, settings: &NotificationSettings, now: Timestamp) -> Timestamp {
+pub(crate) fn next_allowed_at(
+    recipient: &Recipient,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> Timestamp {
     let hours = recipient.quiet_hours.as_ref().or(settings.quiet_hours.as_ref());
     hours.filter(|hours| hours.is_quiet(now)).map_or(now, |hours| hours.ends_at(now))
 }
 
-pub(super) fn rings_when_planned(kind: NoticeKind, is_to_one: bool) -> bool {
-    kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_to_one)
+pub(super) fn is_exempt_at_planning(kind: NoticeKind, is_targeted: bool) -> bool {
+    kind.is_urgent() || (kind == NoticeKind::Chat(NoticeType::CustomerReply) && is_targeted)
 }
 
-pub(crate) const fn rings_when_claimed(kind: NoticeKind, facts: &NoticeFacts) -> bool {
+pub(crate) const fn is_exempt_at_claim(kind: NoticeKind, facts: &NoticeFacts) -> bool {
     kind.is_urgent() || facts.is_in_conversation
 }
 
-pub(super) fn is_company_quiet(settings: &NotificationSettings, now: Timestamp) -> bool {
+pub(super) fn is_business_quiet(settings: &NotificationSettings, now: Timestamp) -> bool {
     settings.quiet_hours.as_ref().is_some_and(|hours| hours.is_quiet(now))
 }
 

@@ -7,24 +7,24 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use super::quiet_hours;
-use crate::company::opening_hours::is_open;
+use crate::business::business_hours::is_open;
 use crate::delivery::DeliveryReason;
 use crate::ids::{GroupId, RecipientId, UserId};
 use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::{NoticeKind, NoticeType};
-use crate::people::recipient::{DisabledReason, Recipient};
-use crate::routing::steps::Steps;
+use crate::routing::escalation::EscalationSteps;
 use crate::settings::NotificationSettings;
+use crate::team::recipient::{DisabledReason, Recipient};
 use crate::time::Timestamp;
 
 /// The longest a notice is delayed for a recipient's time off.
-const RESTS_MAX: Duration = Duration::from_secs(24 * 3_600);
+const MAX_TIME_OFF_DELAY: Duration = Duration::from_secs(24 * 3_600);
 
 #[derive(Clone, Copy, Debug)]
 pub struct Notice {
     pub kind: NoticeKind,
     /// For an urgent notice: the type it would otherwise have. Recipients with urgent notices off get that.
-    pub in_place_of: Option<NoticeType>,
+    pub fallback_type: Option<NoticeType>,
     /// The one recipient to text; `None` means all.
     pub only: Option<RecipientId>,
     /// The chat's routing group.
@@ -36,8 +36,8 @@ pub struct Notice {
 }
 
 impl Notice {
-    pub const fn of(kind: NoticeKind) -> Self {
-        Self { kind, in_place_of: None, only: None, group: None, assignee: None, waited_s: 0 }
+    pub const fn new(kind: NoticeKind) -> Self {
+        Self { kind, fallback_type: None, only: None, group: None, assignee: None, waited_s: 0 }
     }
 
     pub(crate) fn is_assigned_to(&self, person: &Recipient) -> bool {
@@ -58,14 +58,14 @@ pub enum Disposition {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct Planned<'a> {
+pub struct RecipientPlan<'a> {
     /// `None` records that there is no one to notify.
     pub recipient: Option<&'a Recipient>,
     pub disposition: Disposition,
     /// Whether the recipient also gets a phone call.
     pub is_called: bool,
     /// Who is on call, if that's why this recipient is skipped.
-    pub on_duty: Option<&'a Recipient>,
+    pub on_call: Option<&'a Recipient>,
 }
 
 /// Plans a notice for everyone on the list; the owner first, then by position.
@@ -74,42 +74,42 @@ pub fn plan<'a>(
     settings: &NotificationSettings,
     recipients: &'a [Recipient],
     now: Timestamp,
-) -> Vec<Planned<'a>> {
-    let notice = &or_to_everybody(*notice, settings, recipients, now);
+) -> Vec<RecipientPlan<'a>> {
+    let notice = &fall_back_to_everyone(*notice, settings, recipients, now);
     let mut listed: Vec<&Recipient> =
         recipients.iter().filter(|recipient| notice.only.is_none_or(|only| recipient.id == only)).collect();
     listed.sort_by_key(|recipient| (recipient.role, recipient.position, recipient.id));
     if listed.is_empty() {
         let disposition = Disposition::Suppress(DeliveryReason::NoRecipients);
-        return vec![Planned { recipient: None, disposition, is_called: false, on_duty: None }];
+        return vec![RecipientPlan { recipient: None, disposition, is_called: false, on_call: None }];
     }
     let is_texted =
         |person: &Recipient| matches!(decide(notice, settings, person, now), Disposition::Send { .. });
-    let steps = Steps::of(notice, settings, recipients, &is_texted, now);
+    let steps = EscalationSteps::for_notice(notice, settings, recipients, &is_texted, now);
     let mut phones = HashSet::new();
     let planned = listed.into_iter().map(|recipient| {
-        let objection = steps.objection(recipient).filter(|_| is_texted(recipient));
-        let disposition = match objection {
+        let skip_reason = steps.skip_reason(recipient).filter(|_| is_texted(recipient));
+        let disposition = match skip_reason {
             Some(reason) => Disposition::Suppress(reason),
             None if !phones.insert(recipient.phone.as_e164()) => {
                 Disposition::Suppress(DeliveryReason::SameNumber)
             }
-            None => decide_among(notice, settings, (recipient, recipients), now),
+            None => decide_with_time_off(notice, settings, (recipient, recipients), now),
         };
         // A number that can't receive texts, such as a landline, may still ring.
         let by_call = match recipient.disabled_reason {
-            Some(DisabledReason::BadNumber) if steps.objection(recipient).is_none() => {
-                decide(notice, settings, &recipient.beside_texts(), now)
+            Some(DisabledReason::BadNumber) if steps.skip_reason(recipient).is_none() => {
+                decide(notice, settings, &recipient.for_non_sms(), now)
             }
             _ => disposition,
         };
         let is_urgent = matches!(by_call, Disposition::Send { kind, .. } if kind.is_urgent());
-        let on_duty = steps.on_duty.filter(|_| objection == Some(DeliveryReason::NotInTurn));
-        Planned {
+        let on_call = steps.on_call.filter(|_| skip_reason == Some(DeliveryReason::NotInTurn));
+        RecipientPlan {
             recipient: Some(recipient),
             disposition,
             is_called: is_urgent && steps.calls(recipient),
-            on_duty,
+            on_call,
         }
     });
     planned.collect()
@@ -117,27 +117,27 @@ pub fn plan<'a>(
 
 /// Notifies everyone if the intended recipient was removed or doesn't want the notice, so the customer isn't
 /// missed.
-fn or_to_everybody(
+fn fall_back_to_everyone(
     notice: Notice,
     settings: &NotificationSettings,
     recipients: &[Recipient],
     now: Timestamp,
 ) -> Notice {
     let NoticeKind::Chat(_) = notice.kind else { return notice };
-    let is_told = |recipient: &Recipient| {
+    let is_notified = |recipient: &Recipient| {
         notice.only == Some(recipient.id)
             && matches!(decide(&notice, settings, recipient, now), Disposition::Send { .. })
     };
-    Notice { only: notice.only.filter(|_| recipients.iter().any(is_told)), ..notice }
+    Notice { only: notice.only.filter(|_| recipients.iter().any(is_notified)), ..notice }
 }
 
 /// What has happened in the conversation while a notice was waiting.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct ChatSince {
+pub struct ChatChanges {
     /// Whether the requested action, such as replying to the customer, is done.
     pub is_settled: bool,
     /// Whether the same recipient has a newer notice about the conversation.
-    pub is_overtaken: bool,
+    pub is_superseded: bool,
 }
 
 /// Rechecks a delayed notice before sending. Returns the recipient and the earliest time to send, or the
@@ -145,25 +145,25 @@ pub struct ChatSince {
 pub fn recheck<'a>(
     (kind, facts): (NoticeKind, &NoticeFacts),
     settings: &NotificationSettings,
-    (recipient, colleagues): (Option<&'a Recipient>, &[Recipient]),
-    chat: ChatSince,
+    (recipient, teammates): (Option<&'a Recipient>, &[Recipient]),
+    chat: ChatChanges,
     now: Timestamp,
 ) -> Result<(&'a Recipient, Timestamp), DeliveryReason> {
     let recipient = recipient.ok_or(DeliveryReason::RecipientRemoved)?;
     // An urgent notice may have been planned for a recipient who only wants after-hours chats.
-    let in_place_of = kind.is_urgent().then_some(NoticeType::OfflineHours);
-    let notice = Notice { in_place_of, ..Notice::of(kind) };
-    let rings_at_night = quiet_hours::rings_when_claimed(kind, facts);
-    let not_before = match decide_among(&notice, settings, (recipient, colleagues), now) {
+    let fallback_type = kind.is_urgent().then_some(NoticeType::OfflineHours);
+    let notice = Notice { fallback_type, ..Notice::new(kind) };
+    let ignores_quiet_hours = quiet_hours::is_exempt_at_claim(kind, facts);
+    let not_before = match decide_with_time_off(&notice, settings, (recipient, teammates), now) {
         Disposition::Suppress(reason) => return Err(reason),
-        Disposition::Send { .. } if rings_at_night => now,
+        Disposition::Send { .. } if ignores_quiet_hours => now,
         Disposition::Send { not_before, .. } => not_before,
     };
     if let Some(reason) = kind.rules().when_settled.filter(|_| chat.is_settled) {
         return Err(reason);
     }
     match kind {
-        NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_overtaken => {
+        NoticeKind::Chat(_) | NoticeKind::RecipientUnreachable if chat.is_superseded => {
             Err(DeliveryReason::Overtaken)
         }
         _ => Ok((recipient, not_before)),
@@ -172,26 +172,26 @@ pub fn recheck<'a>(
 
 /// Time off delays the same notices as quiet hours, provided a teammate is notified. With routing groups,
 /// [`EscalationSteps`] decides instead.
-fn decide_among(
+fn decide_with_time_off(
     notice: &Notice,
     settings: &NotificationSettings,
-    (recipient, colleagues): (&Recipient, &[Recipient]),
+    (recipient, teammates): (&Recipient, &[Recipient]),
     now: Timestamp,
 ) -> Disposition {
-    let stands_in = |other: &Recipient| {
-        let is_told = matches!(decide(notice, settings, other, now), Disposition::Send { .. });
-        is_told && !other.is_away(now) && !other.is_lost()
+    let can_cover = |other: &Recipient| {
+        let is_notified = matches!(decide(notice, settings, other, now), Disposition::Send { .. });
+        is_notified && !other.is_away(now) && !other.is_sms_unreachable()
     };
     match (decide(notice, settings, recipient, now), recipient.away_until(now)) {
         (Disposition::Send { kind: kind @ NoticeKind::Chat(_), .. }, Some(until))
             if settings.routing.groups.is_empty()
-                && !quiet_hours::rings_when_planned(kind, notice.only.is_some())
-                && colleagues.iter().any(stands_in) =>
+                && !quiet_hours::is_exempt_at_planning(kind, notice.only.is_some())
+                && teammates.iter().any(can_cover) =>
         {
-            if until.since(now) > RESTS_MAX {
+            if until.since(now) > MAX_TIME_OFF_DELAY {
                 return Disposition::Suppress(DeliveryReason::Away);
             }
-            Disposition::Send { kind, not_before: quiet_hours::ends_for(recipient, settings, until) }
+            Disposition::Send { kind, not_before: quiet_hours::next_allowed_at(recipient, settings, until) }
         }
         (decided, _) => decided,
     }
@@ -210,7 +210,7 @@ fn decide(
     if rules.can_wait && !settings.enabled {
         return Disposition::Suppress(DeliveryReason::SwitchedOff);
     }
-    if recipient.verified_at.is_none() && !rules.reaches_unverified {
+    if recipient.verified_at.is_none() && !rules.allows_unverified {
         return Disposition::Suppress(DeliveryReason::Unverified);
     }
     if !rules.can_wait {
@@ -218,14 +218,14 @@ fn decide(
     }
     let kind = match notice.kind {
         NoticeKind::Chat(kind) => {
-            let told = effective_type(kind, notice.in_place_of, settings, recipient, now);
-            let Some(kind) = told else { return Disposition::Suppress(DeliveryReason::TypeOff) };
+            let effective = effective_type(kind, notice.fallback_type, settings, recipient, now);
+            let Some(kind) = effective else { return Disposition::Suppress(DeliveryReason::TypeOff) };
             NoticeKind::Chat(kind)
         }
         other => other,
     };
-    let rings = quiet_hours::rings_when_planned(kind, notice.only.is_some());
-    let not_before = if rings { now } else { quiet_hours::ends_for(recipient, settings, now) };
+    let is_exempt = quiet_hours::is_exempt_at_planning(kind, notice.only.is_some());
+    let not_before = if is_exempt { now } else { quiet_hours::next_allowed_at(recipient, settings, now) };
     Disposition::Send { kind, not_before }
 }
 
@@ -233,16 +233,16 @@ fn decide(
 /// emergency as urgent, so it bypasses quiet hours.
 fn effective_type(
     kind: NoticeType,
-    in_place_of: Option<NoticeType>,
+    fallback_type: Option<NoticeType>,
     settings: &NotificationSettings,
     recipient: &Recipient,
     now: Timestamp,
 ) -> Option<NoticeType> {
     let wanted = |kind: &NoticeType| settings.types.contains(kind) && recipient.wants(*kind);
     let began_while_closed =
-        in_place_of == Some(NoticeType::NewChat) && !is_open(settings.opening_hours.as_ref(), now);
-    let told = [Some(kind), in_place_of].into_iter().flatten().find(wanted);
-    told.or_else(|| {
+        fallback_type == Some(NoticeType::NewChat) && !is_open(settings.opening_hours.as_ref(), now);
+    let effective = [Some(kind), fallback_type].into_iter().flatten().find(wanted);
+    effective.or_else(|| {
         let as_urgent = if settings.types.contains(&kind) { kind } else { NoticeType::OfflineHours };
         (began_while_closed && wanted(&NoticeType::OfflineHours)).then_some(as_urgent)
     })

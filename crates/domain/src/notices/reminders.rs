@@ -15,7 +15,7 @@
 //! - [`extra_messages`] handles additional messages during a wait. In an urgent chat, everyone is notified
 //!   again if the assignee doesn't read them.
 
-pub mod added;
+pub mod extra_messages;
 
 use std::time::Duration;
 
@@ -29,9 +29,9 @@ use crate::time::Timestamp;
 /// The maximum number of reminders for a conversation's first wait.
 const REMINDERS_MAX: u32 = 8;
 /// How long a recipient counts as active in a chat after replying.
-pub const IN_CONVERSATION: Duration = minutes(30);
+pub const ACTIVE_CHAT_WINDOW: Duration = minutes(30);
 /// The minimum reminder interval once the chat is claimed.
-const TAKEN_GAP_MIN: Duration = minutes(30);
+const CLAIMED_GAP_MIN: Duration = minutes(30);
 /// The longest gap between reminders, unless the first is longer.
 const GAP_MAX: Duration = minutes(60);
 /// Repeats of an urgent notice, counted from the first.
@@ -41,11 +41,11 @@ const URGENT_GAP: Duration = minutes(30);
 /// A conversation is no longer urgent if the customer comes back after this long.
 const URGENT_MAX: Duration = minutes(12 * 60);
 /// Reminders are aligned to this grid, so that they can be bundled.
-const TOGETHER: Duration = minutes(1);
+const ALIGNMENT: Duration = minutes(1);
 
 /// The end of a gap, rounded down to the minute, but by no more than a third of the gap.
 fn after_gap(from: Timestamp, gap: Duration) -> Timestamp {
-    let grid = i64::try_from(TOGETHER.min(gap / 3).as_micros()).unwrap_or(i64::MAX).max(1);
+    let grid = i64::try_from(ALIGNMENT.min(gap / 3).as_micros()).unwrap_or(i64::MAX).max(1);
     let end = from.plus(gap).as_micros();
     Timestamp::from_micros(end - end.rem_euclid(grid))
 }
@@ -58,19 +58,19 @@ const fn minutes(minutes: u64) -> Duration {
 pub struct Wait {
     pub since: Timestamp,
     /// Whether this is the first wait, whose first message raised `new_chat` or its substitute.
-    pub began_chat: bool,
+    pub is_first: bool,
     /// When a message last raised `urgent_chat`; `None` if the conversation is not urgent.
     pub urgent_since: Option<Timestamp>,
-    pub is_taken: bool,
+    pub is_claimed: bool,
     /// The recipient who claimed the chat, if they did so through a link.
-    pub taken_by_phone: Option<RecipientId>,
+    pub claimed_by_phone: Option<RecipientId>,
     /// Whether staff have seen the customer's last message.
     pub is_read: bool,
     /// The author and time of the last staff reply, if it came through a link.
-    pub answered_by_phone: Option<(RecipientId, Timestamp)>,
-    pub last_word_at: Timestamp,
+    pub replied_by_phone: Option<(RecipientId, Timestamp)>,
+    pub last_message_at: Timestamp,
     /// Notices that earlier checks of this wait have raised.
-    pub told: u32,
+    pub notice_count: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -84,45 +84,45 @@ pub struct WaitNotice {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct WaitLook {
+pub struct WaitCheck {
     pub notice: Option<WaitNotice>,
     /// When to check again; `None` means never.
-    pub again_at: Option<Timestamp>,
+    pub next_check_at: Option<Timestamp>,
 }
 
-impl WaitLook {
+impl WaitCheck {
     const fn later(at: Timestamp) -> Self {
-        Self { notice: None, again_at: Some(at) }
+        Self { notice: None, next_check_at: Some(at) }
     }
 }
 
 impl Wait {
-    pub fn look(&self, settings: &NotificationSettings, now: Timestamp) -> WaitLook {
+    pub fn check(&self, settings: &NotificationSettings, now: Timestamp) -> WaitCheck {
         let urgent_from = self.urgent_from(settings, now);
         let remind_at = match urgent_from {
             Some(from) => after_gap(from, settings.urgent_repeats()[0]),
             // The person who claimed the urgent chat has read the latest message.
-            None if self.urgent_since.is_some() && self.is_taken && self.is_read => {
-                after_gap(self.last_word_at, TAKEN_GAP_MIN)
+            None if self.urgent_since.is_some() && self.is_claimed && self.is_read => {
+                after_gap(self.last_message_at, CLAIMED_GAP_MIN)
             }
             None => after_gap(self.since, settings.unassigned_reminder_interval(0)),
         };
         if now >= remind_at {
             return self.remind(urgent_from, settings, now);
         }
-        let later = WaitLook::later(remind_at);
-        let rang_as_urgent = self.urgent_since.is_some_and(|at| at >= self.since);
+        let later = WaitCheck::later(remind_at);
+        let notified_as_urgent = self.urgent_since.is_some_and(|at| at >= self.since);
         let is_wanted = urgent_from.is_some() || settings.types.contains(&NoticeType::CustomerReply);
-        if self.began_chat || self.told > 0 || self.is_read || rang_as_urgent || !is_wanted {
+        if self.is_first || self.notice_count > 0 || self.is_read || notified_as_urgent || !is_wanted {
             return later;
         }
-        let only = self.in_conversation(self.since);
-        let everybody_at = self.since.plus(Duration::from_secs(settings.customer_reply_after_s.into()));
-        if only.is_none() && now < everybody_at {
-            return WaitLook::later(everybody_at.min(remind_at));
+        let only = self.active_recipient(self.since);
+        let broadcast_at = self.since.plus(Duration::from_secs(settings.customer_reply_after_s.into()));
+        if only.is_none() && now < broadcast_at {
+            return WaitCheck::later(broadcast_at.min(remind_at));
         }
         let is_urgent = urgent_from.is_some();
-        WaitLook { notice: Some(WaitNotice { kind: NoticeType::CustomerReply, only, is_urgent }), ..later }
+        WaitCheck { notice: Some(WaitNotice { kind: NoticeType::CustomerReply, only, is_urgent }), ..later }
     }
 
     /// Sends a reminder, unless the limit is reached or reminders are paused.
@@ -131,35 +131,37 @@ impl Wait {
         urgent_from: Option<Timestamp>,
         settings: &NotificationSettings,
         now: Timestamp,
-    ) -> WaitLook {
-        if urgent_from.is_none() && self.began_chat && self.told >= REMINDERS_MAX {
-            return WaitLook { notice: None, again_at: None };
+    ) -> WaitCheck {
+        if urgent_from.is_none() && self.is_first && self.notice_count >= REMINDERS_MAX {
+            return WaitCheck { notice: None, next_check_at: None };
         }
-        let only = self.taken_by_phone.filter(|_| urgent_from.is_none() && self.is_forgotten(settings));
+        let only =
+            self.claimed_by_phone.filter(|_| urgent_from.is_none() && self.needs_claimant_reminder(settings));
         let is_urgent = urgent_from.is_some() || only.is_some();
         let at = settings.after_pause(now);
         if !is_urgent && at > now {
-            return WaitLook::later(at);
+            return WaitCheck::later(at);
         }
-        if !is_urgent && !settings.reminds() {
-            return WaitLook::later(after_gap(now, self.gap(self.told, settings)));
+        if !is_urgent && !settings.reminders_enabled() {
+            return WaitCheck::later(after_gap(now, self.gap(self.notice_count, settings)));
         }
-        let told = self.told + 1;
+        let notice_count = self.notice_count + 1;
         let urgent_repeat = urgent_from.and_then(|from| {
             settings.urgent_repeats().into_iter().map(|gap| after_gap(from, gap)).find(|at| *at > now)
         });
-        let goes_on = self.began_chat && told < REMINDERS_MAX;
-        let reminder = || goes_on.then(|| settings.after_pause(after_gap(now, self.gap(told, settings))));
+        let has_more = self.is_first && notice_count < REMINDERS_MAX;
+        let reminder =
+            || has_more.then(|| settings.after_pause(after_gap(now, self.gap(notice_count, settings))));
         let notice = WaitNotice { kind: NoticeType::UnassignedChat, only, is_urgent };
-        WaitLook { notice: Some(notice), again_at: urgent_repeat.or_else(reminder) }
+        WaitCheck { notice: Some(notice), next_check_at: urgent_repeat.or_else(reminder) }
     }
 
     /// The interval until the next reminder, after `notice_count` notices.
-    fn gap(&self, told: u32, settings: &NotificationSettings) -> Duration {
-        if self.is_taken {
-            settings.taken_reminder_interval(told)
+    fn gap(&self, notice_count: u32, settings: &NotificationSettings) -> Duration {
+        if self.is_claimed {
+            settings.claimed_reminder_interval(notice_count)
         } else {
-            settings.unassigned_reminder_interval(told)
+            settings.unassigned_reminder_interval(notice_count)
         }
     }
 
@@ -167,32 +169,33 @@ impl Wait {
     /// quiet, or the message was read: someone who reads an address may drive there without replying.
     fn urgent_from(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
         let from = self.urgent_since?.max(self.since);
-        let is_known = self.is_read && (self.is_taken || !self.began_chat);
-        let is_had = self.is_taken && now >= after_gap(from.max(self.last_word_at), TAKEN_GAP_MIN);
-        let is_looked_after = is_known || is_had;
-        (settings.types.contains(&NoticeType::UrgentChat) && !is_looked_after).then_some(from)
+        let is_acknowledged = self.is_read && (self.is_claimed || !self.is_first);
+        let is_claimed_and_idle =
+            self.is_claimed && now >= after_gap(from.max(self.last_message_at), CLAIMED_GAP_MIN);
+        let is_handled = is_acknowledged || is_claimed_and_idle;
+        (settings.types.contains(&NoticeType::UrgentChat) && !is_handled).then_some(from)
     }
 
     /// Whether an urgent chat is in its first wait and has had no reminder yet.
-    fn is_forgotten(&self, settings: &NotificationSettings) -> bool {
+    fn needs_claimant_reminder(&self, settings: &NotificationSettings) -> bool {
         let is_urgent = self.urgent_since.is_some() && settings.types.contains(&NoticeType::UrgentChat);
-        is_urgent && self.began_chat && self.told == 0
+        is_urgent && self.is_first && self.notice_count == 0
     }
 
     /// The recipient who replied by phone shortly before the customer's message at `message_at`. `None` if a
     /// teammate has claimed the chat by phone.
-    fn in_conversation(&self, went_on_at: Timestamp) -> Option<RecipientId> {
-        let (recipient, answered_at) = self.answered_by_phone?;
-        if self.taken_by_phone.is_some_and(|taker| taker != recipient) {
+    fn active_recipient(&self, message_at: Timestamp) -> Option<RecipientId> {
+        let (recipient, replied_at) = self.replied_by_phone?;
+        if self.claimed_by_phone.is_some_and(|claimant| claimant != recipient) {
             return None;
         }
-        (went_on_at.since(answered_at) <= IN_CONVERSATION).then_some(recipient)
+        (message_at.since(replied_at) <= ACTIVE_CHAT_WINDOW).then_some(recipient)
     }
 }
 
 /// Whether a further urgent message raises `urgent_chat`, which was last raised at `urgent_since`.
-pub fn rings_as_urgent(urgent_since: Option<Timestamp>, now: Timestamp) -> bool {
-    urgent_since.is_none_or(|rang_at| now.since(rang_at) >= URGENT_GAP || rang_at.is_ahead_of(now))
+pub fn should_raise_urgent(urgent_since: Option<Timestamp>, now: Timestamp) -> bool {
+    urgent_since.is_none_or(|raised_at| now.since(raised_at) >= URGENT_GAP || raised_at.is_ahead_of(now))
 }
 
 /// Whether a conversation is still urgent when a new wait begins.
@@ -211,18 +214,18 @@ impl NotificationSettings {
 
     /// The next reminder for a waiting customer whose conversation has just become unassigned.
     pub fn unassigned_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
-        self.reminds().then(|| after_gap(now, self.unassigned_reminder_interval(0)))
+        self.reminders_enabled().then(|| after_gap(now, self.unassigned_reminder_interval(0)))
     }
 
     /// The next reminder for a conversation that was just claimed.
-    pub fn taken_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
-        self.reminds().then(|| after_gap(now, self.taken_reminder_interval(0)))
+    pub fn claimed_reminder_at(&self, now: Timestamp) -> Option<Timestamp> {
+        self.reminders_enabled().then(|| after_gap(now, self.claimed_reminder_interval(0)))
     }
 
     /// An upper bound for the next check of any wait. A later due time comes from a clock that was ahead, or from
     /// different settings.
-    pub fn latest_look_at(&self, now: Timestamp) -> Timestamp {
-        let gap = self.taken_reminder_interval(u32::MAX);
+    pub fn latest_check_at(&self, now: Timestamp) -> Timestamp {
+        let gap = self.claimed_reminder_interval(u32::MAX);
         let at = now.plus(gap);
         reminders_resume_at(self, at).unwrap_or(at).plus(gap)
     }
@@ -230,16 +233,16 @@ impl NotificationSettings {
     /// When reminders resume for a phone last notified at `notified_at`; `None` if they already have.
     pub fn reminder_waits_until(
         &self,
-        told_at: Timestamp,
+        notified_at: Timestamp,
         is_urgent: bool,
         now: Timestamp,
     ) -> Option<Timestamp> {
         let gap = if is_urgent { self.urgent_repeats()[0] } else { self.unassigned_reminder_interval(0) };
-        let until = after_gap(told_at, gap.min(WINDOW));
+        let until = after_gap(notified_at, gap.min(WINDOW));
         (until > now).then_some(until)
     }
 
-    fn reminds(&self) -> bool {
+    fn reminders_enabled(&self) -> bool {
         self.types.contains(&NoticeType::UnassignedChat)
     }
 
@@ -249,8 +252,8 @@ impl NotificationSettings {
         first.saturating_mul(1 << repeat.min(8)).min(first.max(GAP_MAX))
     }
 
-    fn taken_reminder_interval(&self, repeat: u32) -> Duration {
-        self.unassigned_reminder_interval(repeat).max(TAKEN_GAP_MIN)
+    fn claimed_reminder_interval(&self, repeat: u32) -> Duration {
+        self.unassigned_reminder_interval(repeat).max(CLAIMED_GAP_MIN)
     }
 
     /// The first repeat comes no later than an ordinary first reminder.

@@ -29,7 +29,7 @@ impl Country {
         self.0.as_ref()
     }
 
-    pub(super) const fn of(id: phonenumber::country::Id) -> Self {
+    pub(super) const fn from_id(id: phonenumber::country::Id) -> Self {
         Self(id)
     }
 

@@ -2,12 +2,12 @@ use proptest::prelude::*;
 
 use super::*;
 
-fn us(raw: &str) -> Result<String, PhoneError> {
+fn parse_us(raw: &str) -> Result<String, PhoneError> {
     PhoneNumber::parse(raw, Country::US).map(|number| number.as_e164().to_owned())
 }
 
 #[test]
-fn numbers_are_normalised_to_e164() {
+fn numbers_are_normalized_to_e164() {
     for (raw, country, expected) in [
         ("(415) 555-2671", "US", "+14155552671"),
         ("415.555.2671", "US", "+14155552671"),
@@ -40,7 +40,7 @@ fn numbers_are_normalised_to_e164() {
 }
 
 #[test]
-fn every_countrys_example_is_read_alike_from_anywhere() {
+fn international_numbers_parse_regardless_of_default_country() {
     let mut countries = 0;
     for metadata in DATABASE.iter() {
         let example = metadata.descriptors().mobile().and_then(|mobile| mobile.example());
@@ -56,7 +56,7 @@ fn every_countrys_example_is_read_alike_from_anywhere() {
 }
 
 #[test]
-fn what_cannot_be_texted_is_refused_with_the_reason() {
+fn untextable_input_is_rejected_with_reason() {
     for (raw, reason) in [
         ("", PhoneError::Empty),
         (" \t", PhoneError::Empty),
@@ -86,9 +86,9 @@ fn what_cannot_be_texted_is_refused_with_the_reason() {
         ("+33 899 12 34 56", PhoneError::PremiumRate),
         ("+44 843 123 4567", PhoneError::PremiumRate),
     ] {
-        assert_eq!(us(raw), Err(reason), "{raw:?}");
+        assert_eq!(parse_us(raw), Err(reason), "{raw:?}");
     }
-    assert_eq!(us(&"4".repeat(65)), Err(PhoneError::TooLong));
+    assert_eq!(parse_us(&"4".repeat(65)), Err(PhoneError::TooLong));
 }
 
 /// libphonenumber treats the provider's magic test numbers as personal numbers in area code 500, so they can be
@@ -97,12 +97,12 @@ fn what_cannot_be_texted_is_refused_with_the_reason() {
 fn magic_test_numbers_are_valid() {
     for last in 1..=9 {
         let magic = format!("+1500555000{last}");
-        assert_eq!(us(&magic), Ok(magic));
+        assert_eq!(parse_us(&magic), Ok(magic));
     }
 }
 
 #[test]
-fn only_country_code_and_two_digits_are_shown() {
+fn mask_shows_only_country_code_and_last_two_digits() {
     for (stored, masked) in [
         ("+14155552671", "+1••••••••71"),
         ("+442071838750", "+44••••••••50"),
@@ -118,7 +118,7 @@ fn only_country_code_and_two_digits_are_shown() {
 }
 
 #[test]
-fn stored_numbers_must_have_the_shape_of_e164() {
+fn stored_numbers_must_be_e164() {
     for broken in
         ["", "+", "14155552671", "+0123456789", "+1415555267a", "+123456", "+1234567890123456", "+١٢٣٤٥٦٧"]
     {
@@ -127,7 +127,7 @@ fn stored_numbers_must_have_the_shape_of_e164() {
 }
 
 #[test]
-fn countries_are_two_known_letters() {
+fn country_requires_known_two_letter_code() {
     assert_eq!(Country::parse(" de ").unwrap().code(), "DE");
     assert_eq!(Country::parse("uk").unwrap().code(), "GB");
     assert_eq!(Country::default().to_string(), "US");
@@ -138,7 +138,7 @@ fn countries_are_two_known_letters() {
 }
 
 #[test]
-fn zeros_too_many_make_no_number() {
+fn extra_leading_zeros_are_invalid() {
     assert_eq!(PhoneNumber::parse("+2500006000000", Country::US), Err(PhoneError::Invalid));
 }
 
@@ -156,7 +156,7 @@ proptest! {
 }
 
 #[test]
-fn a_number_is_shown_as_its_country_writes_it() {
+fn national_format_follows_country() {
     for (typed, national, country) in [
         ("+14155552671", "(415) 555-2671", "US"),
         ("+442071838750", "020 7183 8750", "GB"),

@@ -2,12 +2,12 @@ use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::duty::Turns;
+use super::on_call::RotationSettings;
 use super::{InvalidRouting, require};
-use crate::company::page_pattern::PagePattern;
-use crate::conversations::urgency::UrgentWords;
+use crate::business::page_pattern::PagePattern;
+use crate::conversations::urgency::UrgentKeywords;
 use crate::ids::{GroupId, RecipientId};
-use crate::people::recipient::Recipient;
+use crate::team::recipient::Recipient;
 
 /// Applies separately to members, pages, and keywords.
 const LIST_MAX: usize = 50;
@@ -25,7 +25,7 @@ pub struct Group {
     pub members: Vec<RecipientId>,
     /// The on-call rotation, or null to notify all members at the same time.
     #[serde(default)]
-    pub turns: Option<Turns>,
+    pub turns: Option<RotationSettings>,
     /// Page path prefixes. Chats started on a matching page go to this group.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["/electric"])))]
@@ -33,7 +33,7 @@ pub struct Group {
     /// Keywords to match in the first message of chats that aren't routed by page.
     #[serde(default)]
     #[cfg_attr(feature = "openapi", schema(value_type = Vec<String>, example = json!(["outlet", "fuse"])))]
-    pub words: GroupWords,
+    pub words: GroupKeywords,
 }
 
 impl Group {
@@ -43,31 +43,31 @@ impl Group {
     }
 
     pub(super) fn has_page(&self, page: &PagePattern) -> bool {
-        self.pages.iter().any(|own| own.begins(page))
+        self.pages.iter().any(|pattern| pattern.is_prefix_of(page))
     }
 
-    pub(super) fn check(&mut self, path: &str, recipients: &[Recipient]) -> Result<(), InvalidRouting> {
+    pub(super) fn validate(&mut self, path: &str, recipients: &[Recipient]) -> Result<(), InvalidRouting> {
         self.name = self.name.trim().to_owned();
-        let is_name =
+        let has_valid_name =
             (1..=NAME_MAX).contains(&self.name.chars().count()) && !self.name.contains(char::is_control);
-        require(is_name, format!("{path}/name"), "be 1 to 40 characters on one line")?;
+        require(has_valid_name, format!("{path}/name"), "be 1 to 40 characters on one line")?;
         let known: HashSet<_> = self.members_among(recipients).iter().map(|person| person.id).collect();
-        let are_people = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
+        let has_valid_members = known.len() == self.members.len() && (1..=LIST_MAX).contains(&known.len());
         require(
-            are_people,
+            has_valid_members,
             format!("{path}/members"),
             "include 1 to 50 existing recipients, with no duplicates",
         )?;
         require(
-            self.turns.is_none_or(Turns::is_sensible),
+            self.turns.is_none_or(RotationSettings::has_valid_start),
             format!("{path}/turns/since"),
             "be in this century",
         )?;
         require(self.pages.len() <= LIST_MAX, format!("{path}/pages"), "have 50 pages or fewer")?;
-        for (place, page) in self.pages.iter_mut().enumerate() {
-            let field = format!("{path}/pages/{place}");
+        for (index, page) in self.pages.iter_mut().enumerate() {
+            let field = format!("{path}/pages/{index}");
             let parsed = String::from(page.clone()).parse();
-            *page = parsed.map_err(|error| InvalidRouting { field, must: format!("must be {error}") })?;
+            *page = parsed.map_err(|error| InvalidRouting { field, message: format!("must be {error}") })?;
         }
         Ok(())
     }
@@ -76,15 +76,15 @@ impl Group {
 /// Matched like custom English urgent keywords: whole words, in any inflection or case.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<String>", into = "Vec<String>")]
-pub struct GroupWords(Option<UrgentWords>);
+pub struct GroupKeywords(Option<UrgentKeywords>);
 
-impl GroupWords {
-    pub(super) fn are_in(&self, message: &str) -> bool {
+impl GroupKeywords {
+    pub(super) fn matches(&self, message: &str) -> bool {
         self.0.as_ref().is_some_and(|words| words.matches(message).is_some())
     }
 }
 
-impl TryFrom<Vec<String>> for GroupWords {
+impl TryFrom<Vec<String>> for GroupKeywords {
     type Error = &'static str;
 
     fn try_from(words: Vec<String>) -> Result<Self, Self::Error> {
@@ -92,13 +92,13 @@ impl TryFrom<Vec<String>> for GroupWords {
             return Ok(Self(None));
         }
         let is_short = words.len() <= LIST_MAX;
-        let list = UrgentWords::new([("en".to_owned(), words)].into()).ok().filter(|_| is_short);
+        let list = UrgentKeywords::new([("en".to_owned(), words)].into()).ok().filter(|_| is_short);
         list.map(|list| Self(Some(list))).ok_or("expected up to 50 keywords of 1 to 60 characters each")
     }
 }
 
-impl From<GroupWords> for Vec<String> {
-    fn from(words: GroupWords) -> Self {
+impl From<GroupKeywords> for Vec<String> {
+    fn from(words: GroupKeywords) -> Self {
         words.0.iter().flat_map(|words| words.by_language().values().flatten().cloned()).collect()
     }
 }

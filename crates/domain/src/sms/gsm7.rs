@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_alphabet_has_its_127_characters_and_9_extensions_and_form_feed() {
+    fn alphabet_has_127_basic_and_10_extension_characters() {
         let all = || ('\0'..=char::MAX).filter_map(septets);
         // 128 codes minus the escape character.
         assert_eq!(all().filter(|&cost| cost == 1).count(), 127);
@@ -41,7 +41,7 @@ mod tests {
     }
 
     #[test]
-    fn look_alikes_are_outside() {
+    fn lookalike_characters_are_not_gsm7() {
         for c in ['`', 'ç', 'ê', 'í', '\t', '\u{a0}', '\u{2019}', '…', '–', '\0', 'Α', 'ẞ'] {
             assert_eq!(septets(c), None, "{c:?}");
         }

@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn every_vector_of_the_providers_calculator_agrees() {
+    fn counts_match_twilio_calculator_vectors() {
         let fixture: Fixture =
             serde_json::from_str(include_str!("../../tests/fixtures/segments.json")).unwrap();
         assert!(fixture.vectors.len() >= 50, "the fixture is complete");
@@ -134,19 +134,19 @@ mod tests {
     }
 
     #[test]
-    fn a_cluster_larger_than_a_segment_is_counted_and_not_split() {
+    fn oversized_grapheme_cluster_is_not_split() {
         let cluster = format!("e{}", "\u{301}".repeat(99));
         assert_eq!(count(&cluster), SegmentCount { encoding: Encoding::Ucs2, segments: 2, units: 100 });
     }
 
     proptest! {
         #[test]
-        fn segments_follow_from_units_but_for_unsplit_characters(text in "[a-zé€\\[]{0,700}") {
+        fn segment_count_is_within_bounds_for_unit_count(text in "[a-zé€\\[]{0,700}") {
             let SegmentCount { encoding, segments, units } = count(&text);
             prop_assert_eq!(encoding, Encoding::Gsm7);
-            let least = if units <= GSM7_SINGLE { 1 } else { units.div_ceil(GSM7_PART) };
-            let most = if units <= GSM7_SINGLE { 1 } else { units.div_ceil(GSM7_PART - 1) };
-            prop_assert!((least..=most).contains(&segments));
+            let min = if units <= GSM7_SINGLE { 1 } else { units.div_ceil(GSM7_PART) };
+            let max = if units <= GSM7_SINGLE { 1 } else { units.div_ceil(GSM7_PART - 1) };
+            prop_assert!((min..=max).contains(&segments));
         }
 
         #[test]

@@ -11,28 +11,28 @@ use super::gsm7;
 
 /// Converts text to one trimmed line, collapsing whitespace and control characters to single spaces. Stops
 /// soon after `max_chars` to bound the work on long messages.
-pub(crate) fn readable(text: &str, enough: usize) -> String {
-    translate(text, enough, true)
+pub(crate) fn normalize_line(text: &str, max_chars: usize) -> String {
+    transliterate(text, max_chars, true)
 }
 
 /// Like [`normalize_line`], but also transliterates other scripts so the result is GSM-7.
-pub(crate) fn to_gsm7(text: &str, enough: usize) -> String {
-    translate(text, enough, false)
+pub(crate) fn to_gsm7(text: &str, max_chars: usize) -> String {
+    transliterate(text, max_chars, false)
 }
 
 /// Applies [`normalize_line`] to each line, unless a symbol would be lost or changed, as in "1½ hours ✅".
-pub(crate) fn faithful(text: &str) -> String {
+pub(crate) fn normalize_keeping_symbols(text: &str) -> String {
     let is_plain = |c: char| {
         c.is_alphabetic() || c.is_whitespace() || gsm7::septets(c).is_some() || typography(c).is_some()
     };
     if !text.chars().all(is_plain) {
         return text.to_owned();
     }
-    text.lines().map(|line| readable(line, usize::MAX)).collect::<Vec<_>>().join("\n")
+    text.lines().map(|line| normalize_line(line, usize::MAX)).collect::<Vec<_>>().join("\n")
 }
 
 /// The everyday name of the text's main script; `None` for Latin.
-pub(crate) fn other_script(text: &str) -> Option<String> {
+pub(crate) fn non_latin_script_name(text: &str) -> Option<String> {
     let (latin, other): (Vec<char>, Vec<char>) =
         text.chars().filter(|c| c.is_alphabetic()).partition(|c| !is_other_script(*c));
     let is_named = |script: &Script| !matches!(script, Script::Common | Script::Inherited);
@@ -51,10 +51,10 @@ pub(crate) fn other_script(text: &str) -> Option<String> {
     Some(name.replace('_', " "))
 }
 
-fn translate(text: &str, enough: usize, keeps_scripts: bool) -> String {
+fn transliterate(text: &str, max_chars: usize, keeps_scripts: bool) -> String {
     let mut line = Line::default();
     for c in text.nfc() {
-        if line.chars >= enough {
+        if line.chars >= max_chars {
             break;
         }
         if let Some(plain) = typography(c) {
@@ -160,14 +160,14 @@ mod tests {
             ("\u{e000}\u{fffff}", ""),
             ("10 kΩ", "10 kΩ"),
         ] {
-            assert_eq!(readable(from, usize::MAX), to, "{from:?}");
+            assert_eq!(normalize_line(from, usize::MAX), to, "{from:?}");
             assert_eq!(to_gsm7(from, usize::MAX), to, "{from:?}");
         }
     }
 
     #[test]
-    fn other_scripts_are_kept_or_spelt_out() {
-        for (from, spelt_out, script) in [
+    fn non_latin_scripts_are_kept_or_transliterated() {
+        for (from, transliterated, script) in [
             ("Вода капает", "Voda kapaet", "Cyrillic"),
             ("الماء يتسرب", "lm' ytsrb", "Arabic"),
             ("天花板漏水", "Tian Hua Ban Lou Shui", "Chinese"),
@@ -177,39 +177,39 @@ mod tests {
             ("Νερό", "Nero", "Greek"),
             ("पानी", "paanii", "Hindi"),
         ] {
-            assert_eq!(readable(from, usize::MAX), from);
-            assert_eq!(to_gsm7(from, usize::MAX), spelt_out);
-            assert_eq!(other_script(from).as_deref(), Some(script), "{from}");
+            assert_eq!(normalize_line(from, usize::MAX), from);
+            assert_eq!(to_gsm7(from, usize::MAX), transliterated);
+            assert_eq!(non_latin_script_name(from).as_deref(), Some(script), "{from}");
         }
-        assert_eq!(other_script("「天花板」漏水").as_deref(), Some("Chinese"));
+        assert_eq!(non_latin_script_name("「天花板」漏水").as_deref(), Some("Chinese"));
         for latin in ["Ça va? 5 € 10 kΩ", "Boiler is leaking ¯\\_(ツ)_/¯", "The β version", "「」،", ""]
         {
-            assert_eq!(other_script(latin), None, "{latin}");
+            assert_eq!(non_latin_script_name(latin), None, "{latin}");
         }
         assert_eq!(to_gsm7("1 李明, 2 Ben", usize::MAX), "1 Li Ming, 2 Ben");
         assert_eq!(
-            readable("你好。example。com", usize::MAX),
+            normalize_line("你好。example。com", usize::MAX),
             "你好.example.com",
             "ideographic periods become ASCII"
         );
     }
 
     #[test]
-    fn a_long_text_is_read_no_further_than_needed() {
-        let line = readable(&"ab ".repeat(10_000), 50);
+    fn conversion_stops_near_max_chars() {
+        let line = normalize_line(&"ab ".repeat(10_000), 50);
         assert!((50..60).contains(&line.chars().count()));
     }
 
     proptest! {
         #[test]
-        fn the_result_is_one_line(text in "(?s).{0,80}") {
+        fn output_is_single_trimmed_line(text in "(?s).{0,80}") {
             let line = to_gsm7(&text, usize::MAX);
             prop_assert!(gsm7::is_gsm7(&line));
-            for (line, translated) in [(line, to_gsm7 as fn(&str, usize) -> String), (readable(&text, usize::MAX), readable)] {
+            for (line, convert) in [(line, to_gsm7 as fn(&str, usize) -> String), (normalize_line(&text, usize::MAX), normalize_line)] {
                 prop_assert!(!line.contains(char::is_control));
                 prop_assert!(!line.contains("  "));
                 prop_assert_eq!(line.trim(), &line);
-                prop_assert_eq!(translated(&line, usize::MAX), line);
+                prop_assert_eq!(convert(&line, usize::MAX), line);
             }
         }
     }

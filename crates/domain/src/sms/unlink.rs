@@ -19,10 +19,10 @@ pub(crate) fn is_email(word: &str) -> bool {
     let address = word
         .trim_start_matches(['(', '<', '"'])
         .trim_end_matches([' ', '.', ',', ';', '!', '?', ')', '>', '"']);
-    let is_dotted = |part: &str, signs: &str| {
+    let is_dotted = |part: &str, symbols: &str| {
         part.split('.').all(|label| {
             label.starts_with(|c: char| c.is_ascii_alphanumeric())
-                && label.chars().all(|c| c.is_ascii_alphanumeric() || signs.contains(c))
+                && label.chars().all(|c| c.is_ascii_alphanumeric() || symbols.contains(c))
         })
     };
     address.split_once('@').is_some_and(|(user, host)| {
@@ -39,7 +39,7 @@ fn break_links(text: &str) -> String {
     for (at, c) in text.char_indices() {
         out.push(c);
         let after = text[at + c.len_utf8()..].chars().next().unwrap_or(' ');
-        if binds(text, at, before, c, after) {
+        if could_form_link(text, at, before, c, after) {
             out.push(' ');
         }
         before = c;
@@ -48,12 +48,12 @@ fn break_links(text: &str) -> String {
 }
 
 /// Whether `c` joins its neighbors into something that looks like a URL.
-fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
+fn could_form_link(text: &str, at: usize, before: char, c: char, after: char) -> bool {
     // Roman numerals are numeric and letters too: browsers read `ⅽⅾ.ⅽⅽ` as `cd.cc`.
     let between_digits = [before, after].iter().all(|c| c.is_numeric() && !c.is_alphabetic());
     match c {
         '.' if after == ' ' || after == '.' => false,
-        '.' if between_digits => dots_of_digit_run(text, at) >= IPV4_DOTS,
+        '.' if between_digits => count_dots_in_digit_run(text, at) >= IPV4_DOTS,
         '.' => true,
         // Browsers read these as dots in a host name.
         '。' | '．' | '｡' | '﹒' | '․' => !after.is_whitespace(),
@@ -63,12 +63,12 @@ fn binds(text: &str, at: usize, before: char, c: char, after: char) -> bool {
 }
 
 /// Counts the dots in the run of digits and dots around byte offset `at`.
-fn dots_of_digit_run(text: &str, at: usize) -> usize {
+fn count_dots_in_digit_run(text: &str, at: usize) -> usize {
     let in_run = |byte: &&u8| byte.is_ascii_digit() || **byte == b'.';
     let is_dot = |byte: &&u8| **byte == b'.';
-    let (before, behind) = text.as_bytes().split_at(at);
+    let (before, after) = text.as_bytes().split_at(at);
     let dots_before = before.iter().rev().take_while(in_run).filter(is_dot).count();
-    dots_before + behind.iter().take_while(in_run).filter(is_dot).count()
+    dots_before + after.iter().take_while(in_run).filter(is_dot).count()
 }
 
 #[cfg(test)]
@@ -100,7 +100,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn links_are_broken_and_the_rest_is_kept() {
+    fn links_are_broken_and_other_text_is_unchanged() {
         for (from, to) in [
             ("see evil.com now", "see evil. com now"),
             ("https://evil.com/x?y=1", "https: //evil. com/x?y=1"),
@@ -132,7 +132,7 @@ pub(crate) mod tests {
     }
 
     #[test]
-    fn the_detector_detects() {
+    fn link_detector_matches_known_links() {
         for link in
             ["x evil.com", "https://a", "www.a.b", "a@b.co/x", "1.2.3.4", "(evil.com)", "t.co/x", "a:1.2.3.4"]
         {
@@ -142,7 +142,7 @@ pub(crate) mod tests {
 
     proptest! {
         #[test]
-        fn nothing_clickable_is_left(text in "[a-c0-2.:/@ éÑвا見ⅽ-]{0,40}|[a ]?([0-9]{1,2}[.]){2,5}[0-9a]{1,2}") {
+        fn output_has_no_clickable_links(text in "[a-c0-2.:/@ éÑвا見ⅽ-]{0,40}|[a ]?([0-9]{1,2}[.]){2,5}[0-9a]{1,2}") {
             let unlinked = unlink(&text);
             prop_assert!(!looks_like_a_link(&unlinked), "{unlinked}");
             prop_assert_eq!(unlink(&unlinked), unlinked.clone());

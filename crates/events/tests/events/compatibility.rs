@@ -9,7 +9,7 @@ use crate::samples;
 
 /// A future envelope, with an extra field and an unknown event.
 #[derive(Clone, PartialEq, Message)]
-struct LaterEnvelope {
+struct FutureEnvelope {
     #[prost(string, tag = "1")]
     event_id: String,
     #[prost(string, tag = "15")]
@@ -17,31 +17,31 @@ struct LaterEnvelope {
     #[prost(bytes = "vec", optional, tag = "16")]
     new_chat: Option<Vec<u8>>,
     #[prost(message, optional, tag = "999")]
-    later_event: Option<LaterEvent>,
+    later_event: Option<FutureEvent>,
 }
 
 #[derive(Clone, PartialEq, Message)]
-struct LaterEvent {
+struct FutureEvent {
     #[prost(uint64, tag = "1")]
     number: u64,
 }
 
-fn later_envelope() -> LaterEnvelope {
-    LaterEnvelope {
+fn future_envelope() -> FutureEnvelope {
+    FutureEnvelope {
         event_id: samples::EVENT_ID.to_string(),
         added_to_the_envelope: "later".into(),
-        ..LaterEnvelope::default()
+        ..FutureEnvelope::default()
     }
 }
 
 #[test]
-fn an_unknown_field_is_skipped_and_the_known_ones_are_read() {
+fn unknown_fields_are_skipped() {
     let mut new_chat = ChatEvent { preview: "hello".into(), seq: 1, ..ChatEvent::default() }.encode_to_vec();
     new_chat.extend(
-        LaterEnvelope { later_event: Some(LaterEvent { number: 5 }), ..LaterEnvelope::default() }
+        FutureEnvelope { later_event: Some(FutureEvent { number: 5 }), ..FutureEnvelope::default() }
             .encode_to_vec(),
     );
-    let bytes = LaterEnvelope { new_chat: Some(new_chat), ..later_envelope() }.encode_to_vec();
+    let bytes = FutureEnvelope { new_chat: Some(new_chat), ..future_envelope() }.encode_to_vec();
 
     let envelope = Envelope::decode(&bytes).unwrap();
 
@@ -51,32 +51,32 @@ fn an_unknown_field_is_skipped_and_the_known_ones_are_read() {
 }
 
 #[test]
-fn what_was_added_to_chats_has_its_number_and_may_be_missing() {
+fn added_chat_fields_have_stable_tags_and_are_optional() {
     let added =
         ChatEvent { network: 1, emergency_share: EmergencyShare::UsedUp.into(), ..ChatEvent::default() };
     assert_eq!(added.encode_to_vec(), [(12 << 3) | 1, 1, 0, 0, 0, 0, 0, 0, 0, 13 << 3, 2]);
-    let read = ChatEvent::decode(&[][..]).unwrap();
-    assert_eq!((read.network, read.emergency_share()), (0, EmergencyShare::Unspecified));
+    let decoded = ChatEvent::decode(&[][..]).unwrap();
+    assert_eq!((decoded.network, decoded.emergency_share()), (0, EmergencyShare::Unspecified));
 }
 
 #[test]
-fn an_unknown_event_is_recognised_and_keeps_its_id() {
+fn unknown_event_error_includes_id() {
     let bytes =
-        LaterEnvelope { later_event: Some(LaterEvent { number: 5 }), ..later_envelope() }.encode_to_vec();
+        FutureEnvelope { later_event: Some(FutureEvent { number: 5 }), ..future_envelope() }.encode_to_vec();
     assert_eq!(Envelope::decode(&bytes), Err(DecodeError::UnknownEvent { event_id: samples::EVENT_ID }));
 }
 
 #[test]
-fn an_unknown_enum_value_is_kept_as_its_number() {
+fn unknown_enum_value_is_preserved() {
     let event = Event::UrgentChat(ChatEvent { urgent_reason: 77, ..ChatEvent::default() });
     let bytes = Envelope::new(Uuid::nil(), 0, event).encode_to_bytes();
 
-    let Some(Event::UrgentChat(read)) = Envelope::decode(&bytes).unwrap().event else {
+    let Some(Event::UrgentChat(decoded)) = Envelope::decode(&bytes).unwrap().event else {
         panic!("expected an urgent chat event")
     };
 
-    assert_eq!(read.urgent_reason, 77);
-    assert_eq!(read.urgent_reason(), UrgentReason::Unspecified);
+    assert_eq!(decoded.urgent_reason, 77);
+    assert_eq!(decoded.urgent_reason(), UrgentReason::Unspecified);
 }
 
 #[test]
@@ -90,20 +90,20 @@ fn unknown_json_fields_are_skipped() {
 }
 
 #[test]
-fn a_stranger_may_leave_out_the_time_and_the_trace() {
+fn timestamp_and_traceparent_are_optional() {
     let event =
         Envelope { occurred_at: None, traceparent: String::new(), ..samples::envelope(EventName::NewChat) };
-    let read = Envelope::decode(&event.encode_to_bytes()).unwrap();
-    assert_eq!(read.occurred_at_micros(), None);
+    let decoded = Envelope::decode(&event.encode_to_bytes()).unwrap();
+    assert_eq!(decoded.occurred_at_micros(), None);
 }
 
 #[test]
-fn an_event_without_a_hyphenated_uuid_is_refused() {
+fn event_id_must_be_hyphenated_uuid() {
     for event_id in
         ["", "7", "not-a-uuid", "0198f3a000017000800000000000000g", "0198f3a0000170008000000000000001"]
     {
         let envelope = Envelope { event_id: event_id.into(), ..samples::envelope(EventName::NewChat) };
-        let read = Envelope::decode(&envelope.encode_to_bytes());
-        assert_eq!(read, Err(DecodeError::InvalidEventId), "{event_id}");
+        let decoded = Envelope::decode(&envelope.encode_to_bytes());
+        assert_eq!(decoded, Err(DecodeError::InvalidEventId), "{event_id}");
     }
 }

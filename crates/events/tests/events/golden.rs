@@ -9,7 +9,7 @@ use deskbell_events::v1::Envelope;
 use crate::samples;
 
 #[test]
-fn every_event_keeps_its_bytes_and_its_json() {
+fn events_encode_to_golden_files() {
     let mut differing = Vec::new();
     for name in EventName::ALL {
         let envelope = samples::envelope(name);
@@ -26,7 +26,7 @@ fn every_event_keeps_its_bytes_and_its_json() {
 }
 
 #[test]
-fn golden_bytes_and_golden_json_are_read_as_the_sample() {
+fn golden_files_decode_to_samples() {
     for name in EventName::ALL {
         let sample = samples::envelope(name);
         assert_eq!(Envelope::decode(&read_golden(&format!("{name}.bin"))), Ok(sample.clone()));
@@ -39,7 +39,7 @@ fn golden_bytes_and_golden_json_are_read_as_the_sample() {
 }
 
 #[test]
-fn the_name_of_an_event_is_its_field_in_the_schema() {
+fn event_name_matches_schema_field() {
     for name in EventName::ALL {
         let json = serde_json::to_string(&samples::envelope(name)).unwrap();
         let field = name.as_str().split('_').enumerate().fold(String::new(), |camel, (index, word)| {
@@ -52,11 +52,11 @@ fn the_name_of_an_event_is_its_field_in_the_schema() {
 
 /// Returns the file name on a mismatch, and writes the actual content to the build's temporary folder, from where
 /// a new event's golden file can be copied.
-fn compare(file: String, found: &[u8]) -> Option<String> {
-    if fs::read(golden(&file)).is_ok_and(|golden| golden == found) {
+fn compare(file: String, actual: &[u8]) -> Option<String> {
+    if fs::read(golden(&file)).is_ok_and(|golden| golden == actual) {
         return None;
     }
-    fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(&file), found)
+    fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join(&file), actual)
         .expect("the temporary folder is writable");
     Some(file)
 }

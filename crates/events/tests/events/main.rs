@@ -1,4 +1,4 @@
 mod compatibility;
 mod golden;
-mod rubbish;
 mod samples;
+mod untrusted_input;

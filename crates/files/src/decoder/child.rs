@@ -6,24 +6,24 @@ use std::os::fd::AsFd as _;
 use std::process::ExitCode;
 
 use deskbell_domain::conversations::files::FileKind;
-use deskbell_media::{READS_HEIC, Refusal, Remade};
+use deskbell_media::{MediaRejection, SUPPORTS_HEIC, SanitizedFile};
 use rustix::process::{Resource, Rlimit, getrlimit, nice, setrlimit};
 
 use super::{ARGUMENT, output};
 
 struct Job {
-    decode: fn(Vec<u8>) -> Result<Remade, Refusal>,
+    decode: fn(Vec<u8>) -> Result<SanitizedFile, MediaRejection>,
     memory_bytes: u64,
     cpu_seconds: u64,
 }
 
 /// Room for 100 MB of pixels, the file, and the resized copy.
 const PHOTO: Job = Job {
-    decode: deskbell_media::photo,
+    decode: deskbell_media::sanitize_photo,
     memory_bytes: 140_000_000,
-    cpu_seconds: if READS_HEIC { 15 } else { 8 },
+    cpu_seconds: if SUPPORTS_HEIC { 15 } else { 8 },
 };
-const VOICE: Job = Job { decode: deskbell_media::voice, memory_bytes: 40_000_000, cpu_seconds: 2 };
+const VOICE: Job = Job { decode: deskbell_media::sanitize_voice, memory_bytes: 40_000_000, cpu_seconds: 2 };
 
 /// Call this first in `main`. Returns the exit code if this process was started as a decoder.
 pub fn run_if_requested() -> Option<ExitCode> {
@@ -50,16 +50,16 @@ impl Job {
         let _best_effort = (nice(10), std::fs::write("/proc/self/oom_score_adj", "1000"));
         // macOS rejects memory limits.
         if cfg!(target_os = "linux") {
-            lower(Resource::Data, self.memory_bytes, self.memory_bytes)?;
+            lower_limit(Resource::Data, self.memory_bytes, self.memory_bytes)?;
         }
         // The soft limit sends SIGXCPU, which the server can tell apart from an outside kill.
-        lower(Resource::Cpu, self.cpu_seconds, self.cpu_seconds + 1)?;
+        lower_limit(Resource::Cpu, self.cpu_seconds, self.cpu_seconds + 1)?;
         // No core dumps of customers' photos, and no new files or sockets.
-        [Resource::Core, Resource::Nofile].into_iter().try_for_each(|resource| lower(resource, 0, 0))
+        [Resource::Core, Resource::Nofile].into_iter().try_for_each(|resource| lower_limit(resource, 0, 0))
     }
 }
 
-fn lower(resource: Resource, soft: u64, hard: u64) -> io::Result<()> {
+fn lower_limit(resource: Resource, soft: u64, hard: u64) -> io::Result<()> {
     let inherited = getrlimit(resource).maximum.unwrap_or(u64::MAX);
     Ok(setrlimit(
         resource,

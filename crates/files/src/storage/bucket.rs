@@ -11,10 +11,10 @@ use reqwest::{Client, RequestBuilder, Response, StatusCode};
 use rusty_s3::{Credentials, S3Action as _, UrlStyle};
 use secrecy::ExposeSecret as _;
 
-use super::Pieces;
+use super::ByteStream;
 
 /// Allows for several minutes of clock skew.
-const SIGNED_FOR: Duration = Duration::from_secs(15 * 60);
+const SIGNATURE_TTL: Duration = Duration::from_secs(15 * 60);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Applies to each write, delete, and chunk read.
 const TIMEOUT: Duration = Duration::from_secs(60);
@@ -41,21 +41,21 @@ impl Bucket {
     }
 
     pub(super) async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
-        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
         send(self.http.put(url).body(bytes).timeout(TIMEOUT)).await.map(drop)
     }
 
-    pub(super) async fn read(&self, name: &str, range: Range<u64>) -> io::Result<Pieces> {
-        let url = self.bucket.get_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+    pub(super) async fn read(&self, name: &str, range: Range<u64>) -> io::Result<ByteStream> {
+        let url = self.bucket.get_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
         let request = self.http.get(url).header(RANGE, format!("bytes={}-{}", range.start, range.end - 1));
-        let pieces = stream::try_unfold(send(request).await?, async |mut response| {
-            Ok(response.chunk().await.map_err(unreached)?.map(|piece| (piece, response)))
+        let chunks = stream::try_unfold(send(request).await?, async |mut response| {
+            Ok(response.chunk().await.map_err(transport_error)?.map(|chunk| (chunk, response)))
         });
-        Ok(pieces.boxed())
+        Ok(chunks.boxed())
     }
 
     pub(super) async fn delete(&self, name: &str) -> io::Result<()> {
-        let url = self.bucket.delete_object(Some(&self.credentials), &self.key(name)).sign(SIGNED_FOR);
+        let url = self.bucket.delete_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
         send(self.http.delete(url).timeout(TIMEOUT)).await.map(drop)
     }
 
@@ -71,7 +71,7 @@ impl fmt::Display for Bucket {
 }
 
 async fn send(request: RequestBuilder) -> io::Result<Response> {
-    let mut response = request.send().await.map_err(unreached)?;
+    let mut response = request.send().await.map_err(transport_error)?;
     let status = response.status();
     if status.is_success() {
         return Ok(response);
@@ -86,6 +86,6 @@ async fn send(request: RequestBuilder) -> io::Result<Response> {
     Err(io::Error::new(kind, format!("the storage server returned {status} {code}").trim_end()))
 }
 
-fn unreached(error: reqwest::Error) -> io::Error {
-    io::Error::other(deskbell_runtime::exit::chain(&error.without_url()))
+fn transport_error(error: reqwest::Error) -> io::Error {
+    io::Error::other(deskbell_runtime::exit::format_chain(&error.without_url()))
 }

@@ -7,15 +7,19 @@ use std::sync::Arc;
 
 use futures_util::{StreamExt as _, stream};
 
-use super::{Pieces, blocking};
+use super::{ByteStream, blocking};
 
-const PIECE_BYTES: usize = 64 * 1024;
+const CHUNK_BYTES: usize = 64 * 1024;
 
-pub(super) fn make(folder: &Path) -> io::Result<()> {
-    DirBuilder::new().recursive(true).mode(0o700).create(folder).map_err(|error| named(folder, &error))
+pub(super) fn create(folder: &Path) -> io::Result<()> {
+    DirBuilder::new()
+        .recursive(true)
+        .mode(0o700)
+        .create(folder)
+        .map_err(|error| error_with_path(folder, &error))
 }
 
-pub(super) fn named(folder: &Path, error: &io::Error) -> io::Error {
+pub(super) fn error_with_path(folder: &Path, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{}: {error}", folder.display()))
 }
 
@@ -25,22 +29,22 @@ pub(super) async fn write(path: PathBuf, bytes: Vec<u8>) -> io::Result<()> {
         let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path)?;
         file.write_all(&bytes)?;
         file.sync_all()?;
-        let _not_on_every_disk = path.parent().map(|folder| File::open(folder)?.sync_all());
+        let _best_effort = path.parent().map(|folder| File::open(folder)?.sync_all());
         Ok(())
     })
     .await
 }
 
-pub(super) async fn read(path: PathBuf, range: Range<u64>) -> io::Result<Pieces> {
+pub(super) async fn read(path: PathBuf, range: Range<u64>) -> io::Result<ByteStream> {
     let (file, end) = (Arc::new(blocking(move || File::open(path)).await?), range.end);
-    let pieces = stream::iter(range.step_by(PIECE_BYTES)).then(move |at| {
+    let chunks = stream::iter(range.step_by(CHUNK_BYTES)).then(move |at| {
         let file = Arc::clone(&file);
         blocking(move || {
-            let mut piece = vec![0; PIECE_BYTES.min((end - at) as usize)];
-            file.read_exact_at(&mut piece, at).map(|()| piece.into())
+            let mut chunk = vec![0; CHUNK_BYTES.min((end - at) as usize)];
+            file.read_exact_at(&mut chunk, at).map(|()| chunk.into())
         })
     });
-    Ok(pieces.boxed())
+    Ok(chunks.boxed())
 }
 
 pub(super) async fn delete(path: PathBuf) -> io::Result<()> {

@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use crate::server::{TestServer, problem};
+use crate::test_server::{TestServer, problem};
 
 #[tokio::test]
-async fn a_good_body_is_read() {
+async fn valid_body_is_parsed() {
     let server = TestServer::start().await;
     let response = server.post_json(r#"{"body":"hi","count":3,"parts":[{"text":"a"}]}"#).await;
     assert_eq!(response.status(), 200);
@@ -13,7 +13,7 @@ async fn a_good_body_is_read() {
 }
 
 #[tokio::test]
-async fn what_is_not_json_is_a_400_that_says_where() {
+async fn malformed_json_returns_400_with_position() {
     let server = TestServer::start().await;
     for (body, detail) in [
         (&b""[..], "the body is empty"),
@@ -32,7 +32,7 @@ async fn what_is_not_json_is_a_400_that_says_where() {
 }
 
 #[tokio::test]
-async fn json_nested_without_end_is_refused_and_the_server_lives_on() {
+async fn deeply_nested_json_is_rejected_without_crashing() {
     let server = TestServer::start().await;
     for body in [format!("{{\"parts\":{}", "[".repeat(60_000)), "[".repeat(60_000), "{\"a\":".repeat(10_000)]
     {
@@ -43,7 +43,7 @@ async fn json_nested_without_end_is_refused_and_the_server_lives_on() {
 }
 
 #[tokio::test]
-async fn json_that_does_not_fit_is_a_422_that_names_the_field() {
+async fn invalid_field_returns_422_with_pointer() {
     let server = TestServer::start().await;
     for (body, pointer, message) in [
         (r#"{"body":7}"#, "/body", "invalid type: integer `7`, expected a string"),
@@ -64,13 +64,13 @@ async fn json_that_does_not_fit_is_a_422_that_names_the_field() {
         assert_eq!(status, 422, "{body}: {problem}");
         assert_eq!(problem["code"], "invalid_body");
         assert_eq!(problem["errors"][0]["pointer"], pointer, "{body}: {problem}");
-        let said = problem["errors"][0]["message"].as_str().unwrap();
-        assert!(said.contains(message), "{body}: {problem}");
+        let actual = problem["errors"][0]["message"].as_str().unwrap();
+        assert!(actual.contains(message), "{body}: {problem}");
     }
 }
 
 #[tokio::test]
-async fn every_field_at_fault_is_named_in_order() {
+async fn all_invalid_fields_are_listed_in_order() {
     let server = TestServer::start().await;
     let (_, problem) = problem(server.post_json(r#"{"body":"","count":9}"#).await).await;
     assert_eq!(
@@ -90,7 +90,7 @@ async fn every_field_at_fault_is_named_in_order() {
 }
 
 #[tokio::test]
-async fn other_kinds_of_body_are_a_415() {
+async fn unsupported_content_type_or_encoding_returns_415() {
     let server = TestServer::start().await;
     let post = || server.client.post(format!("{}/echo", server.url)).body(r#"{"body":"a"}"#);
     for request in [
@@ -109,12 +109,12 @@ async fn other_kinds_of_body_are_a_415() {
 }
 
 #[tokio::test]
-async fn a_body_over_the_limit_is_a_413_whether_or_not_its_length_was_announced() {
+async fn oversized_body_returns_413_with_or_without_content_length() {
     let server = TestServer::start().await;
     let (status, big) = problem(server.post_json(vec![b' '; 10_000_000]).await).await;
     assert_eq!((status, big["code"].as_str()), (413, Some("body_too_large")));
-    let pieces = futures_util::stream::iter((0..70).map(|_| Ok::<_, std::io::Error>(vec![b' '; 1024])));
-    let (status, _) = problem(server.post_json(reqwest::Body::wrap_stream(pieces)).await).await;
+    let chunks = futures_util::stream::iter((0..70).map(|_| Ok::<_, std::io::Error>(vec![b' '; 1024])));
+    let (status, _) = problem(server.post_json(reqwest::Body::wrap_stream(chunks)).await).await;
     assert_eq!(status, 413);
     let raw = |body: &'static str| server.client.post(format!("{}/raw", server.url)).body(body).send();
     assert_eq!(raw("12345678").await.unwrap().text().await.unwrap(), "12345678");
@@ -122,11 +122,11 @@ async fn a_body_over_the_limit_is_a_413_whether_or_not_its_length_was_announced(
 }
 
 #[tokio::test]
-async fn a_body_in_many_pieces_is_put_together() {
+async fn chunked_body_is_reassembled() {
     let server = TestServer::start().await;
     let text = r#"{"body":"ab","parts":[{"text":"c"},{"text":"d"}]}"#;
-    let pieces = text.as_bytes().chunks(5).map(|piece| Ok::<_, std::io::Error>(piece.to_vec()));
-    let pieces: Vec<_> = pieces.collect();
-    let response = server.post_json(reqwest::Body::wrap_stream(futures_util::stream::iter(pieces))).await;
+    let chunks = text.as_bytes().chunks(5).map(|chunk| Ok::<_, std::io::Error>(chunk.to_vec()));
+    let chunks: Vec<_> = chunks.collect();
+    let response = server.post_json(reqwest::Body::wrap_stream(futures_util::stream::iter(chunks))).await;
     assert_eq!(response.text().await.unwrap(), "abcd0");
 }

@@ -7,10 +7,10 @@ use deskbell_runtime::CancellationToken;
 use tokio::net::TcpStream;
 use tokio::sync::Notify;
 
-use crate::server::{TestServer, http_settings, listener, routes};
+use crate::test_server::{TestServer, http_settings, listener, routes};
 
 #[tokio::test]
-async fn a_taken_port_is_named_with_the_setting_to_change() {
+async fn port_in_use_error_names_setting() {
     let server = TestServer::start().await;
     let mut taken = listener(http_settings(&[]));
     taken.bind.set_port(server.url.rsplit(':').next().unwrap().parse().unwrap());
@@ -25,11 +25,11 @@ async fn a_taken_port_is_named_with_the_setting_to_change() {
              set TEST_BIND"
         )
     );
-    assert_eq!(deskbell_runtime::exit::code_of(&error.into()), deskbell_runtime::exit::UNAVAILABLE);
+    assert_eq!(deskbell_runtime::exit::code_for(&error.into()), deskbell_runtime::exit::UNAVAILABLE);
 }
 
 #[tokio::test]
-async fn all_addresses_are_those_of_ipv4_too() {
+async fn ipv6_wildcard_accepts_ipv4() {
     deskbell_runtime::metrics::install();
     let everywhere = Listener { bind: "[::]:0".parse().unwrap(), ..listener(http_settings(&[])) };
     let shutdown = CancellationToken::new();
@@ -42,10 +42,10 @@ async fn all_addresses_are_those_of_ipv4_too() {
 }
 
 #[tokio::test]
-async fn a_stop_answers_what_is_in_flight_and_then_gives_the_port_back() {
+async fn shutdown_finishes_in_flight_requests_and_frees_port() {
     let (entered, proceed) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
     let (signal_entered, wait) = (Arc::clone(&entered), Arc::clone(&proceed));
-    let server = TestServer::with(http_settings(&[]), move |routes| {
+    let server = TestServer::start_with(http_settings(&[]), move |routes| {
         let (entered, proceed) = (Arc::clone(&signal_entered), Arc::clone(&wait));
         let slow = move || {
             let (entered, proceed) = (Arc::clone(&entered), Arc::clone(&proceed));

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, OnceLock};
 
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::server::TestServer;
+use crate::test_server::TestServer;
 
 /// Everything that is logged in this test process.
 #[derive(Clone, Default)]
@@ -42,7 +42,7 @@ impl Log {
         })
     }
 
-    fn of(&self, request_id: &str) -> Vec<String> {
+    fn lines_for(&self, request_id: &str) -> Vec<String> {
         let log = String::from_utf8(self.0.lock().unwrap().clone()).unwrap();
         log.lines().filter(|line| line.contains(request_id)).map(str::to_owned).collect()
     }
@@ -54,11 +54,11 @@ async fn lines(path: &str) -> Vec<String> {
     let id = format!("{:032x}", path.len() + 0xabc0_0000);
     let request = server.client.get(format!("{}{path}", server.url));
     request.header("traceparent", format!("00-{id}-00f067aa0ba902b7-01")).send().await.unwrap();
-    log.of(&id)
+    log.lines_for(&id)
 }
 
 #[tokio::test]
-async fn an_answered_request_is_one_debug_line_with_its_route_and_no_path_or_query() {
+async fn success_logs_one_debug_line_without_path_or_query() {
     let lines = lines("/items/4711?token=hunter22").await;
     let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(
@@ -70,14 +70,14 @@ async fn an_answered_request_is_one_debug_line_with_its_route_and_no_path_or_que
 }
 
 #[tokio::test]
-async fn a_refused_request_is_one_info_line_with_the_reason() {
+async fn client_error_logs_one_info_line_with_reason() {
     let lines = lines("/page?limit=1000").await;
     let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(line.contains("INFO") && line.contains("invalid_query"), "{line}");
 }
 
 #[tokio::test]
-async fn a_failure_is_one_error_line_with_its_cause() {
+async fn server_error_logs_one_error_line_with_cause() {
     let lines = lines("/broken").await;
     let [line] = &lines[..] else { panic!("expected one line: {lines:?}") };
     assert!(line.contains("ERROR") && line.contains("the secret cause"), "{line}");

@@ -3,12 +3,12 @@
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
 mod bodies;
-mod clients;
-mod limits;
+mod client_ip;
 mod listener;
 mod log;
 mod origins;
 mod probes;
 mod problems;
-mod server;
-mod slow;
+mod rate_limits;
+mod slow_clients;
+mod test_server;

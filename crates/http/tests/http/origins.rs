@@ -1,9 +1,9 @@
 use reqwest::Method;
 
-use crate::server::{TestServer, problem};
+use crate::test_server::{TestServer, problem};
 
 #[tokio::test]
-async fn a_listed_website_may_call_and_read() {
+async fn allowed_origin_gets_cors_headers() {
     let server = TestServer::start().await;
     let request =
         server.client.post(format!("{}/api/hello", server.url)).header("origin", "https://example.com");
@@ -15,7 +15,7 @@ async fn a_listed_website_may_call_and_read() {
 }
 
 #[tokio::test]
-async fn a_preflight_says_what_is_allowed() {
+async fn preflight_lists_allowed_methods_and_headers() {
     let server = TestServer::start().await;
     let preflight = |origin: &'static str| {
         server
@@ -33,13 +33,13 @@ async fn a_preflight_says_what_is_allowed() {
     assert_eq!(headers["access-control-max-age"], "3600");
     assert!(headers["access-control-allow-methods"].to_str().unwrap().contains("POST"));
     assert!(headers["access-control-allow-headers"].to_str().unwrap().contains("authorization"));
-    let refused = preflight("https://evil.example").await.unwrap();
-    assert_eq!(refused.status(), 403);
-    assert!(!refused.headers().contains_key("access-control-allow-origin"));
+    let rejected = preflight("https://evil.example").await.unwrap();
+    assert_eq!(rejected.status(), 403);
+    assert!(!rejected.headers().contains_key("access-control-allow-origin"));
 }
 
 #[tokio::test]
-async fn another_website_is_refused_before_anything_happens() {
+async fn unlisted_origin_returns_403() {
     let server = TestServer::start().await;
     for origin in [
         "https://evil.example",
@@ -64,7 +64,7 @@ async fn another_website_is_refused_before_anything_happens() {
 }
 
 #[tokio::test]
-async fn a_star_stands_for_all_names_below() {
+async fn wildcard_matches_all_subdomains() {
     let server = TestServer::start().await;
     for origin in ["https://a.shops.example", "https://www.b.shops.example"] {
         let request = server.client.post(format!("{}/api/hello", server.url)).header("origin", origin);
@@ -75,7 +75,7 @@ async fn a_star_stands_for_all_names_below() {
 }
 
 #[tokio::test]
-async fn pages_of_the_same_host_and_callers_without_origin_may_call() {
+async fn same_host_and_missing_origin_are_allowed() {
     let server = TestServer::start().await;
     assert_eq!(server.get("/api/hello").await.status(), 200);
     let own = server.client.get(format!("{}/api/hello", server.url)).header("origin", &server.url);
@@ -84,11 +84,11 @@ async fn pages_of_the_same_host_and_callers_without_origin_may_call() {
 
 /// Rejections are logged, so a long origin could flood the log.
 #[tokio::test]
-async fn an_endless_origin_is_not_repeated() {
+async fn long_origin_is_truncated_in_error() {
     let server = TestServer::start().await;
     let origin = format!("https://{}.example", "x".repeat(60_000));
     let request = server.client.post(format!("{}/api/hello", server.url)).header("origin", &origin);
-    let answer = request.send().await.unwrap();
-    assert_eq!(answer.status(), 403);
-    assert!(answer.text().await.unwrap().len() < 2_000);
+    let response = request.send().await.unwrap();
+    assert_eq!(response.status(), 403);
+    assert!(response.text().await.unwrap().len() < 2_000);
 }

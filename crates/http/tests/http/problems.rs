@@ -2,10 +2,10 @@
 
 use serde_json::json;
 
-use crate::server::{TestServer, problem};
+use crate::test_server::{TestServer, problem};
 
 #[tokio::test]
-async fn an_unknown_address_is_a_404_problem() {
+async fn unknown_path_returns_404_problem() {
     let server = TestServer::start().await;
     let (status, problem) = problem(server.get("/nowhere").await).await;
     assert_eq!(status, 404);
@@ -22,7 +22,7 @@ async fn an_unknown_address_is_a_404_problem() {
 }
 
 #[tokio::test]
-async fn a_wrong_method_is_a_405_problem_that_names_the_right_ones() {
+async fn wrong_method_returns_405_with_allowed_methods() {
     let server = TestServer::start().await;
     let response = server.get("/echo").await;
     let allow = response.headers()["allow"].to_str().unwrap().to_owned();
@@ -33,7 +33,7 @@ async fn a_wrong_method_is_a_405_problem_that_names_the_right_ones() {
 }
 
 #[tokio::test]
-async fn the_cause_of_a_500_or_503_stays_inside() {
+async fn server_errors_hide_their_cause() {
     let server = TestServer::start().await;
     let response = server.get("/broken").await;
     let text = response.text().await.unwrap();
@@ -43,12 +43,12 @@ async fn the_cause_of_a_500_or_503_stays_inside() {
     assert_eq!(internal.get("detail"), None);
     let response = server.get("/away").await;
     assert_eq!(response.headers()["retry-after"], "1");
-    let (status, away) = problem(response).await;
-    assert_eq!((status, away["detail"].as_str()), (503, Some("the database cannot be reached")));
+    let (status, unavailable) = problem(response).await;
+    assert_eq!((status, unavailable["detail"].as_str()), (503, Some("the database cannot be reached")));
 }
 
 #[tokio::test]
-async fn a_path_parameter_that_is_none_names_nothing() {
+async fn malformed_path_parameter_returns_404() {
     let server = TestServer::start().await;
     assert_eq!(server.get("/items/7").await.text().await.unwrap(), "7");
     let (status, problem) = problem(server.get("/items/seven").await).await;
@@ -56,7 +56,7 @@ async fn a_path_parameter_that_is_none_names_nothing() {
 }
 
 #[tokio::test]
-async fn a_bad_query_is_a_400_that_names_the_parameter() {
+async fn invalid_query_returns_400_with_parameter_name() {
     let server = TestServer::start().await;
     assert_eq!(server.get("/page?limit=5").await.text().await.unwrap(), "5");
     for query in ["", "?limit=x", "?limit=5&more=1", "?limit=-1"] {
@@ -68,7 +68,7 @@ async fn a_bad_query_is_a_400_that_names_the_parameter() {
 }
 
 #[tokio::test]
-async fn every_answer_has_safe_headers_and_a_page_keeps_its_own() {
+async fn security_headers_are_added_unless_already_set() {
     let server = TestServer::start().await;
     for path in ["/items/7", "/nowhere", "/broken"] {
         let headers = server.get(path).await.headers().clone();
@@ -83,18 +83,18 @@ async fn every_answer_has_safe_headers_and_a_page_keeps_its_own() {
 }
 
 #[tokio::test]
-async fn a_request_belongs_to_the_callers_trace_or_to_a_new_one() {
+async fn request_continues_caller_trace_or_starts_new_one() {
     let server = TestServer::start().await;
     let trace = "4bf92f3577b34da6a3ce929d0e0e4736";
-    let ask = |traceparent: String| {
+    let fetch_trace = |traceparent: String| {
         let request = server.client.get(format!("{}/trace", server.url)).header("traceparent", traceparent);
         async { request.send().await.unwrap().text().await.unwrap() }
     };
-    let own = ask(format!("00-{trace}-00f067aa0ba902b7-01")).await;
+    let own = fetch_trace(format!("00-{trace}-00f067aa0ba902b7-01")).await;
     assert!(own.starts_with(&format!("00-{trace}-")), "{own}");
     assert!(!own.contains("00f067aa0ba902b7"), "the request gets its own span: {own}");
     for broken in ["", "00-zz-00f067aa0ba902b7-01", &format!("00-{}-00f067aa0ba902b7-01", "0".repeat(32))] {
-        let new = ask(broken.to_owned()).await;
+        let new = fetch_trace(broken.to_owned()).await;
         assert_eq!(new.len(), 55, "{new}");
         assert!(!new.contains(trace) && !new.contains(&"0".repeat(32)), "{new}");
     }

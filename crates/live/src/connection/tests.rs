@@ -11,13 +11,13 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _, DuplexStream};
 use tokio::net::TcpStream;
 use tokio_util::codec::{Decoder as _, Encoder as _};
 
-use super::{Connection, End, Event};
+use super::{Connection, Disconnect, Event};
 use crate::frame::{CloseCode, Frame};
-use crate::mailbox::{MAIL_MAX, Mail};
+use crate::mailbox::{MAILBOX_CAPACITY, QueuedFrame};
 use crate::registry::{ConnectionLimits, ConnectionRegistry};
 
 const NETWORK: NetworkKey = NetworkKey::V6(1);
-const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, of_one_network: 0 };
+const NO_LIMITS: ConnectionLimits = ConnectionLimits { connections: 0, per_network: 0 };
 
 struct Client {
     io: DuplexStream,
@@ -26,12 +26,12 @@ struct Client {
 }
 
 impl Client {
-    async fn say(&mut self, message: Message) {
-        let bytes = self.encoded(message);
+    async fn send(&mut self, message: Message) {
+        let bytes = self.encode(message);
         self.io.write_all(&bytes).await.unwrap();
     }
 
-    fn encoded(&mut self, message: Message) -> BytesMut {
+    fn encode(&mut self, message: Message) -> BytesMut {
         let mut bytes = BytesMut::new();
         self.codec.encode(message, &mut bytes).unwrap();
         bytes
@@ -50,15 +50,15 @@ impl Client {
 }
 
 fn pair(registry: &Arc<ConnectionRegistry>) -> (Client, Connection<DuplexStream>) {
-    let (io, theirs) = tokio::io::duplex(64 * 1024);
+    let (io, server_io) = tokio::io::duplex(64 * 1024);
     let client =
         Client { io, codec: Codec::new().max_size(1 << 20).client_mode(), received: BytesMut::new() };
-    (client, Connection::new(theirs, &Bytes::new(), registry.register(NETWORK).unwrap()))
+    (client, Connection::new(server_io, &Bytes::new(), registry.register(NETWORK).unwrap()))
 }
 
 #[track_caller]
-fn closed_with(event: &Event, code: CloseCode) {
-    assert!(matches!(event, Event::End(End::Close(with)) if *with == code), "{event:?}");
+fn assert_closed_with(event: &Event, code: CloseCode) {
+    assert!(matches!(event, Event::Disconnect(Disconnect::Close(with)) if *with == code), "{event:?}");
 }
 
 fn text(event: Event) -> String {
@@ -83,68 +83,68 @@ async fn after_seconds(
 }
 
 #[tokio::test]
-async fn who_does_not_greet_in_time_is_sent_away() {
+async fn missing_greeting_closes_connection() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (_client, mut connection) = pair(&registry);
     assert!(after_seconds(&registry, 10, &mut connection).await.is_none());
-    closed_with(&after_seconds(&registry, 1, &mut connection).await.unwrap(), CloseCode::POLICY);
+    assert_closed_with(&after_seconds(&registry, 1, &mut connection).await.unwrap(), CloseCode::POLICY);
 }
 
 #[tokio::test]
-async fn who_is_silent_for_a_minute_is_gone() {
+async fn silent_client_is_closed_after_one_minute() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
-    connection.guard().greet();
+    connection.guard().mark_greeted();
     for _ in 0..60 {
         assert!(after_seconds(&registry, 1, &mut connection).await.is_none());
     }
-    closed_with(&after_seconds(&registry, 5, &mut connection).await.unwrap(), CloseCode::SILENT);
+    assert_closed_with(&after_seconds(&registry, 5, &mut connection).await.unwrap(), CloseCode::SILENT);
     for _ in 0..2 {
         assert_eq!(client.receive().await, Some(WsFrame::Ping(Bytes::new())));
     }
 }
 
 #[tokio::test]
-async fn who_answers_pings_stays_and_is_pinged_every_25_seconds() {
+async fn responsive_client_stays_open_and_is_pinged_every_25_seconds() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let others: Vec<_> = (0..7).map(|_| registry.register(NETWORK).unwrap()).collect();
     let (mut client, mut connection) = pair(&registry);
-    connection.guard().greet();
+    connection.guard().mark_greeted();
     drop(others);
     for _ in 0..100 {
         assert!(after_seconds(&registry, 25, &mut connection).await.is_none());
         assert_eq!(client.receive().await, Some(WsFrame::Ping(Bytes::new())));
-        client.say(Message::Pong(Bytes::new())).await;
+        client.send(Message::Pong(Bytes::new())).await;
         assert!(after_seconds(&registry, 0, &mut connection).await.is_none());
     }
 }
 
 #[tokio::test]
-async fn a_ping_is_answered_with_its_payload() {
+async fn pong_echoes_ping_payload() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
-    client.say(Message::Ping(Bytes::from_static(b"mark"))).await;
-    client.say(Message::Text("go on".into())).await;
+    client.send(Message::Ping(Bytes::from_static(b"mark"))).await;
+    client.send(Message::Text("go on".into())).await;
     assert_eq!(text(connection.next().await), "go on");
     connection.flush().await.unwrap();
     assert_eq!(client.receive().await, Some(WsFrame::Pong(Bytes::from_static(b"mark"))));
 }
 
 #[tokio::test]
-async fn fragments_are_one_message_and_a_ping_may_come_between() {
+async fn fragments_are_reassembled_across_pings() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
-    client.say(Message::Continuation(Item::FirstText(Bytes::from_static(b"one ")))).await;
-    client.say(Message::Ping(Bytes::new())).await;
-    client.say(Message::Continuation(Item::Continue(Bytes::from_static(b"two ")))).await;
-    client.say(Message::Continuation(Item::Last(Bytes::from_static(b"three")))).await;
+    client.send(Message::Continuation(Item::FirstText(Bytes::from_static(b"one ")))).await;
+    client.send(Message::Ping(Bytes::new())).await;
+    client.send(Message::Continuation(Item::Continue(Bytes::from_static(b"two ")))).await;
+    client.send(Message::Continuation(Item::Last(Bytes::from_static(b"three")))).await;
     assert_eq!(text(connection.next().await), "one two three");
 }
 
 #[tokio::test]
-async fn each_mistake_has_its_code() {
+async fn protocol_errors_map_to_close_codes() {
     let long = Bytes::from(vec![b'a'; 40_000]);
-    let mistakes: [(Vec<Message>, CloseCode); 5] = [
+    let cases: [(Vec<Message>, CloseCode); 5] = [
         (vec![Message::Binary(Bytes::new())], CloseCode::UNSUPPORTED),
         (vec![Message::Continuation(Item::FirstBinary(Bytes::new()))], CloseCode::UNSUPPORTED),
         (
@@ -163,16 +163,16 @@ async fn each_mistake_has_its_code() {
         ),
         (vec![Message::Close(None)], CloseCode::NORMAL),
     ];
-    for (messages, code) in mistakes {
+    for (messages, code) in cases {
         let registry = ConnectionRegistry::new(NO_LIMITS);
         let (mut client, mut connection) = pair(&registry);
-        let saying = async {
+        let sending = async {
             for message in messages {
-                client.say(message).await;
+                client.send(message).await;
             }
         };
-        let (event, ()) = tokio::join!(connection.next(), saying);
-        closed_with(&event, code);
+        let (event, ()) = tokio::join!(connection.next(), sending);
+        assert_closed_with(&event, code);
     }
     let unmasked = [0x81, 0x01, b'a'];
     let reserved_bits = [0xf1, 0x81, 0, 0, 0, 0, b'a'];
@@ -180,54 +180,54 @@ async fn each_mistake_has_its_code() {
         let registry = ConnectionRegistry::new(NO_LIMITS);
         let (mut client, mut connection) = pair(&registry);
         client.io.write_all(broken).await.unwrap();
-        closed_with(&connection.next().await, CloseCode::PROTOCOL);
+        assert_closed_with(&connection.next().await, CloseCode::PROTOCOL);
     }
 }
 
 #[tokio::test]
-async fn of_a_frame_that_never_ends_no_more_is_kept_than_a_message_may_have() {
+async fn endless_frame_is_rejected_at_size_limit() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
     let head = [0x81, 0xff, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0];
-    let saying = async {
+    let sending = async {
         client.io.write_all(&head).await.unwrap();
         while client.io.write_all(&[0; 4_096]).await.is_ok() {}
     };
     tokio::select! {
-        event = connection.next() => closed_with(&event, CloseCode::TOO_BIG),
-        () = saying => panic!("unexpected disconnect"),
+        event = connection.next() => assert_closed_with(&event, CloseCode::TOO_BIG),
+        () = sending => panic!("unexpected disconnect"),
     }
 }
 
 #[tokio::test]
-async fn mail_waits_for_a_slow_reader_until_it_is_too_much() {
+async fn slow_reader_is_closed_when_mailbox_overflows() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
     let mailbox = Arc::clone(connection.guard().mailbox());
     let frame = Frame::json(&"x".repeat(100_000));
-    mailbox.post(Mail { room: None, seq: 1, frame: frame.clone() });
-    let Event::Mail(mail) = connection.next().await else { panic!("expected a queued frame") };
-    mail.into_iter().for_each(|mail| connection.send(mail.frame));
-    for seq in 2..=MAIL_MAX as i64 + 1 {
-        mailbox.post(Mail { room: None, seq, frame: frame.clone() });
+    mailbox.post(QueuedFrame { room: None, seq: 1, frame: frame.clone() });
+    let Event::Frames(queued) = connection.next().await else { panic!("expected a queued frame") };
+    queued.into_iter().for_each(|queued| connection.send(queued.frame));
+    for seq in 2..=MAILBOX_CAPACITY as i64 + 1 {
+        mailbox.post(QueuedFrame { room: None, seq, frame: frame.clone() });
     }
-    let waits = tokio::time::timeout(Duration::from_millis(50), connection.next()).await;
-    assert!(waits.is_err(), "the client hasn't read the first frame yet");
-    mailbox.post(Mail::without_room(frame));
-    closed_with(&connection.next().await, CloseCode::TOO_SLOW);
-    let (heard, ()) = tokio::join!(
+    let result = tokio::time::timeout(Duration::from_millis(50), connection.next()).await;
+    assert!(result.is_err(), "the client hasn't read the first frame yet");
+    mailbox.post(QueuedFrame::without_room(frame));
+    assert_closed_with(&connection.next().await, CloseCode::TOO_SLOW);
+    let (received, ()) = tokio::join!(
         async { (client.receive().await, client.receive().await) },
         connection.close(CloseCode::TOO_SLOW),
     );
-    assert!(matches!(heard.0, Some(WsFrame::Text(text)) if text.len() == 100_002), "whole");
-    assert!(matches!(heard.1, Some(WsFrame::Close(Some(reason))) if u16::from(reason.code) == 4408));
+    assert!(matches!(received.0, Some(WsFrame::Text(text)) if text.len() == 100_002), "whole");
+    assert!(matches!(received.1, Some(WsFrame::Close(Some(reason))) if u16::from(reason.code) == 4408));
 }
 
 #[tokio::test]
-async fn an_idle_connection_holds_nothing() {
+async fn idle_connection_holds_no_buffers() {
     let registry = ConnectionRegistry::new(NO_LIMITS);
     let (mut client, mut connection) = pair(&registry);
-    client.say(Message::Text("a".repeat(10_000).into())).await;
+    client.send(Message::Text("a".repeat(10_000).into())).await;
     text(connection.next().await);
     connection.send(Frame::json(&"b"));
     connection.flush().await.unwrap();
@@ -236,7 +236,7 @@ async fn an_idle_connection_holds_nothing() {
         event = connection.next() => panic!("{event:?}"),
         () = std::future::ready(()) => {}
     }
-    assert_eq!((connection.incoming.kept(), connection.outgoing.kept()), (0, 0));
+    assert_eq!((connection.reader.capacity(), connection.writer.capacity()), (0, 0));
     let size = size_of::<Connection<TcpStream>>();
     assert!(size <= 320, "{size} bytes for each connection");
 }
@@ -245,7 +245,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
 
     #[test]
-    fn texts_arrive_whole_however_they_are_cut(
+    fn messages_survive_arbitrary_chunking(
         texts in prop::collection::vec("\\PC{0,200}", 1..20),
         cuts in prop::collection::vec(1_usize..300, 1..20),
     ) {
@@ -254,9 +254,9 @@ proptest! {
             let (mut client, mut connection) = pair(&registry);
             let mut bytes = BytesMut::new();
             for text in &texts {
-                bytes.unsplit(client.encoded(Message::Text(text.clone().into())));
+                bytes.unsplit(client.encode(Message::Text(text.clone().into())));
             }
-            let saying = async {
+            let sending = async {
                 let mut cuts = cuts.iter().cycle();
                 while !bytes.is_empty() {
                     let length = (*cuts.next().unwrap()).min(bytes.len());
@@ -264,23 +264,23 @@ proptest! {
                     tokio::task::yield_now().await;
                 }
             };
-            let hearing = async {
+            let receiving = async {
                 for expected in &texts {
                     assert_eq!(&text(connection.next().await), expected);
                 }
             };
-            tokio::join!(saying, hearing);
+            tokio::join!(sending, receiving);
         });
     }
 
     #[test]
-    fn nothing_that_comes_in_brings_it_down(rubbish in prop::collection::vec(any::<u8>(), 0..2_000)) {
+    fn arbitrary_input_does_not_panic(garbage in prop::collection::vec(any::<u8>(), 0..2_000)) {
         run(async move {
             let registry = ConnectionRegistry::new(NO_LIMITS);
             let (mut client, mut connection) = pair(&registry);
-            client.io.write_all(&rubbish).await.unwrap();
+            client.io.write_all(&garbage).await.unwrap();
             client.io.shutdown().await.unwrap();
-            while !matches!(connection.next().await, Event::End(_)) {}
+            while !matches!(connection.next().await, Event::Disconnect(_)) {}
         });
     }
 }

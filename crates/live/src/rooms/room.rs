@@ -7,7 +7,7 @@ use deskbell_store::model::live::LiveView;
 
 use super::{ConversationState, FrameEncoder, RoomEvent};
 use crate::frame::Frame;
-use crate::mailbox::{Mail, Mailbox};
+use crate::mailbox::{Mailbox, QueuedFrame};
 
 #[derive(Debug)]
 pub(super) struct Room {
@@ -59,24 +59,24 @@ impl Room {
     pub(super) fn offer(&mut self, message: &Message, encoder: &FrameEncoder) {
         self.expect(message.seq);
         if self.last_seq.is_some_and(|last| message.seq == last + 1) {
-            self.take(message, encoder);
+            self.append(message, encoder);
         }
     }
 
     /// Sends the next message from the database, unless it was already sent.
-    pub(super) fn take(&mut self, message: &Message, encoder: &FrameEncoder) {
+    pub(super) fn append(&mut self, message: &Message, encoder: &FrameEncoder) {
         if self.last_seq.is_none_or(|last| message.seq <= last) {
             return;
         }
         self.last_seq = Some(message.seq);
-        self.tell(message.seq, RoomEvent::Message(message), encoder);
+        self.broadcast(message.seq, RoomEvent::Message(message), encoder);
         // A reply implies that the agent has seen earlier messages, and any message reopens the conversation.
         if message.author == Author::Agent && message.auto.is_none() {
             self.advance_seen(Author::Agent, message.seq, encoder);
         }
         if self.state.closed {
             self.state.closed = false;
-            self.tell(0, RoomEvent::State(&self.state), encoder);
+            self.broadcast(0, RoomEvent::State(&self.state), encoder);
         }
     }
 
@@ -84,7 +84,7 @@ impl Room {
         self.expected_seq = self.expected_seq.max(seq);
     }
 
-    pub(super) fn expect_nothing(&mut self) {
+    pub(super) fn mark_caught_up(&mut self) {
         self.expected_seq = self.last_seq.unwrap_or_default();
     }
 
@@ -104,12 +104,12 @@ impl Room {
             Author::Visitor => self.seen_by_visitor = seq,
             Author::Agent => self.seen_by_agent = seq,
         }
-        self.tell(0, RoomEvent::Seen(author, seq), encoder);
+        self.broadcast(0, RoomEvent::Seen(author, seq), encoder);
     }
 
     /// The first view initializes the room; later ones emit events for what changed.
     pub(super) fn apply_view(&mut self, view: &LiveView, encoder: &FrameEncoder) {
-        let state = ConversationState::of(view);
+        let state = ConversationState::from_view(view);
         if self.last_seq.is_none() {
             self.last_seq = Some(view.last_seq);
             (self.seen_by_visitor, self.seen_by_agent) = (view.seen_by_visitor, view.seen_by_agent);
@@ -121,7 +121,7 @@ impl Room {
         self.advance_seen(Author::Agent, view.seen_by_agent, encoder);
         if self.state != state {
             self.state = state;
-            self.tell(0, RoomEvent::State(&self.state), encoder);
+            self.broadcast(0, RoomEvent::State(&self.state), encoder);
         }
     }
 
@@ -137,7 +137,7 @@ impl Room {
     }
 
     /// `seq` is 0 unless the event is a message.
-    pub(super) fn tell(&self, seq: i64, event: RoomEvent<'_>, encoder: &FrameEncoder) {
+    pub(super) fn broadcast(&self, seq: i64, event: RoomEvent<'_>, encoder: &FrameEncoder) {
         if let Some(frame) = encoder(self.id, event) {
             self.send(seq, &frame);
         }
@@ -145,7 +145,7 @@ impl Room {
 
     pub(super) fn send(&self, seq: i64, frame: &Frame) {
         for member in &self.members {
-            member.post(Mail { room: Some(self.id), seq, frame: frame.clone() });
+            member.post(QueuedFrame { room: Some(self.id), seq, frame: frame.clone() });
         }
     }
 }

@@ -40,7 +40,7 @@ impl Subscription {
                 (settled, room.state.clone())
             }
             None => {
-                let state = ConversationState::of(&settled);
+                let state = ConversationState::from_view(&settled);
                 (settled, state)
             }
         }

@@ -19,9 +19,9 @@ use crate::mailbox::Mailbox;
 const CHAT: ConversationId = ConversationId::from_uuid(Uuid::nil());
 
 /// A simulated conversation and its followers.
-struct World {
+struct Simulation {
     rooms: Arc<Rooms>,
-    to_read: mpsc::Receiver<ConversationId>,
+    read_queue: mpsc::Receiver<ConversationId>,
     /// How many messages are committed.
     committed: i64,
     members: Vec<Member>,
@@ -31,31 +31,31 @@ struct Member {
     mailbox: Arc<Mailbox>,
     subscription: Subscription,
     /// The last sequence number it has; `None` until its first database read.
-    known: Option<i64>,
+    last_seq: Option<i64>,
 }
 
 #[derive(Clone, Debug)]
 enum Step {
     /// A message is committed by this process, by another that sends a hint, or by one whose hint is lost.
-    Commit(By),
+    Commit(Committer),
     /// A late, duplicate or spurious hint.
     Hint(i64),
     /// The updater reads the queued rooms.
     Read,
     /// The updater refreshes all rooms.
-    Look,
+    Refresh,
     /// A member subscribes, without reading yet.
-    Enter,
+    Subscribe,
     /// A subscribed member does its first read.
     Settle(usize),
     Leave(usize),
 }
 
 #[derive(Clone, Copy, Debug)]
-enum By {
-    Us,
-    Them,
-    Nobody,
+enum Committer {
+    Local,
+    Remote,
+    RemoteHintLost,
 }
 
 fn message(seq: i64) -> Message {
@@ -82,11 +82,11 @@ fn encoder(_: ConversationId, event: RoomEvent<'_>) -> Option<Frame> {
     }
 }
 
-impl World {
+impl Simulation {
     fn new() -> Self {
-        let (sender, to_read) = mpsc::channel(8);
+        let (sender, read_queue) = mpsc::channel(8);
         let rooms = Arc::new(Rooms::new(Box::new(encoder), sender, "epoch"));
-        Self { rooms, to_read, committed: 1, members: Vec::new() }
+        Self { rooms, read_queue, committed: 1, members: Vec::new() }
     }
 
     fn view(&self) -> LiveView {
@@ -107,25 +107,25 @@ impl World {
 
     fn step(&mut self, step: &Step) {
         match *step {
-            Step::Commit(by) => {
+            Step::Commit(committer) => {
                 self.committed += 1;
-                match by {
-                    By::Us => self.rooms.publish(&message(self.committed)),
-                    By::Them => self.hint(self.committed),
-                    By::Nobody => {}
+                match committer {
+                    Committer::Local => self.rooms.publish(&message(self.committed)),
+                    Committer::Remote => self.hint(self.committed),
+                    Committer::RemoteHintLost => {}
                 }
             }
             Step::Hint(seq) => self.hint(seq),
             Step::Read => self.read(),
-            Step::Look => self.rooms.apply_view(&self.view()),
-            Step::Enter => {
+            Step::Refresh => self.rooms.apply_view(&self.view()),
+            Step::Subscribe => {
                 let mailbox = Arc::new(Mailbox::default());
                 let subscription = self.rooms.subscribe(CHAT, &mailbox);
-                self.members.push(Member { mailbox, subscription, known: None });
+                self.members.push(Member { mailbox, subscription, last_seq: None });
             }
-            Step::Settle(which) => self.settle(which),
-            Step::Leave(which) if !self.members.is_empty() => {
-                self.members.swap_remove(which % self.members.len());
+            Step::Settle(index) => self.settle(index),
+            Step::Leave(index) if !self.members.is_empty() => {
+                self.members.swap_remove(index % self.members.len());
             }
             Step::Leave(_) => {}
         }
@@ -140,8 +140,8 @@ impl World {
     }
 
     fn read(&mut self) {
-        while let Ok(id) = self.to_read.try_recv() {
-            let Some(after) = self.rooms.begin_reading(id).and_then(|needs| needs.messages_after) else {
+        while let Ok(id) = self.read_queue.try_recv() {
+            let Some(after) = self.rooms.begin_reading(id).and_then(|plan| plan.messages_after) else {
                 continue;
             };
             // Pages of two.
@@ -154,40 +154,41 @@ impl World {
         }
     }
 
-    fn settle(&mut self, which: usize) {
+    fn settle(&mut self, index: usize) {
         let view = self.view();
-        let waiting = self.members.iter_mut().filter(|member| member.known.is_none()).nth(which);
+        let waiting = self.members.iter_mut().filter(|member| member.last_seq.is_none()).nth(index);
         if let Some(member) = waiting {
             let (settled, _) = member.subscription.settle(view);
             assert!(settled.last_seq <= self.committed, "no update is sent for missing data");
             // The member reads these from the database.
-            member.known = Some(settled.last_seq);
+            member.last_seq = Some(settled.last_seq);
         }
     }
 }
 
 impl Member {
     fn receive(&mut self) {
-        let Some(known) = &mut self.known else { return };
-        let found = self.mailbox.look(&Context::from_waker(Waker::noop()), true);
-        assert_eq!(found.close, None);
-        for mail in found.mail {
-            if mail.seq > *known {
-                assert_eq!(mail.seq, *known + 1, "messages arrive in sequence");
-                *known = mail.seq;
+        let Some(last_seq) = &mut self.last_seq else { return };
+        let pending = self.mailbox.poll(&Context::from_waker(Waker::noop()), true);
+        assert_eq!(pending.close, None);
+        for queued in pending.frames {
+            if queued.seq > *last_seq {
+                assert_eq!(queued.seq, *last_seq + 1, "messages arrive in sequence");
+                *last_seq = queued.seq;
             }
         }
     }
 }
 
 fn steps() -> impl Strategy<Value = Vec<Step>> {
-    let by = prop_oneof![Just(By::Us), Just(By::Them), Just(By::Nobody)];
+    let committer =
+        prop_oneof![Just(Committer::Local), Just(Committer::Remote), Just(Committer::RemoteHintLost)];
     let step = prop_oneof![
-        4 => by.prop_map(Step::Commit),
+        4 => committer.prop_map(Step::Commit),
         1 => (0_i64..40).prop_map(Step::Hint),
         3 => Just(Step::Read),
-        1 => Just(Step::Look),
-        1 => Just(Step::Enter),
+        1 => Just(Step::Refresh),
+        1 => Just(Step::Subscribe),
         2 => (0_usize..3).prop_map(Step::Settle),
         1 => (0_usize..3).prop_map(Step::Leave),
     ];
@@ -196,23 +197,23 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
 
 proptest! {
     #[test]
-    fn every_member_is_told_every_message_once_and_in_order(steps in steps()) {
-        let mut world = World::new();
+    fn members_receive_every_message_once_in_order(steps in steps()) {
+        let mut simulation = Simulation::new();
         for step in &steps {
-            world.step(step);
+            simulation.step(step);
         }
         // A final refresh finds messages whose hints were lost.
-        while world.members.iter().any(|member| member.known.is_none()) {
-            world.step(&Step::Settle(0));
+        while simulation.members.iter().any(|member| member.last_seq.is_none()) {
+            simulation.step(&Step::Settle(0));
         }
-        world.step(&Step::Look);
+        simulation.step(&Step::Refresh);
         for _ in 0..200 {
-            world.step(&Step::Read);
+            simulation.step(&Step::Read);
         }
-        for member in &world.members {
-            prop_assert_eq!(member.known, Some(world.committed));
+        for member in &simulation.members {
+            prop_assert_eq!(member.last_seq, Some(simulation.committed));
         }
-        world.members.clear();
-        prop_assert!(world.rooms.followed().is_empty(), "empty rooms are removed");
+        simulation.members.clear();
+        prop_assert!(simulation.rooms.subscribed_ids().is_empty(), "empty rooms are removed");
     }
 }

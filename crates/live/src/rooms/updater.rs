@@ -15,21 +15,21 @@ use rand::RngExt as _;
 use tokio::sync::broadcast::error::RecvError;
 use tokio::sync::{broadcast, mpsc};
 
-use super::{FrameEncoder, Rooms, TO_READ_MAX};
+use super::{FrameEncoder, READ_QUEUE_MAX, Rooms};
 use crate::frame::CloseCode;
 use crate::hint;
 use crate::registry::ConnectionRegistry;
 
 const BATCH_MAX: usize = 256;
-const READS_AT_ONCE: usize = 8;
-const PAGE: u16 = 100;
+const CONCURRENT_READS: usize = 8;
+const PAGE_SIZE: u16 = 100;
 /// Conversations per query, which bounds memory when thousands are followed.
 const VIEWS_MAX: usize = 500;
 
 #[derive(Clone, Copy, Debug)]
 pub struct RoomsOptions {
     /// The average time between refreshes of all rooms, with ±50% jitter.
-    pub look_interval: Duration,
+    pub refresh_interval: Duration,
 }
 
 pub struct RoomUpdater {
@@ -37,7 +37,7 @@ pub struct RoomUpdater {
     store: Store,
     registry: Arc<ConnectionRegistry>,
     hints: broadcast::Receiver<Hint>,
-    to_read: mpsc::Receiver<ConversationId>,
+    read_queue: mpsc::Receiver<ConversationId>,
     options: RoomsOptions,
 }
 
@@ -52,22 +52,22 @@ impl Rooms {
     ) -> StoreResult<(Arc<Self>, RoomUpdater)> {
         let hints = bus.hints();
         let epoch = store.epoch().await?;
-        let (sender, to_read) = mpsc::channel(TO_READ_MAX);
+        let (sender, read_queue) = mpsc::channel(READ_QUEUE_MAX);
         let rooms = Arc::new(Self::new(encoder, sender, &epoch));
-        let updater = RoomUpdater { rooms: Arc::clone(&rooms), store, registry, hints, to_read, options };
+        let updater = RoomUpdater { rooms: Arc::clone(&rooms), store, registry, hints, read_queue, options };
         Ok((rooms, updater))
     }
 }
 
 impl RoomUpdater {
     pub async fn run(self, stop: CancellationToken) {
-        let Self { rooms, store, registry, hints, to_read, options } = self;
+        let Self { rooms, store, registry, hints, read_queue, options } = self;
         let reader = Reader { rooms: &rooms, store: &store, is_failing: AtomicBool::new(false) };
         let work = async {
             tokio::join!(
                 follow_hints(&rooms, hints),
-                reader.read_queued(to_read),
-                reader.refresh_idle_rooms(&registry, options.look_interval),
+                reader.read_queued(read_queue),
+                reader.refresh_idle_rooms(&registry, options.refresh_interval),
             )
         };
         let _stopped = stop.run_until_cancelled(work).await;
@@ -79,7 +79,7 @@ async fn follow_hints(rooms: &Rooms, mut hints: broadcast::Receiver<Hint>) {
         match hints.recv().await {
             Ok(hint) if hint.is_resync() => rooms.refresh_all(),
             Ok(hint) => {
-                if let Some(hint) = hint::of_conversation(&hint) {
+                if let Some(hint) = hint::parse_conversation(&hint) {
                     rooms.apply_hint(hint);
                 }
             }
@@ -96,51 +96,51 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    async fn read_queued(&self, mut to_read: mpsc::Receiver<ConversationId>) {
+    async fn read_queued(&self, mut read_queue: mpsc::Receiver<ConversationId>) {
         let mut batch = Vec::new();
-        while to_read.recv_many(&mut batch, BATCH_MAX).await > 0 {
+        while read_queue.recv_many(&mut batch, BATCH_MAX).await > 0 {
             let (mut changed, mut behind) = (Vec::new(), Vec::new());
             for id in batch.drain(..) {
-                let Some(needs) = self.rooms.begin_reading(id) else { continue };
-                if needs.view {
+                let Some(plan) = self.rooms.begin_reading(id) else { continue };
+                if plan.view {
                     changed.push(id);
                 }
-                if let Some(after) = needs.messages_after {
+                if let Some(after) = plan.messages_after {
                     behind.push((id, after));
                 }
             }
-            self.report(self.read_views(&changed).await);
+            self.log_failure(self.read_views(&changed).await);
             let reads = behind.into_iter().map(|(id, after)| self.read_messages(id, after));
-            let reads = stream::iter(reads).buffer_unordered(READS_AT_ONCE);
-            reads.for_each(async |read| self.report(read)).await;
+            let reads = stream::iter(reads).buffer_unordered(CONCURRENT_READS);
+            reads.for_each(async |read| self.log_failure(read)).await;
         }
     }
 
     async fn refresh_idle_rooms(&self, registry: &ConnectionRegistry, interval: Duration) {
         loop {
-            let gap = interval.mul_f64(rand::rng().random_range(0.5..1.5));
+            let delay = interval.mul_f64(rand::rng().random_range(0.5..1.5));
             // Refresh on timeout and on request alike.
-            let _woken = tokio::time::timeout(gap, self.rooms.refresh_all.notified()).await;
-            self.report(self.look(registry).await);
+            let _woken = tokio::time::timeout(delay, self.rooms.refresh_all.notified()).await;
+            self.log_failure(self.refresh(registry).await);
         }
     }
 
-    async fn look(&self, registry: &ConnectionRegistry) -> StoreResult<()> {
+    async fn refresh(&self, registry: &ConnectionRegistry) -> StoreResult<()> {
         let epoch = self.store.epoch().await?;
         if *epoch != *self.rooms.epoch() {
             tracing::warn!("database epoch changed; all chat widgets will reload their chats");
             self.rooms.set_epoch(&epoch);
             registry.close_all(CloseCode::RESTART);
         }
-        self.read_views(&self.rooms.followed()).await
+        self.read_views(&self.rooms.subscribed_ids()).await
     }
 
     async fn read_views(&self, ids: &[ConversationId]) -> StoreResult<()> {
-        for part in ids.chunks(VIEWS_MAX) {
-            let views = self.store.live_views(part).await?;
+        for chunk in ids.chunks(VIEWS_MAX) {
+            let views = self.store.live_views(chunk).await?;
             let found: HashSet<ConversationId> = views.iter().map(|view| view.id).collect();
-            for id in part.iter().filter(|id| !found.contains(id)) {
-                self.rooms.end(*id);
+            for id in chunk.iter().filter(|id| !found.contains(id)) {
+                self.rooms.remove(*id);
             }
             for view in &views {
                 self.rooms.apply_view(view);
@@ -150,7 +150,7 @@ impl Reader<'_> {
     }
 
     async fn read_messages(&self, id: ConversationId, after: i64) -> StoreResult<()> {
-        let page = self.store.messages(id, after, PAGE).await?;
+        let page = self.store.messages(id, after, PAGE_SIZE).await?;
         if page.messages.is_empty() {
             self.rooms.mark_complete(id);
         } else {
@@ -160,7 +160,7 @@ impl Reader<'_> {
     }
 
     /// Logs only the first of consecutive failures. The next refresh retries the read.
-    fn report(&self, read: StoreResult<()>) {
+    fn log_failure(&self, read: StoreResult<()>) {
         let was_failing = self.is_failing.swap(read.is_err(), Ordering::Relaxed);
         if let Err(error) = read
             && !was_failing

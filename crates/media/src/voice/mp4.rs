@@ -8,7 +8,7 @@ const LOW_COMPLEXITY: u16 = 2;
 const RATES: [u32; 12] =
     [96_000, 88_200, 64_000, 48_000, 44_100, 32_000, 24_000, 22_050, 16_000, 12_000, 11_025, 8_000];
 /// In 16.16 and 2.30 fixed point.
-const UNIT_MATRIX: [u32; 9] = [0x1_0000, 0, 0, 0, 0x1_0000, 0, 0, 0, 0x4000_0000];
+const IDENTITY_MATRIX: [u32; 9] = [0x1_0000, 0, 0, 0, 0x1_0000, 0, 0, 0, 0x4000_0000];
 
 struct Track {
     config: u16,
@@ -28,42 +28,48 @@ pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)>
     }
     let sizes: Vec<u32> = packets.iter().map(|packet| packet.len() as u32).collect();
     let track = Track { config, rate, channels, samples: sizes.len() as u32 * SAMPLES_PER_PACKET, sizes };
-    let brands = boxed(b"ftyp", &[b"M4A \0\0\0\0M4A mp42isom"]);
-    let sound_at = brands.len() + track.movie(0).len() + 8;
-    let file = [brands, track.movie(sound_at as u32), boxed(b"mdat", &[&packets.concat()])].concat();
+    let brands = mp4_box(b"ftyp", &[b"M4A \0\0\0\0M4A mp42isom"]);
+    let data_offset = brands.len() + track.movie(0).len() + 8;
+    let file = [brands, track.movie(data_offset as u32), mp4_box(b"mdat", &[&packets.concat()])].concat();
     Some((file, (u64::from(track.samples) * 1_000 / u64::from(rate)) as u32))
 }
 
 /// Most boxes start with 32 bits of version and flags. Header boxes then have two timestamps, left at 0.
 impl Track {
-    fn movie(&self, sound_at: u32) -> Vec<u8> {
+    fn movie(&self, data_offset: u32) -> Vec<u8> {
         let Self { rate, samples, .. } = *self;
-        let (speed, volume, matrix) = (0x1_0000, 0x100_0000, words(&UNIT_MATRIX));
-        let movie = words(&[0, 0, 0, rate, samples, speed, volume, 0, 0]);
-        let movie = boxed(b"mvhd", &[&movie, &matrix, &[0; 24], &words(&[2])]);
-        let (is_played, id) = (3, 1);
-        let track = words(&[is_played, 0, 0, id, 0, samples, 0, 0, 0, volume]);
-        let track = boxed(b"tkhd", &[&track, &matrix, &[0; 8]]);
+        let (speed, volume, matrix) = (0x1_0000, 0x100_0000, be_u32s(&IDENTITY_MATRIX));
+        let movie = be_u32s(&[0, 0, 0, rate, samples, speed, volume, 0, 0]);
+        let movie = mp4_box(b"mvhd", &[&movie, &matrix, &[0; 24], &be_u32s(&[2])]);
+        let (flags, id) = (3, 1);
+        let track = be_u32s(&[flags, 0, 0, id, 0, samples, 0, 0, 0, volume]);
+        let track = mp4_box(b"tkhd", &[&track, &matrix, &[0; 8]]);
         let no_language = 0x55c4_0000;
-        let media = boxed(b"mdhd", &[&words(&[0, 0, 0, rate, samples, no_language])]);
-        let handler = boxed(b"hdlr", &[&[0; 8], b"soun", &[0; 13]]);
-        let in_this_file = boxed(b"dref", &[&words(&[0, 1]), &boxed(b"url ", &[&words(&[1])])]);
-        let sound = boxed(b"smhd", &[&[0; 8]]);
-        let about = boxed(b"minf", &[&sound, &boxed(b"dinf", &[&in_this_file]), &self.index(sound_at)]);
-        boxed(b"moov", &[&movie, &boxed(b"trak", &[&track, &boxed(b"mdia", &[&media, &handler, &about])])])
+        let media = mp4_box(b"mdhd", &[&be_u32s(&[0, 0, 0, rate, samples, no_language])]);
+        let handler = mp4_box(b"hdlr", &[&[0; 8], b"soun", &[0; 13]]);
+        let data_reference = mp4_box(b"dref", &[&be_u32s(&[0, 1]), &mp4_box(b"url ", &[&be_u32s(&[1])])]);
+        let sound = mp4_box(b"smhd", &[&[0; 8]]);
+        let media_info = mp4_box(
+            b"minf",
+            &[&sound, &mp4_box(b"dinf", &[&data_reference]), &self.sample_table(data_offset)],
+        );
+        mp4_box(
+            b"moov",
+            &[&movie, &mp4_box(b"trak", &[&track, &mp4_box(b"mdia", &[&media, &handler, &media_info])])],
+        )
     }
 
     /// All packets are one chunk.
-    fn index(&self, sound_at: u32) -> Vec<u8> {
+    fn sample_table(&self, data_offset: u32) -> Vec<u8> {
         let count = self.sizes.len() as u32;
         let tables = [
-            boxed(b"stsd", &[&words(&[0, 1]), &self.codec()]),
-            boxed(b"stts", &[&words(&[0, 1, count, SAMPLES_PER_PACKET])]),
-            boxed(b"stsc", &[&words(&[0, 1, 1, count, 1])]),
-            boxed(b"stsz", &[&words(&[0, 0, count]), &words(&self.sizes)]),
-            boxed(b"stco", &[&words(&[0, 1, sound_at])]),
+            mp4_box(b"stsd", &[&be_u32s(&[0, 1]), &self.codec()]),
+            mp4_box(b"stts", &[&be_u32s(&[0, 1, count, SAMPLES_PER_PACKET])]),
+            mp4_box(b"stsc", &[&be_u32s(&[0, 1, 1, count, 1])]),
+            mp4_box(b"stsz", &[&be_u32s(&[0, 0, count]), &be_u32s(&self.sizes)]),
+            mp4_box(b"stco", &[&be_u32s(&[0, 1, data_offset])]),
         ];
-        boxed(b"stbl", &[&tables.concat()])
+        mp4_box(b"stbl", &[&tables.concat()])
     }
 
     fn codec(&self) -> Vec<u8> {
@@ -71,16 +77,16 @@ impl Track {
         // Nested descriptors, each a tag and a length: the stream, its decoder (AAC, audio), the configuration, and "MP4".
         let descriptors: [&[u8]; 5] =
             [&[3, 25, 0, 1, 0], &[4, 17, 0x40, 0x15], &[0; 11], &[5, 2, high, low], &[6, 1, 2]];
-        let entry = words(&[0, 1, 0, 0, self.channels << 16 | 16, 0, self.rate.min(48_000) << 16]);
-        boxed(b"mp4a", &[&entry, &boxed(b"esds", &[&[0; 4], &descriptors.concat()])])
+        let entry = be_u32s(&[0, 1, 0, 0, self.channels << 16 | 16, 0, self.rate.min(48_000) << 16]);
+        mp4_box(b"mp4a", &[&entry, &mp4_box(b"esds", &[&[0; 4], &descriptors.concat()])])
     }
 }
 
-fn boxed(name: &[u8; 4], parts: &[&[u8]]) -> Vec<u8> {
+fn mp4_box(name: &[u8; 4], parts: &[&[u8]]) -> Vec<u8> {
     let content = parts.concat();
     [&(content.len() as u32 + 8).to_be_bytes(), name, &content[..]].concat()
 }
 
-fn words(values: &[u32]) -> Vec<u8> {
+fn be_u32s(values: &[u32]) -> Vec<u8> {
     values.iter().flat_map(|value| value.to_be_bytes()).collect()
 }

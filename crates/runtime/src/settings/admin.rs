@@ -3,7 +3,7 @@ use std::time::Duration;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 
 const PASSWORD_LENGTH_MIN: usize = 8;
 
@@ -42,15 +42,15 @@ impl AdminSettings {
 }
 
 impl Section for AdminSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         if let Some(email) = &self.email {
-            let holds =
+            let is_valid =
                 email.split_once('@').is_some_and(|(name, host)| !name.is_empty() && !host.is_empty());
-            check.expect("email", holds, format!("expected an email address, not {email:?}"));
+            check.expect("email", is_valid, format!("expected an email address, not {email:?}"));
         }
         if let Some(password) = &self.password {
-            let holds = password.expose_secret().chars().count() >= PASSWORD_LENGTH_MIN;
-            check.expect("password", holds, format!("expected at least {PASSWORD_LENGTH_MIN} characters"));
+            let is_valid = password.expose_secret().chars().count() >= PASSWORD_LENGTH_MIN;
+            check.expect("password", is_valid, format!("expected at least {PASSWORD_LENGTH_MIN} characters"));
         }
         check.positive("session_ttl_s", self.session_ttl_s);
         check.positive("session_lifetime_s", self.session_lifetime_s);

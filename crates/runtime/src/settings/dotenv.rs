@@ -4,9 +4,9 @@
 
 use dotenvor::{Entry, Error};
 
+use super::env_names;
 use super::error::{Origin, SettingProblem};
 use super::layers::SettingsFile;
-use super::names;
 
 pub(super) struct Variable {
     pub(super) name: String,
@@ -16,8 +16,8 @@ pub(super) struct Variable {
 
 /// All variables in order, including other programs'. Errors omit values, which may be passwords.
 pub(super) fn read(file: &SettingsFile) -> Result<Vec<Variable>, Vec<SettingProblem>> {
-    let entries = entries(file).map_err(|error| vec![unreadable(file, &error)])?;
-    let is_ours = |entry: &Entry| names::key_of(&entry.key).is_some();
+    let entries = entries(file).map_err(|error| vec![parse_problem(file, &error)])?;
+    let is_ours = |entry: &Entry| env_names::key_for(&entry.key).is_some();
     let (ambiguous, plain): (Vec<Entry>, Vec<Entry>) =
         entries.into_iter().partition(|entry| is_ours(entry) && is_ambiguous(entry, &file.text));
     if ambiguous.is_empty() {
@@ -41,32 +41,33 @@ fn entries(file: &SettingsFile) -> Result<Vec<Entry>, Error> {
     // Windows Notepad writes a byte order mark.
     let lines = file.text.trim_start_matches('\u{feff}').split_inclusive(['\n', '\r']);
     // An empty assignment left over from `.env.example` must not override an earlier line.
-    let text: String =
-        lines.map(|line| if sets_nothing(line) { format!("#{line}") } else { line.to_owned() }).collect();
+    let text: String = lines
+        .map(|line| if is_empty_assignment(line) { format!("#{line}") } else { line.to_owned() })
+        .collect();
     dotenvor::parse_str(&text)
 }
 
-fn sets_nothing(line: &str) -> bool {
+fn is_empty_assignment(line: &str) -> bool {
     line.split_once('=').is_some_and(|(name, value)| {
-        names::key_of(name.trim()).is_some() && ["", "\"\"", "''"].contains(&value.trim())
+        env_names::key_for(name.trim()).is_some() && ["", "\"\"", "''"].contains(&value.trim())
     })
 }
 
 impl Variable {
     fn new(file: &SettingsFile, entry: Entry) -> Self {
-        let origin = Origin::Variable { name: entry.key.clone(), place: file.name.clone() };
-        Self { name: entry.key, value: unquoted(&entry.value).to_owned(), origin }
+        let origin = Origin::Variable { name: entry.key.clone(), source: file.name.clone() };
+        Self { name: entry.key, value: strip_smart_quotes(&entry.value).to_owned(), origin }
     }
 }
 
 /// Strips the typographic quotes that word processors insert.
-fn unquoted(value: &str) -> &str {
+fn strip_smart_quotes(value: &str) -> &str {
     const MARKS: [(char, char); 4] = [('“', '”'), ('„', '“'), ('‘', '’'), ('«', '»')];
     let bare = |(opening, closing)| value.strip_prefix(opening)?.strip_suffix(closing);
     MARKS.into_iter().find_map(bare).unwrap_or(value)
 }
 
-fn unreadable(file: &SettingsFile, error: &Error) -> SettingProblem {
+fn parse_problem(file: &SettingsFile, error: &Error) -> SettingProblem {
     let detail = match error {
         Error::Parse(error) => format!("line {} is not NAME=value: {}", error.line, error.kind),
         other => other.to_string(),
@@ -77,12 +78,12 @@ fn unreadable(file: &SettingsFile, error: &Error) -> SettingProblem {
 /// Whether another parser would substitute a variable or see a comment.
 fn is_ambiguous(entry: &Entry, text: &str) -> bool {
     let line = usize::try_from(entry.line).unwrap_or_default().saturating_sub(1);
-    let written = text.lines().nth(line).and_then(|line| line.split_once('=')).map_or("", |(_, value)| value);
-    match written.trim_start().chars().next() {
+    let raw = text.lines().nth(line).and_then(|line| line.split_once('=')).map_or("", |(_, value)| value);
+    match raw.trim_start().chars().next() {
         Some('\'') => false,
         Some('"') => entry.value.contains('$'),
         _ => {
-            let before_hash = written.split_once('#').map(|(before, _)| before);
+            let before_hash = raw.split_once('#').map(|(before, _)| before);
             entry.value.contains('$') || before_hash.is_some_and(|text| !text.ends_with([' ', '\t']))
         }
     }

@@ -1,6 +1,6 @@
 use std::fmt;
 
-use super::names::environment_name;
+use super::env_names::environment_name;
 
 /// A setting that is unknown, invalid or missing.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -25,15 +25,15 @@ impl SettingsError {
     }
 
     pub(super) fn missing(key: &str, detail: impl Into<String>) -> Self {
-        Self::one(key, Origin::Default.to_string(), detail.into())
+        Self::single(key, Origin::Default.to_string(), detail.into())
     }
 
     /// For a problem found after loading, when the value's origin is no longer known.
-    pub(super) fn about(key: &str, detail: impl Into<String>) -> Self {
-        Self::one(key, key.to_owned(), detail.into())
+    pub(super) fn invalid(key: &str, detail: impl Into<String>) -> Self {
+        Self::single(key, key.to_owned(), detail.into())
     }
 
-    fn one(key: &str, origin: String, detail: String) -> Self {
+    fn single(key: &str, origin: String, detail: String) -> Self {
         Self::new(vec![SettingProblem { name: environment_name(key).into_owned(), origin, detail }])
     }
 
@@ -65,7 +65,7 @@ pub(super) enum Origin {
     /// `source` is the environment or a `.env` file.
     Variable {
         name: String,
-        place: String,
+        source: String,
     },
 }
 
@@ -85,7 +85,7 @@ impl fmt::Display for Origin {
         match self {
             Self::Default => f.write_str("not set"),
             Self::File(name) => f.write_str(name),
-            Self::Variable { place, .. } => f.write_str(place),
+            Self::Variable { source, .. } => f.write_str(source),
         }
     }
 }

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use url::Url;
 
 use super::Settings;
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 
 const S3: &str = "s3://";
 
@@ -26,7 +26,7 @@ pub struct FilesSettings {
 }
 
 #[derive(Debug, Clone)]
-pub enum FilePlace {
+pub enum FileLocation {
     Folder(PathBuf),
     Bucket(Box<Bucket>),
 }
@@ -65,26 +65,26 @@ impl FilesSettings {
 impl Settings {
     /// Defaults to `files` next to the SQLite database. PostgreSQL has no default: the services may run on
     /// several machines, or in containers with ephemeral disks.
-    pub fn file_place(&self) -> Option<FilePlace> {
+    pub fn file_location(&self) -> Option<FileLocation> {
         if let Some(bucket) = self.files.bucket() {
-            return Some(FilePlace::Bucket(Box::new(bucket)));
+            return Some(FileLocation::Bucket(Box::new(bucket)));
         }
         let beside_database = || self.database.file().map(|file| file.with_file_name("files"));
         let folder = self.files.store.as_ref().map(PathBuf::from).or_else(beside_database)?;
-        Some(FilePlace::Folder(std::path::absolute(&folder).unwrap_or(folder)))
+        Some(FileLocation::Folder(std::path::absolute(&folder).unwrap_or(folder)))
     }
 
     /// `None` unless files are stored on disk.
     pub fn file_folder(&self) -> Option<PathBuf> {
-        match self.file_place()? {
-            FilePlace::Folder(folder) => Some(folder),
-            FilePlace::Bucket(_) => None,
+        match self.file_location()? {
+            FileLocation::Folder(folder) => Some(folder),
+            FileLocation::Bucket(_) => None,
         }
     }
 }
 
 impl Section for FilesSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         check.positive("max_total_mb", self.max_total_mb.into());
         let Some(store) = self.store.as_ref().filter(|store| store.contains(":/") || store.starts_with('~'))
         else {

@@ -8,8 +8,8 @@ use config::{Config, ConfigError, File, FileFormat, Map, Source, Value, ValueKin
 use serde::de::DeserializeOwned;
 
 use super::dotenv::{self, Variable};
+use super::env_names;
 use super::error::{Origin, SettingProblem, SettingsError};
-use super::names;
 
 const DEFAULTS: &str = include_str!("defaults.toml");
 const SUGGESTION_SIMILARITY_MIN: f64 = 0.8;
@@ -40,18 +40,18 @@ pub(super) struct Layers {
     known: Vec<String>,
     files: Vec<String>,
     /// Misspelled variables, each with its likely intended key.
-    strangers: Vec<(String, Misspelt)>,
+    typos: Vec<(String, Misspelling)>,
     problems: Vec<SettingProblem>,
 }
 
 /// An unknown variable whose name is close to a setting's.
 #[derive(Debug, Clone)]
-pub(super) struct Misspelt {
+pub(super) struct Misspelling {
     pub(super) name: String,
     /// `environment`, or the file's name.
-    pub(super) place: String,
+    pub(super) source: String,
     /// The name of the setting that was probably meant.
-    pub(super) meant: String,
+    pub(super) suggestion: String,
 }
 
 /// Adapts a flat map to the `config` crate.
@@ -79,7 +79,7 @@ impl Layers {
             values: BTreeMap::new(),
             known,
             files: Vec::new(),
-            strangers: Vec::new(),
+            typos: Vec::new(),
             problems: Vec::new(),
         };
         for (key, value) in leaves {
@@ -109,14 +109,14 @@ impl Layers {
             Err(error) => self.problems.push(SettingProblem {
                 name: file.name.clone(),
                 origin: "settings file".to_owned(),
-                detail: format!("not valid TOML: {}", without_text(&error.to_string())),
+                detail: format!("not valid TOML: {}", strip_source_lines(&error.to_string())),
             }),
         }
     }
 
     pub(super) fn add_environment(&mut self, variables: impl IntoIterator<Item = (String, String)>) {
         let variable = |(name, text): (String, String)| {
-            let origin = Origin::Variable { name: name.clone(), place: "environment".to_owned() };
+            let origin = Origin::Variable { name: name.clone(), source: "environment".to_owned() };
             Variable { name, value: unquote(&text).to_owned(), origin }
         };
         self.add_variables(variables.into_iter().map(variable).collect());
@@ -124,15 +124,15 @@ impl Layers {
 
     /// A long name overrides its short one.
     fn add_variables(&mut self, mut variables: Vec<Variable>) {
-        variables.sort_by_key(|variable| variable.name.starts_with(names::PREFIX));
+        variables.sort_by_key(|variable| variable.name.starts_with(env_names::PREFIX));
         for Variable { name, value, origin } in variables {
-            if let Some(key) = names::key_of(&name) {
+            if let Some(key) = env_names::key_for(&name) {
                 self.put(key.into_owned(), origin, Value::new(None, value));
             } else if !value.is_empty()
-                && let Some(key) = names::meant_by(&name, &self.known)
+                && let Some(key) = env_names::suggest_key(&name, &self.known)
             {
-                let meant = names::environment_name(&key).into_owned();
-                self.strangers.push((key, Misspelt { name, place: origin.to_string(), meant }));
+                let suggestion = env_names::environment_name(&key).into_owned();
+                self.typos.push((key, Misspelling { name, source: origin.to_string(), suggestion }));
             }
         }
     }
@@ -146,11 +146,11 @@ impl Layers {
     }
 
     /// Misspelled variables whose intended setting is unset.
-    pub(super) fn misspelt(&self) -> Vec<Misspelt> {
-        self.strangers
+    pub(super) fn misspelled(&self) -> Vec<Misspelling> {
+        self.typos
             .iter()
             .filter(|(key, _)| self.is_unset(key))
-            .map(|(_, misspelt)| misspelt.clone())
+            .map(|(_, misspelled)| misspelled.clone())
             .collect()
     }
 
@@ -159,14 +159,14 @@ impl Layers {
             self.problems.push(SettingProblem {
                 name: origin.name_of(&key),
                 origin: origin.to_string(),
-                detail: self.unknown(&key, &origin),
+                detail: self.describe_unknown_key(&key, &origin),
             });
         } else if !matches!(&value.kind, ValueKind::String(text) if text.is_empty()) {
             self.values.insert(key, (origin, value));
         }
     }
 
-    fn unknown(&self, key: &str, origin: &Origin) -> String {
+    fn describe_unknown_key(&self, key: &str, origin: &Origin) -> String {
         let nearest = self
             .known
             .iter()
@@ -177,7 +177,7 @@ impl Layers {
             (None, _) => "unknown setting".to_owned(),
             (Some((_, known)), Origin::File(_)) => format!("unknown setting; did you mean {known}?"),
             (Some((_, known)), _) => {
-                format!("unknown setting; did you mean {}?", names::environment_name(known))
+                format!("unknown setting; did you mean {}?", env_names::environment_name(known))
             }
         }
     }
@@ -189,7 +189,7 @@ impl Layers {
                 Ok(values) => return Some(values),
                 Err(error) => error,
             };
-            let (key, detail) = explain(section, &error);
+            let (key, detail) = describe_error(section, &error);
             let was_set = self.values.get(&key).is_some_and(|(origin, _)| *origin != Origin::Default);
             self.report(&key, detail);
             if !was_set {
@@ -217,9 +217,10 @@ impl Layers {
     pub(super) fn report(&mut self, key: &str, detail: impl Into<String>) {
         let origin = self.values.get(key).map_or(&Origin::Default, |(origin, _)| origin);
         let mut detail = detail.into();
-        let meant = self.strangers.iter().find(|(meant, _)| meant == key && *origin == Origin::Default);
-        if let Some((_, Misspelt { name, place, .. })) = meant {
-            detail += &format!(". Is {name} ({place}) a typo?");
+        let suggestion =
+            self.typos.iter().find(|(suggestion, _)| suggestion == key && *origin == Origin::Default);
+        if let Some((_, Misspelling { name, source, .. })) = suggestion {
+            detail += &format!(". Is {name} ({source}) a typo?");
         }
         self.problems.push(SettingProblem { name: origin.name_of(key), origin: origin.to_string(), detail });
     }
@@ -230,7 +231,7 @@ impl Layers {
 }
 
 /// Which key cannot be read, and why.
-fn explain(section: &str, error: &ConfigError) -> (String, String) {
+fn describe_error(section: &str, error: &ConfigError) -> (String, String) {
     let (key, detail) = match error {
         ConfigError::Type { unexpected, expected, key, .. } => {
             (key.as_deref(), format!("expected {expected}, not {unexpected}"))
@@ -243,7 +244,7 @@ fn explain(section: &str, error: &ConfigError) -> (String, String) {
 }
 
 /// Strips the source lines that the parser quotes, which may hold a password.
-fn without_text(error: &str) -> String {
+fn strip_source_lines(error: &str) -> String {
     let lines: Vec<&str> = error.lines().filter(|line| !line.contains('|')).collect();
     lines.join(": ")
 }

@@ -4,13 +4,13 @@ use std::net::SocketAddr;
 use std::str::FromStr;
 use std::time::Duration;
 
-use deskbell_domain::company::site::WebOrigin;
+use deskbell_domain::business::widget_settings::WebOrigin;
 use ipnet::IpNet;
 use serde::Deserialize;
 use url::Url;
 
-use super::check::{Check, Section};
 use super::layers::Layers;
+use super::validation::{Section, Validator};
 use super::values;
 
 /// The header in which a trusted proxy names the client.
@@ -67,11 +67,11 @@ impl HttpSettings {
 }
 
 impl Section for HttpSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("body_limit_bytes", self.body_limit_bytes, 16_384, 16_777_216);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("body_limit_bytes", self.body_limit_bytes, 16_384, 16_777_216);
         check.positive("request_timeout_ms", self.request_timeout_ms);
-        check.within("max_connections", self.max_connections, 1, 1_000_000);
-        check.within("backlog", self.backlog, 1, 65_535);
+        check.in_range("max_connections", self.max_connections, 1, 1_000_000);
+        check.in_range("backlog", self.backlog, 1, 65_535);
     }
 }
 
@@ -92,7 +92,7 @@ pub struct PublicSettings {
 
 impl PublicSettings {
     /// Derives unset public URLs from the bind addresses.
-    pub(super) fn follow_listeners(
+    pub(super) fn default_to_bind_addresses(
         &mut self,
         layers: &Layers,
         chat_api: &ChatApiSettings,
@@ -104,13 +104,13 @@ impl PublicSettings {
         ] {
             // Port 0 gives a different port at each start.
             if layers.is_unset(key) && bind.port() != 0 {
-                lead_to(url, bind);
+                set_host_and_port(url, bind);
             }
         }
     }
 }
 
-fn lead_to(url: &mut Url, bind: SocketAddr) {
+fn set_host_and_port(url: &mut Url, bind: SocketAddr) {
     let ip = bind.ip();
     let is_localhost = ip.is_loopback() || ip.is_unspecified();
     let host = if is_localhost { Ok(()) } else { url.set_ip_host(ip) };
@@ -119,7 +119,7 @@ fn lead_to(url: &mut Url, bind: SocketAddr) {
 }
 
 impl Section for PublicSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         check.base_url("chat_url", &self.chat_url);
         check.base_url("admin_url", &self.admin_url);
         let path = self.admin_url.path();
@@ -199,7 +199,7 @@ impl FromStr for DemoPage {
 }
 
 impl ChatApiSettings {
-    pub fn live_look_interval(&self) -> Duration {
+    pub fn live_refresh_interval(&self) -> Duration {
         Duration::from_millis(self.live_look_interval_ms)
     }
 
@@ -224,9 +224,9 @@ fn is_app_origin(origin: &str) -> bool {
 }
 
 impl Section for ChatApiSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("workers", self.workers, 0, 1024);
-        check.within("live_look_interval_ms", self.live_look_interval_ms, 10, 600_000);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("workers", self.workers, 0, 1024);
+        check.in_range("live_look_interval_ms", self.live_look_interval_ms, 10, 600_000);
         check.positive("customer_link_ttl_s", self.customer_link_ttl_s);
         for origin in self.allowed_origins.iter().filter(|origin| *origin != "*") {
             let detail = format!(
@@ -255,8 +255,8 @@ pub struct AdminApiSettings {
 }
 
 impl Section for AdminApiSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("workers", self.workers, 0, 1024);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("workers", self.workers, 0, 1024);
     }
 }
 
@@ -269,7 +269,7 @@ pub struct MonitoringSettings {
 }
 
 impl Section for MonitoringSettings {
-    fn check(&self, _check: &mut Check<'_>) {}
+    fn check(&self, _check: &mut Validator<'_>) {}
 }
 
 /// `[sms_notifier]`: the listener for Twilio's callbacks.
@@ -284,7 +284,7 @@ pub struct SmsNotifierSettings {
 }
 
 impl Section for SmsNotifierSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("workers", self.workers, 0, 1024);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("workers", self.workers, 0, 1024);
     }
 }

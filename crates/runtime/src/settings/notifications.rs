@@ -2,14 +2,14 @@
 
 use std::ops::RangeInclusive;
 
-use deskbell_domain::company::time_zone::NamedTimeZone;
+use deskbell_domain::business::time_zone::NamedTimeZone;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::text::typed::plain_digits;
+use deskbell_domain::text::input::normalize_digits;
 use serde::Deserialize;
 
-use super::check::{Check, Section};
 use super::error::SettingsError;
+use super::validation::{Section, Validator};
 use super::values;
 
 /// Digits of a telephone number, with or without its country code (ITU-T E.164).
@@ -42,41 +42,41 @@ pub struct FirstStartSettings {
 
 /// The numbers that seed an empty database.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct FirstRecipients {
+pub struct SeedRecipients {
     pub owner: Option<PhoneNumber>,
     pub managers: Vec<PhoneNumber>,
 }
 
 impl FirstStartSettings {
     /// The explicitly configured country. Only this is known to all services, so use it to parse numbers they share.
-    pub(super) const fn chosen_country(&self) -> Option<Country> {
+    pub(super) const fn configured_country(&self) -> Option<Country> {
         self.default_country
     }
 
     /// The country of numbers written without `+`: the configured one, else that of the owner's number, else the US.
     pub fn default_country(&self) -> Country {
-        let of_owner = || {
+        let owner_country = || {
             let owner = self.owner_phone_number.as_deref().filter(|number| number.contains('+'))?;
             PhoneNumber::parse(owner, Country::US).ok()?.country()
         };
-        self.default_country.or_else(of_owner).unwrap_or_default()
+        self.default_country.or_else(owner_country).unwrap_or_default()
     }
 
     /// Fails if a number is in no numbering plan or cannot be texted. Loading the settings checks only their shape,
     /// because the numbering plans are slow to load and only the first start needs them.
-    pub fn first_recipients(&self) -> Result<FirstRecipients, SettingsError> {
+    pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
         let country = self.default_country();
         let parse = |number: &String| PhoneNumber::parse(number, country);
         let owner = self.owner_phone_number.as_ref().map(parse).transpose();
         let managers = self.manager_phone_numbers.iter().enumerate().map(|(index, number)| {
             parse(number).map_err(|error| {
                 let detail = nth_number(index, &error.to_string());
-                SettingsError::about("notifications.manager_phone_numbers", detail)
+                SettingsError::invalid("notifications.manager_phone_numbers", detail)
             })
         });
-        Ok(FirstRecipients {
+        Ok(SeedRecipients {
             owner: owner.map_err(|error| {
-                SettingsError::about("notifications.owner_phone_number", error.to_string())
+                SettingsError::invalid("notifications.owner_phone_number", error.to_string())
             })?,
             managers: managers.collect::<Result<_, _>>()?,
         })
@@ -99,7 +99,7 @@ impl std::fmt::Debug for FirstStartSettings {
 }
 
 impl Section for FirstStartSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         if let Some(owner) = &self.owner_phone_number {
             check.expect("owner_phone_number", looks_like_a_number(owner), NUMBER_EXPECTED);
         }
@@ -111,7 +111,7 @@ impl Section for FirstStartSettings {
 }
 
 fn looks_like_a_number(text: &str) -> bool {
-    let text = plain_digits(text);
+    let text = normalize_digits(text);
     let digits = text.bytes().filter(u8::is_ascii_digit).count();
     DIGITS.contains(&digits) && !text.contains(char::is_alphabetic)
 }

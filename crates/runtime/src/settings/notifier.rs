@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -56,13 +56,13 @@ impl NotifierSettings {
 }
 
 impl Section for NotifierSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("in_flight", self.in_flight, 1, 1000);
-        check.within("urgent_in_flight", self.urgent_in_flight, 1, 1000);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("in_flight", self.in_flight, 1, 1000);
+        check.in_range("urgent_in_flight", self.urgent_in_flight, 1, 1000);
         check.positive("lease_ms", self.lease_ms);
         check.positive("claim_poll_ms", self.claim_poll_ms);
-        check.within("segments_per_second", self.segments_per_second, 0.01, 1_000_000.0);
-        check.within("chat_texts_per_10_min", self.chat_texts_per_10_min, 0, 1000);
+        check.in_range("segments_per_second", self.segments_per_second, 0.01, 1_000_000.0);
+        check.in_range("chat_texts_per_10_min", self.chat_texts_per_10_min, 0, 1000);
         check.positive("retry_delay_min_ms", self.retry_delay_min_ms);
         let detail = format!("expected at least retry_delay_min_ms ({})", self.retry_delay_min_ms);
         check.expect("retry_delay_max_ms", self.retry_delay_max_ms >= self.retry_delay_min_ms, detail);

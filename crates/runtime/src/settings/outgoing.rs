@@ -2,7 +2,7 @@ use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 use url::{Host, Url};
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 use super::values;
 
 /// `[outgoing]`: webhooks.
@@ -15,7 +15,7 @@ pub struct OutgoingSettings {
 }
 
 impl Section for OutgoingSettings {
-    fn check(&self, _: &mut Check<'_>) {}
+    fn check(&self, _: &mut Validator<'_>) {}
 }
 
 /// Also accepts a URL or `host:port`, keeping only the host.
@@ -26,13 +26,13 @@ fn hosts<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Host>, D::Err
             && !text.contains("://");
         Some(url.host()?.to_owned()).filter(|_| !is_network && !text.contains('*'))
     };
-    let refuse = |text: &str| {
+    let reject = |text: &str| {
         D::Error::custom(format!("expected individual hosts such as n8n.lan or 10.0.0.7, not {text:?}"))
     };
     let listed = values::list(deserializer)?;
     listed
         .iter()
         .flat_map(|text| text.split_whitespace())
-        .map(|text| host(text).ok_or_else(|| refuse(text)))
+        .map(|text| host(text).ok_or_else(|| reject(text)))
         .collect()
 }

@@ -3,7 +3,7 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 use super::values;
 
 #[derive(Debug, Clone, Deserialize)]
@@ -28,8 +28,8 @@ impl ProcessSettings {
 }
 
 impl Section for ProcessSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("worker_threads", self.worker_threads, 0, 1024);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("worker_threads", self.worker_threads, 0, 1024);
     }
 }
 
@@ -62,7 +62,7 @@ pub struct TelemetrySettings {
 }
 
 impl Section for TelemetrySettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         let parsed = self.filter.parse::<tracing_subscriber::filter::Targets>();
         check.expect(
             "filter",

@@ -1,9 +1,9 @@
-use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::conversations::body::normalize_email;
 use serde::Deserialize;
 use url::{Host, Url};
 
-use super::check::{Check, Section};
-use super::{Reach, Settings, values};
+use super::validation::{Section, Validator};
+use super::{Reachability, Settings, values};
 
 /// `[push]`: push notifications.
 #[derive(Debug, Clone, Deserialize)]
@@ -19,7 +19,7 @@ pub struct PushSettings {
 impl PushSettings {
     /// Apple rejects contact addresses on private domains.
     fn mailto(&self) -> Option<String> {
-        let address = mailable(self.contact.as_deref()?.trim().trim_start_matches("mailto:"))?;
+        let address = normalize_email(self.contact.as_deref()?.trim().trim_start_matches("mailto:"))?;
         let host = format!("https://{}", address.rsplit_once('@')?.1).parse().ok()?;
         is_public(&host).then(|| format!("mailto:{address}"))
     }
@@ -28,11 +28,11 @@ impl PushSettings {
 fn is_public(url: &Url) -> bool {
     url.scheme() == "https"
         && matches!(url.host(), Some(Host::Domain(_)))
-        && Reach::of(url) == Reach::Everywhere
+        && Reachability::from_url(url) == Reachability::Public
 }
 
 impl Section for PushSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         let is_usable = self.contact.is_none() || self.mailto().is_some();
         check.expect("contact", is_usable, "expected a public email address, such as office@example.com");
         for service in &self.services {
@@ -62,16 +62,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn alerts_need_a_contact_that_apple_accepts() {
+    fn push_requires_public_contact() {
         let contact = |variables: &[(&str, &str)]| {
             let environment = variables.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
             Settings::from_sources(None, environment).map(|settings| settings.push_contact().ok()).ok()
         };
-        let (panel, given) = ("PUBLIC_ADMIN_URL", "DESKBELL__PUSH__CONTACT");
+        let (panel, contact_variable) = ("PUBLIC_ADMIN_URL", "DESKBELL__PUSH__CONTACT");
         let public = (panel, "https://panel.example.com/");
         assert_eq!(contact(&[public]), Some(Some("https://panel.example.com".to_owned())));
-        for typed in ["sam@example.com", "mailto:sam@example.com", "mailto: Sam@example.com"] {
-            assert_eq!(contact(&[(given, typed)]), Some(Some("mailto:sam@example.com".to_owned())));
+        for input in ["sam@example.com", "mailto:sam@example.com", "mailto: Sam@example.com"] {
+            assert_eq!(
+                contact(&[(contact_variable, input)]),
+                Some(Some("mailto:sam@example.com".to_owned()))
+            );
         }
         for off in
             [&[][..], &[(panel, "https://desk.local")], &[public, ("DESKBELL__PUSH__ENABLED", "false")]]
@@ -79,7 +82,10 @@ mod tests {
             assert_eq!(contact(off), Some(None), "{off:?}");
         }
         assert_eq!(
-            [contact(&[(given, "sam@localhost")]), contact(&[(given, "sam@desk.local")])],
+            [
+                contact(&[(contact_variable, "sam@localhost")]),
+                contact(&[(contact_variable, "sam@desk.local")])
+            ],
             [None, None]
         );
     }

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::text::typed::plain_digits;
+use deskbell_domain::text::input::normalize_digits;
 use secrecy::SecretString;
 use url::Url;
 
@@ -87,8 +87,8 @@ pub enum SmsSender {
 impl SmsSender {
     /// Parses `TWILIO_PHONE_NUMBER`. An E.164 number is accepted as it is, since it may be newer than the numbering
     /// plans known here. One without `+` needs a country.
-    fn read(written: &str, country: Option<Country>) -> Option<Self> {
-        let text = plain_digits(written);
+    fn parse(raw: &str, country: Option<Country>) -> Option<Self> {
+        let text = normalize_digits(raw);
         let text = text.trim();
         let is_numeric = text.bytes().all(|byte| byte.is_ascii_digit());
         let country = country.or_else(|| text.contains('+').then(Country::default));
@@ -105,7 +105,7 @@ impl SmsSender {
     }
 
     /// `None` for short codes, sender IDs and Messaging Services.
-    fn full_number(&self) -> Option<String> {
+    fn e164_number(&self) -> Option<String> {
         match self {
             Self::PhoneNumber(number) if number.starts_with('+') => Some(number.clone()),
             Self::PhoneNumber(_) | Self::SenderId(_) | Self::MessagingService(_) => None,
@@ -121,15 +121,15 @@ fn is_sender_id(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || " +-_&".contains(c))
 }
 
-pub(super) struct Missing {
+pub(super) struct MissingSetting {
     pub(super) key: &'static str,
     pub(super) detail: &'static str,
 }
 
 /// Reports an incomplete or contradictory set of credentials.
 pub(super) fn check(settings: &Settings, layers: &mut Layers) {
-    let country = settings.notifications.chosen_country();
-    if settings.twilio.phone_number.as_ref().is_some_and(|text| SmsSender::read(text, country).is_none()) {
+    let country = settings.notifications.configured_country();
+    if settings.twilio.phone_number.as_ref().is_some_and(|text| SmsSender::parse(text, country).is_none()) {
         layers.report("twilio.phone_number", SENDER_EXPECTED);
     } else if let Err(missing) = choose(settings) {
         layers.report(missing.key, missing.detail);
@@ -144,7 +144,7 @@ pub(super) fn check(settings: &Settings, layers: &mut Layers) {
     }
 }
 
-pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing> {
+pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, MissingSetting> {
     if !settings.notifications.enabled {
         return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::Disabled });
     }
@@ -176,7 +176,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
     };
     let sender = match (&twilio.messaging_service_sid, &twilio.phone_number) {
         (Some(sid), _) => SmsSender::MessagingService(sid.clone()),
-        (None, Some(text)) => match SmsSender::read(text, settings.notifications.chosen_country()) {
+        (None, Some(text)) => match SmsSender::parse(text, settings.notifications.configured_country()) {
             Some(sender) => sender,
             None => return missing("twilio.phone_number", SENDER_EXPECTED),
         },
@@ -199,10 +199,10 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
     })))
 }
 
-fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, Missing> {
+fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, MissingSetting> {
     const KEY: &str = "twilio.chat_numbers";
     let mut numbers = Vec::new();
-    for written in settings.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
+    for raw in settings.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
         let SmsSender::PhoneNumber(main) = sender else {
             return missing(
                 KEY,
@@ -210,7 +210,7 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
                  TWILIO_MESSAGING_SERVICE_SID",
             );
         };
-        match SmsSender::read(written, settings.notifications.chosen_country()) {
+        match SmsSender::parse(raw, settings.notifications.configured_country()) {
             Some(SmsSender::PhoneNumber(number)) if number == *main || numbers.contains(&number) => {}
             Some(SmsSender::PhoneNumber(number)) if number.starts_with('+') => numbers.push(number),
             _ => return missing(KEY, "expected Twilio numbers with + and country code, separated by commas"),
@@ -219,15 +219,15 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
     Ok(numbers)
 }
 
-fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>, Missing> {
-    let Some(written) = &settings.twilio.call_number else { return Ok(sender.full_number()) };
-    let read = SmsSender::read(written, settings.notifications.chosen_country());
-    match read.as_ref().and_then(SmsSender::full_number) {
+fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>, MissingSetting> {
+    let Some(raw) = &settings.twilio.call_number else { return Ok(sender.e164_number()) };
+    let parsed = SmsSender::parse(raw, settings.notifications.configured_country());
+    match parsed.as_ref().and_then(SmsSender::e164_number) {
         Some(number) => Ok(Some(number)),
         None => missing("twilio.call_number", "expected a Twilio number with + and country code"),
     }
 }
 
-fn missing<T>(key: &'static str, detail: &'static str) -> Result<T, Missing> {
-    Err(Missing { key, detail })
+fn missing<T>(key: &'static str, detail: &'static str) -> Result<T, MissingSetting> {
+    Err(MissingSetting { key, detail })
 }

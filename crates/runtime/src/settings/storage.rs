@@ -4,7 +4,7 @@ use std::time::Duration;
 use secrecy::{ExposeSecret, SecretString};
 use serde::Deserialize;
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -34,9 +34,9 @@ impl DatabaseSettings {
 }
 
 impl Section for DatabaseSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         check.scheme("url", &self.url, &["postgres://", "postgresql://", "sqlite://"]);
-        check.within("pool_size", self.pool_size, 1, 1000);
+        check.in_range("pool_size", self.pool_size, 1, 1000);
         check.positive("connect_timeout_ms", self.connect_timeout_ms);
     }
 }
@@ -51,8 +51,8 @@ pub struct BackupSettings {
 }
 
 impl Section for BackupSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("days", self.days, 0, 366);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("days", self.days, 0, 366);
     }
 }
 
@@ -78,7 +78,7 @@ impl BusSettings {
 }
 
 impl Section for BusSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         check.scheme("url", &self.url, &["amqp://", "amqps://", "memory:"]);
         check.positive("prefetch", self.prefetch.into());
         check.positive("publish_timeout_ms", self.publish_timeout_ms);
@@ -114,8 +114,8 @@ impl OutboxSettings {
 }
 
 impl Section for OutboxSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        check.within("relay_in_flight", self.relay_in_flight, 1, 65_536);
+    fn check(&self, check: &mut Validator<'_>) {
+        check.in_range("relay_in_flight", self.relay_in_flight, 1, 65_536);
         check.positive("sweep_interval_ms", self.sweep_interval_ms);
         check.positive("republish_after_ms", self.republish_after_ms);
         check.positive("lease_ms", self.lease_ms);
@@ -137,7 +137,7 @@ pub struct RetentionSettings {
 }
 
 impl Section for RetentionSettings {
-    fn check(&self, check: &mut Check<'_>) {
+    fn check(&self, check: &mut Validator<'_>) {
         check.positive("sweep_interval_ms", self.sweep_interval_ms);
     }
 }

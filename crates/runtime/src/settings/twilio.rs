@@ -6,7 +6,7 @@ use secrecy::SecretString;
 use serde::Deserialize;
 use url::Url;
 
-use super::check::{Check, Section};
+use super::validation::{Section, Validator};
 use super::values;
 
 const SID_LENGTH: usize = 34;
@@ -44,22 +44,22 @@ impl TwilioSettings {
 }
 
 impl Section for TwilioSettings {
-    fn check(&self, check: &mut Check<'_>) {
-        sid(check, "account_sid", "AC", self.account_sid.as_deref());
-        sid(check, "messaging_service_sid", "MG", self.messaging_service_sid.as_deref());
-        sid(check, "api_key_sid", "SK", self.api_key_sid.as_deref());
+    fn check(&self, check: &mut Validator<'_>) {
+        check_sid(check, "account_sid", "AC", self.account_sid.as_deref());
+        check_sid(check, "messaging_service_sid", "MG", self.messaging_service_sid.as_deref());
+        check_sid(check, "api_key_sid", "SK", self.api_key_sid.as_deref());
         check.base_url("api_base_url", &self.api_base_url);
         check.positive("request_timeout_ms", self.request_timeout_ms);
     }
 }
 
-fn sid(check: &mut Check<'_>, key: &str, prefix: &str, value: Option<&str>) {
+fn check_sid(check: &mut Validator<'_>, key: &str, prefix: &str, value: Option<&str>) {
     let Some(value) = value else { return };
     let digits = value.strip_prefix(prefix).unwrap_or_default();
-    let holds = value.len() == SID_LENGTH && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let is_valid = value.len() == SID_LENGTH && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
     check.expect(
         key,
-        holds && !digits.is_empty(),
+        is_valid && !digits.is_empty(),
         format!(
             "expected {prefix} followed by 32 hexadecimal digits, as shown in the Twilio Console; leave \
              it empty to try Deskbell without an account"

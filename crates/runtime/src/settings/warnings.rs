@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use super::layers::Misspelt;
-use super::reach::Reach;
+use super::layers::Misspelling;
+use super::reachability::Reachability;
 use super::{Settings, SmsProviderSettings, SmsSender, TwilioAccount};
 
 /// Displays as two sentences for the log.
@@ -47,33 +47,33 @@ impl Settings {
             Ok(SmsProviderSettings::Twilio(account)) => Some(account),
             _ => None,
         };
-        let links = account.as_ref().and_then(|account| self.links(account));
-        let sender = account.as_ref().and_then(|account| sender(account));
-        let names = self.misspelt.iter().map(misspelt);
-        links.into_iter().chain(self.proxies()).chain(sender).chain(names).collect()
+        let links = account.as_ref().and_then(|account| self.link_warning(account));
+        let sender = account.as_ref().and_then(|account| sender_warning(account));
+        let names = self.misspelled.iter().map(misspelling_warning);
+        links.into_iter().chain(self.proxy_warning()).chain(sender).chain(names).collect()
     }
 
-    fn links(&self, account: &TwilioAccount) -> Option<SettingsWarning> {
-        if Reach::of(&account.api_base_url) == Reach::ThisMachine {
+    fn link_warning(&self, account: &TwilioAccount) -> Option<SettingsWarning> {
+        if Reachability::from_url(&account.api_base_url) == Reachability::Loopback {
             // A mock provider, whose phones are on this machine too.
             return None;
         }
         let url = &self.public.admin_url;
-        let place = match Reach::of(url) {
-            Reach::ThisMachine => "on this computer",
-            Reach::ThisNetwork => "on your local network",
-            Reach::Everywhere => return None,
+        let scope = match Reachability::from_url(url) {
+            Reachability::Loopback => "on this computer",
+            Reachability::Private => "on your local network",
+            Reachability::Public => return None,
         };
         Some(SettingsWarning {
             topic: WarningTopic::Links,
-            finding: format!("links in texts only open {place} because they point to {url}"),
+            finding: format!("links in texts only open {scope} because they point to {url}"),
             remedy: "Set PUBLIC_ADMIN_URL to the admin panel's public URL, such as https://desk.example.com."
                 .to_owned(),
         })
     }
 
     /// Deskbell never terminates TLS itself, so https implies a proxy.
-    fn proxies(&self) -> Option<SettingsWarning> {
+    fn proxy_warning(&self) -> Option<SettingsWarning> {
         let is_proxied =
             [&self.public.chat_url, &self.public.admin_url].iter().any(|url| url.scheme() == "https");
         (is_proxied && self.http.trusted_proxies.is_empty()).then(|| SettingsWarning {
@@ -88,7 +88,7 @@ impl Settings {
     }
 }
 
-fn sender(account: &TwilioAccount) -> Option<SettingsWarning> {
+fn sender_warning(account: &TwilioAccount) -> Option<SettingsWarning> {
     let SmsSender::SenderId(name) = &account.sender else { return None };
     Some(SettingsWarning {
         topic: WarningTopic::Sender,
@@ -100,7 +100,9 @@ fn sender(account: &TwilioAccount) -> Option<SettingsWarning> {
     })
 }
 
-fn misspelt(Misspelt { name, place, meant }: &Misspelt) -> SettingsWarning {
+fn misspelling_warning(
+    Misspelling { name, source: place, suggestion: meant }: &Misspelling,
+) -> SettingsWarning {
     SettingsWarning {
         topic: WarningTopic::Names,
         finding: format!("ignoring unknown setting {name} ({place})"),

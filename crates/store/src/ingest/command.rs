@@ -2,11 +2,11 @@ use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 
-use deskbell_domain::conversations::auto_answer;
+use deskbell_domain::conversations::auto_replies;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
-use deskbell_domain::notices::reminders::{rings_as_urgent, stays_urgent};
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::notices::reminders::{should_raise_urgent, stays_urgent};
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
 use diesel::prelude::*;
 
@@ -86,17 +86,17 @@ pub struct AppendMessage {
     /// Set if it came by SMS.
     pub by_text: Option<TextPrivacy>,
     /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
-    pub needs_answer: bool,
-    pub is_over: bool,
+    pub needs_reply: bool,
+    pub ends_urgency: bool,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<PendingEvent>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Ingested {
+pub enum IngestedMessage {
     Created(Message),
     /// Already stored; nothing changed.
-    Repeated(Message),
+    Duplicate(Message),
 }
 
 /// None of these loses the message: the client still has it.
@@ -121,7 +121,7 @@ impl From<StoreError> for IngestError {
     }
 }
 
-pub(crate) type Outcome = Result<Ingested, IngestError>;
+pub(crate) type Outcome = Result<IngestedMessage, IngestError>;
 
 /// A conversation as read under its row lock.
 #[derive(Clone, Copy, Debug, Queryable, Selectable)]
@@ -158,7 +158,7 @@ pub(crate) struct AppendPlan {
 }
 
 /// Plans a batch under the conversations' row locks. Sequence numbers have no gaps; repeats are idempotent.
-pub(crate) fn decide_appends(
+pub(crate) fn plan_appends(
     appends: Vec<Append>,
     locked: Vec<ConversationState>,
     existing: Vec<Message>,
@@ -173,7 +173,7 @@ pub(crate) fn decide_appends(
     for Append { index, command } in appends {
         let outcome = match states.get_mut(&command.conversation_id) {
             Some(state) if state.token_hash.matches(&command.token_hash) => {
-                decide_append(command, state, &mut known, &mut plan)
+                plan_append(command, state, &mut known, &mut plan)
             }
             _ => Err(IngestError::NotFound),
         };
@@ -184,7 +184,7 @@ pub(crate) fn decide_appends(
     plan
 }
 
-fn decide_append(
+fn plan_append(
     command: AppendMessage,
     state: &mut ConversationState,
     known: &mut HashMap<(ConversationId, ClientMessageId), Message>,
@@ -195,7 +195,11 @@ fn decide_append(
         let same = message.author == Author::Visitor
             && message.body == command.body
             && message.files == command.files;
-        return if same { Ok(Ingested::Repeated(message.clone())) } else { Err(IngestError::Conflict) };
+        return if same {
+            Ok(IngestedMessage::Duplicate(message.clone()))
+        } else {
+            Err(IngestError::Conflict)
+        };
     }
     state.last_seq += 1;
     let message = Message {
@@ -214,20 +218,21 @@ fn decide_append(
     };
     state.last_message_at = state.last_message_at.max(command.now);
     // An unclaimed urgent chat stays urgent, so staff are still notified.
-    let is_over = command.is_over && state.status == ConversationStatus::Open;
-    state.urgent_since = state.urgent_since.filter(|_| !is_over);
+    let ends_urgency = command.ends_urgency && state.status == ConversationStatus::Open;
+    state.urgent_since = state.urgent_since.filter(|_| !ends_urgency);
     let added_before = state.added_due_at;
     let auto_due_at = auto_due_at(command.by_text, command.now);
-    if command.needs_answer && !state.is_blocked {
-        wait(state, command.now, auto_due_at);
+    if command.needs_reply && !state.is_blocked {
+        start_wait(state, command.now, auto_due_at);
     }
     if command.urgent_event.is_some() && !state.is_blocked {
         // The message may need safety advice, even if it raises no event.
         state.auto_due_at = auto_due_at.or(state.auto_due_at);
     }
     plan.created_at = plan.created_at.max(command.now);
-    if let Some(event) =
-        command.urgent_event.filter(|_| !state.is_blocked && rings_as_urgent(state.urgent_since, command.now))
+    if let Some(event) = command
+        .urgent_event
+        .filter(|_| !state.is_blocked && should_raise_urgent(state.urgent_since, command.now))
     {
         state.urgent_since = Some(command.now);
         state.unassigned_due_at = Some(command.now);
@@ -237,23 +242,23 @@ fn decide_append(
     }
     known.insert(key, message.clone());
     plan.messages.push(message.clone());
-    Ok(Ingested::Created(message))
+    Ok(IngestedMessage::Created(message))
 }
 
 /// Auto-replies appear only in the widget, so an SMS never triggers one.
 fn auto_due_at(by_text: Option<TextPrivacy>, now: Timestamp) -> Option<Timestamp> {
-    by_text.is_none().then(|| now.plus(auto_answer::PAUSE))
+    by_text.is_none().then(|| now.plus(auto_replies::POLL_INTERVAL))
 }
 
 /// Starts a wait, or schedules a check of the running one. Reopens a closed conversation.
-fn wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
+fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option<Timestamp>) {
     if state.status == ConversationStatus::Closed {
         state.status = ConversationStatus::Waiting;
         // Discard the wait and urgency from before it was closed.
         (state.waiting_since, state.urgent_since) = (None, None);
     }
     if state.waiting_since.is_none() {
-        state.urgent_since = state.urgent_since.filter(|rang_at| stays_urgent(*rang_at, now));
+        state.urgent_since = state.urgent_since.filter(|notified_at| stays_urgent(*notified_at, now));
         state.waiting_since = Some(now);
         state.unassigned_due_at = Some(now);
         state.auto_due_at = auto_due_at;

@@ -16,14 +16,14 @@ use crate::model::event::OutboxEvent;
 
 /// How long a batch may delay the next one. A slower batch, stuck on a row lock or a dead connection, continues
 /// in a task of its own.
-const PATIENCE: Duration = Duration::from_millis(250);
+const SLOW_BATCH_THRESHOLD: Duration = Duration::from_millis(250);
 /// Maximum concurrent slow batches. Each may hold a database connection.
-const SLOW_MAX: usize = 8;
+const SLOW_BATCHES_MAX: usize = 8;
 /// Retry interval and time limit for a conversation that another transaction has locked.
-const HELD_PAUSE: Duration = Duration::from_millis(50);
-const HELD_MAX: Duration = Duration::from_secs(3);
+const LOCK_RETRY_INTERVAL: Duration = Duration::from_millis(50);
+const LOCK_TIMEOUT: Duration = Duration::from_secs(3);
 /// Concurrency for storing messages one by one after their batch failed.
-const ALONE_MAX: usize = 4;
+const FALLBACK_CONCURRENCY: usize = 4;
 
 #[derive(Clone, Copy, Debug)]
 pub struct IngestLimits {
@@ -102,61 +102,64 @@ async fn run(
     while jobs.recv_many(&mut batch, limits.batch_max).await > 0 {
         metrics::histogram!("ingest_batch_messages").record(u32::try_from(batch.len()).unwrap_or(u32::MAX));
         let jobs = std::mem::take(&mut batch);
-        let writing = Writing { store: store.clone(), limits, committed: committed.clone() };
-        let mut written = Box::pin(writing.write(jobs, Instant::now() + HELD_MAX));
-        if tokio::time::timeout(PATIENCE, &mut written).await.is_err() {
+        let writer = BatchWriter { store: store.clone(), limits, committed: committed.clone() };
+        let mut written = Box::pin(writer.write(jobs, Instant::now() + LOCK_TIMEOUT));
+        if tokio::time::timeout(SLOW_BATCH_THRESHOLD, &mut written).await.is_err() {
             slow.push(tokio::spawn(written));
         }
-        while let Some(Some(ended)) = slow.next().now_or_never() {
-            pass_on_panic(ended);
+        while let Some(Some(result)) = slow.next().now_or_never() {
+            propagate_panic(result);
         }
-        if slow.len() > SLOW_MAX
-            && let Some(ended) = slow.next().await
+        if slow.len() > SLOW_BATCHES_MAX
+            && let Some(result) = slow.next().await
         {
-            pass_on_panic(ended);
+            propagate_panic(result);
         }
     }
-    while let Some(ended) = slow.next().await {
-        pass_on_panic(ended);
+    while let Some(result) = slow.next().await {
+        propagate_panic(result);
     }
 }
 
 /// Propagates a batch's panic to the writer's supervisor.
-fn pass_on_panic(ended: Result<(), JoinError>) {
-    if let Err(Ok(panic)) = ended.map_err(JoinError::try_into_panic) {
+fn propagate_panic(result: Result<(), JoinError>) {
+    if let Err(Ok(panic)) = result.map_err(JoinError::try_into_panic) {
         std::panic::resume_unwind(panic);
     }
 }
 
 #[derive(Clone)]
-struct Writing {
+struct BatchWriter {
     store: Store,
     limits: IngestLimits,
     committed: mpsc::Sender<OutboxEvent>,
 }
 
-impl Writing {
+impl BatchWriter {
     /// Stores a batch and responds to its callers. One message must not fail the others: appends to a locked
     /// conversation are retried until `deadline`, and a rejected batch is retried one message at a time.
-    async fn write(self, jobs: Vec<Job>, give_up: Instant) {
+    async fn write(self, jobs: Vec<Job>, deadline: Instant) {
         let count = jobs.len();
         let commands = jobs.iter().map(|job| job.command.clone()).collect();
-        match self.store.commit(Batch::of(commands, self.limits.publish_lease)).await {
+        match self.store.commit_batch(Batch::from_commands(commands, self.limits.publish_lease)).await {
             Ok(written) => {
-                let held = answer(jobs, written.outcomes);
+                let locked = send_outcomes(jobs, written.outcomes);
                 for event in written.events {
                     if self.committed.try_send(event).is_err() {
                         metrics::counter!("outbox_left_to_sweeper_total").increment(1);
                     }
                 }
-                if held.is_empty() {
+                if locked.is_empty() {
                     return;
                 }
-                if Instant::now() >= give_up {
-                    return refuse(held, &IngestError::Unavailable("the conversation is locked".to_owned()));
+                if Instant::now() >= deadline {
+                    return fail_all(
+                        locked,
+                        &IngestError::Unavailable("the conversation is locked".to_owned()),
+                    );
                 }
-                tokio::time::sleep(HELD_PAUSE).await;
-                Box::pin(self.write(held, give_up)).await;
+                tokio::time::sleep(LOCK_RETRY_INTERVAL).await;
+                Box::pin(self.write(locked, deadline)).await;
             }
             Err(error) if count > 1 && (!error.is_transient() || error.is_lock_timeout()) => {
                 tracing::warn!(
@@ -164,32 +167,32 @@ impl Writing {
                     messages = count,
                     "batch write failed; storing messages individually"
                 );
-                let alone = |job| Box::pin(self.clone().write(vec![job], give_up));
-                stream::iter(jobs).for_each_concurrent(ALONE_MAX, alone).await;
+                let write_one = |job| Box::pin(self.clone().write(vec![job], deadline));
+                stream::iter(jobs).for_each_concurrent(FALLBACK_CONCURRENCY, write_one).await;
             }
             Err(error) => {
                 tracing::error!(error = %error, messages = count, "failed to store message batch");
-                refuse(jobs, &error.into());
+                fail_all(jobs, &error.into());
             }
         }
     }
 }
 
 /// Sends the outcomes and returns the jobs that have none yet.
-fn answer(jobs: Vec<Job>, outcomes: Vec<(usize, Outcome)>) -> Vec<Job> {
+fn send_outcomes(jobs: Vec<Job>, outcomes: Vec<(usize, Outcome)>) -> Vec<Job> {
     let mut outcomes: HashMap<usize, Outcome> = outcomes.into_iter().collect();
-    let mut left = Vec::new();
+    let mut remaining = Vec::new();
     for (index, job) in jobs.into_iter().enumerate() {
         match outcomes.remove(&index) {
             // The client may have disconnected; its message is stored anyway.
             Some(outcome) => drop(job.done.send(outcome)),
-            None => left.push(job),
+            None => remaining.push(job),
         }
     }
-    left
+    remaining
 }
 
-fn refuse(jobs: Vec<Job>, error: &IngestError) {
+fn fail_all(jobs: Vec<Job>, error: &IngestError) {
     for job in jobs {
         drop(job.done.send(Err(error.clone())));
     }
@@ -204,13 +207,13 @@ pub(crate) struct Batch {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct Committed {
+pub(crate) struct CommittedBatch {
     pub(crate) outcomes: Vec<(usize, Outcome)>,
     pub(crate) events: Vec<OutboxEvent>,
 }
 
 impl Batch {
-    fn of(commands: Vec<Command>, publish_lease: Duration) -> Self {
+    fn from_commands(commands: Vec<Command>, publish_lease: Duration) -> Self {
         let mut batch = Self::default();
         for (index, command) in commands.into_iter().enumerate() {
             let now = match &command {
@@ -238,8 +241,8 @@ impl Store {
     }
 
     async fn ingest(&self, command: Command) -> Outcome {
-        let batch = Batch::of(vec![command], IngestLimits::default().publish_lease);
-        let outcome = self.commit(batch).await?.outcomes.pop();
+        let batch = Batch::from_commands(vec![command], IngestLimits::default().publish_lease);
+        let outcome = self.commit_batch(batch).await?.outcomes.pop();
         outcome
             .map_or_else(|| Err(IngestError::Unavailable("not written".to_owned())), |(_, outcome)| outcome)
     }

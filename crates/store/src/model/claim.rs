@@ -1,11 +1,11 @@
 //! Inputs and results of the notifier's queries.
 
 use deskbell_domain::delivery::{
-    AttemptOutcome, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress, Update,
+    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, NewAttempt, NewDelivery, Progress,
 };
-use deskbell_domain::notices::dispatch::{Bundle, Company, Dispatch, Fate};
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, Dispatch, UnsentOutcome};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 
 /// The notifier's consumer name in the inbox table.
@@ -43,9 +43,9 @@ pub struct Claim {
     /// When the budget allows more, if it held something back.
     pub wait_until: Option<Timestamp>,
     /// Deliveries that were too old, or too long for the cap.
-    pub given_up: usize,
+    pub abandoned: usize,
     /// Deliveries waiting to be bundled, or for the next day's cap.
-    pub held_back: usize,
+    pub deferred: usize,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -62,7 +62,7 @@ pub struct AttemptEnd {
 pub struct DeliveryChange {
     pub attempt_id: AttemptId,
     pub end: AttemptEnd,
-    pub update: Update,
+    pub update: AttemptEvent,
     pub policy: DeliveryPolicy,
     pub now: Timestamp,
 }
@@ -73,11 +73,11 @@ pub struct AppliedChange {
     pub conversation_id: Option<ConversationId>,
     /// The delivery's state after the change.
     pub progress: Progress,
-    pub moved: bool,
+    pub transitioned: bool,
 }
 
 impl Claim {
-    pub(crate) fn of(dispatch: Dispatch<'_>, lease_until: Timestamp) -> Self {
+    pub(crate) fn from_dispatch(dispatch: Dispatch<'_>, lease_until: Timestamp) -> Self {
         let claimed = |(text, attempt): (Bundle, NewAttempt)| ClaimedAttempt {
             delivery: text.delivery,
             attempt_id: attempt.id,
@@ -86,8 +86,8 @@ impl Claim {
             lease_until,
         };
         Self {
-            given_up: dispatch.count(Fate::GivenUp),
-            held_back: dispatch.count(Fate::HeldBack),
+            abandoned: dispatch.count(UnsentOutcome::Dropped),
+            deferred: dispatch.count(UnsentOutcome::HeldBack),
             wait_until: dispatch.wait_until,
             attempts: dispatch.granted.into_iter().map(claimed).collect(),
         }
@@ -96,14 +96,14 @@ impl Claim {
 
 /// Plans the deliveries for new events and counts them per event.
 pub(crate) fn plan_events(
-    company: &Company,
+    business: &BusinessSnapshot,
     events: Vec<EventId>,
     plan: &PlanEvent<'_>,
     now: Timestamp,
 ) -> (Vec<RecordedEvent>, Vec<Delivery>) {
     let mut planned = Vec::new();
     let recorded = events.into_iter().map(|event_id| {
-        let notices = plan(event_id, &company.settings, &company.recipients);
+        let notices = plan(event_id, &business.settings, &business.recipients);
         let deliveries = notices.len();
         planned.extend(notices.into_iter().map(|notice| Delivery::planned(notice, now)));
         RecordedEvent { event_id, deliveries }

@@ -1,10 +1,10 @@
-use deskbell_domain::conversations::auto_answer::AutoKind;
+use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
-use deskbell_domain::notices::network::NetworkShare;
-use deskbell_domain::notices::reminders::added::AddedLook;
+use deskbell_domain::notices::network::NetworkQuota;
+use deskbell_domain::notices::reminders::extra_messages::ExtraMessagesCheck;
 use deskbell_domain::notices::reminders::stays_urgent;
-use deskbell_domain::numbers::Counted;
+use deskbell_domain::reports::ReportFilter;
 use deskbell_domain::{
     ClientMessageId, ConversationId, EventId, GroupId, MessageId, RecipientId, Timestamp, UserId,
 };
@@ -56,14 +56,14 @@ pub struct Conversation {
 
 impl Conversation {
     /// Whether someone has to contact the customer through another channel.
-    pub fn is_unreached(&self) -> bool {
+    pub fn has_undelivered_reply(&self) -> bool {
         self.unreached_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
     }
 
     /// An undelivered reply counts as no reply.
-    pub fn needs_answer_since(&self) -> Option<Timestamp> {
+    pub fn needs_reply_since(&self) -> Option<Timestamp> {
         let unanswered = self.waiting_since.filter(|_| self.status != ConversationStatus::Closed);
-        unanswered.or(self.is_unreached().then_some(self.last_message_at))
+        unanswered.or(self.has_undelivered_reply().then_some(self.last_message_at))
     }
 
     /// Whether an urgent notice was raised recently.
@@ -72,8 +72,8 @@ impl Conversation {
     }
 
     pub fn assignee(&self) -> Option<Assignee> {
-        let taker = self.taker_id.filter(|_| self.status == ConversationStatus::Open);
-        self.assignee_id.map(Assignee::User).or(taker.map(Assignee::Recipient))
+        let claimant = self.taker_id.filter(|_| self.status == ConversationStatus::Open);
+        self.assignee_id.map(Assignee::User).or(claimant.map(Assignee::Recipient))
     }
 }
 
@@ -89,7 +89,7 @@ pub struct Contact {
 #[derive(Clone, Debug)]
 pub struct WaitingCustomer {
     pub conversation: Conversation,
-    pub last_answer: Option<Message>,
+    pub last_reply: Option<Message>,
     /// The message that made the chat urgent.
     pub urgent_message: Option<Message>,
     /// The customer's messages during this wait; only the first and the latest few if there are many.
@@ -101,9 +101,9 @@ pub struct WaitingCustomer {
 pub struct AddedMessages {
     pub waiting: WaitingCustomer,
     /// The last message covered by a notice; 0 if only the first was.
-    pub told_seq: i64,
+    pub notified_seq: i64,
     /// Unread messages up to `notified_seq`, excluding auto-replies.
-    pub told_unread: u32,
+    pub notified_unread: u32,
     pub is_reminder_due: bool,
 }
 
@@ -151,7 +151,7 @@ pub struct Message {
     pub files: Attachments,
     /// Set for an auto-reply. Its author is `Agent` for compatibility with open widgets, but it doesn't count
     /// as a reply.
-    pub auto: Option<AutoKind>,
+    pub auto: Option<AutoReplyKind>,
 }
 
 impl Message {
@@ -181,8 +181,8 @@ impl Message {
     }
 
     /// For example, `(photo) Water under the sink`.
-    pub fn marked(&self) -> String {
-        self.files.marked(&self.body)
+    pub fn body_with_file_labels(&self) -> String {
+        self.files.with_label(&self.body)
     }
 }
 
@@ -196,13 +196,13 @@ pub struct MessagePage {
 pub struct ConversationFilter {
     pub status: Option<ConversationStatus>,
     /// `true`: the customer is waiting, regardless of assignee. `false`: all others that are not closed.
-    pub needs_answer: Option<bool>,
+    pub needs_reply: Option<bool>,
     /// `Some(None)` selects unassigned conversations.
     pub assignee: Option<Option<UserId>>,
     pub urgent: bool,
     /// Searches the customer's name, email and phone, and the messages and notes.
     pub text: Option<String>,
-    pub counted: Option<Counted>,
+    pub report_filter: Option<ReportFilter>,
     pub order: ConversationOrder,
     /// Pagination cursor; see [`ConversationOrder::sort_key`].
     pub after: Option<(Timestamp, ConversationId)>,
@@ -218,7 +218,7 @@ pub enum ConversationOrder {
 }
 
 impl ConversationOrder {
-    pub fn place(self, conversation: &Conversation) -> (Timestamp, ConversationId) {
+    pub fn sort_key(self, conversation: &Conversation) -> (Timestamp, ConversationId) {
         let at = match self {
             Self::Recent => conversation.last_message_at,
             Self::Waiting => conversation.waiting_since.unwrap_or(conversation.last_message_at),
@@ -252,7 +252,7 @@ pub enum ConversationChange {
     Close {
         /// As in `EndWait`; `None` if unknown.
         seen: Option<i64>,
-        asks: bool,
+        request_rating: bool,
     },
     Reopen,
     /// Closes the chat as spam, until someone reopens, claims or replies to it.
@@ -260,7 +260,7 @@ pub enum ConversationChange {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub struct HandOver<'a> {
+pub struct Assignment<'a> {
     /// The assigning user's id and name.
     pub by: (UserId, &'a str),
     pub to: Assignee,
@@ -278,11 +278,11 @@ pub struct FollowUp {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Changed {
+pub enum ChangeOutcome {
     Done(Box<Conversation>),
-    TakenBy(Assignee),
+    ClaimedBy(Assignee),
     /// The customer is waiting and has written something that the caller has not seen.
-    Unread,
+    UnseenMessages,
     NotFound,
 }
 
@@ -304,22 +304,22 @@ pub struct NewReply {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Replied {
+pub enum ReplyOutcome {
     Created(Message),
-    Repeated(Message),
+    Duplicate(Message),
     /// The client id was already used for another text.
     Conflict,
     /// See [`NewReply::last_seen_seq`].
-    Overtaken,
+    Stale,
     NotFound,
 }
 
 /// A message that is about to mark its chat as urgent.
 #[derive(Clone, Debug)]
-pub struct NewEmergency {
+pub struct NewUrgentMark {
     pub message_id: MessageId,
     /// The networks that the message comes from.
-    pub shares: Vec<NetworkShare>,
+    pub shares: Vec<NetworkQuota>,
     /// Limit for a single address; 0 means unlimited.
     pub per_hour: u32,
     pub now: Timestamp,
@@ -330,4 +330,5 @@ pub type WaitPlan<'a> =
     dyn Fn(&WaitingCustomer) -> (Option<OutboxEvent>, Option<Timestamp>) + Send + Sync + 'a;
 
 /// Like [`WaitPlan`], for added messages that no notice has covered.
-pub type AddedPlan<'a> = dyn Fn(&AddedMessages) -> (Option<OutboxEvent>, AddedLook) + Send + Sync + 'a;
+pub type AddedPlan<'a> =
+    dyn Fn(&AddedMessages) -> (Option<OutboxEvent>, ExtraMessagesCheck) + Send + Sync + 'a;

@@ -1,6 +1,6 @@
 //! TOTP and passkeys.
 
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde_json::Value;
@@ -39,9 +39,9 @@ pub struct Passkey {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum PasskeyAdded {
+pub enum AddPasskeyOutcome {
     Done,
-    Known,
+    AlreadyRegistered,
     TooMany,
 }
 

@@ -4,7 +4,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, RecipientId, Timest
 use diesel::prelude::*;
 
 use crate::schema::{attempts, deliveries};
-use crate::sql::either;
+use crate::sql::coalesce_nullable;
 
 /// The columns of a `Delivery`, in field order.
 #[diesel::dsl::auto_type(no_type_alias)]
@@ -21,7 +21,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::kind,
         deliveries::facts,
         deliveries::state,
-        either(deliveries::reason, deliveries::new_reason),
+        coalesce_nullable(deliveries::reason, deliveries::new_reason),
         deliveries::code,
         deliveries::resend,
         deliveries::attempts,
@@ -87,7 +87,7 @@ pub struct DeliveryFilter {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NoticeHealth {
     /// Due time of the oldest unsettled email.
-    pub oldest_mail_due_at: Option<Timestamp>,
+    pub oldest_email_due_at: Option<Timestamp>,
     /// Due time of the oldest unsettled text.
     pub oldest_due_at: Option<Timestamp>,
     /// Whether a notifier has already started sending that text.

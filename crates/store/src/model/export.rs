@@ -1,18 +1,18 @@
-use deskbell_domain::numbers::{Counted, Step};
+use deskbell_domain::reports::{FunnelStep, ReportFilter};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
 
-use super::connection::Extras;
 use super::conversation::{Conversation, FollowUp, Message};
+use super::integration::ConversationExtras;
 use super::note::Note;
 use crate::schema::{chat_numbers, customer_reach};
 
 /// A conversation with all its related data.
 #[derive(Clone, Debug)]
-pub struct WholeChat {
+pub struct FullConversation {
     pub conversation: Conversation,
-    pub extras: Extras,
+    pub extras: ConversationExtras,
     /// Only the first messages, if the caller set a limit.
     pub messages: Vec<Message>,
     pub notes: Vec<Note>,
@@ -20,16 +20,16 @@ pub struct WholeChat {
     pub contact: Option<ContactRecord>,
     pub chat_numbers: Vec<ChatNumber>,
     /// Not imported. Likewise `segments`.
-    pub step: Step,
+    pub step: FunnelStep,
     /// SMS segments that may have been sent for this chat.
     pub segments: i64,
 }
 
 #[derive(Clone, Copy, Debug)]
-pub enum WhichChats<'a> {
+pub enum ChatSelection<'a> {
     One(ConversationId),
     /// The next page by id, optionally filtered.
-    After(Option<ConversationId>, Option<&'a Counted>),
+    After(Option<ConversationId>, Option<&'a ReportFilter>),
 }
 
 /// Where a chat's offline replies go, which also routes incoming texts to it, and the customer's consent.

@@ -1,4 +1,4 @@
-use deskbell_domain::conversations::files::{Attachment, Content, FileKind, StoredFile};
+use deskbell_domain::conversations::files::{Attachment, FileKind, StoredFile, UploadState};
 use deskbell_domain::{ConversationId, FileId, Timestamp};
 use diesel::prelude::*;
 
@@ -6,7 +6,7 @@ use crate::schema::files;
 
 /// A file declared by a message, whether or not it has been uploaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PlacedFile {
+pub struct MessageFile {
     pub conversation_id: ConversationId,
     pub seq: i64,
     /// Zero-based index among the message's files.
@@ -17,7 +17,7 @@ pub struct PlacedFile {
 /// Available once the file is uploaded.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Queryable, Selectable, Insertable, AsChangeset)]
 #[diesel(table_name = files)]
-pub struct FileFacts {
+pub struct FileMetadata {
     pub media_type: Option<String>,
     pub bytes: i64,
     pub small_bytes: i64,
@@ -52,14 +52,14 @@ pub(crate) struct FileRow {
     removed_at: Option<Timestamp>,
     refused_at: Option<Timestamp>,
     #[diesel(embed)]
-    facts: FileFacts,
+    facts: FileMetadata,
 }
 
-impl From<FileRow> for Content {
+impl From<FileRow> for UploadState {
     fn from(FileRow { key, secret, removed_at, refused_at, facts, .. }: FileRow) -> Self {
-        let FileFacts { media_type, bytes, small_bytes, width, height, duration_ms } = facts;
+        let FileMetadata { media_type, bytes, small_bytes, width, height, duration_ms } = facts;
         match media_type {
-            Some(media_type) => Self::Here(StoredFile {
+            Some(media_type) => Self::Stored(StoredFile {
                 key,
                 secret,
                 media_type,
@@ -70,8 +70,8 @@ impl From<FileRow> for Content {
                 duration_ms,
             }),
             None if removed_at.is_some() => Self::Removed,
-            None if refused_at.is_some() => Self::Refused,
-            None => Self::Coming,
+            None if refused_at.is_some() => Self::Rejected,
+            None => Self::Pending,
         }
     }
 }

@@ -1,6 +1,6 @@
 /// A keyword that the provider recognizes. It is not meant for a customer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SmsWish {
+pub enum SmsKeyword {
     Stop,
     Start,
     /// Acts as `Start` for a sender who has opted out. Otherwise it is an ordinary reply.
@@ -9,11 +9,11 @@ pub enum SmsWish {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum TakenIn {
+pub enum InboundSmsOutcome {
     /// A duplicate, from an unknown number, or a keyword that changes nothing.
-    Nothing,
+    Ignored,
     /// The sender was opted out or in.
-    Heeded,
+    KeywordApplied,
     /// Stored for a chat, as a staff reply or a customer's message.
-    Kept,
+    Stored,
 }

@@ -1,7 +1,7 @@
 //! Invitations and password resets.
 
-use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::prelude::*;
 
@@ -26,7 +26,7 @@ pub struct Invitation {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Invited {
+pub enum InviteOutcome {
     /// Stored, replacing older ones for the same person.
     Done,
     EmailTaken,
@@ -45,7 +45,7 @@ pub struct AcceptInvitation<'a> {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Accepted {
+pub enum AcceptInvitationOutcome {
     Done(Box<User>),
     /// The invitation is unknown, expired or used, or its user is disabled.
     Gone,

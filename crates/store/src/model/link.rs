@@ -1,4 +1,4 @@
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
@@ -27,7 +27,7 @@ pub struct OpenedChat {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LinkUse {
+pub enum OpenLinkOutcome {
     /// The link was valid and is now spent.
     Spent(Link),
     Unknown,

@@ -25,7 +25,7 @@ pub struct LiveView {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FirstAnswer {
+pub struct FirstReply {
     pub asked_at: Timestamp,
-    pub answered_at: Timestamp,
+    pub replied_at: Timestamp,
 }

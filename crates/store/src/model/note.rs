@@ -19,7 +19,7 @@ pub struct Note {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NoteOutcome {
     Created(Note),
-    Repeated(Note),
+    Duplicate(Note),
     /// The client id was already used for another text or by another author.
     Conflict,
     NotFound,

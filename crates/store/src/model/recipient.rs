@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::notices::kind::{NoticeType, known_types};
-use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde::Deserialize;
@@ -85,7 +85,7 @@ impl TryFrom<RecipientRow> for Recipient {
             texts_fail: row.texts_fail,
             has_device: row.has_device,
             text_after_s: row.text_after_s,
-            absences: Vec::new(),
+            time_off: Vec::new(),
             created_at: row.created_at,
         })
     }

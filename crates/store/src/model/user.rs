@@ -1,4 +1,4 @@
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Timestamp, UserId};
 use diesel::prelude::*;
 
@@ -21,7 +21,7 @@ pub struct User {
 /// The part of a user that other users see.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = users)]
-pub struct Colleague {
+pub struct Teammate {
     pub id: UserId,
     pub name: String,
     pub away_until: Option<Timestamp>,

@@ -20,28 +20,28 @@ use crate::error::{StoreError, StoreResult};
 
 /// None of our statements should take seconds; one that does blocks others on its locks. The last timeout frees
 /// the locks of a process that was stopped in mid-transaction.
-pub(super) const LIMITS: &str =
+pub(super) const TIMEOUTS_SQL: &str =
     "SET statement_timeout = '30s'; SET lock_timeout = '3s'; SET idle_in_transaction_session_timeout = '30s'";
 /// For migrations, which may take as long as they need.
-pub(crate) const NO_LIMITS: &str =
+pub(crate) const NO_TIMEOUTS_SQL: &str =
     "SET statement_timeout = 0; SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0";
 /// The PostgreSQL manual's advice for SSDs. With the default, statements planned on an empty table keep using
 /// sequential scans until the next `ANALYZE`, while a busy first minute fills the table.
-const CHEAP_INDEXES: &str = "SET random_page_cost = 1.1";
+const PLANNER_COST_SQL: &str = "SET random_page_cost = 1.1";
 /// How long the server may be unresponsive before the connection is dropped.
-const SILENT_FOR: Duration = Duration::from_secs(20);
+const TCP_USER_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Does not quote the URL: if the password is not escaped properly, any part of the URL may belong to it.
-const UNREADABLE: &str = "expected postgres://user:password@host:5432/database (in the password, encode @ / \
+const INVALID_URL_MESSAGE: &str = "expected postgres://user:password@host:5432/database (in the password, encode @ / \
     ? # % as %40 %2F %3F %23 %25)";
 
 /// Connection tasks run on the runtime that opened the pool, not on the caller's. That way they outlive a web
 /// server worker, and tasks on that runtime reach them without a thread switch.
 pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<AsyncPgConnection>> {
-    let (mut settings, roots) = read(url)?;
-    tracing::info!("using database {}", place(&settings));
+    let (mut settings, roots) = parse_url(url)?;
+    tracing::info!("using database {}", describe_database(&settings));
     if settings.get_tcp_user_timeout().is_none() {
-        settings.tcp_user_timeout(SILENT_FOR);
+        settings.tcp_user_timeout(TCP_USER_TIMEOUT);
     }
     let tls = match settings.get_ssl_mode() {
         SslMode::Require => Some(tls(roots.as_deref())?),
@@ -49,37 +49,39 @@ pub(super) fn manager(url: &str) -> StoreResult<AsyncDieselConnectionManager<Asy
     };
     let mut config = ManagerConfig::default();
     config.recycling_method = RecyclingMethod::Fast;
-    let home = Handle::try_current().ok();
+    let pool_runtime = Handle::try_current().ok();
     config.custom_setup = Box::new(move |_url| {
         let (settings, tls) = (settings.clone(), tls.clone());
         let connecting = async move { connect_for_writing(settings, tls).await };
-        match &home {
-            Some(home) => AbortOnDropHandle::new(home.spawn(connecting)).map(flattened).boxed(),
+        match &pool_runtime {
+            Some(pool_runtime) => {
+                AbortOnDropHandle::new(pool_runtime.spawn(connecting)).map(flatten_join_result).boxed()
+            }
             None => connecting.boxed(),
         }
     });
     Ok(AsyncDieselConnectionManager::new_with_config(url, config))
 }
 
-fn read(url: &str) -> StoreResult<(Config, Option<String>)> {
-    let unreadable = || StoreError::BadUrl(UNREADABLE.to_owned());
+fn parse_url(url: &str) -> StoreResult<(Config, Option<String>)> {
+    let invalid_url = || StoreError::BadUrl(INVALID_URL_MESSAGE.to_owned());
     let (address, query) = url.split_once('?').unwrap_or((url, ""));
     if address.matches('@').count() > 1 {
-        return Err(unreadable());
+        return Err(invalid_url());
     }
-    let (plain, roots) = take_tls(url);
+    let (plain, roots) = extract_tls_options(url);
     match plain.parse::<Config>() {
         Ok(settings) => Ok((settings, roots)),
         // The error quotes a query option, so show it only if that cannot be part of a password.
         Err(error) if address.contains('@') && !query.contains('@') && !query.contains("password=") => {
-            Err(StoreError::BadUrl(format!("{error}{}", reason(std::error::Error::source(&error)))))
+            Err(StoreError::BadUrl(format!("{error}{}", format_source(std::error::Error::source(&error)))))
         }
-        Err(_) => Err(unreadable()),
+        Err(_) => Err(invalid_url()),
     }
 }
 
 /// Describes the database for the log.
-fn place(settings: &Config) -> String {
+fn describe_database(settings: &Config) -> String {
     let host = |host: &Host| match host {
         Host::Tcp(name) => name.clone(),
         Host::Unix(folder) => folder.display().to_string(),
@@ -89,10 +91,10 @@ fn place(settings: &Config) -> String {
     format!("{name:?} on PostgreSQL at {}", hosts.join(", "))
 }
 
-fn flattened(
+fn flatten_join_result(
     connected: Result<ConnectionResult<AsyncPgConnection>, JoinError>,
 ) -> ConnectionResult<AsyncPgConnection> {
-    connected.unwrap_or_else(|ended| Err(ConnectionError::BadConnection(ended.to_string())))
+    connected.unwrap_or_else(|error| Err(ConnectionError::BadConnection(error.to_string())))
 }
 
 /// Connects to the writable server, even after a failover. Falls back to a read-only one so reads still work;
@@ -114,22 +116,24 @@ async fn connect_for_writing(
 async fn connect(settings: &Config, tls: Option<MakeRustlsConnect>) -> ConnectionResult<AsyncPgConnection> {
     let mut connection = match tls {
         Some(tls) => {
-            let (client, connection) = settings.connect(tls).await.map_err(|error| refused(&error))?;
+            let (client, connection) =
+                settings.connect(tls).await.map_err(|error| connection_error(&error))?;
             AsyncPgConnection::try_from_client_and_connection(client, connection).await?
         }
         None => {
-            let (client, connection) = settings.connect(NoTls).await.map_err(|error| refused(&error))?;
+            let (client, connection) =
+                settings.connect(NoTls).await.map_err(|error| connection_error(&error))?;
             AsyncPgConnection::try_from_client_and_connection(client, connection).await?
         }
     };
-    let settings = format!("{LIMITS}; {CHEAP_INDEXES}");
+    let settings = format!("{TIMEOUTS_SQL}; {PLANNER_COST_SQL}");
     connection.batch_execute(&settings).await.map_err(ConnectionError::CouldntSetupConfiguration)?;
     Ok(connection)
 }
 
 /// Strips the libpq options that the driver lacks: `sslmode=verify-full`, which is what `require` means here,
 /// and `sslrootcert`, the CA file.
-fn take_tls(url: &str) -> (String, Option<String>) {
+fn extract_tls_options(url: &str) -> (String, Option<String>) {
     let Some((address, query)) = url.split_once('?') else { return (url.to_owned(), None) };
     let mut roots = None;
     let mut kept = form_urlencoded::Serializer::new(String::new());
@@ -169,10 +173,10 @@ fn tls(file: Option<&str>) -> StoreResult<MakeRustlsConnect> {
     Ok(MakeRustlsConnect::new(config))
 }
 
-fn refused(error: &tokio_postgres::Error) -> ConnectionError {
-    ConnectionError::BadConnection(format!("{error}{}", reason(std::error::Error::source(error))))
+fn connection_error(error: &tokio_postgres::Error) -> ConnectionError {
+    ConnectionError::BadConnection(format!("{error}{}", format_source(std::error::Error::source(error))))
 }
 
-fn reason(source: Option<&(dyn std::error::Error + 'static)>) -> String {
+fn format_source(source: Option<&(dyn std::error::Error + 'static)>) -> String {
     source.map(|source| format!(": {source}")).unwrap_or_default()
 }

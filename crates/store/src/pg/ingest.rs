@@ -12,10 +12,10 @@ use diesel::sql_types::Array;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, Statement};
-use crate::ingest::{Append, AppendPlan, Committed, ConversationState, StartConversation, decide_appends};
+use crate::ingest::{Append, AppendPlan, CommittedBatch, ConversationState, StartConversation, plan_appends};
+use crate::model::bulk_rows::{ConversationInsert, ConversationUpdate, MessageInsert, OutboxInsert};
 use crate::model::conversation::Message;
 use crate::model::event::OutboxEvent;
-use crate::model::rows::{ConversationInsert, ConversationUpdate, MessageInsert, OutboxInsert};
 use crate::schema::{conversations, messages};
 use crate::sql::{Id, Nullable, Text};
 
@@ -29,9 +29,9 @@ pub(crate) async fn insert_starts(
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
     let events: Vec<OutboxEvent> = starts.iter().map(|start| start.event.clone().into_event(1)).collect();
-    let firsts: Vec<_> = starts.iter().map(|start| start.first_message()).collect();
+    let first_messages: Vec<_> = starts.iter().map(|start| start.first_message()).collect();
     let conversations: Vec<_> = starts.iter().map(|start| ConversationInsert::new(start)).collect();
-    let messages: Vec<_> = firsts.iter().map(MessageInsert::new).collect();
+    let messages: Vec<_> = first_messages.iter().map(MessageInsert::new).collect();
     let outbox =
         events.iter().zip(starts).map(|(event, start)| OutboxInsert::new(event, start.now, lease_until));
     let outbox: Vec<_> = outbox.collect();
@@ -49,28 +49,28 @@ pub(crate) async fn insert_starts(
         .sql(", ")
         .bind(Box::new(event_ids.into_sql::<Array<Id>>()))
         .sql(") AS pair (id, event_id) JOIN fresh USING (id))) SELECT id FROM fresh");
-    let fresh: HashSet<ConversationId> = statement.load(conn).await?.into_iter().collect();
+    let inserted: HashSet<ConversationId> = statement.load(conn).await?.into_iter().collect();
     let events = starts
         .iter()
         .zip(events)
-        .filter(|(start, _)| fresh.contains(&start.conversation_id))
+        .filter(|(start, _)| inserted.contains(&start.conversation_id))
         .map(|(_, event)| event)
         .collect();
-    Ok((fresh, events))
+    Ok((inserted, events))
 }
 
 /// Locks conversations in ID order to avoid deadlocks. Skips locked rows unless `wait_for_lock` is set.
 pub(crate) async fn lock_conversations(
     conn: &mut &Conn,
     ids: &[ConversationId],
-    waits: bool,
+    wait_for_lock: bool,
 ) -> QueryResult<Vec<ConversationState>> {
-    let wanted = conversations::table
+    let query = conversations::table
         .filter(conversations::id.eq_any(ids))
         .order(conversations::id)
         .select(ConversationState::as_select())
         .for_update();
-    if waits { wanted.load(conn).await } else { wanted.skip_locked().load(conn).await }
+    if wait_for_lock { query.load(conn).await } else { query.skip_locked().load(conn).await }
 }
 
 pub(crate) async fn write_appends(
@@ -78,12 +78,12 @@ pub(crate) async fn write_appends(
     plan: &AppendPlan,
     lease_until: Timestamp,
 ) -> QueryResult<()> {
-    write_version(conn, plan, None, lease_until).await.map(drop)
+    write_if_unchanged(conn, plan, None, lease_until).await.map(drop)
 }
 
 /// Either the conversations are locked, or there is a single one with a `version`. If that is stale, nothing is
 /// written. Returns the number of messages written.
-async fn write_version(
+async fn write_if_unchanged(
     conn: &mut Conn,
     plan: &AppendPlan,
     version: Option<&str>,
@@ -116,40 +116,40 @@ pub(crate) async fn append_optimistically(
     conn: &mut Conn,
     append: &Append,
     lease_until: Timestamp,
-) -> QueryResult<Option<Committed>> {
+) -> QueryResult<Option<CommittedBatch>> {
     let repeated = messages::conversation_id
         .eq(conversations::id)
         .and(messages::client_message_id.eq(append.command.client_message_id));
     let found: Option<(ConversationState, String, Option<Message>)> = conversations::table
         .left_join(messages::table.on(repeated))
         .filter(conversations::id.eq(append.command.conversation_id))
-        .select((ConversationState::as_select(), Version, Option::<Message>::as_select()))
+        .select((ConversationState::as_select(), RowVersion, Option::<Message>::as_select()))
         .first(conn)
         .await
         .optional()?;
-    let (known, version, existing) = match found {
+    let (states, version, existing) = match found {
         Some((state, version, existing)) => (vec![state], version, existing),
         None => Default::default(),
     };
-    let plan = decide_appends(vec![append.clone()], known, existing.into_iter().collect());
-    if !plan.messages.is_empty() && write_version(conn, &plan, Some(&version), lease_until).await? == 0 {
+    let plan = plan_appends(vec![append.clone()], states, existing.into_iter().collect());
+    if !plan.messages.is_empty() && write_if_unchanged(conn, &plan, Some(&version), lease_until).await? == 0 {
         return Ok(None);
     }
-    Ok(Some(Committed { outcomes: plan.outcomes, events: plan.events }))
+    Ok(Some(CommittedBatch { outcomes: plan.outcomes, events: plan.events }))
 }
 
 /// A conversation row's `xmin`. An SQL literal would keep the query out of the statement cache.
 #[derive(Clone, Copy, Debug, QueryId, ValidGrouping)]
-struct Version;
+struct RowVersion;
 
-impl Expression for Version {
+impl Expression for RowVersion {
     type SqlType = Text;
 }
 
-impl<Source> SelectableExpression<Source> for Version {}
-impl<Source> AppearsOnTable<Source> for Version {}
+impl<Source> SelectableExpression<Source> for RowVersion {}
+impl<Source> AppearsOnTable<Source> for RowVersion {}
 
-impl QueryFragment<Pg> for Version {
+impl QueryFragment<Pg> for RowVersion {
     fn walk_ast<'b>(&'b self, mut out: AstPass<'_, 'b, Pg>) -> QueryResult<()> {
         out.push_sql("conversations.xmin::text");
         Ok(())

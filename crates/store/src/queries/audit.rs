@@ -39,7 +39,11 @@ pub(crate) async fn audit_log(
 }
 
 /// Oldest first.
-pub(crate) async fn audit_of(conn: &mut Conn, target: &str, limit: i64) -> QueryResult<Vec<AuditEntry>> {
+pub(crate) async fn audit_for_target(
+    conn: &mut Conn,
+    target: &str,
+    limit: i64,
+) -> QueryResult<Vec<AuditEntry>> {
     audit::table
         .filter(audit::target.eq(target))
         .order(audit::id)
@@ -49,7 +53,7 @@ pub(crate) async fn audit_of(conn: &mut Conn, target: &str, limit: i64) -> Query
         .await
 }
 
-pub(crate) async fn audit_by(
+pub(crate) async fn audit_by_user(
     conn: &mut Conn,
     user: UserId,
     actions: &[&str],

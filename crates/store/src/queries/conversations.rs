@@ -2,20 +2,20 @@
 
 use super::*;
 
-pub(crate) mod auto_answers;
+pub(crate) mod assignment;
+pub(crate) mod auto_replies;
 pub(crate) mod blocking;
-pub(crate) mod change;
 pub(crate) mod contacts;
 pub(crate) mod conversation;
+pub(crate) mod customer_matching;
 pub(crate) mod erase;
 pub(crate) mod follow_ups;
-pub(crate) mod hand_over;
 pub(crate) mod ingest;
+pub(crate) mod lifecycle;
 pub(crate) mod list;
-pub(crate) mod networks;
+pub(crate) mod live_views;
+pub(crate) mod network_quotas;
 pub(crate) mod notes;
-pub(crate) mod open_windows;
 pub(crate) mod presence;
-pub(crate) mod same_customer;
 pub(crate) mod search;
-pub(crate) mod waits;
+pub(crate) mod waiting_chats;

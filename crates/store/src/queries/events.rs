@@ -4,7 +4,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::notices::dispatch::Company;
+use deskbell_domain::notices::dispatch::BusinessSnapshot;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
@@ -13,21 +13,21 @@ use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
 use diesel_async::RunQueryDsl;
 
-use super::company::settings;
-use super::connections::{hooks, raise};
-use super::people::recipients;
+use super::business::settings;
+use super::integrations::{enqueue, webhooks};
+use super::team::recipients;
 use super::{Conn, PipelinedConn, audit};
 use crate::model::admin::AuditEntry;
+use crate::model::bulk_rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::model::claim::{PlanEvent, RecordedEvent, plan_events};
 use crate::model::event::{DeadLetter, OutboxEvent};
-use crate::model::rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::prepared::Prepared;
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
 
 pub(crate) use super::mark_published;
 
 /// Records events for `consumer` and inserts their deliveries in one transaction. Skips those already recorded.
-pub(crate) async fn record(
+pub(crate) async fn record_events(
     conn: &mut Conn,
     consumer: &str,
     events: &[EventId],
@@ -35,16 +35,16 @@ pub(crate) async fn record(
     plan: &PlanEvent<'_>,
 ) -> QueryResult<Vec<RecordedEvent>> {
     in_transaction!(conn, async |conn| {
-        let (fresh, stored, people, listeners) = run_all!(
+        let (inserted, stored, people, listeners) = run_all!(
             conn,
             insert_inbox(conn, consumer, events, now),
             settings::settings(conn),
-            recipients::list(conn),
-            hooks::listeners(conn),
+            recipients::recipients(conn),
+            webhooks::listeners(conn),
         )?;
-        let company = Company { settings: stored.settings, recipients: people };
-        let (recorded, planned) = plan_events(&company, fresh, plan, now);
-        raise::with_notices(conn, &listeners, &planned, now).await?;
+        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
+        let (recorded, planned) = plan_events(&business, inserted, plan, now);
+        enqueue::for_notices(conn, &listeners, &planned, now).await?;
         insert_deliveries(conn, &planned).await?;
         Ok(recorded)
     })
@@ -63,9 +63,9 @@ pub(crate) async fn insert_inbox(
     keys.dedup();
     let rows: Vec<_> =
         keys.into_iter().map(|event_id| InboxInsert { consumer, event_id, received_at: now }).collect();
-    let fresh: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
-    let mut fresh: HashSet<EventId> = fresh.into_iter().collect();
-    Ok(events.iter().copied().filter(|event| fresh.remove(event)).collect())
+    let inserted: Vec<EventId> = insert_rows!(conn, inbox::table, rows, inbox::event_id as EventId)?;
+    let mut inserted: HashSet<EventId> = inserted.into_iter().collect();
+    Ok(events.iter().copied().filter(|event| inserted.remove(event)).collect())
 }
 
 pub(crate) async fn insert_deliveries<'a>(
@@ -185,7 +185,11 @@ pub(crate) async fn reclaim(conn: &mut Conn, now: Timestamp) -> QueryResult<()> 
     .await
 }
 
-pub(crate) async fn release(conn: &mut Conn, ids: &[EventId], lease_until: Timestamp) -> QueryResult<()> {
+pub(crate) async fn release_outbox(
+    conn: &mut Conn,
+    ids: &[EventId],
+    lease_until: Timestamp,
+) -> QueryResult<()> {
     diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
         .set(outbox::lease_until.eq(lease_until))
         .execute(conn)
@@ -199,13 +203,13 @@ const REPUBLISH_MAX: i64 = 1_000;
 /// doubles.
 pub(crate) async fn republish_unrecorded(
     conn: &mut Conn,
-    patience: Duration,
+    min_delay: Duration,
     now: Timestamp,
 ) -> QueryResult<usize> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
     let is_ahead = outbox::published_at.gt(now.plus(CLOCK_SKEW_MAX));
     let candidates: Vec<(EventId, Timestamp, Option<Timestamp>)> = outbox::table
-        .filter(outbox::published_at.lt(now.minus(patience)).or(is_ahead))
+        .filter(outbox::published_at.lt(now.minus(min_delay)).or(is_ahead))
         .filter(not(diesel::dsl::exists(recorded)))
         .order(outbox::published_at)
         .limit(REPUBLISH_MAX)
@@ -216,8 +220,9 @@ pub(crate) async fn republish_unrecorded(
         .into_iter()
         .filter(|(_, created_at, published_at)| {
             let published_at: Option<Timestamp> = *published_at;
-            published_at
-                .is_some_and(|at| at.is_ahead_of(now) || now.since(at) >= at.since(*created_at).max(patience))
+            published_at.is_some_and(|at| {
+                at.is_ahead_of(now) || now.since(at) >= at.since(*created_at).max(min_delay)
+            })
         })
         .map(|(id, ..)| id)
         .collect();
@@ -242,20 +247,20 @@ pub(crate) async fn oldest_unrecorded(conn: &mut Conn, before: Timestamp) -> Que
 }
 
 /// Deletes a batch of published events that were recorded.
-pub(crate) async fn forget_recorded(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_recorded(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let recorded = inbox::table.filter(inbox::event_id.eq(outbox::id)).select(inbox::event_id);
     let is_done = outbox::published_at.lt(before).and(diesel::dsl::exists(recorded));
-    forget_some!(conn, outbox::id as EventId, is_done)
+    purge_batch!(conn, outbox::id as EventId, is_done)
 }
 
 /// Deletes a batch of inbox rows whose events can no longer be redelivered.
-pub(crate) async fn forget_inbox(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_inbox(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let pending = outbox::table.filter(outbox::id.eq(inbox::event_id)).select(outbox::id);
-    let is_over = inbox::received_at.lt(before).and(not(diesel::dsl::exists(pending)));
-    forget_some!(conn, inbox::event_id as EventId, is_over)
+    let is_expired = inbox::received_at.lt(before).and(not(diesel::dsl::exists(pending)));
+    purge_batch!(conn, inbox::event_id as EventId, is_expired)
 }
 
-pub(crate) async fn name_of(conn: &mut Conn, id: EventId) -> QueryResult<Option<String>> {
+pub(crate) async fn event_name(conn: &mut Conn, id: EventId) -> QueryResult<Option<String>> {
     outbox::table.filter(outbox::id.eq(id)).select(outbox::name).first(conn).await.optional()
 }
 
@@ -268,7 +273,7 @@ pub(crate) async fn dead_letter(conn: &mut Conn, id: DeadLetterId) -> QueryResul
         .optional()
 }
 
-pub(crate) async fn replay(
+pub(crate) async fn replay_dead_letter(
     conn: &mut Conn,
     message: &DeadLetter,
     event: &OutboxEvent,
@@ -284,7 +289,11 @@ pub(crate) async fn replay(
     .await
 }
 
-pub(crate) async fn dismiss(conn: &mut Conn, id: DeadLetterId, entry: &AuditEntry) -> QueryResult<bool> {
+pub(crate) async fn dismiss_dead_letter(
+    conn: &mut Conn,
+    id: DeadLetterId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
         let dismissed = delete_dead_letter(conn, id).await?;
         if dismissed {
@@ -322,7 +331,7 @@ pub(crate) async fn write_event_once(
 }
 
 /// Leases unpublished events whose lease has expired. A lease ending later than a new one would counts as expired.
-pub(crate) async fn take_outbox(
+pub(crate) async fn claim_outbox(
     conn: &mut Conn,
     now: Timestamp,
     lease_until: Timestamp,
@@ -336,11 +345,11 @@ pub(crate) async fn take_outbox(
             .order(outbox::lease_until)
             .limit(limit)
             .select(OutboxEvent::as_select());
-        let events: Vec<OutboxEvent> = locked_if_free!(due).load(conn).await?;
+        let events: Vec<OutboxEvent> = skip_locked!(due).load(conn).await?;
         let ids: Vec<EventId> = events.iter().map(|event| event.id).collect();
-        let taken = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
+        let lease = diesel::update(outbox::table.filter(outbox::id.eq_any(ids)))
             .set(outbox::lease_until.eq(lease_until));
-        Prepared(taken).execute(conn).await?;
+        Prepared(lease).execute(conn).await?;
         Ok(events)
     })
     .await

@@ -5,7 +5,7 @@ pub(crate) mod mms;
 use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::{Attachment, Attachments, Content, FileKind};
+use deskbell_domain::conversations::files::{Attachment, Attachments, FileKind, UploadState};
 use deskbell_domain::{ConversationId, FileId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::{Eq, count_star, sql};
@@ -18,16 +18,17 @@ use super::conversations::conversation;
 use super::{Conn, audit};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Message;
-use crate::model::file::{FileFacts, FileRow, FileUsage, PlacedFile};
+use crate::model::file::{FileMetadata, FileRow, FileUsage, MessageFile};
 use crate::schema::{files, messages};
 use crate::sql::BigInt;
 
 /// Much longer than any file write should take.
-const WRITTEN_WITHIN: Duration = Duration::from_secs(3_600);
+const WRITE_GRACE_PERIOD: Duration = Duration::from_secs(3_600);
 
 /// Loads attachment state for messages from one conversation. Runs no query if they have no files.
-pub(crate) async fn fill(conn: &mut Conn, messages: &mut [Message]) -> QueryResult<()> {
-    let seqs: Vec<i64> = messages.iter().filter(|one| !one.files.is_empty()).map(|one| one.seq).collect();
+pub(crate) async fn load_attachments(conn: &mut Conn, messages: &mut [Message]) -> QueryResult<()> {
+    let seqs: Vec<i64> =
+        messages.iter().filter(|message| !message.files.is_empty()).map(|message| message.seq).collect();
     if seqs.is_empty() {
         return Ok(());
     }
@@ -46,12 +47,12 @@ pub(crate) async fn fill(conn: &mut Conn, messages: &mut [Message]) -> QueryResu
     Ok(())
 }
 
-pub(crate) async fn announced(
+pub(crate) async fn announced_file(
     conn: &mut Conn,
     id: ConversationId,
     file: FileId,
     by: Option<Author>,
-) -> QueryResult<Option<PlacedFile>> {
+) -> QueryResult<Option<MessageFile>> {
     // Quotes in file names are escaped, so a name can't match this pattern.
     let mut query = messages::table
         .filter(messages::conversation_id.eq(id))
@@ -65,9 +66,9 @@ pub(crate) async fn announced(
             .filter(messages::via.is_null().or(messages::author.eq(Author::Agent.as_str())));
     }
     let Some(mut message) = query.first(conn).await.optional()? else { return Ok(None) };
-    fill(conn, std::slice::from_mut(&mut message)).await?;
+    load_attachments(conn, std::slice::from_mut(&mut message)).await?;
     let placed = (0..).zip(message.files.iter()).find(|(_, announced)| announced.id == file);
-    Ok(placed.map(|(position, file)| PlacedFile {
+    Ok(placed.map(|(position, file)| MessageFile {
         conversation_id: id,
         seq: message.seq,
         position,
@@ -75,31 +76,34 @@ pub(crate) async fn announced(
     }))
 }
 
-pub(crate) async fn by_key(conn: &mut Conn, key: FileId) -> QueryResult<Option<Attachment>> {
+pub(crate) async fn file_by_key(conn: &mut Conn, key: FileId) -> QueryResult<Option<Attachment>> {
     let row = files::table.find(key).select(FileRow::as_select()).first(conn).await.optional()?;
     let Some(FileRow { conversation_id: Some(id), seq: Some(seq), position, .. }) = row else {
         return Ok(None);
     };
     let message = conversation::messages(conn, id, seq - 1, 1).await?.messages.pop();
     let file = message.and_then(|message| message.files.get(position as usize).cloned());
-    Ok(file.filter(|file| matches!(file.content, Content::Here(_))))
+    Ok(file.filter(|file| matches!(file.content, UploadState::Stored(_))))
 }
 
-pub(crate) async fn usage(conn: &mut Conn, of: Option<ConversationId>) -> QueryResult<FileUsage> {
+pub(crate) async fn file_usage(
+    conn: &mut Conn,
+    conversation_id: Option<ConversationId>,
+) -> QueryResult<FileUsage> {
     let bytes = sql::<BigInt>("CAST(coalesce(sum(bytes + small_bytes), 0) AS bigint)");
     let mut query =
         files::table.filter(files::media_type.is_not_null()).select((count_star(), bytes)).into_boxed();
-    if let Some(id) = of {
+    if let Some(id) = conversation_id {
         query = query.filter(files::conversation_id.eq(id));
     }
     let (files, bytes) = query.get_result(conn).await?;
     Ok(FileUsage { files, bytes })
 }
 
-pub(crate) async fn newest(conn: &mut Conn) -> QueryResult<Option<FileId>> {
-    let there =
+pub(crate) async fn newest_file(conn: &mut Conn) -> QueryResult<Option<FileId>> {
+    let stored =
         files::table.filter(files::conversation_id.is_not_null()).filter(files::media_type.is_not_null());
-    there.order(files::key.desc()).select(files::key).first(conn).await.optional()
+    stored.order(files::key.desc()).select(files::key).first(conn).await.optional()
 }
 
 type NewRow = (
@@ -119,32 +123,32 @@ fn new_row(key: FileId, position: i32, kind: FileKind) -> NewRow {
     )
 }
 
-pub(crate) async fn begin(
+pub(crate) async fn begin_file(
     conn: &mut Conn,
     key: FileId,
-    place: &PlacedFile,
-    facts: &FileFacts,
+    place: &MessageFile,
+    facts: &FileMetadata,
     now: Timestamp,
 ) -> QueryResult<()> {
     let row = (
         new_row(key, place.position, place.file.kind),
         facts,
-        files::keep_until.eq(now.plus(WRITTEN_WITHIN)),
+        files::keep_until.eq(now.plus(WRITE_GRACE_PERIOD)),
     );
     diesel::insert_into(files::table).values(row).execute(conn).await.map(drop)
 }
 
-pub(crate) async fn attach(
+pub(crate) async fn attach_file(
     conn: &mut Conn,
     key: FileId,
-    place: &PlacedFile,
+    place: &MessageFile,
     now: Timestamp,
 ) -> QueryResult<bool> {
-    let refusal = files::table
+    let rejection = files::table
         .filter(files::conversation_id.eq(place.conversation_id))
         .filter(files::seq.eq(place.seq).and(files::position.eq(place.position)))
         .filter(files::refused_at.is_not_null().and(files::media_type.is_null()));
-    diesel::update(refusal).set(files::conversation_id.eq(None::<ConversationId>)).execute(conn).await?;
+    diesel::update(rejection).set(files::conversation_id.eq(None::<ConversationId>)).execute(conn).await?;
     match attach_all(conn, vec![key], (place.conversation_id, place.seq), now).await {
         Err(DatabaseError(UniqueViolation | ForeignKeyViolation, _)) => {
             release(conn, vec![key]).await.map(|()| false)
@@ -153,9 +157,9 @@ pub(crate) async fn attach(
     }
 }
 
-pub(crate) async fn refuse(
+pub(crate) async fn reject_file(
     conn: &mut Conn,
-    place: &PlacedFile,
+    place: &MessageFile,
     key: FileId,
     now: Timestamp,
 ) -> QueryResult<()> {
@@ -186,9 +190,9 @@ pub(crate) async fn release(conn: &mut Conn, keys: Vec<FileId>) -> QueryResult<(
     diesel::update(rows).set(files::keep_until.eq(None::<Timestamp>)).execute(conn).await.map(drop)
 }
 
-pub(crate) async fn remove(
+pub(crate) async fn remove_file(
     conn: &mut Conn,
-    place: &PlacedFile,
+    place: &MessageFile,
     key: FileId,
     entry: &AuditEntry,
 ) -> QueryResult<()> {
@@ -200,20 +204,20 @@ pub(crate) async fn remove(
             .await?;
         let row = (new_row(key, place.position, place.file.kind), chat, seq, files::removed_at.eq(entry.at));
         diesel::insert_into(files::table).values(row).execute(conn).await?;
-        forget_name(conn, place).await?;
+        clear_name(conn, place).await?;
         audit::write_audit(conn, entry).await.map(drop)
     })
     .await
 }
 
-async fn forget_name(conn: &mut Conn, place: &PlacedFile) -> QueryResult<usize> {
+async fn clear_name(conn: &mut Conn, place: &MessageFile) -> QueryResult<usize> {
     let row = messages::table.find((place.conversation_id, place.seq));
     let mut message: Message = row.select(Message::as_select()).first(conn).await?;
     message.files.iter_mut().filter(|file| file.id == place.file.id).for_each(|file| file.name = None);
     diesel::update(row).set(messages::files.eq(message.files.to_json())).execute(conn).await
 }
 
-pub(crate) async fn to_sweep(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<FileId>> {
+pub(crate) async fn files_to_sweep(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<FileId>> {
     files::table
         .filter(files::conversation_id.is_null())
         .filter(files::keep_until.is_null().or(files::keep_until.le(now)))
@@ -223,19 +227,19 @@ pub(crate) async fn to_sweep(conn: &mut Conn, now: Timestamp, limit: i64) -> Que
         .await
 }
 
-pub(crate) async fn forget(conn: &mut Conn, key: FileId) -> QueryResult<usize> {
+pub(crate) async fn purge_file(conn: &mut Conn, key: FileId) -> QueryResult<usize> {
     diesel::delete(files::table.find(key)).execute(conn).await
 }
 
 /// A message's `body` and `files` columns.
-pub(crate) type Said = (String, Option<String>);
+pub(crate) type MessageContent = (String, Option<String>);
 
 /// Returns the body, prefixed with a label for its attachments.
-pub(crate) fn marked((words, files): Said) -> String {
-    Attachments::try_from(files).unwrap_or_default().marked(&words)
+pub(crate) fn body_with_file_labels((body, files): MessageContent) -> String {
+    Attachments::try_from(files).unwrap_or_default().with_label(&body)
 }
 
 /// Identifies a customer who gave no name. There's only room for the body or the attachment label.
-pub(crate) fn words_or_mark(said: Said) -> String {
-    if said.0.is_empty() { marked(said) } else { said.0 }
+pub(crate) fn body_or_file_label(content: MessageContent) -> String {
+    if content.0.is_empty() { body_with_file_labels(content) } else { content.0 }
 }

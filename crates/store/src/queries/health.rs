@@ -4,7 +4,7 @@ use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, NEED_ROOM_SQL, NOW_SQL};
+use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
 use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
 use crate::sql::Instant;
@@ -17,10 +17,10 @@ const MAIN_TABLES: [(&str, &str); 4] = [
     ("sms-notifier", "attempts (body)"),
 ];
 
-pub(crate) async fn beat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
+pub(crate) async fn write_heartbeat(conn: &mut Conn, service: &str, now: Timestamp) -> QueryResult<()> {
     let beat_at = dsl::beat_at.eq(now);
     in_transaction!(conn, async |conn| {
-        for statement in NEED_ROOM_SQL {
+        for statement in DISK_PROBE_SQL {
             diesel::sql_query(*statement).execute(conn).await?;
         }
         for (_, table) in MAIN_TABLES.iter().filter(|(writer, _)| *writer == service) {
@@ -42,7 +42,7 @@ pub(crate) async fn time(conn: &mut Conn) -> QueryResult<Timestamp> {
     diesel::select(sql::<Instant>(NOW_SQL)).get_result(conn).await
 }
 
-pub(crate) async fn list(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
+pub(crate) async fn heartbeats(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
     heartbeats::table.order(dsl::service).select((dsl::service, dsl::beat_at)).load(conn).await
 }
 
@@ -54,12 +54,14 @@ pub(crate) async fn ping(conn: &mut Conn) -> QueryResult<()> {
 pub(crate) async fn applied_migrations(conn: &mut Conn) -> QueryResult<Vec<String>> {
     use crate::schema::__diesel_schema_migrations::dsl;
     match dsl::__diesel_schema_migrations.select(dsl::version).load(conn).await {
-        Err(diesel::result::Error::DatabaseError(_, info)) if missing_table(info.message()) => Ok(Vec::new()),
+        Err(diesel::result::Error::DatabaseError(_, info)) if is_missing_table(info.message()) => {
+            Ok(Vec::new())
+        }
         other => other,
     }
 }
 
-fn missing_table(message: &str) -> bool {
+fn is_missing_table(message: &str) -> bool {
     message.contains("__diesel_schema_migrations")
         && (message.contains("exist") || message.contains("no such table"))
 }

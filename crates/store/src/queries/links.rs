@@ -1,4 +1,4 @@
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
@@ -6,13 +6,13 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::notices::chat_numbers;
-use super::people::recipients;
+use super::team::recipients;
 use super::{Conn, audit};
 use crate::model::admin::AuditEntry;
-use crate::model::link::{DescribeLinkOpened, Link, LinkUse, OpenedChat};
+use crate::model::link::{DescribeLinkOpened, Link, OpenLinkOutcome, OpenedChat};
 use crate::schema::{link_chats, links, opened_chats};
 
-pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {
+pub(crate) async fn peek_link(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {
     links::table
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
         .select(Link::as_select())
@@ -22,7 +22,10 @@ pub(crate) async fn peek(conn: &mut Conn, token: TokenHash) -> QueryResult<Optio
 }
 
 /// The other chats that a bundle's link opens.
-pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResult<Vec<ConversationId>> {
+pub(crate) async fn other_linked_chats(
+    conn: &mut Conn,
+    token: TokenHash,
+) -> QueryResult<Vec<ConversationId>> {
     link_chats::table
         .filter(link_chats::token_hash.eq(token.as_bytes().as_slice()))
         .order(link_chats::conversation_id)
@@ -32,33 +35,37 @@ pub(crate) async fn other_chats(conn: &mut Conn, token: TokenHash) -> QueryResul
 }
 
 /// Marks the link as used. Only one concurrent caller succeeds.
-pub(crate) async fn spend(conn: &mut Conn, token: TokenHash, now: Timestamp) -> QueryResult<LinkUse> {
-    let good = links::table
+pub(crate) async fn redeem(
+    conn: &mut Conn,
+    token: TokenHash,
+    now: Timestamp,
+) -> QueryResult<OpenLinkOutcome> {
+    let valid = links::table
         .filter(links::token_hash.eq(token.as_bytes().as_slice()))
         .filter(links::spent_at.is_null())
         .filter(links::revoked_at.is_null())
         .filter(links::expires_at.gt(now));
-    let spent: Option<Link> = diesel::update(good)
+    let spent: Option<Link> = diesel::update(valid)
         .set(links::spent_at.eq(Some(now)))
         .returning(Link::as_returning())
         .get_result(conn)
         .await
         .optional()?;
     if let Some(link) = spent {
-        return Ok(LinkUse::Spent(link));
+        return Ok(OpenLinkOutcome::Spent(link));
     }
-    Ok(match peek(conn, token).await? {
-        None => LinkUse::Unknown,
-        Some(link) if link.revoked_at.is_some() => LinkUse::Revoked,
-        Some(link) if link.spent_at.is_some() => LinkUse::AlreadySpent,
-        Some(_) => LinkUse::Expired,
+    Ok(match peek_link(conn, token).await? {
+        None => OpenLinkOutcome::Unknown,
+        Some(link) if link.revoked_at.is_some() => OpenLinkOutcome::Revoked,
+        Some(link) if link.spent_at.is_some() => OpenLinkOutcome::AlreadySpent,
+        Some(_) => OpenLinkOutcome::Expired,
     })
 }
 
 const OPENED_MAX: i64 = 100;
 
 /// Opens the link's chat for a browser. Never shortens an existing expiry.
-pub(crate) async fn keep_open(conn: &mut Conn, browser: TokenHash, link: &Link) -> QueryResult<usize> {
+pub(crate) async fn grant_access(conn: &mut Conn, browser: TokenHash, link: &Link) -> QueryResult<usize> {
     let until = link.expires_at;
     let recipient = link.recipient_id;
     diesel::insert_into(opened_chats::table)
@@ -82,7 +89,7 @@ pub(crate) async fn keep_open(conn: &mut Conn, browser: TokenHash, link: &Link) 
         .await
 }
 
-pub(crate) async fn opened_one(
+pub(crate) async fn opened_chat(
     conn: &mut Conn,
     browser: TokenHash,
     id: ConversationId,
@@ -98,7 +105,7 @@ pub(crate) async fn opened_one(
 }
 
 /// How many of these chats a browser has open through this recipient's links.
-pub(crate) async fn count_opened(
+pub(crate) async fn count_opened_chats(
     conn: &mut Conn,
     browser: TokenHash,
     recipient: RecipientId,
@@ -117,7 +124,7 @@ pub(crate) async fn count_opened(
 }
 
 /// The chats that a browser has open, latest expiry first.
-pub(crate) async fn opened(
+pub(crate) async fn opened_chats(
     conn: &mut Conn,
     browser: TokenHash,
     now: Timestamp,
@@ -144,12 +151,12 @@ pub(crate) async fn revoke(conn: &mut Conn, id: ConversationId, now: Timestamp) 
 }
 
 /// Also closes the chats opened with the links.
-pub(crate) async fn revoke_of_recipient(
+pub(crate) async fn revoke_for_recipient(
     conn: &mut Conn,
     id: RecipientId,
     now: Timestamp,
 ) -> QueryResult<usize> {
-    chat_numbers::revoke_of_recipient(conn, id).await?;
+    chat_numbers::revoke_for_recipient(conn, id).await?;
     diesel::delete(opened_chats::table.filter(opened_chats::recipient_id.eq(id))).execute(conn).await?;
     diesel::update(links::table.filter(links::recipient_id.eq(id)))
         .filter(links::revoked_at.is_null())
@@ -159,8 +166,12 @@ pub(crate) async fn revoke_of_recipient(
 }
 
 /// Revokes a conversation's links and closes the chats opened with them. Returns how many were still valid.
-pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    let good: i64 = links::table
+pub(crate) async fn revoke_and_close(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    let valid: i64 = links::table
         .filter(links::conversation_id.eq(id))
         .filter(links::revoked_at.is_null())
         .filter(links::expires_at.gt(now))
@@ -170,7 +181,7 @@ pub(crate) async fn shut(conn: &mut Conn, id: ConversationId, now: Timestamp) ->
     revoke(conn, id, now).await?;
     // After revoking: a concurrent open has either finished by now or finds its link revoked.
     diesel::delete(opened_chats::table.filter(opened_chats::conversation_id.eq(id))).execute(conn).await?;
-    Ok(usize::try_from(good).unwrap_or(0))
+    Ok(usize::try_from(valid).unwrap_or(0))
 }
 
 /// Redeems a link and gives the browser access to its chats until it expires. Fails if the recipient was
@@ -181,21 +192,21 @@ pub(crate) async fn open_link(
     browser: TokenHash,
     now: Timestamp,
     entry: &DescribeLinkOpened<'_>,
-) -> QueryResult<LinkUse> {
+) -> QueryResult<OpenLinkOutcome> {
     in_transaction!(conn, async |conn| {
         // Lock order: recipient, then link, as when editing or removing a recipient.
-        let Some(known) = peek(conn, token).await? else { return Ok(LinkUse::Unknown) };
-        let recipient = recipients::lock(conn, known.recipient_id).await?;
-        let used = spend(conn, token, now).await?;
-        let LinkUse::Spent(link) = used else { return Ok(used) };
-        let Some(recipient) = recipient else { return Ok(LinkUse::Revoked) };
-        let others = other_chats(conn, token).await?;
+        let Some(existing) = peek_link(conn, token).await? else { return Ok(OpenLinkOutcome::Unknown) };
+        let recipient = recipients::lock(conn, existing.recipient_id).await?;
+        let used = redeem(conn, token, now).await?;
+        let OpenLinkOutcome::Spent(link) = used else { return Ok(used) };
+        let Some(recipient) = recipient else { return Ok(OpenLinkOutcome::Revoked) };
+        let others = other_linked_chats(conn, token).await?;
         for id in std::iter::once(link.conversation_id).chain(others) {
             let opened = Link { conversation_id: id, ..link.clone() };
-            keep_open(conn, browser, &opened).await?;
+            grant_access(conn, browser, &opened).await?;
             audit::write_audit(conn, &entry(&opened, &recipient)).await?;
         }
-        Ok(LinkUse::Spent(link))
+        Ok(OpenLinkOutcome::Spent(link))
     })
     .await
 }
@@ -206,9 +217,9 @@ pub(crate) async fn revoke_links(
     entry: &AuditEntry,
 ) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
-        let shut = shut(conn, id, entry.at).await?;
+        let revoked = revoke_and_close(conn, id, entry.at).await?;
         audit::write_audit(conn, entry).await?;
-        Ok(shut)
+        Ok(revoked)
     })
     .await
 }

@@ -7,9 +7,9 @@ use diesel_async::AsyncConnectionCore;
 
 pub(crate) use super::mark_published;
 use super::{
-    Conn, Db, MATCHES_SQL, NEED_ROOM_SQL, NOW_SQL, PAGE_SQL, PAYLOAD_CONTAINS_SQL, STARTS_ARE_ONE_STATEMENT,
-    WORD_INDEX_SQL, append_optimistically, containing, insert_starts, instant_sql, lock_conversations,
-    seconds_sql, span_sql, write_appends,
+    Conn, DISK_PROBE_SQL, Db, MATCHES_SQL, NOW_SQL, PAGE_SQL, PAYLOAD_CONTAINS_SQL, STARTS_ARE_ONE_STATEMENT,
+    WORD_INDEX_SQL, append_optimistically, contains_pattern, insert_starts, instant_sql, interval_sql,
+    lock_conversations, seconds_sql, write_appends,
 };
 
 /// A connection that may have several queries in flight; see `run_all!`.
@@ -19,7 +19,7 @@ impl<C: AsyncConnectionCore<Backend = Db> + Send> PipelinedConn for C {}
 
 /// Deletes up to 1,000 matching rows by key. A long statement would block
 /// others and lose all its work on a timeout.
-macro_rules! forget_some {
+macro_rules! purge_batch {
     ($conn:expr, $table:ident :: $key:ident as $type:ty, $is_old:expr) => {{
         let is_old = $is_old;
         let old = $table::table.filter(is_old.clone()).select($table::$key);
@@ -29,19 +29,19 @@ macro_rules! forget_some {
     }};
 }
 
-pub(crate) mod alerts;
 pub(crate) mod audit;
-pub(crate) mod company;
-pub(crate) mod connections;
+pub(crate) mod business;
 pub(crate) mod conversations;
 pub(crate) mod events;
 pub(crate) mod export;
 pub(crate) mod files;
 pub(crate) mod health;
+pub(crate) mod integrations;
 pub(crate) mod links;
 pub(crate) mod notices;
-pub(crate) mod numbers;
-pub(crate) mod people;
-pub(crate) mod reaching;
+pub(crate) mod offline_replies;
+pub(crate) mod push;
+pub(crate) mod reports;
 pub(crate) mod retention;
 pub(crate) mod routing;
+pub(crate) mod team;

@@ -13,7 +13,7 @@ use crate::schema::{
 const CONVERSATIONS_MAX: i64 = 200;
 
 /// Deletes up to `CONVERSATIONS_MAX` conversations with no message since `before`, and their dependent rows.
-pub(crate) async fn forget_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let old: Vec<ConversationId> = conversations::table
             .filter(conversations::last_message_at.lt(before))
@@ -29,19 +29,19 @@ pub(crate) async fn forget_conversations(conn: &mut Conn, before: Timestamp) -> 
                 .returning(conversations::id)
                 .get_results(conn)
                 .await?;
-        let forgotten = old.len();
-        forget_what_belongs_to(conn, old).await?;
-        Ok(forgotten)
+        let purged = old.len();
+        purge_dependent_rows(conn, old).await?;
+        Ok(purged)
     })
     .await
 }
 
 /// Messages and notes are not listed here: they are deleted by cascade.
-pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
-    let told = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
-    diesel::delete(told).execute(conn).await?;
-    let sent = outgoing::table.filter(outgoing::conversation_id.eq_any(ids.clone()));
-    diesel::delete(sent).execute(conn).await?;
+pub(crate) async fn purge_dependent_rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<()> {
+    let notices = deliveries::table.filter(deliveries::conversation_id.eq_any(ids.clone()));
+    diesel::delete(notices).execute(conn).await?;
+    let jobs = outgoing::table.filter(outgoing::conversation_id.eq_any(ids.clone()));
+    diesel::delete(jobs).execute(conn).await?;
     let opened = links::table.filter(links::conversation_id.eq_any(ids.clone()));
     diesel::delete(opened).execute(conn).await?;
     let shared = link_chats::table.filter(link_chats::conversation_id.eq_any(ids.clone()));
@@ -55,28 +55,28 @@ pub(crate) async fn forget_what_belongs_to(conn: &mut Conn, ids: Vec<Conversatio
     Ok(())
 }
 
-pub(crate) async fn forget_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_deliveries(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let is_settled = deliveries::state.ne_all(["ready", "sending", "ambiguous"]);
-    forget_some!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
+    purge_batch!(conn, deliveries::id as DeliveryId, deliveries::created_at.lt(before).and(is_settled))
 }
 
-pub(crate) async fn forget_audit(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, audit::id as AuditId, audit::at.lt(before))
+pub(crate) async fn purge_audit_log(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, audit::id as AuditId, audit::at.lt(before))
 }
 
 /// Deletes a batch of expired links, and expired opened chats.
-pub(crate) async fn forget_links(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_links(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let opened = opened_chats::table.filter(opened_chats::expires_at.lt(before));
     diesel::delete(opened).execute(conn).await?;
-    let of_customers = visitor_keys::table.filter(visitor_keys::link_expires_at.lt(before));
-    diesel::delete(of_customers).execute(conn).await?;
-    forget_some!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(before))
+    let customer_links = visitor_keys::table.filter(visitor_keys::link_expires_at.lt(before));
+    diesel::delete(customer_links).execute(conn).await?;
+    purge_batch!(conn, links::token_hash as Vec<u8>, links::expires_at.lt(before))
 }
 
-pub(crate) async fn forget_replayed(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, dead_letters::id as DeadLetterId, dead_letters::replayed_at.lt(before))
+pub(crate) async fn purge_replayed_dead_letters(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, dead_letters::id as DeadLetterId, dead_letters::replayed_at.lt(before))
 }
 
-pub(crate) async fn forget_dead_letters(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, dead_letters::id as DeadLetterId, dead_letters::received_at.lt(before))
+pub(crate) async fn purge_dead_letters(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, dead_letters::id as DeadLetterId, dead_letters::received_at.lt(before))
 }

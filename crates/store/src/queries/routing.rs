@@ -2,7 +2,7 @@
 
 use super::*;
 
-pub(crate) mod duties;
+pub(crate) mod auto_assignment;
+pub(crate) mod failover;
 pub(crate) mod groups;
-pub(crate) mod offers;
-pub(crate) mod passed_over;
+pub(crate) mod on_call;

@@ -38,9 +38,9 @@ impl SpawnBlocking for StatementThread {
         match self {
             Self::Blocking => tokio::task::spawn_blocking(task).map_err(Into::into).boxed(),
             Self::Inline => {
-                let answer = task();
+                let result = task();
                 // Yield between statements, as the blocking pool would.
-                tokio::task::yield_now().map(|()| Ok(answer)).boxed()
+                tokio::task::yield_now().map(|()| Ok(result)).boxed()
             }
         }
     }
@@ -58,24 +58,24 @@ where
 {
     conn.spawn_blocking(|conn| AnsiTransactionManager::begin_transaction_sql(conn, "BEGIN IMMEDIATE"))
         .await?;
-    let answer = work(conn).await;
-    if answer.is_ok() {
+    let result = work(conn).await;
+    if result.is_ok() {
         conn.spawn_blocking(AnsiTransactionManager::commit_transaction).await?;
     } else {
         conn.spawn_blocking(AnsiTransactionManager::rollback_transaction).await?;
     }
-    answer
+    result
 }
 
 /// Returns to the pool only through `release`. Dropping it closes the connection.
 pub(crate) struct PooledConnection(Option<Object<Conn>>);
 
 impl PooledConnection {
-    pub(crate) async fn take(pool: &Pool<Conn>) -> Result<Self, PoolError> {
+    pub(crate) async fn acquire(pool: &Pool<Conn>) -> Result<Self, PoolError> {
         pool.get().await.map(|connection| Self(Some(connection)))
     }
 
-    pub(crate) fn give_back(mut self) {
+    pub(crate) fn release(mut self) {
         drop(self.0.take());
     }
 }

@@ -9,10 +9,10 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::queries::events::insert_outbox;
-use crate::ingest::{Append, AppendPlan, Committed, ConversationState, StartConversation};
+use crate::ingest::{Append, AppendPlan, CommittedBatch, ConversationState, StartConversation};
+use crate::model::bulk_rows::{ConversationInsert, ConversationUpdate, MessageInsert};
 use crate::model::conversation::Message;
 use crate::model::event::OutboxEvent;
-use crate::model::rows::{ConversationInsert, ConversationUpdate, MessageInsert};
 use crate::schema::{conversations, messages};
 
 pub(crate) const STARTS_ARE_ONE_STATEMENT: bool = false;
@@ -23,7 +23,7 @@ pub(crate) async fn insert_starts(
     starts: &[&StartConversation],
     lease_until: Timestamp,
 ) -> QueryResult<(HashSet<ConversationId>, Vec<OutboxEvent>)> {
-    let (mut fresh, mut events) = (HashSet::new(), Vec::new());
+    let (mut inserted, mut events) = (HashSet::new(), Vec::new());
     for start in starts {
         let insert = diesel::insert_into(conversations::table).values(ConversationInsert::new(start));
         if insert.on_conflict(conversations::start_client_message_id).do_nothing().execute(conn).await? == 0 {
@@ -32,10 +32,10 @@ pub(crate) async fn insert_starts(
         insert_message(conn, &start.first_message()).await?;
         let event = start.event.clone().into_event(1);
         insert_outbox(conn, &event, start.now, lease_until).await?;
-        fresh.insert(start.conversation_id);
+        inserted.insert(start.conversation_id);
         events.push(event);
     }
-    Ok((fresh, events))
+    Ok((inserted, events))
 }
 
 /// Never used for SQLite: the single writer already holds the write lock.
@@ -43,7 +43,7 @@ pub(crate) async fn append_optimistically(
     _: &mut Conn,
     _: &Append,
     _: Timestamp,
-) -> QueryResult<Option<Committed>> {
+) -> QueryResult<Option<CommittedBatch>> {
     Ok(None)
 }
 
@@ -51,7 +51,7 @@ pub(crate) async fn append_optimistically(
 pub(crate) async fn lock_conversations(
     conn: &mut Conn,
     ids: &[ConversationId],
-    _waits: bool,
+    _wait_for_lock: bool,
 ) -> QueryResult<Vec<ConversationState>> {
     conversations::table
         .filter(conversations::id.eq_any(ids.to_vec()))

@@ -12,17 +12,17 @@ use diesel::sql_types::{BigInt, Text};
 use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnection as _};
 use tempfile::TempDir;
 
-use crate::drafts::event;
+use crate::fixtures::event;
 
 pub const START: Timestamp = Timestamp::from_micros(1_780_000_000_123_456);
 
 pub struct Db {
     pub store: Store,
     pub clock: ManualClock,
-    home: Home,
+    location: Location,
 }
 
-enum Home {
+enum Location {
     File(TempDir),
     Server(TestDatabase),
 }
@@ -48,13 +48,13 @@ impl Lock {
 }
 
 #[derive(QueryableByName)]
-struct Number {
+struct IntRow {
     #[diesel(sql_type = BigInt)]
     value: i64,
 }
 
 #[derive(QueryableByName)]
-struct Word {
+struct TextRow {
     #[diesel(sql_type = Text)]
     value: String,
 }
@@ -68,20 +68,20 @@ impl Db {
         let migrate = async |url: &str| {
             Store::open(&StoreOptions::new(url)).unwrap().migrate().await.unwrap();
         };
-        Self::at(Home::Server(shared::database_from("migrated", migrate).await))
+        Self::open(Location::Server(shared::database_from_template("migrated", migrate).await))
     }
 
     pub fn empty_sqlite() -> Self {
-        Self::at(Home::File(TempDir::new().unwrap()))
+        Self::open(Location::File(TempDir::new().unwrap()))
     }
 
     pub fn empty_postgres() -> Self {
-        Self::at(Home::Server(shared::database()))
+        Self::open(Location::Server(shared::database()))
     }
 
-    fn at(home: Home) -> Self {
-        let store = Store::open(&StoreOptions::new(home.url())).unwrap();
-        Self { store, clock: ManualClock::new(START), home }
+    fn open(location: Location) -> Self {
+        let store = Store::open(&StoreOptions::new(location.url())).unwrap();
+        Self { store, clock: ManualClock::new(START), location }
     }
 
     async fn migrated(self) -> Self {
@@ -90,15 +90,15 @@ impl Db {
     }
 
     pub fn url(&self) -> String {
-        self.home.url()
+        self.location.url()
     }
 
     pub fn is_postgres(&self) -> bool {
-        matches!(self.home, Home::Server(_))
+        matches!(self.location, Location::Server(_))
     }
 
     /// A second store on the same database, like that of another process.
-    pub fn opened_again(&self) -> Store {
+    pub fn open_second_store(&self) -> Store {
         Store::open(&StoreOptions::new(self.url())).unwrap()
     }
 
@@ -114,57 +114,57 @@ impl Db {
         self.clock.advance(Duration::from_secs(seconds));
     }
 
-    pub fn entry(&self, action: &str) -> AuditEntry {
+    pub fn audit_entry(&self, action: &str) -> AuditEntry {
         let target = "everything".to_owned();
         AuditEntry { target, ..AuditEntry::new(&self.clock, "ann@example.com", action) }
     }
 
     /// Returns the new version, or `None` on a version conflict.
     pub async fn save_settings(&self, settings: &NotificationSettings, version: i64) -> Option<i64> {
-        let (entry, event) = (&self.entry("settings.update"), &event(self, "settings_changed"));
+        let (audit_entry, event) = (&self.audit_entry("settings.update"), &event(self, "settings_changed"));
         let (now, lease_until) = (self.now(), self.in_s(30));
-        let change = SettingsChange { settings, version, entry, event, now, lease_until };
-        self.store.change_settings(&change).await.unwrap()
+        let change = SettingsChange { settings, version, entry: audit_entry, event, now, lease_until };
+        self.store.update_settings(&change).await.unwrap()
     }
 
     /// The query must return one column named `value`.
-    pub async fn number(&self, sql: &str) -> i64 {
-        match &self.home {
-            Home::Server(database) => number_on_postgres(database.url(), sql).await,
-            Home::File(_) => {
+    pub async fn query_i64(&self, sql: &str) -> i64 {
+        match &self.location {
+            Location::Server(database) => query_i64_on_postgres(database.url(), sql).await,
+            Location::File(_) => {
                 use diesel::RunQueryDsl as _;
-                diesel::sql_query(sql).get_result::<Number>(&mut self.sqlite_connection()).unwrap().value
+                diesel::sql_query(sql).get_result::<IntRow>(&mut self.sqlite_connection()).unwrap().value
             }
         }
     }
 
     pub async fn count(&self, table_and_filter: &str) -> i64 {
-        self.number(&format!("SELECT count(*) AS value FROM {table_and_filter}")).await
+        self.query_i64(&format!("SELECT count(*) AS value FROM {table_and_filter}")).await
     }
 
     /// The query must return one column named `value`.
-    pub async fn words(&self, sql: &str) -> Vec<String> {
-        let words = match &self.home {
-            Home::Server(database) => {
+    pub async fn query_strings(&self, sql: &str) -> Vec<String> {
+        let rows = match &self.location {
+            Location::Server(database) => {
                 use diesel_async::RunQueryDsl as _;
                 let mut connection = AsyncPgConnection::establish(database.url()).await.unwrap();
-                diesel::sql_query(sql).load::<Word>(&mut connection).await.unwrap()
+                diesel::sql_query(sql).load::<TextRow>(&mut connection).await.unwrap()
             }
-            Home::File(_) => {
+            Location::File(_) => {
                 use diesel::RunQueryDsl as _;
-                diesel::sql_query(sql).load::<Word>(&mut self.sqlite_connection()).unwrap()
+                diesel::sql_query(sql).load::<TextRow>(&mut self.sqlite_connection()).unwrap()
             }
         };
-        words.into_iter().map(|word| word.value).collect()
+        rows.into_iter().map(|row| row.value).collect()
     }
 
     pub async fn execute(&self, sql: &str) {
-        match &self.home {
-            Home::Server(database) => {
+        match &self.location {
+            Location::Server(database) => {
                 let mut connection = AsyncPgConnection::establish(database.url()).await.unwrap();
                 connection.batch_execute(sql).await.unwrap();
             }
-            Home::File(_) => {
+            Location::File(_) => {
                 use diesel::connection::SimpleConnection as _;
                 self.sqlite_connection().batch_execute(sql).unwrap();
             }
@@ -173,13 +173,13 @@ impl Db {
 
     /// Blocks all other writes to conversations until the lock is dropped.
     pub async fn lock_for_writing(&self) -> Lock {
-        match &self.home {
-            Home::Server(database) => {
+        match &self.location {
+            Location::Server(database) => {
                 let mut connection = AsyncPgConnection::establish(database.url()).await.unwrap();
                 connection.batch_execute("BEGIN; LOCK conversations IN EXCLUSIVE MODE").await.unwrap();
                 Lock::Postgres(Box::new(connection))
             }
-            Home::File(_) => {
+            Location::File(_) => {
                 use diesel::connection::SimpleConnection as _;
                 let mut connection = self.sqlite_connection();
                 connection.batch_execute("BEGIN IMMEDIATE").unwrap();
@@ -207,13 +207,13 @@ impl Db {
 }
 
 /// Like [`Db::query_i64`], for any PostgreSQL URL.
-pub async fn number_on_postgres(url: &str, sql: &str) -> i64 {
+pub async fn query_i64_on_postgres(url: &str, sql: &str) -> i64 {
     use diesel_async::RunQueryDsl as _;
     let mut connection = AsyncPgConnection::establish(url).await.unwrap();
-    diesel::sql_query(sql).get_result::<Number>(&mut connection).await.unwrap().value
+    diesel::sql_query(sql).get_result::<IntRow>(&mut connection).await.unwrap().value
 }
 
-impl Home {
+impl Location {
     fn url(&self) -> String {
         match self {
             Self::File(folder) => format!("sqlite://{}", folder.path().join("deskbell.sqlite").display()),

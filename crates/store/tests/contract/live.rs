@@ -3,35 +3,35 @@
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_store::model::conversation::ConversationChange;
-use deskbell_store::model::live::{FirstAnswer, LiveView};
+use deskbell_store::model::live::{FirstReply, LiveView};
 
 use crate::db::Db;
-use crate::drafts::{any_hash, append, created, reply, started, user};
+use crate::fixtures::{append, create_chat, expect_created, random_hash, reply, user};
 
 on_both_databases![
-    a_window_sees_how_its_conversation_stands,
-    a_token_opens_its_own_conversation_only,
-    many_conversations_are_looked_at_in_one_go,
-    what_was_seen_only_grows_and_never_beyond_what_there_is,
-    an_answer_shows_that_all_before_it_was_seen,
-    the_latest_first_answers_come_first,
-    the_epoch_is_this_databases_own,
-    who_came_back_to_another_process_has_not_left,
+    live_view_reflects_conversation_state,
+    live_view_requires_matching_token,
+    live_views_handles_large_batches,
+    seen_seq_is_monotonic_and_bounded,
+    reply_marks_earlier_messages_seen,
+    first_replies_sort_newest_first,
+    epoch_is_stable_and_unique_per_database,
+    visitor_stays_online_after_reconnecting_to_another_process,
 ];
 
-async fn who_came_back_to_another_process_has_not_left(db: Db) {
-    let id = started(&db, "Hello").await.conversation_id;
-    let (noted_here, noted_there) = (db.in_s(60), db.in_s(90));
+async fn visitor_stays_online_after_reconnecting_to_another_process(db: Db) {
+    let id = create_chat(&db, "Hello").await.conversation_id;
+    let (local_expiry, remote_expiry) = (db.in_s(60), db.in_s(90));
     let online_until = async || db.store.visitors_online_until(&[id]).await.unwrap()[&id];
-    db.store.set_visitors_online_until(&[id], noted_there).await.unwrap();
-    db.store.note_visitors_left(&[id], db.now(), noted_here).await.unwrap();
-    assert_eq!(online_until().await, noted_there);
-    db.store.note_visitors_left(&[id], db.now(), noted_there).await.unwrap();
+    db.store.set_visitors_online_until(&[id], remote_expiry).await.unwrap();
+    db.store.record_visitors_left(&[id], db.now(), local_expiry).await.unwrap();
+    assert_eq!(online_until().await, remote_expiry);
+    db.store.record_visitors_left(&[id], db.now(), remote_expiry).await.unwrap();
     assert_eq!(online_until().await, db.now());
 }
 
-async fn a_window_sees_how_its_conversation_stands(db: Db) {
-    let chat = started(&db, "Hello").await;
+async fn live_view_reflects_conversation_state(db: Db) {
+    let chat = create_chat(&db, "Hello").await;
     let id = chat.conversation_id;
     let expected = LiveView {
         id,
@@ -49,12 +49,12 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
     assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected.clone()));
 
     let agent = user(&db, "ann@example.com");
-    assert!(db.store.add_user(&agent, &db.entry("user.add")).await.unwrap());
+    assert!(db.store.add_user(&agent, &db.audit_entry("user.add")).await.unwrap());
     db.store
-        .change_conversation(id, ConversationChange::Claim(agent.id), &db.entry("conversation"))
+        .change_conversation(id, ConversationChange::Claim(agent.id), &db.audit_entry("conversation"))
         .await
         .unwrap();
-    created(db.store.append_message(append(&db, &chat, "Are you there?")).await);
+    expect_created(db.store.append_message(append(&db, &chat, "Are you there?")).await);
     let expected = LiveView {
         last_seq: 2,
         status: ConversationStatus::Open,
@@ -65,34 +65,34 @@ async fn a_window_sees_how_its_conversation_stands(db: Db) {
     assert_eq!(db.store.live_view(id, chat.token_hash).await.unwrap(), Some(expected));
 }
 
-async fn a_token_opens_its_own_conversation_only(db: Db) {
-    let (chat, other) = (started(&db, "Hello").await, started(&db, "Hello").await);
+async fn live_view_requires_matching_token(db: Db) {
+    let (chat, other) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);
     let id = chat.conversation_id;
-    for hash in [other.token_hash, any_hash()] {
+    for hash in [other.token_hash, random_hash()] {
         assert_eq!(db.store.live_view(id, hash).await.unwrap(), None);
     }
-    let nowhere = ConversationId::mint(&db.clock);
-    assert_eq!(db.store.live_view(nowhere, chat.token_hash).await.unwrap(), None);
+    let unknown_id = ConversationId::mint(&db.clock);
+    assert_eq!(db.store.live_view(unknown_id, chat.token_hash).await.unwrap(), None);
 }
 
-async fn many_conversations_are_looked_at_in_one_go(db: Db) {
+async fn live_views_handles_large_batches(db: Db) {
     let mut ids = Vec::new();
     for _ in 0..20 {
-        ids.push(started(&db, "Hello").await.conversation_id);
+        ids.push(create_chat(&db, "Hello").await.conversation_id);
     }
-    let mut asked = ids.clone();
-    asked.extend((0..6_000).map(|_| ConversationId::mint(&db.clock)));
+    let mut requested = ids.clone();
+    requested.extend((0..6_000).map(|_| ConversationId::mint(&db.clock)));
     let mut seen: Vec<ConversationId> =
-        db.store.live_views(&asked).await.unwrap().into_iter().map(|view| view.id).collect();
+        db.store.live_views(&requested).await.unwrap().into_iter().map(|view| view.id).collect();
     seen.sort();
     ids.sort();
     assert_eq!(seen, ids);
     assert_eq!(db.store.live_views(&[]).await.unwrap(), []);
 }
 
-async fn what_was_seen_only_grows_and_never_beyond_what_there_is(db: Db) {
-    let chat = started(&db, "One").await;
-    created(db.store.append_message(append(&db, &chat, "Two")).await);
+async fn seen_seq_is_monotonic_and_bounded(db: Db) {
+    let chat = create_chat(&db, "One").await;
+    expect_created(db.store.append_message(append(&db, &chat, "Two")).await);
     let id = chat.conversation_id;
     for (by, seq, changes) in [
         (Author::Visitor, 0, false),
@@ -109,35 +109,35 @@ async fn what_was_seen_only_grows_and_never_beyond_what_there_is(db: Db) {
     assert!(!db.store.mark_seen(ConversationId::mint(&db.clock), Author::Agent, 1).await.unwrap());
 }
 
-async fn an_answer_shows_that_all_before_it_was_seen(db: Db) {
-    let chat = started(&db, "One").await;
-    created(db.store.append_message(append(&db, &chat, "Two")).await);
-    db.store.reply(&reply(&db, &chat, None, "Three")).await.unwrap();
+async fn reply_marks_earlier_messages_seen(db: Db) {
+    let chat = create_chat(&db, "One").await;
+    expect_created(db.store.append_message(append(&db, &chat, "Two")).await);
+    db.store.create_reply(&reply(&db, &chat, None, "Three")).await.unwrap();
     let view = db.store.live_view(chat.conversation_id, chat.token_hash).await.unwrap().unwrap();
     assert_eq!((view.seen_by_visitor, view.seen_by_agent), (0, 3));
 }
 
-async fn the_latest_first_answers_come_first(db: Db) {
+async fn first_replies_sort_newest_first(db: Db) {
     let mut expected = Vec::new();
     for wait in [10, 20, 30] {
         let asked_at = db.now();
-        let chat = started(&db, "Hello").await;
+        let chat = create_chat(&db, "Hello").await;
         db.advance_s(wait);
-        db.store.reply(&reply(&db, &chat, None, "Hi")).await.unwrap();
-        expected.insert(0, FirstAnswer { asked_at, answered_at: db.now() });
+        db.store.create_reply(&reply(&db, &chat, None, "Hi")).await.unwrap();
+        expected.insert(0, FirstReply { asked_at, replied_at: db.now() });
         db.advance_s(1);
-        db.store.reply(&reply(&db, &chat, None, "Still here?")).await.unwrap();
+        db.store.create_reply(&reply(&db, &chat, None, "Still here?")).await.unwrap();
     }
-    started(&db, "Nobody answers this").await;
-    let since = expected[1].answered_at;
-    assert_eq!(db.store.first_answers(since, 10).await.unwrap(), expected[..2]);
-    assert_eq!(db.store.first_answers(since, 1).await.unwrap(), expected[..1]);
+    create_chat(&db, "Nobody answers this").await;
+    let since = expected[1].replied_at;
+    assert_eq!(db.store.first_replies(since, 10).await.unwrap(), expected[..2]);
+    assert_eq!(db.store.first_replies(since, 1).await.unwrap(), expected[..1]);
 }
 
-async fn the_epoch_is_this_databases_own(db: Db) {
+async fn epoch_is_stable_and_unique_per_database(db: Db) {
     let epoch = db.store.epoch().await.unwrap();
     assert!(epoch.len() >= 32, "{epoch}");
-    assert_eq!(db.opened_again().epoch().await.unwrap(), epoch);
+    assert_eq!(db.open_second_store().epoch().await.unwrap(), epoch);
     // Start from an empty database, since copies of the template share an epoch.
     let other = if db.is_postgres() { Db::empty_postgres() } else { Db::empty_sqlite() };
     other.store.migrate().await.unwrap();

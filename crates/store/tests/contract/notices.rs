@@ -4,26 +4,26 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 
 use deskbell_domain::EventId;
 use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery};
-use deskbell_domain::people::recipient::RecipientRole::{Manager, Owner};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
 use deskbell_store::model::delivery::DeliveryFilter;
 use futures_util::future::join_all;
 
 use crate::db::Db;
-use crate::drafts::{NEW_CHAT, delivery, planned, planned_many, recipient};
+use crate::fixtures::{NEW_CHAT, delivery, plan_deliveries, plan_notices, recipient};
 
 on_both_databases![
-    an_event_is_planned_once,
-    of_many_who_record_an_event_one_plans_it,
-    each_consumer_records_for_itself,
-    plans_see_the_settings_and_recipients_in_force,
-    one_recipient_gets_one_delivery_of_an_event,
-    a_delivery_is_stored_as_it_was_planned,
-    what_was_not_to_be_sent_is_in_the_log_with_its_reason,
-    the_log_is_read_page_by_page,
+    event_is_planned_once,
+    concurrently_recorded_event_is_planned_once,
+    events_are_deduplicated_per_consumer,
+    planner_gets_current_settings_and_recipients,
+    replayed_event_does_not_duplicate_delivery,
+    planned_delivery_round_trips,
+    suppressed_delivery_is_logged_with_reason,
+    delivery_log_paginates_and_filters,
 ];
 
-async fn an_event_is_planned_once(db: Db) {
+async fn event_is_planned_once(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let (first, second) = (EventId::mint(&db.clock), EventId::mint(&db.clock));
     let plan = |event_id, _: &NotificationSettings, _: &[_]| vec![delivery(&db, event_id, &owner, NEW_CHAT)];
@@ -38,10 +38,10 @@ async fn an_event_is_planned_once(db: Db) {
     assert_eq!(db.count("deliveries").await, 2);
 }
 
-async fn of_many_who_record_an_event_one_plans_it(db: Db) {
+async fn concurrently_recorded_event_is_planned_once(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let events: Vec<_> = (0..10).map(|_| EventId::mint(&db.clock)).collect();
-    let other = db.opened_again();
+    let other = db.open_second_store();
     let planned = AtomicUsize::new(0);
     let plan = |event_id, _: &NotificationSettings, _: &[_]| {
         planned.fetch_add(1, Ordering::Relaxed);
@@ -49,16 +49,16 @@ async fn of_many_who_record_an_event_one_plans_it(db: Db) {
     };
     let record = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
-        let mut mine = events.clone();
-        mine.rotate_left(number);
-        store.record_events("notifier", &mine, db.now(), &plan).await.unwrap().len()
+        let mut batch = events.clone();
+        batch.rotate_left(number);
+        store.record_events("notifier", &batch, db.now(), &plan).await.unwrap().len()
     };
     let recorded: usize = join_all((0..10).map(record)).await.into_iter().sum();
     assert_eq!((recorded, planned.into_inner()), (10, 10));
     assert_eq!(db.count("deliveries").await, 10);
 }
 
-async fn each_consumer_records_for_itself(db: Db) {
+async fn events_are_deduplicated_per_consumer(db: Db) {
     let event_id = EventId::mint(&db.clock);
     for consumer in ["notifier", "archive"] {
         let recorded =
@@ -67,37 +67,37 @@ async fn each_consumer_records_for_itself(db: Db) {
     }
 }
 
-async fn plans_see_the_settings_and_recipients_in_force(db: Db) {
+async fn planner_gets_current_settings_and_recipients(db: Db) {
     let settings = NotificationSettings { business_name: "Acme".to_owned(), ..Default::default() };
     db.save_settings(&settings, 0).await;
     let (manager, owner) = (recipient(&db, Manager, 2), recipient(&db, Owner, 3));
-    assert!(db.store.add_recipient(&manager, &db.entry("recipient.add")).await.unwrap());
-    assert!(db.store.add_recipient(&owner, &db.entry("recipient.add")).await.unwrap());
+    assert!(db.store.add_recipient(&manager, &db.audit_entry("recipient.add")).await.unwrap());
+    assert!(db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap());
     let event_id = EventId::mint(&db.clock);
-    let plan = |event_id, in_force: &NotificationSettings, people: &[_]| {
-        assert_eq!((in_force, people), (&settings, [owner.clone(), manager.clone()].as_slice()));
-        people.iter().map(|person| delivery(&db, event_id, person, NEW_CHAT)).collect()
+    let plan = |event_id, current: &NotificationSettings, recipients: &[_]| {
+        assert_eq!((current, recipients), (&settings, [owner.clone(), manager.clone()].as_slice()));
+        recipients.iter().map(|person| delivery(&db, event_id, person, NEW_CHAT)).collect()
     };
     let recorded = db.store.record_events("notifier", &[event_id], db.now(), &plan).await.unwrap();
     assert_eq!(recorded[0].deliveries, 2);
 }
 
-async fn one_recipient_gets_one_delivery_of_an_event(db: Db) {
+async fn replayed_event_does_not_duplicate_delivery(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let event_id = EventId::mint(&db.clock);
-    planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
+    plan_deliveries(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
     // Simulate a replay, which deletes the event's inbox row.
     db.execute("DELETE FROM inbox").await;
-    planned(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
+    plan_deliveries(&db, vec![delivery(&db, event_id, &owner, NEW_CHAT)]).await;
     assert_eq!(db.count("deliveries").await, 1);
 }
 
-async fn a_delivery_is_stored_as_it_was_planned(db: Db) {
+async fn planned_delivery_round_trips(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let row =
         NewDelivery { due_at: db.in_s(90), ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT) };
-    planned(&db, vec![row.clone()]).await;
-    let stored = db.store.deliveries_of_conversation(row.conversation_id.unwrap(), 10).await.unwrap();
+    plan_deliveries(&db, vec![row.clone()]).await;
+    let stored = db.store.conversation_deliveries(row.conversation_id.unwrap(), 10).await.unwrap();
     let [stored] = <[_; 1]>::try_from(stored).unwrap();
     assert_eq!(
         (stored.id, stored.event_id, stored.conversation_id),
@@ -113,13 +113,13 @@ async fn a_delivery_is_stored_as_it_was_planned(db: Db) {
     assert_eq!(db.store.next_due_at(db.now(), false).await.unwrap(), Some(db.in_s(90)));
 }
 
-async fn what_was_not_to_be_sent_is_in_the_log_with_its_reason(db: Db) {
+async fn suppressed_delivery_is_logged_with_reason(db: Db) {
     let owner = recipient(&db, Owner, 1);
     let event_id = EventId::mint(&db.clock);
-    let told = delivery(&db, event_id, &owner, NEW_CHAT);
-    let nobody =
-        NewDelivery { recipient: None, suppressed: Some(DeliveryReason::NoRecipients), ..told.clone() };
-    planned(&db, vec![nobody]).await;
+    let base = delivery(&db, event_id, &owner, NEW_CHAT);
+    let suppressed =
+        NewDelivery { recipient: None, suppressed: Some(DeliveryReason::NoRecipients), ..base.clone() };
+    plan_deliveries(&db, vec![suppressed]).await;
     let [stored] =
         <[_; 1]>::try_from(db.store.deliveries(&DeliveryFilter::default(), 10).await.unwrap()).unwrap();
     assert_eq!(
@@ -131,11 +131,11 @@ async fn what_was_not_to_be_sent_is_in_the_log_with_its_reason(db: Db) {
     assert_eq!(db.store.notice_health(db.in_s(60)).await.unwrap().unsettled, 0);
 }
 
-async fn the_log_is_read_page_by_page(db: Db) {
+async fn delivery_log_paginates_and_filters(db: Db) {
     let owner = recipient(&db, Owner, 1);
     for _ in 0..5 {
         db.advance_s(1);
-        planned_many(&db, &owner, NEW_CHAT, 1).await;
+        plan_notices(&db, &owner, NEW_CHAT, 1).await;
     }
     let page = async |filter: DeliveryFilter| db.store.deliveries(&filter, 2).await.unwrap();
     let mut seen = page(DeliveryFilter::default()).await;
@@ -146,8 +146,8 @@ async fn the_log_is_read_page_by_page(db: Db) {
         seen.extend(next);
     }
     assert!(seen.is_sorted_by(|newer, older| newer.id > older.id), "newest first");
-    let about = DeliveryFilter { conversation_id: seen[3].conversation_id, ..Default::default() };
-    assert_eq!(page(about).await, seen[3..4]);
+    let by_conversation = DeliveryFilter { conversation_id: seen[3].conversation_id, ..Default::default() };
+    assert_eq!(page(by_conversation).await, seen[3..4]);
     let failed = DeliveryFilter { states: vec![DeliveryState::Failed], ..Default::default() };
     assert_eq!(page(failed).await, []);
     assert_eq!(db.store.notice_health(db.now()).await.unwrap().unsettled, 5);

@@ -9,34 +9,37 @@ use deskbell_testkit::wait_until;
 use futures_util::future::join_all;
 use tempfile::TempDir;
 
-use crate::cut::cut_after;
 use crate::db::Db;
-use crate::drafts::{append, created, start};
+use crate::fixtures::{append, expect_created, start};
+use crate::poll_limit::cancel_after;
 
 on_both_databases![
-    a_second_migration_has_nothing_to_do,
-    an_addition_of_a_later_release_does_no_harm,
-    a_removal_by_a_later_release_is_refused,
-    the_database_gives_a_sign_of_life,
+    migrate_is_idempotent,
+    newer_additive_migration_is_accepted,
+    newer_destructive_migration_is_rejected,
+    ping_succeeds_and_debug_omits_url,
 ];
 
-fn refused(url: &str) -> StoreError {
+fn open_error(url: &str) -> StoreError {
     Store::open(&StoreOptions::new(url)).expect_err("the URL should be rejected")
 }
 
 #[test]
-fn an_unknown_scheme_names_the_setting() {
+fn unknown_scheme_error_names_setting() {
     for url in ["mysql://root@localhost/x", "http://example.com", "deskbell.sqlite", "", "POSTGRES"] {
-        let error = refused(url);
+        let error = open_error(url);
         assert!(matches!(error, StoreError::UnknownScheme(_)), "{url}: {error}");
         assert!(error.to_string().contains("DATABASE_URL"), "{error}");
         assert!(!error.is_transient());
     }
-    assert!(!refused("user:password@host").to_string().contains("password"), "errors must not leak secrets");
+    assert!(
+        !open_error("user:password@host").to_string().contains("password"),
+        "errors must not leak secrets"
+    );
 }
 
 #[test]
-fn a_password_that_breaks_the_url_is_not_repeated() {
+fn malformed_url_error_omits_password() {
     for url in [
         "postgres://deskbell:p@ss?secret77@host/db",
         "postgres://deskbell:p@secret77@host/db",
@@ -48,19 +51,19 @@ fn a_password_that_breaks_the_url_is_not_repeated() {
         "postgres://deskbell:1?secret77",
         "postgres://deskbell@host/db?password=a&secret77=b",
     ] {
-        let said = refused(url).to_string();
-        assert!(said.contains("DATABASE_URL") && said.contains("%40"), "{url}: {said}");
-        assert!(!said.contains("77") && !said.contains("ss?"), "{url}: {said}");
+        let message = open_error(url).to_string();
+        assert!(message.contains("DATABASE_URL") && message.contains("%40"), "{url}: {message}");
+        assert!(!message.contains("77") && !message.contains("ss?"), "{url}: {message}");
     }
-    let misspelt = refused("postgres://deskbell:x@host/db?sslmod=require").to_string();
-    assert!(misspelt.contains("sslmod"), "{misspelt}");
+    let misspelled = open_error("postgres://deskbell:x@host/db?sslmod=require").to_string();
+    assert!(misspelled.contains("sslmod"), "{misspelled}");
     for url in ["postgres://u:p/#%x@host/db", "postgres://u:p%40%3F@host/db?application_name=a@b"] {
         Store::open(&StoreOptions::new(url)).unwrap();
     }
 }
 
 #[tokio::test]
-async fn a_new_file_is_read_by_its_owner_alone() {
+async fn new_sqlite_file_is_owner_only() {
     let folder = TempDir::new().unwrap();
     let file = |name: &str| folder.path().join(name);
     let mode = |name: &str| std::fs::metadata(file(name)).unwrap().permissions().mode() & 0o777;
@@ -81,19 +84,19 @@ async fn a_new_file_is_read_by_its_owner_alone() {
 }
 
 #[test]
-fn a_path_that_cannot_be_names_the_setting() {
+fn invalid_path_error_names_setting() {
     let folder = TempDir::new().unwrap();
     std::fs::write(folder.path().join("file"), "").unwrap();
     let below_a_file = format!("sqlite://{}/file/below/x.sqlite", folder.path().display());
     for url in ["sqlite://", "sqlite:", "sqlite://x?mode=ro", "sqlite:///tmp/a#b", &below_a_file] {
-        let error = refused(url);
+        let error = open_error(url);
         assert!(matches!(error, StoreError::BadUrl(_)), "{url}: {error}");
         assert!(error.to_string().contains("DATABASE_URL"), "{error}");
     }
 }
 
 #[tokio::test]
-async fn missing_folders_of_a_file_are_made() {
+async fn missing_parent_directories_are_created() {
     let folder = TempDir::new().unwrap();
     let url = format!("sqlite://{}/new/folder/x.sqlite", folder.path().display());
     let store = Store::open(&StoreOptions::new(url)).unwrap();
@@ -102,7 +105,7 @@ async fn missing_folders_of_a_file_are_made() {
 }
 
 #[tokio::test]
-async fn a_folder_is_no_database() {
+async fn directory_path_fails_to_connect() {
     let folder = TempDir::new().unwrap();
     let store = Store::open(&StoreOptions::new(format!("sqlite://{}", folder.path().display()))).unwrap();
     assert!(store.ping().await.is_err());
@@ -110,7 +113,7 @@ async fn a_folder_is_no_database() {
 }
 
 #[tokio::test]
-async fn two_databases_in_memory_are_two() {
+async fn in_memory_databases_are_isolated() {
     let [one, other] = [(); 2].map(|()| Store::open(&StoreOptions::new("sqlite::memory:")).unwrap());
     one.migrate().await.unwrap();
     one.check_schema().await.unwrap();
@@ -119,14 +122,14 @@ async fn two_databases_in_memory_are_two() {
 }
 
 #[tokio::test]
-async fn a_database_in_memory_outlives_a_request_that_is_dropped() {
+async fn in_memory_database_survives_canceled_request() {
     let db = Db::empty_sqlite();
     let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
     store.migrate().await.unwrap();
     let chat = start(&db, "Hello");
-    created(store.start_conversation(chat.clone()).await);
+    expect_created(store.start_conversation(chat.clone()).await);
     for polls in 1..6 {
-        cut_after(polls, store.append_message(append(&db, &chat, "dropped"))).await;
+        cancel_after(polls, store.append_message(append(&db, &chat, "dropped"))).await;
         // In-memory SQLite fails immediately on a lock instead of waiting.
         let found =
             async || store.conversation(chat.conversation_id).await.is_ok_and(|found| found.is_some());
@@ -135,16 +138,16 @@ async fn a_database_in_memory_outlives_a_request_that_is_dropped() {
 }
 
 #[tokio::test]
-async fn an_empty_sqlite_file_asks_to_be_migrated() {
-    asks_to_be_migrated(&Db::empty_sqlite()).await;
+async fn empty_sqlite_database_needs_migration() {
+    assert_needs_migration(&Db::empty_sqlite()).await;
 }
 
 #[tokio::test]
-async fn an_empty_postgresql_database_asks_to_be_migrated() {
-    asks_to_be_migrated(&Db::empty_postgres()).await;
+async fn empty_postgres_database_needs_migration() {
+    assert_needs_migration(&Db::empty_postgres()).await;
 }
 
-async fn asks_to_be_migrated(db: &Db) {
+async fn assert_needs_migration(db: &Db) {
     let error = db.store.check_schema().await.unwrap_err();
     assert!(matches!(error, StoreError::Schema(_)), "{error}");
     assert!(error.to_string().contains("`deskbell migrate`"), "{error}");
@@ -153,45 +156,45 @@ async fn asks_to_be_migrated(db: &Db) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_of_many_migrates_a_sqlite_file() {
+async fn concurrent_sqlite_migrations_apply_once() {
     for _ in 0..5 {
-        one_of_many_migrates(&Db::empty_sqlite()).await;
+        assert_migrates_once(&Db::empty_sqlite()).await;
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_of_many_migrates_a_postgresql_database() {
-    one_of_many_migrates(&Db::empty_postgres()).await;
+async fn concurrent_postgres_migrations_apply_once() {
+    assert_migrates_once(&Db::empty_postgres()).await;
 }
 
 /// Uses separate stores, like processes that start at the same time.
-async fn one_of_many_migrates(db: &Db) {
-    let migrate = async |_| db.opened_again().migrate().await.unwrap();
+async fn assert_migrates_once(db: &Db) {
+    let migrate = async |_| db.open_second_store().migrate().await.unwrap();
     let mut applied = join_all((0..8).map(migrate)).await;
     applied.retain(|versions| !versions.is_empty());
     assert_eq!(applied.len(), 1, "exactly one store applies the migrations");
     db.store.check_schema().await.unwrap();
 }
 
-async fn a_second_migration_has_nothing_to_do(db: Db) {
+async fn migrate_is_idempotent(db: Db) {
     assert_eq!(db.store.migrate().await.unwrap(), Vec::<String>::new());
     db.store.check_schema().await.unwrap();
 }
 
-async fn an_addition_of_a_later_release_does_no_harm(db: Db) {
+async fn newer_additive_migration_is_accepted(db: Db) {
     db.execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000001')").await;
     db.store.check_schema().await.unwrap();
     db.store.migrate().await.unwrap();
 }
 
 /// `2999-01-01-000002-contract_drop_names` is the version `29990101000002contract`.
-async fn a_removal_by_a_later_release_is_refused(db: Db) {
+async fn newer_destructive_migration_is_rejected(db: Db) {
     db.execute("INSERT INTO __diesel_schema_migrations (version) VALUES ('29990101000002contract')").await;
     let error = db.store.check_schema().await.unwrap_err().to_string();
     assert!(error.contains("29990101000002contract") && error.contains("newer release"), "{error}");
 }
 
-async fn the_database_gives_a_sign_of_life(db: Db) {
+async fn ping_succeeds_and_debug_omits_url(db: Db) {
     db.store.ping().await.unwrap();
     let name = if db.is_postgres() { "Store(PostgreSQL)" } else { "Store(SQLite)" };
     assert_eq!(format!("{:?}", db.store), name, "the URL may contain a password");

@@ -4,20 +4,22 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use deskbell_domain::ManualClock;
-use deskbell_store::{IngestError, IngestLimits, IngestWriter, Ingested, Store, StoreError, StoreOptions};
+use deskbell_store::{
+    IngestError, IngestLimits, IngestWriter, IngestedMessage, Store, StoreError, StoreOptions,
+};
 use deskbell_testkit::{PostgresServer, free_port, wait_until};
 use futures_util::future::join_all;
 use futures_util::poll;
 use tokio::runtime::Builder;
 use tokio::sync::mpsc;
 
-use crate::db::{START, number_on_postgres};
-use crate::drafts::{start_again, start_by};
+use crate::db::{START, query_i64_on_postgres};
+use crate::fixtures::{retried_start, start_with_clock};
 
-const SOON: Duration = Duration::from_secs(30);
+const TIMEOUT: Duration = Duration::from_secs(30);
 
 #[tokio::test]
-async fn a_database_that_is_not_there_is_worth_another_try() {
+async fn unreachable_database_is_transient_error() {
     let url = format!("postgres://nobody@127.0.0.1:{}/none", free_port());
     let store = Store::open(&StoreOptions::new(url)).unwrap();
     let error = store.ping().await.unwrap_err();
@@ -27,7 +29,7 @@ async fn a_database_that_is_not_there_is_worth_another_try() {
 
 /// HTTP workers open connections, and shut down before the background tasks that share them.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_connection_outlives_whoever_asked_for_it_first() {
+async fn connection_outlives_runtime_that_opened_it() {
     let server = PostgresServer::start().unwrap();
     let database = server.create_database("shared").unwrap();
     let store = Store::open(&StoreOptions { pool_size: 1, ..StoreOptions::new(database.url()) }).unwrap();
@@ -45,7 +47,7 @@ async fn a_connection_outlives_whoever_asked_for_it_first() {
 
 /// Clients keep sending, and retry unacknowledged messages, while the server is killed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
+async fn acknowledged_messages_survive_postgres_crash() {
     const CLIENTS: usize = 16;
     let mut server = PostgresServer::start().unwrap();
     let database = server.create_database("killed").unwrap();
@@ -57,47 +59,49 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
     let (writer, _task) = IngestWriter::spawn(store.clone(), IngestLimits::default(), sender);
 
     let clock = ManualClock::new(START);
-    let over = AtomicBool::new(false);
+    let done = AtomicBool::new(false);
     let failures = AtomicUsize::new(0);
     let client = async |_| {
         let mut stored = Vec::new();
-        while !over.load(Ordering::Relaxed) {
-            let first = start_by(&clock, "Are you there?");
+        while !done.load(Ordering::Relaxed) {
+            let first = start_with_clock(&clock, "Are you there?");
             let mut command = first.clone();
             let message = loop {
                 match writer.start(command).await {
-                    Ok(Ingested::Created(message) | Ingested::Repeated(message)) => break Some(message),
+                    Ok(IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) => {
+                        break Some(message);
+                    }
                     Err(IngestError::Unavailable(_)) => failures.fetch_add(1, Ordering::Relaxed),
                     Err(other) => panic!("expected Unavailable, got {other:?}"),
                 };
-                if over.load(Ordering::Relaxed) {
+                if done.load(Ordering::Relaxed) {
                     break None;
                 }
                 tokio::task::yield_now().await;
-                command = start_again(&clock, &first);
+                command = retried_start(&clock, &first);
             };
             stored.extend(message);
         }
         stored
     };
     let clients = join_all((0..CLIENTS).map(client));
-    let disaster = async {
+    let crash_loop = async {
         for _ in 0..3 {
             let before = failures.load(Ordering::Relaxed);
             tokio::task::block_in_place(|| server.kill9());
-            wait_until("clients see failures", SOON, async || failures.load(Ordering::Relaxed) > before)
+            wait_until("clients see failures", TIMEOUT, async || failures.load(Ordering::Relaxed) > before)
                 .await;
             tokio::task::block_in_place(|| server.start_again()).unwrap();
-            wait_until("PostgreSQL is back up", SOON, async || store.ping().await.is_ok()).await;
-            let probe = start_by(&clock, "Are you back?");
-            wait_until("writes succeed again", SOON, async || {
-                writer.start(start_again(&clock, &probe)).await.is_ok()
+            wait_until("PostgreSQL is back up", TIMEOUT, async || store.ping().await.is_ok()).await;
+            let probe = start_with_clock(&clock, "Are you back?");
+            wait_until("writes succeed again", TIMEOUT, async || {
+                writer.start(retried_start(&clock, &probe)).await.is_ok()
             })
             .await;
         }
-        over.store(true, Ordering::Relaxed);
+        done.store(true, Ordering::Relaxed);
     };
-    let (stored, ()) = tokio::join!(clients, disaster);
+    let (stored, ()) = tokio::join!(clients, crash_loop);
 
     let stored: Vec<_> = stored.into_iter().flatten().collect();
     assert!(!stored.is_empty());
@@ -107,7 +111,7 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
     }
     // Unacknowledged writes are atomic too: every conversation has its message and its event.
     let count = async |table: &str| {
-        number_on_postgres(database.url(), &format!("SELECT count(*) AS value FROM {table}")).await
+        query_i64_on_postgres(database.url(), &format!("SELECT count(*) AS value FROM {table}")).await
     };
     let conversations = count("conversations").await;
     assert!(conversations >= i64::try_from(stored.len()).unwrap());
@@ -116,7 +120,7 @@ async fn no_acknowledged_message_is_lost_when_postgresql_is_killed() {
 }
 
 #[test]
-fn lost_prepared_statements_point_to_the_pooler() {
+fn prepared_statement_errors_indicate_transaction_pooling() {
     use diesel::result::{DatabaseErrorKind, Error};
     for (message, expected) in [
         ("prepared statement \"s1\" already exists", true),

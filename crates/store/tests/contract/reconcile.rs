@@ -3,24 +3,24 @@
 use std::time::Duration;
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{DeliveryPolicy, DeliveryState, Lookup, Resend, SendOutcome, Update};
-use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::delivery::{AttemptEvent, DeliveryPolicy, DeliveryState, Lookup, Resend, SendOutcome};
+use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
 
-use crate::claims::{SENDER, TWILIO, claimed, in_flight, stored};
+use crate::claims::{SENDER, TWILIO, claim_due, in_flight, stored_delivery};
 use crate::db::Db;
-use crate::drafts::{NEW_CHAT, planned_many, recipient};
-use crate::transitions::{accepted, answer, applied};
+use crate::fixtures::{NEW_CHAT, plan_notices, recipient};
+use crate::transitions::{accepted, apply_change, send_result};
 
 on_both_databases![
-    an_attempt_whose_sender_died_is_found_when_its_lease_ends,
-    an_ambiguous_delivery_is_looked_up_by_one_at_a_time,
-    the_latest_attempt_is_looked_up,
-    what_is_not_confirmed_is_asked_for_less_and_less_often,
+    abandoned_attempt_is_found_after_lease_expires,
+    ambiguous_delivery_is_leased_to_one_process,
+    reconciliation_uses_latest_attempt,
+    unconfirmed_delivery_is_polled_with_backoff,
 ];
 
-async fn an_attempt_whose_sender_died_is_found_when_its_lease_ends(db: Db) {
+async fn abandoned_attempt_is_found_after_lease_expires(db: Db) {
     let attempt = in_flight(&db).await.attempt_id;
     assert_eq!(db.store.lost_attempts(db.in_s(29), 10).await.unwrap(), []);
     db.advance_s(30);
@@ -29,67 +29,67 @@ async fn an_attempt_whose_sender_died_is_found_when_its_lease_ends(db: Db) {
     let crash = DeliveryChange {
         attempt_id: attempt,
         end: AttemptEnd::default(),
-        update: Update::Interrupted,
+        update: AttemptEvent::Interrupted,
         policy: DeliveryPolicy::default(),
         now,
     };
-    assert_eq!(applied(&db, crash).await, DeliveryState::Ambiguous);
+    assert_eq!(apply_change(&db, crash).await, DeliveryState::Ambiguous);
     assert_eq!(db.store.lost_attempts(db.in_s(999), 10).await.unwrap(), []);
 }
 
-async fn an_ambiguous_delivery_is_looked_up_by_one_at_a_time(db: Db) {
-    planned_many(&db, &recipient(&db, Owner, 1), NEW_CHAT, 30).await;
-    let attempts = claimed(&db).await;
-    let unclear: Vec<_> =
-        attempts.iter().map(|attempt| answer(&db, attempt.attempt_id, SendOutcome::Ambiguous)).collect();
-    db.store.apply(SENDER, &unclear).await.unwrap();
+async fn ambiguous_delivery_is_leased_to_one_process(db: Db) {
+    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 30).await;
+    let attempts = claim_due(&db).await;
+    let ambiguous: Vec<_> =
+        attempts.iter().map(|attempt| send_result(&db, attempt.attempt_id, SendOutcome::Ambiguous)).collect();
+    db.store.apply_delivery_changes(SENDER, &ambiguous).await.unwrap();
 
-    let other = db.opened_again();
-    let take = async |number: usize| {
+    let other = db.open_second_store();
+    let claim = async |number: usize| {
         let store = if number.is_multiple_of(2) { &db.store } else { &other };
-        store.take_ambiguous(TWILIO, db.now(), db.in_s(10), 7).await.unwrap()
+        store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 7).await.unwrap()
     };
-    let mut taken = Vec::new();
+    let mut leased = Vec::new();
     for _ in 0..6 {
-        taken.extend(join_all((0..4).map(take)).await.into_iter().flatten());
+        leased.extend(join_all((0..4).map(claim)).await.into_iter().flatten());
     }
-    taken.sort_by_key(|(_, attempt)| attempt.id);
+    leased.sort_by_key(|(_, attempt)| attempt.id);
     let mut expected: Vec<_> = attempts.iter().map(|attempt| attempt.attempt_id).collect();
     expected.sort();
     assert_eq!(
-        taken.iter().map(|(_, attempt)| attempt.id).collect::<Vec<_>>(),
+        leased.iter().map(|(_, attempt)| attempt.id).collect::<Vec<_>>(),
         expected,
         "each attempt is claimed once"
     );
-    for (delivery, attempt) in &taken {
+    for (delivery, attempt) in &leased {
         assert_eq!((delivery.state, delivery.id), (DeliveryState::Ambiguous, attempt.delivery_id));
     }
 
-    assert_eq!(take(0).await, []);
+    assert_eq!(claim(0).await, []);
     db.advance_s(10);
-    assert_eq!(applied(&db, accepted(&db, expected[0])).await, DeliveryState::Accepted);
-    let rest = db.store.take_ambiguous(TWILIO, db.now(), db.in_s(10), 100).await.unwrap();
+    assert_eq!(apply_change(&db, accepted(&db, expected[0])).await, DeliveryState::Accepted);
+    let rest = db.store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 100).await.unwrap();
     assert_eq!(rest.len(), 29, "the settled delivery is no longer due");
 }
 
-async fn the_latest_attempt_is_looked_up(db: Db) {
+async fn reconciliation_uses_latest_attempt(db: Db) {
     let first = in_flight(&db).await;
     db.advance_s(1);
-    let change = answer(&db, first.attempt_id, SendOutcome::NotSent);
-    assert_eq!(applied(&db, change).await, DeliveryState::Ready);
+    let change = send_result(&db, first.attempt_id, SendOutcome::NotSent);
+    assert_eq!(apply_change(&db, change).await, DeliveryState::Ready);
     db.advance_s(60);
-    let [second] = <[_; 1]>::try_from(claimed(&db).await).unwrap();
+    let [second] = <[_; 1]>::try_from(claim_due(&db).await).unwrap();
     assert_eq!(db.store.lost_attempts(db.in_s(30), 10).await.unwrap(), [second.attempt_id]);
-    let change = answer(&db, second.attempt_id, SendOutcome::Ambiguous);
-    assert_eq!(applied(&db, change).await, DeliveryState::Ambiguous);
+    let change = send_result(&db, second.attempt_id, SendOutcome::Ambiguous);
+    assert_eq!(apply_change(&db, change).await, DeliveryState::Ambiguous);
     let [(delivery, attempt)] =
-        <[_; 1]>::try_from(db.store.take_ambiguous(TWILIO, db.now(), db.in_s(10), 10).await.unwrap())
+        <[_; 1]>::try_from(db.store.claim_ambiguous(TWILIO, db.now(), db.in_s(10), 10).await.unwrap())
             .unwrap();
     assert_eq!((attempt.id, attempt.number), (second.attempt_id, 2));
-    assert_eq!(db.store.attempts_of(&[delivery]).await.unwrap().len(), 2);
+    assert_eq!(db.store.delivery_attempts(&[delivery]).await.unwrap().len(), 2);
 
-    assert_eq!(applied(&db, not_found(&db, second.attempt_id)).await, DeliveryState::Ready);
-    assert_eq!(stored(&db, &second).await.resend, Some(Resend::PossibleDuplicate));
+    assert_eq!(apply_change(&db, not_found(&db, second.attempt_id)).await, DeliveryState::Ready);
+    assert_eq!(stored_delivery(&db, &second).await.resend, Some(Resend::PossibleDuplicate));
 }
 
 /// A lookup that finds nothing after the reconcile window has passed.
@@ -99,21 +99,21 @@ pub fn not_found(db: &Db, attempt_id: AttemptId) -> DeliveryChange {
     DeliveryChange {
         attempt_id,
         end: AttemptEnd::default(),
-        update: Update::LookedUp { lookup: Lookup::Missing, started_at: now },
+        update: AttemptEvent::LookedUp { lookup: Lookup::Missing, started_at: now },
         policy,
         now,
     }
 }
 
-async fn what_is_not_confirmed_is_asked_for_less_and_less_often(db: Db) {
+async fn unconfirmed_delivery_is_polled_with_backoff(db: Db) {
     let attempt = in_flight(&db).await.attempt_id;
-    applied(&db, accepted(&db, attempt)).await;
+    apply_change(&db, accepted(&db, attempt)).await;
     let policy = DeliveryPolicy::default();
-    let mut asked_after_min = Vec::new();
+    let mut poll_minutes = Vec::new();
     for minute in 1..1_000 {
         db.advance_s(60);
-        let due = db.store.take_unconfirmed(TWILIO, db.now(), &policy, 10).await.unwrap();
-        asked_after_min.extend(due.iter().map(|_| minute));
+        let due = db.store.claim_unconfirmed(TWILIO, db.now(), &policy, 10).await.unwrap();
+        poll_minutes.extend(due.iter().map(|_| minute));
     }
-    assert_eq!(asked_after_min, [5, 10, 20, 40, 80, 160, 320, 640]);
+    assert_eq!(poll_minutes, [5, 10, 20, 40, 80, 160, 320, 640]);
 }

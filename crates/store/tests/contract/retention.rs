@@ -3,32 +3,34 @@
 use std::time::Duration;
 
 use deskbell_domain::delivery::NewDelivery;
-use deskbell_domain::people::recipient::RecipientRole::Owner;
+use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_testkit::wait_until;
 
-use crate::claims::{SENDER, claimed};
+use crate::claims::{SENDER, claim_due};
 use crate::db::Db;
-use crate::drafts::{NEW_CHAT, append, created, delivery, event, planned, planned_many, recipient, started};
+use crate::fixtures::{
+    NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, plan_notices, recipient,
+};
 use crate::transitions::accepted;
 
 on_both_databases![
-    an_old_conversation_goes_with_all_that_belongs_to_it,
-    a_conversation_that_goes_on_meanwhile_stays,
+    purging_conversation_deletes_dependents,
+    concurrently_updated_conversation_is_kept,
     an_unsettled_delivery_stays,
-    what_is_old_goes_however_much_it_is,
+    purge_spans_multiple_batches,
 ];
 
-async fn an_old_conversation_goes_with_all_that_belongs_to_it(db: Db) {
-    let old = started(&db, "Hello").await;
-    let about = NewDelivery {
+async fn purging_conversation_deletes_dependents(db: Db) {
+    let old = create_chat(&db, "Hello").await;
+    let notice = NewDelivery {
         conversation_id: Some(old.conversation_id),
         ..delivery(&db, event(&db, "new_chat").id, &recipient(&db, Owner, 1), NEW_CHAT)
     };
-    planned(&db, vec![about]).await;
-    assert_eq!(claimed(&db).await.len(), 1);
+    plan_deliveries(&db, vec![notice]).await;
+    assert_eq!(claim_due(&db).await.len(), 1);
     db.advance_s(10);
-    let recent = started(&db, "Hello").await;
-    assert_eq!(db.store.forget_conversations(db.now()).await.unwrap(), 1);
+    let recent = create_chat(&db, "Hello").await;
+    assert_eq!(db.store.purge_conversations(db.now()).await.unwrap(), 1);
     assert!(db.store.conversation(recent.conversation_id).await.unwrap().is_some());
     assert_eq!((db.count("conversations").await, db.count("messages").await), (1, 1));
     for table in ["deliveries", "attempts", "links"] {
@@ -37,12 +39,12 @@ async fn an_old_conversation_goes_with_all_that_belongs_to_it(db: Db) {
 }
 
 /// A new message races with the deletion. It was acknowledged, so the conversation stays.
-async fn a_conversation_that_goes_on_meanwhile_stays(db: Db) {
-    let chat = started(&db, "Hello").await;
+async fn concurrently_updated_conversation_is_kept(db: Db) {
+    let chat = create_chat(&db, "Hello").await;
     db.advance_s(10);
     let lock = db.lock_for_writing().await;
     let (store, before) = (db.store.clone(), db.now());
-    let forgetting = tokio::spawn(async move { store.forget_conversations(before).await });
+    let purge = tokio::spawn(async move { store.purge_conversations(before).await });
     if db.is_postgres() {
         let blocked = "pg_locks WHERE NOT granted AND database = (SELECT oid FROM pg_database \
                        WHERE datname = current_database())";
@@ -54,27 +56,27 @@ async fn a_conversation_that_goes_on_meanwhile_stays(db: Db) {
     let later =
         if db.is_postgres() { "last_message_at + interval '1 hour'" } else { "last_message_at + 3600000000" };
     lock.finish(&format!("UPDATE conversations SET last_message_at = {later}")).await;
-    assert_eq!(forgetting.await.unwrap().unwrap(), 0);
-    created(db.store.append_message(append(&db, &chat, "still here")).await);
+    assert_eq!(purge.await.unwrap().unwrap(), 0);
+    expect_created(db.store.append_message(append(&db, &chat, "still here")).await);
 }
 
 async fn an_unsettled_delivery_stays(db: Db) {
-    planned_many(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
-    let attempts = claimed(&db).await;
-    db.store.apply(SENDER, &[accepted(&db, attempts[0].attempt_id)]).await.unwrap();
-    assert_eq!(db.store.forget_deliveries(db.in_s(1)).await.unwrap(), 1);
+    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
+    let attempts = claim_due(&db).await;
+    db.store.apply_delivery_changes(SENDER, &[accepted(&db, attempts[0].attempt_id)]).await.unwrap();
+    assert_eq!(db.store.purge_deliveries(db.in_s(1)).await.unwrap(), 1);
     assert!(db.store.attempt(attempts[0].attempt_id).await.unwrap().is_none());
     assert!(db.store.attempt(attempts[1].attempt_id).await.unwrap().is_some());
 }
 
-async fn what_is_old_goes_however_much_it_is(db: Db) {
-    db.store.write_event(&event(&db, "new_chat"), &db.entry("event"), db.now()).await.unwrap();
+async fn purge_spans_multiple_batches(db: Db) {
+    db.store.write_event(&event(&db, "new_chat"), &db.audit_entry("event"), db.now()).await.unwrap();
     let id = if db.is_postgres() { "gen_random_uuid()" } else { "randomblob(16)" };
     db.execute(&format!(
         "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 2100) \
          INSERT INTO audit SELECT {id}, at, actor_id, actor, action, target, detail FROM audit, n"
     ))
     .await;
-    assert_eq!(db.store.forget_audit(db.now()).await.unwrap(), 0);
-    assert_eq!(db.store.forget_audit(db.in_s(1)).await.unwrap(), 2_101);
+    assert_eq!(db.store.purge_audit_log(db.now()).await.unwrap(), 0);
+    assert_eq!(db.store.purge_audit_log(db.in_s(1)).await.unwrap(), 2_101);
 }

@@ -1,17 +1,17 @@
 //! Checks what each service's database role is denied. The service and e2e tests connect as these roles, so
 //! they cover the required grants.
 
-use deskbell_domain::people::recipient::RecipientRole;
+use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::roles::{ROLES, apply_roles, url_as};
 use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnection as _};
 
-use crate::claims::{SENDER, claimed};
+use crate::claims::{SENDER, claim_due};
 use crate::db::Db;
-use crate::drafts::{NEW_CHAT, planned_many, recipient, started};
+use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, recipient};
 use crate::transitions::accepted;
 
-mod reach;
+mod offline_replies;
 
 async fn database() -> Db {
     let db = Db::postgres().await;
@@ -19,7 +19,7 @@ async fn database() -> Db {
     db
 }
 
-async fn refused(db: &Db, role: &str, statements: &[&str]) {
+async fn assert_denied(db: &Db, role: &str, statements: &[&str]) {
     for statement in statements {
         let mut connection = AsyncPgConnection::establish(&url_as(role, &db.url())).await.unwrap();
         let error = connection.batch_execute(statement).await.expect_err(&format!("{role}: {statement}"));
@@ -28,17 +28,17 @@ async fn refused(db: &Db, role: &str, statements: &[&str]) {
 }
 
 #[tokio::test]
-async fn roles_can_be_applied_as_often_as_one_likes() {
+async fn reapplying_roles_revokes_extra_grants() {
     let db = database().await;
     apply_roles(&db.url());
     db.execute("GRANT SELECT ON users TO chat_api; GRANT SELECT (phone) ON recipients TO chat_api").await;
     apply_roles(&db.url());
-    refused(&db, "chat_api", &["SELECT email FROM users", "SELECT phone FROM recipients"]).await;
+    assert_denied(&db, "chat_api", &["SELECT email FROM users", "SELECT phone FROM recipients"]).await;
 }
 
 /// Lists every table on which a role has any privilege; a new table must be added here to be used.
 #[tokio::test]
-async fn each_role_sees_its_own_tables_only() {
+async fn roles_access_only_expected_tables() {
     let db = database().await;
     let expected = [
         (
@@ -68,15 +68,15 @@ async fn each_role_sees_its_own_tables_only() {
              WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND (has_any_column_privilege('{role}', oid, \
              'SELECT, INSERT, UPDATE') OR has_table_privilege('{role}', oid, 'DELETE, TRUNCATE')) ORDER BY 1"
         );
-        assert_eq!(db.words(&sql).await.join(" "), tables, "{role}");
+        assert_eq!(db.query_strings(&sql).await.join(" "), tables, "{role}");
     }
-    let powers = "SELECT count(*) AS value FROM pg_roles WHERE rolname IN ('chat_api', 'admin_api', 'sms_notifier') \
+    let privileged_roles = "SELECT count(*) AS value FROM pg_roles WHERE rolname IN ('chat_api', 'admin_api', 'sms_notifier') \
                   AND (rolsuper OR rolcreaterole OR rolcreatedb OR rolreplication OR rolbypassrls OR rolinherit)";
-    assert_eq!(db.number(powers).await, 0);
+    assert_eq!(db.query_i64(privileged_roles).await, 0);
 }
 
 #[tokio::test]
-async fn nobody_makes_or_empties_tables() {
+async fn no_role_can_run_ddl_or_destructive_statements() {
     let db = database().await;
     for role in ROLES {
         let statements = [
@@ -96,16 +96,16 @@ async fn nobody_makes_or_empties_tables() {
             "INSERT INTO __diesel_schema_migrations (version) VALUES ('1')",
             "SELECT rolpassword FROM pg_authid",
         ];
-        refused(&db, role, &statements).await;
+        assert_denied(&db, role, &statements).await;
     }
-    let nobody = "DO $$ BEGIN CREATE ROLE passer_by LOGIN; EXCEPTION WHEN OTHERS THEN NULL; END $$";
-    db.execute(nobody).await;
-    let passer_by = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
-    assert!(passer_by.is_err(), "only service roles may connect");
+    let create_role = "DO $$ BEGIN CREATE ROLE passer_by LOGIN; EXCEPTION WHEN OTHERS THEN NULL; END $$";
+    db.execute(create_role).await;
+    let outsider = AsyncPgConnection::establish(&url_as("passer_by", &db.url())).await;
+    assert!(outsider.is_err(), "only service roles may connect");
 }
 
 #[tokio::test]
-async fn only_admin_api_can_sign_webhooks_or_read_what_they_say() {
+async fn only_admin_api_can_read_webhook_secrets_and_payloads() {
     let db = database().await;
     let statements = [
         "SELECT secrets FROM hooks",
@@ -114,15 +114,15 @@ async fn only_admin_api_can_sign_webhooks_or_read_what_they_say() {
         "UPDATE hooks SET url = ''",
     ];
     for role in ["chat_api", "sms_notifier"] {
-        refused(&db, role, &statements).await;
+        assert_denied(&db, role, &statements).await;
     }
 }
 
 #[tokio::test]
-async fn only_the_notifier_can_sign_alerts() {
+async fn only_notifier_can_read_push_private_key() {
     let db = database().await;
-    refused(&db, "admin_api", &["SELECT private_key FROM push_keys", "DELETE FROM push_keys"]).await;
-    refused(
+    assert_denied(&db, "admin_api", &["SELECT private_key FROM push_keys", "DELETE FROM push_keys"]).await;
+    assert_denied(
         &db,
         "sms_notifier",
         &["UPDATE push_keys SET private_key = ''", "UPDATE push_devices SET endpoint = ''"],
@@ -131,7 +131,7 @@ async fn only_the_notifier_can_sign_alerts() {
 }
 
 #[tokio::test]
-async fn chat_api_sees_no_numbers_of_recipients_and_of_users_no_more_than_names() {
+async fn chat_api_cannot_access_staff_data() {
     let statements = [
         "SELECT phone FROM recipients",
         "SELECT count(*) FROM recipients",
@@ -161,11 +161,11 @@ async fn chat_api_sees_no_numbers_of_recipients_and_of_users_no_more_than_names(
         "INSERT INTO messages (conversation_id, seq, id, author, auto, client_message_id, body, created_at) \
          SELECT id, 9, id, 'agent', 'closed', id, '', now() FROM conversations",
     ];
-    refused(&database().await, "chat_api", &statements).await;
+    assert_denied(&database().await, "chat_api", &statements).await;
 }
 
 #[tokio::test]
-async fn sms_notifier_sees_of_chats_only_who_waits_and_no_users() {
+async fn sms_notifier_cannot_read_messages_or_users() {
     let statements = [
         "SELECT email FROM conversations",
         "SELECT token_hash FROM conversations",
@@ -189,11 +189,11 @@ async fn sms_notifier_sees_of_chats_only_who_waits_and_no_users() {
         "DELETE FROM deliveries",
         "DELETE FROM inbox",
     ];
-    refused(&database().await, "sms_notifier", &statements).await;
+    assert_denied(&database().await, "sms_notifier", &statements).await;
 }
 
 #[tokio::test]
-async fn admin_api_sees_no_visitors_tokens_and_sends_no_texts() {
+async fn admin_api_cannot_read_visitor_tokens_or_send_texts() {
     let statements = [
         "SELECT token_hash FROM conversations",
         "SELECT * FROM conversations",
@@ -208,25 +208,28 @@ async fn admin_api_sees_no_visitors_tokens_and_sends_no_texts() {
         "UPDATE sessions SET user_id = NULL",
         "UPDATE conversations SET seen_by_visitor = 1",
     ];
-    refused(&database().await, "admin_api", &statements).await;
+    assert_denied(&database().await, "admin_api", &statements).await;
 }
 
-fn as_seen_by(role: &str, db: &Db) -> Store {
+fn store_as(role: &str, db: &Db) -> Store {
     Store::open(&StoreOptions::new(url_as(role, &db.url()))).unwrap()
 }
 
 /// No e2e test has data old enough to exercise these grants.
 #[tokio::test]
-async fn admin_api_can_forget_what_is_old() {
+async fn admin_api_can_purge_old_rows() {
     let db = database().await;
-    let (chat, owner) = (started(&db, "Hello").await, recipient(&db, RecipientRole::Owner, 1));
-    db.store.add_recipient(&owner, &db.entry("recipient.add")).await.unwrap();
-    planned_many(&db, &owner, NEW_CHAT, 1).await;
-    db.store.apply(SENDER, &[accepted(&db, claimed(&db).await[0].attempt_id)]).await.unwrap();
-    let (store, later) = (as_seen_by("admin_api", &db), db.in_s(9_999));
-    assert_eq!(store.forget_links(later).await.unwrap(), 1);
-    assert_eq!(store.forget_deliveries(later).await.unwrap(), 1);
-    assert_eq!(store.forget_audit(later).await.unwrap(), 1);
-    assert_eq!(store.forget_conversations(later).await.unwrap(), 1);
+    let (chat, owner) = (create_chat(&db, "Hello").await, recipient(&db, RecipientRole::Owner, 1));
+    db.store.add_recipient(&owner, &db.audit_entry("recipient.add")).await.unwrap();
+    plan_notices(&db, &owner, NEW_CHAT, 1).await;
+    db.store
+        .apply_delivery_changes(SENDER, &[accepted(&db, claim_due(&db).await[0].attempt_id)])
+        .await
+        .unwrap();
+    let (store, later) = (store_as("admin_api", &db), db.in_s(9_999));
+    assert_eq!(store.purge_links(later).await.unwrap(), 1);
+    assert_eq!(store.purge_deliveries(later).await.unwrap(), 1);
+    assert_eq!(store.purge_audit_log(later).await.unwrap(), 1);
+    assert_eq!(store.purge_conversations(later).await.unwrap(), 1);
     assert_eq!(store.conversation(chat.conversation_id).await.unwrap(), None);
 }

@@ -10,24 +10,24 @@ use crate::db::Db;
 type Columns = BTreeMap<String, String>;
 
 const SCHEMA: &str = concat!(
-    include_str!("../../../store/src/schema.rs"),
-    include_str!("../../../store/src/schema/accounts.rs"),
-    include_str!("../../../store/src/schema/alerts.rs"),
-    include_str!("../../../store/src/schema/connections.rs"),
-    include_str!("../../../store/src/schema/routing.rs"),
-    include_str!("../../../store/src/schema/file.rs"),
-    include_str!("../../../store/src/schema/reach.rs")
+    include_str!("../../src/schema.rs"),
+    include_str!("../../src/schema/accounts.rs"),
+    include_str!("../../src/schema/push.rs"),
+    include_str!("../../src/schema/integrations.rs"),
+    include_str!("../../src/schema/routing.rs"),
+    include_str!("../../src/schema/attachments.rs"),
+    include_str!("../../src/schema/offline_replies.rs")
 );
-const OWN: &str = "__diesel_schema_migrations";
+const MIGRATIONS_TABLE: &str = "__diesel_schema_migrations";
 
 #[tokio::test]
-async fn postgresql_has_the_tables_of_the_queries() {
+async fn postgres_matches_diesel_schema() {
     let db = Db::postgres().await;
     let sql = format!(
         "SELECT table_name || '.' || column_name || ' ' || is_nullable || ' ' || udt_name AS value \
-         FROM information_schema.columns WHERE table_schema = 'public' AND table_name <> '{OWN}'"
+         FROM information_schema.columns WHERE table_schema = 'public' AND table_name <> '{MIGRATIONS_TABLE}'"
     );
-    let found = columns(&db.words(&sql).await, |udt| match udt {
+    let found = columns(&db.query_strings(&sql).await, |udt| match udt {
         "uuid" => "Id",
         "timestamptz" => "Instant",
         "jsonb" => "Json",
@@ -42,15 +42,15 @@ async fn postgresql_has_the_tables_of_the_queries() {
 }
 
 #[tokio::test]
-async fn sqlite_has_the_tables_of_the_queries() {
+async fn sqlite_matches_diesel_schema() {
     let db = Db::sqlite().await;
     // Primary key columns are never null in a STRICT table, whatever the pragma reports.
     let sql = format!(
         "SELECT t.name || '.' || c.name || ' ' || CASE WHEN c.\"notnull\" OR c.pk THEN 'NO' ELSE 'YES' END || ' ' \
          || lower(c.type) AS value FROM sqlite_schema t JOIN pragma_table_info(t.name) c \
-         WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND t.name <> '{OWN}'"
+         WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND t.name <> '{MIGRATIONS_TABLE}'"
     );
-    let found = columns(&db.words(&sql).await, |stored| match stored {
+    let found = columns(&db.query_strings(&sql).await, |stored| match stored {
         "blob" => "blob",
         "integer" => "integer",
         "text" => "text",
@@ -70,17 +70,21 @@ async fn sqlite_has_the_tables_of_the_queries() {
         })
         .collect();
     assert_eq!(found, expected);
-    let loose = "SELECT name AS value FROM pragma_table_list WHERE NOT strict AND schema = 'main' \
+    let non_strict = "SELECT name AS value FROM pragma_table_list WHERE NOT strict AND schema = 'main' \
                  AND name NOT LIKE 'sqlite%' AND name NOT LIKE '\\_\\_diesel%' ESCAPE '\\'";
-    assert_eq!(db.words(loose).await, Vec::<String>::new(), "SQLite checks types in STRICT tables only");
+    assert_eq!(
+        db.query_strings(non_strict).await,
+        Vec::<String>::new(),
+        "SQLite checks types in STRICT tables only"
+    );
 }
 
 #[tokio::test]
-async fn both_databases_have_the_same_indexes() {
+async fn indexes_match_across_databases() {
     let (postgres, sqlite) = (Db::postgres().await, Db::sqlite().await);
     let named = postgres
-        .words(&format!(
-            "SELECT indexname::text AS value FROM pg_indexes WHERE schemaname = 'public' AND tablename <> '{OWN}' \
+        .query_strings(&format!(
+            "SELECT indexname::text AS value FROM pg_indexes WHERE schemaname = 'public' AND tablename <> '{MIGRATIONS_TABLE}' \
              AND indexname NOT LIKE '%_pkey' AND indexname NOT LIKE '%_key' \
              AND indexdef NOT LIKE '%USING gin%' ORDER BY 1"
         ))
@@ -88,20 +92,24 @@ async fn both_databases_have_the_same_indexes() {
     // SQLite has no full-text index, so GIN indexes are excluded above.
     let in_sqlite =
         "SELECT name AS value FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL ORDER BY 1";
-    assert_eq!(named, sqlite.words(in_sqlite).await);
+    assert_eq!(named, sqlite.query_strings(in_sqlite).await);
     assert!(named.len() > 5);
 
     let unique = "SELECT count(*) AS value FROM pg_constraint WHERE contype IN ('p', 'u') \
                   AND connamespace = 'public'::regnamespace AND conrelid <> '__diesel_schema_migrations'::regclass";
     let in_sqlite = format!(
         "SELECT count(*) AS value FROM sqlite_schema t JOIN pragma_index_list(t.name) i \
-         WHERE t.type = 'table' AND t.name <> '{OWN}' AND i.origin IN ('pk', 'u')"
+         WHERE t.type = 'table' AND t.name <> '{MIGRATIONS_TABLE}' AND i.origin IN ('pk', 'u')"
     );
-    assert_eq!(postgres.number(unique).await, sqlite.number(&in_sqlite).await, "primary and unique keys");
+    assert_eq!(
+        postgres.query_i64(unique).await,
+        sqlite.query_i64(&in_sqlite).await,
+        "primary and unique keys"
+    );
 }
 
 #[test]
-fn both_databases_have_the_same_migrations() {
+fn migrations_match_across_databases() {
     let names = |database: &str| {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../store/migrations").join(database);
         let entries = fs::read_dir(folder).unwrap();
@@ -131,7 +139,7 @@ fn declared() -> Columns {
     let mut table = None;
     for line in SCHEMA.lines().map(str::trim) {
         if let Some((name, _)) = line.strip_suffix(") {").and_then(|line| line.split_once(" (")) {
-            table = Some(name).filter(|name| *name != OWN);
+            table = Some(name).filter(|name| *name != MIGRATIONS_TABLE);
         } else if let (Some((column, declared)), Some(table)) = (line.split_once(" -> "), table) {
             let declared = declared.trim_end_matches(',');
             let nullable = declared.strip_prefix("Nullable<").and_then(|inner| inner.strip_suffix('>'));

@@ -7,7 +7,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::{Context, Result, ensure};
 use url::Url;
 
-use crate::installed::postgres_program;
+use crate::server_binaries::postgres_program;
 
 #[derive(Debug, Clone)]
 pub struct Postgres {
@@ -23,7 +23,7 @@ pub struct TestDatabase {
 }
 
 impl Postgres {
-    pub(crate) fn at(url: String) -> Self {
+    pub(crate) fn new(url: String) -> Self {
         Self { url }
     }
 
@@ -74,7 +74,7 @@ impl Postgres {
         execute(&self.url, sql)
     }
 
-    pub(super) fn answers(&self) -> bool {
+    pub(super) fn is_ready(&self) -> bool {
         let Ok(url) = Url::parse(&self.url) else { return false };
         let address = (url.host_str().unwrap_or_default(), url.port().unwrap_or(5432));
         TcpStream::connect(address).is_ok() && self.execute("SELECT 1").is_ok()
@@ -115,9 +115,9 @@ fn execute(url: &str, sql: &str) -> Result<()> {
     psql(url, &format!("--command={sql}"))
 }
 
-fn psql(url: &str, what: &str) -> Result<()> {
+fn psql(url: &str, argument: &str) -> Result<()> {
     let output = postgres_program("psql")?
-        .args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--dbname", url, what])
+        .args(["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", "--dbname", url, argument])
         .output()
         .context("cannot run psql")?;
     ensure!(output.status.success(), "psql: {}", String::from_utf8_lossy(&output.stderr).trim());

@@ -3,7 +3,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use anyhow::Result;
 use serde_json::{Value, json};
 
-use crate::management;
+use crate::rabbit_management;
 
 #[derive(Debug, Clone)]
 pub struct Broker {
@@ -19,7 +19,7 @@ pub struct TestVhost {
 }
 
 impl Broker {
-    pub(crate) fn at(amqp_port: u16, management_port: u16) -> Self {
+    pub(crate) fn new(amqp_port: u16, management_port: u16) -> Self {
         Self { amqp_port, management_port }
     }
 
@@ -49,19 +49,19 @@ impl Broker {
 
     /// Calls the management API, as do `put`, `post` and `delete`. Any status but 2xx is an error.
     pub fn get(&self, path: &str) -> Result<Value> {
-        Ok(serde_json::from_str(&management::call(self.management_port, "GET", path, None)?)?)
+        Ok(serde_json::from_str(&rabbit_management::request(self.management_port, "GET", path, None)?)?)
     }
 
     pub fn put(&self, path: &str, body: &Value) -> Result<()> {
-        management::call(self.management_port, "PUT", path, Some(body)).map(drop)
+        rabbit_management::request(self.management_port, "PUT", path, Some(body)).map(drop)
     }
 
     pub fn post(&self, path: &str, body: &Value) -> Result<()> {
-        management::call(self.management_port, "POST", path, Some(body)).map(drop)
+        rabbit_management::request(self.management_port, "POST", path, Some(body)).map(drop)
     }
 
     pub fn delete(&self, path: &str) -> Result<()> {
-        management::call(self.management_port, "DELETE", path, None).map(drop)
+        rabbit_management::request(self.management_port, "DELETE", path, None).map(drop)
     }
 }
 

@@ -9,10 +9,10 @@ use hyper::StatusCode;
 use serde_json::{Value, json};
 use tokio::time::Instant;
 
-use super::create::{is_callback_url, require};
+use super::create_message::{is_callback_url, require};
 use super::read::{DATE_FORMAT, INVALID_PARAMETER};
-use super::{ApiError, Call, FOREIGN_NUMBER, is_phone_number};
-use crate::call::{PhoneCall, watch};
+use super::{ApiError, ApiRequest, UNOWNED_NUMBER, is_phone_number};
+use crate::call::{PhoneCall, enforce_timeouts};
 use crate::message::strftime;
 use crate::server::{Reply, json_reply};
 use crate::sim::{Sim, State};
@@ -20,31 +20,38 @@ use crate::twiml::Script;
 
 const PAGE_SIZE: usize = 50;
 
-pub(super) fn create(sim: &Arc<Sim>, request: &Call<'_>) -> Result<Reply, ApiError> {
-    let timeout = seconds(request, "Timeout", 60, 600)?;
-    let time_limit = seconds(request, "TimeLimit", 14_400, 14_400)?;
+pub(super) fn create(sim: &Arc<Sim>, request: &ApiRequest<'_>) -> Result<Reply, ApiError> {
+    let timeout = duration_param(request, "Timeout", 60, 600)?;
+    let time_limit = duration_param(request, "TimeLimit", 14_400, 14_400)?;
     let mut state = sim.state();
     let call = accept(&mut state, request)?;
-    let content = view(&PhoneCall { status: CallStatus::Queued, ..call.clone() });
+    let content = to_json(&PhoneCall { status: CallStatus::Queued, ..call.clone() });
     state.calls.push(call);
-    watch(sim, state.calls.len() - 1, timeout, time_limit);
+    enforce_timeouts(sim, state.calls.len() - 1, timeout, time_limit);
     Ok(json_reply(StatusCode::CREATED, &content))
 }
 
-fn seconds(request: &Call<'_>, name: &str, default: u64, max: u64) -> Result<Duration, ApiError> {
+fn duration_param(
+    request: &ApiRequest<'_>,
+    name: &str,
+    default: u64,
+    max: u64,
+) -> Result<Duration, ApiError> {
     let seconds = request.param(name).map_or(Some(default), |text| text.parse().ok());
     seconds.filter(|seconds| (1..=max).contains(seconds)).map(Duration::from_secs).ok_or(INVALID_PARAMETER)
 }
 
-fn accept(state: &mut State, request: &Call<'_>) -> Result<PhoneCall, ApiError> {
-    let to = request.param("To").ok_or(ApiError::bad(21201, "No 'To' number is specified."))?;
+fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiError> {
+    let to = request.param("To").ok_or(ApiError::bad_request(21201, "No 'To' number is specified."))?;
     require(is_phone_number(to), 21211, "The 'To' number is not a valid phone number.")?;
-    let from = request.param("From").ok_or(ApiError::bad(21213, "A 'From' number is required."))?;
+    let from = request.param("From").ok_or(ApiError::bad_request(21213, "A 'From' number is required."))?;
     require(is_phone_number(from), 21212, "The 'From' number is not a valid phone number.")?;
-    require(from != FOREIGN_NUMBER, 21210, "The 'From' number is not verified for this account.")?;
-    let twiml = request.param("Twiml").ok_or(ApiError::bad(21205, "The 'Twiml' parameter is required."))?;
+    require(from != UNOWNED_NUMBER, 21210, "The 'From' number is not verified for this account.")?;
+    let twiml =
+        request.param("Twiml").ok_or(ApiError::bad_request(21205, "The 'Twiml' parameter is required."))?;
     require(twiml.chars().count() <= 4_000, 32018, "The TwiML exceeds the 4000 character limit.")?;
-    let script = Script::read(twiml, None).ok_or(ApiError::bad(12100, "The TwiML cannot be parsed."))?;
+    let script =
+        Script::parse(twiml, None).ok_or(ApiError::bad_request(12100, "The TwiML cannot be parsed."))?;
     let status_callback = request.param("StatusCallback");
     require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
     Ok(PhoneCall {
@@ -53,22 +60,22 @@ fn accept(state: &mut State, request: &Call<'_>) -> Result<PhoneCall, ApiError> 
         from: from.to_owned(),
         to: to.to_owned(),
         status: CallStatus::Ringing,
-        said: script.said,
+        said: script.speech,
         replies: Vec::new(),
         action: script.action,
         status_callback: status_callback.map(str::to_owned),
         created_at: SystemClock.now(),
-        listed_from: Instant::now() + Duration::from_millis(state.behaviour.list_visibility_delay_ms),
+        listed_from: Instant::now() + Duration::from_millis(state.behavior.list_visibility_delay_ms),
     })
 }
 
-pub(super) fn fetch(state: &State, request: &Call<'_>) -> Option<Value> {
+pub(super) fn fetch(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
     let sid = request.resource.strip_prefix("/Calls/")?.strip_suffix(".json")?;
-    state.calls.iter().rfind(|call| call.sid == sid && call.account_sid == request.account).map(view)
+    state.calls.iter().rfind(|call| call.sid == sid && call.account_sid == request.account).map(to_json)
 }
 
 /// Returns the first page only, newest first. Rejects filters that the simulator doesn't support.
-pub(super) fn list(state: &State, request: &Call<'_>) -> Result<Value, ApiError> {
+pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, ApiError> {
     if request.params.keys().any(|name| name != "To" && name != "From") {
         return Err(INVALID_PARAMETER);
     }
@@ -78,11 +85,11 @@ pub(super) fn list(state: &State, request: &Call<'_>) -> Result<Value, ApiError>
             && request.param("From").is_none_or(|from| from == call.from)
             && call.listed_from <= Instant::now()
     });
-    let calls: Vec<Value> = matching.take(PAGE_SIZE).map(view).collect();
+    let calls: Vec<Value> = matching.take(PAGE_SIZE).map(to_json).collect();
     Ok(json!({ "calls": calls, "page_size": PAGE_SIZE }))
 }
 
-fn view(call: &PhoneCall) -> Value {
+fn to_json(call: &PhoneCall) -> Value {
     json!({
         "sid": call.sid,
         "account_sid": call.account_sid,

@@ -4,80 +4,81 @@ use deskbell_domain::Timestamp;
 use deskbell_twilio::MessageStatus;
 use serde_json::{Value, json};
 
-use super::{ApiError, Call, FOREIGN_NUMBER, ROOT, is_phone_number};
+use super::{ApiError, ApiRequest, ROOT, UNOWNED_NUMBER, is_phone_number};
 use crate::message::{Message, Step, strftime};
 use crate::sim::State;
 
-pub(super) const INVALID_PARAMETER: ApiError = ApiError::bad(20422, "Invalid Parameter");
+pub(super) const INVALID_PARAMETER: ApiError = ApiError::bad_request(20422, "Invalid Parameter");
 
 pub(super) const DATE_FORMAT: &str = "%a, %d %b %Y %H:%M:%S +0000";
 
 /// Other parameters are rejected, so an unsupported filter is never silently ignored.
 const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
 
-pub(super) fn account(call: &Call<'_>) -> Value {
-    json!({ "sid": call.account, "friendly_name": "Stand-in", "status": "active", "type": "Full" })
+pub(super) fn account(request: &ApiRequest<'_>) -> Value {
+    json!({ "sid": request.account, "friendly_name": "Stand-in", "status": "active", "type": "Full" })
 }
 
-pub(super) fn numbers(state: &State, call: &Call<'_>) -> Value {
-    let sms_url = state.behaviour.inbound_url.as_deref().unwrap_or_default();
+pub(super) fn numbers(state: &State, request: &ApiRequest<'_>) -> Value {
+    let sms_url = state.behavior.inbound_url.as_deref().unwrap_or_default();
     let owned =
-        call.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != FOREIGN_NUMBER);
+        request.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != UNOWNED_NUMBER);
     let capabilities = json!({ "sms": true, "voice": true });
     let found = owned
         .map(|number| json!({ "phone_number": number, "sms_url": sms_url, "capabilities": capabilities }));
     json!({ "incoming_phone_numbers": found.as_slice() })
 }
 
-pub(super) fn message(state: &State, call: &Call<'_>) -> Option<Value> {
-    let sid = call.resource.strip_prefix("/Messages/")?.strip_suffix(".json")?;
+pub(super) fn message(state: &State, request: &ApiRequest<'_>) -> Option<Value> {
+    let sid = request.resource.strip_prefix("/Messages/")?.strip_suffix(".json")?;
     state
         .messages
         .iter()
-        .rfind(|message| message.sid == sid && message.account_sid == call.account)
-        .map(current_view)
+        .rfind(|message| message.sid == sid && message.account_sid == request.account)
+        .map(current_json)
 }
 
 /// Newest first. The page token is the SID of the previous page's last message, so new messages don't shift
 /// pages.
-pub(super) fn list(state: &State, call: &Call<'_>) -> Result<Value, ApiError> {
-    if call.params.keys().any(|name| !LIST_PARAMS.contains(&name.as_str())) {
+pub(super) fn list(state: &State, request: &ApiRequest<'_>) -> Result<Value, ApiError> {
+    if request.params.keys().any(|name| !LIST_PARAMS.contains(&name.as_str())) {
         return Err(INVALID_PARAMETER);
     }
-    let page_size: usize = call.param("PageSize").unwrap_or("50").parse().map_err(|_| INVALID_PARAMETER)?;
+    let page_size: usize =
+        request.param("PageSize").unwrap_or("50").parse().map_err(|_| INVALID_PARAMETER)?;
     let page_size = page_size.clamp(1, 1_000);
-    let since = call.param("DateSent>").map(|day| format!("{day}T00:00:00Z").parse::<Timestamp>());
+    let since = request.param("DateSent>").map(|day| format!("{day}T00:00:00Z").parse::<Timestamp>());
     let since = since.transpose().map_err(|_| INVALID_PARAMETER)?;
-    let end = match call.param("PageToken") {
+    let end = match request.param("PageToken") {
         Some(sid) => {
             state.messages.iter().rposition(|message| message.sid == sid).ok_or(INVALID_PARAMETER)?
         }
         None => state.messages.len(),
     };
     let mut matching = state.messages[..end].iter().rev().filter(|message| {
-        message.account_sid == call.account
-            && call.param("To").is_none_or(|to| to == message.to)
-            && call.param("From").is_none_or(|from| from == message.from)
+        message.account_sid == request.account
+            && request.param("To").is_none_or(|to| to == message.to)
+            && request.param("From").is_none_or(|from| from == message.from)
             && since.is_none_or(|since| message.sent_at().is_some_and(|sent| sent >= since))
-            && message.born.elapsed() >= message.listed_after
+            && message.created_instant.elapsed() >= message.listed_after
     });
     let page: Vec<&Message> = matching.by_ref().take(page_size).collect();
     let next_page_uri = matching.next().and(page.last()).map(|last| {
         let query = form_urlencoded::Serializer::new(String::new())
-            .extend_pairs(call.params.iter().filter(|(name, _)| *name != "PageToken"))
+            .extend_pairs(request.params.iter().filter(|(name, _)| *name != "PageToken"))
             .append_pair("PageToken", &last.sid)
             .finish();
-        format!("{ROOT}{}/Messages.json?{query}", call.account)
+        format!("{ROOT}{}/Messages.json?{query}", request.account)
     });
-    let messages: Vec<Value> = page.into_iter().map(current_view).collect();
+    let messages: Vec<Value> = page.into_iter().map(current_json).collect();
     Ok(json!({ "messages": messages, "page_size": page_size, "next_page_uri": next_page_uri }))
 }
 
-fn current_view(message: &Message) -> Value {
-    view(message, message.current_step(), message.sent_at())
+fn current_json(message: &Message) -> Value {
+    message_json(message, message.current_step(), message.sent_at())
 }
 
-pub(super) fn view(message: &Message, step: &Step, sent_at: Option<Timestamp>) -> Value {
+pub(super) fn message_json(message: &Message, step: &Step, sent_at: Option<Timestamp>) -> Value {
     let date = |at| strftime(at, DATE_FORMAT);
     // A Messaging Service picks the sender and counts the segments only when it queues the message.
     let is_queued = step.status != MessageStatus::Accepted;

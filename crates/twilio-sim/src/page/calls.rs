@@ -17,8 +17,8 @@ const KEYS: &str = concat!(
 
 /// Renders the newest calls, plus older ones that are still active.
 pub(super) fn push_latest(html: &mut String, calls: &[PhoneCall]) {
-    for (place, call) in calls.iter().rev().enumerate().take(super::PHONES_MAX) {
-        if place < CALLS_MAX || !call.is_over() {
+    for (index, call) in calls.iter().rev().enumerate().take(super::PHONES_MAX) {
+        if index < CALLS_MAX || !call.has_ended() {
             push_call(html, call);
         }
     }
@@ -30,9 +30,9 @@ fn push_call(html: &mut String, call: &PhoneCall) {
         html,
         "<section class=\"phone call\" data-call=\"{sid}\"><h2>{to} <small>call from {from}</small></h2><ol>"
     );
-    for words in std::iter::once(&call.said).chain(&call.replies) {
-        let _ = write!(html, "<li class=\"theirs\"><p>{}</p></li>", escape(words));
+    for speech in std::iter::once(&call.said).chain(&call.replies) {
+        let _ = write!(html, "<li class=\"theirs\"><p>{}</p></li>", escape(speech));
     }
-    let keys = if call.is_over() { "" } else { KEYS };
+    let keys = if call.has_ended() { "" } else { KEYS };
     let _ = write!(html, "<li><small><b>{}</b></small></li>{keys}</ol></section>", call.status.as_str());
 }

@@ -5,12 +5,12 @@ use deskbell_twilio_sim::NewInbound;
 use serde_json::{Value, json};
 
 use crate::setup::{
-    ACCOUNT, DEADLINE, FROM, OTHER, SERVICE, TO, TOKEN, client, client_with, http, inbound, send, start,
+    ACCOUNT, FROM, OTHER, SERVICE, TIMEOUT, TO, TOKEN, client, client_with, http, inbound, send, start,
     start_with, text,
 };
 
 #[tokio::test]
-async fn a_message_has_the_documented_types_and_advances_by_itself() {
+async fn message_has_documented_fields_and_advances_status() {
     let sim = start().await;
     let request = http().post(format!("{}/2010-04-01/Accounts/{ACCOUNT}/Messages.json", sim.url));
     let request =
@@ -30,7 +30,7 @@ async fn a_message_has_the_documented_types_and_advances_by_itself() {
 }
 
 #[tokio::test]
-async fn a_messaging_service_accepts_first_and_picks_the_sender_later() {
+async fn messaging_service_assigns_sender_after_accepting() {
     let sim = start().await;
     let message = NewMessage { sender: Sender::MessagingService(SERVICE.to_owned()), ..text(TO, "Hi") };
     let created = client(&sim).create_message(&message).await.unwrap();
@@ -39,7 +39,7 @@ async fn a_messaging_service_accepts_first_and_picks_the_sender_later() {
 }
 
 #[tokio::test]
-async fn credentials_open_only_their_own_account() {
+async fn credentials_are_scoped_to_account() {
     let sim = start_with(|settings| settings.account_sid = Some(ACCOUNT.to_owned())).await;
     let other = "AC11111111111111111111111111111111";
     let key = |secret: &str| Auth::ApiKey { sid: ACCOUNT.replace("AC", "SK"), secret: secret.into() };
@@ -51,7 +51,7 @@ async fn credentials_open_only_their_own_account() {
         (other, Auth::AuthToken(TOKEN.into()), 401),
         (other, key("sim-api-key-secret"), 404),
     ] {
-        let status = match client_with(&sim, account, auth, DEADLINE).fetch_account().await {
+        let status = match client_with(&sim, account, auth, TIMEOUT).fetch_account().await {
             Ok(_) => 200,
             Err(ReadError::Api { status, .. }) => status,
             Err(error) => panic!("{error}"),
@@ -61,7 +61,7 @@ async fn credentials_open_only_their_own_account() {
 }
 
 #[tokio::test]
-async fn wrong_parameters_are_refused_with_twilios_codes() {
+async fn invalid_parameters_return_twilio_error_codes() {
     let sim = start().await;
     let from = |from: &str| NewMessage { sender: Sender::From(from.to_owned()), ..text(TO, "Hi") };
     let valid_for = |seconds| NewMessage { validity_period_s: Some(seconds), ..text(TO, "Hi") };
@@ -82,21 +82,21 @@ async fn wrong_parameters_are_refused_with_twilios_codes() {
         (NewMessage { sender: Sender::MessagingService("MG1".to_owned()), ..text(TO, "Hi") }, Some(21701)),
         (NewMessage { status_callback: "http://a_b.localhost/".parse().ok(), ..text(TO, "Hi") }, Some(21609)),
     ] {
-        let refusal = client(&sim).create_message(&message).await.err();
-        assert_eq!(refusal.map(|error| error.code().unwrap()), code);
+        let rejection = client(&sim).create_message(&message).await.err();
+        assert_eq!(rejection.map(|error| error.code().unwrap()), code);
     }
     assert_eq!(sim.counts().accepted, 4);
 }
 
 #[tokio::test]
-async fn the_account_owns_every_number_but_one() {
+async fn account_owns_all_numbers_except_magic_number() {
     let sim = start().await;
     assert!(client(&sim).find_number(FROM).await.unwrap().unwrap().capabilities.sms);
     assert!(client(&sim).find_number("+15005550007").await.unwrap().is_none());
 }
 
 #[tokio::test]
-async fn pages_hold_every_matching_message_once_newest_first() {
+async fn list_paginates_newest_first() {
     let sim = start().await;
     let mut sent = Vec::new();
     for _ in 0..5 {
@@ -113,20 +113,20 @@ async fn pages_hold_every_matching_message_once_newest_first() {
 
 #[tokio::test]
 async fn lists_filter_by_sender_and_day_and_may_lag() {
-    let sim = start_with(|settings| settings.behaviour.step_ms = 60_000).await;
+    let sim = start_with(|settings| settings.behavior.step_ms = 60_000).await;
     let unsent = send(&sim, TO).await.unwrap();
     sim.receive(NewInbound { media: vec![Default::default()], ..inbound("") }).await.unwrap();
-    sim.update_behaviour(|behaviour| behaviour.list_visibility_delay_ms = 60_000);
+    sim.update_behavior(|behavior| behavior.list_visibility_delay_ms = 60_000);
     send(&sim, TO).await.unwrap();
 
     let all = ListFilter::default;
-    for (filter, pictures) in [
+    for (filter, media_counts) in [
         (all(), &[1, 0][..]),
         (ListFilter { from: Some(FROM.to_owned()), ..all() }, &[0]),
         (ListFilter { since_day_of: unsent.date_created, ..all() }, &[1]),
         (ListFilter { since_day_of: "2999-01-01T00:00:00Z".parse().ok(), ..all() }, &[]),
     ] {
         let listed = client(&sim).list_messages(&filter, 1).await.unwrap();
-        assert_eq!(listed.iter().map(|message| message.num_media.unwrap()).collect::<Vec<_>>(), pictures);
+        assert_eq!(listed.iter().map(|message| message.num_media.unwrap()).collect::<Vec<_>>(), media_counts);
     }
 }

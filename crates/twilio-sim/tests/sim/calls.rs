@@ -3,12 +3,12 @@
 use deskbell_twilio::callback::CallCallback;
 use deskbell_twilio::twiml::{self, Speech};
 use deskbell_twilio::{CallStatus, NewCall, SendError};
-use deskbell_twilio_sim::{FaultKind, FaultSpec, PickUp, SimHandle};
+use deskbell_twilio_sim::{CalleeAction, FaultKind, FaultSpec, SimHandle};
 use serde_json::{Value, json};
 use url::Url;
 
 use crate::setup::{ACCOUNT, FROM, OTHER, TO, TOKEN, client, http, start};
-use crate::webhooks::{PUBLIC, Stage};
+use crate::webhooks::{Harness, PUBLIC_URL};
 
 /// A call with no webhooks.
 fn plain_call() -> NewCall {
@@ -20,68 +20,68 @@ fn plain_call() -> NewCall {
     }
 }
 
-async fn ring(sim: &SimHandle) -> String {
-    let action: Url = format!("{PUBLIC}/key?a=1&b=2").parse().unwrap();
+async fn place_call(sim: &SimHandle) -> String {
+    let action: Url = format!("{PUBLIC_URL}/key?a=1&b=2").parse().unwrap();
     let parts =
-        [Speech { words: "Miller & Sons.", locale: None }, Speech { words: "<Hilfe>", locale: Some("de") }];
+        [Speech { text: "Miller & Sons.", locale: None }, Speech { text: "<Hilfe>", locale: Some("de") }];
     let call = NewCall {
         twiml: twiml::announce(&parts, Some(&action)),
-        status_callback: format!("{PUBLIC}/status").parse().ok(),
+        status_callback: format!("{PUBLIC_URL}/status").parse().ok(),
         ..plain_call()
     };
     client(sim).create_call(&call).await.unwrap().sid
 }
 
-async fn heard(stage: &mut Stage) -> (CallStatus, Option<String>) {
-    let post = stage.next().await;
-    assert!(post.is_genuine);
+async fn next_callback(harness: &mut Harness) -> (CallStatus, Option<String>) {
+    let post = harness.next().await;
+    assert!(post.has_valid_signature);
     let callback = CallCallback::parse(&post.params).unwrap();
-    assert_eq!(callback.call_sid, stage.sim.calls()[0].sid);
+    assert_eq!(callback.call_sid, harness.sim.calls()[0].sid);
     (callback.status, callback.digits)
 }
 
 #[tokio::test]
-async fn a_key_is_posted_and_its_answer_is_said_before_the_end() {
-    let mut stage = Stage::start("<Response><Say>It is yours.</Say></Response>").await;
-    let sid = ring(&stage.sim).await;
-    let call = stage.sim.calls().remove(0);
+async fn keypress_is_posted_and_response_is_spoken() {
+    let mut harness = Harness::start("<Response><Say>It is yours.</Say></Response>").await;
+    let sid = place_call(&harness.sim).await;
+    let call = harness.sim.calls().remove(0);
     assert_eq!((&*call.status, &*call.said), ("ringing", "Miller & Sons. <Hilfe>"));
-    stage.sim.pick_up(&sid, PickUp::Press('1')).await;
-    assert_eq!(heard(&mut stage).await, (CallStatus::InProgress, Some("1".to_owned())));
-    assert_eq!(heard(&mut stage).await, (CallStatus::Completed, None));
-    assert_eq!(stage.sim.calls()[0].replies, ["It is yours."]);
+    harness.sim.respond_to_call(&sid, CalleeAction::Press('1')).await;
+    assert_eq!(next_callback(&mut harness).await, (CallStatus::InProgress, Some("1".to_owned())));
+    assert_eq!(next_callback(&mut harness).await, (CallStatus::Completed, None));
+    assert_eq!(harness.sim.calls()[0].replies, ["It is yours."]);
 }
 
 #[tokio::test]
-async fn another_gather_keeps_the_call_going() {
-    let stage = Stage::start("<Response><Gather><Say>Press 1.</Say></Gather></Response>").await;
-    let sid = ring(&stage.sim).await;
+async fn gather_response_keeps_call_open() {
+    let harness = Harness::start("<Response><Gather><Say>Press 1.</Say></Gather></Response>").await;
+    let sid = place_call(&harness.sim).await;
     for key in ['2', '3'] {
-        stage.sim.pick_up(&sid, PickUp::Press(key)).await;
+        harness.sim.respond_to_call(&sid, CalleeAction::Press(key)).await;
     }
-    let call = stage.sim.calls().remove(0);
-    assert_eq!((&*call.status, call.replies.len(), stage.sim.callbacks().len()), ("in-progress", 2, 0));
+    let call = harness.sim.calls().remove(0);
+    assert_eq!((&*call.status, call.replies.len(), harness.sim.callbacks().len()), ("in-progress", 2, 0));
 }
 
 #[tokio::test]
-async fn without_a_key_only_the_end_is_reported() {
-    for (how, status) in [
-        (PickUp::Voicemail, CallStatus::Completed),
-        (PickUp::RingOut, CallStatus::NoAnswer),
-        (PickUp::Busy, CallStatus::Busy),
+async fn call_without_keypress_reports_only_final_status() {
+    for (action, status) in [
+        (CalleeAction::Voicemail, CallStatus::Completed),
+        (CalleeAction::RingOut, CallStatus::NoAnswer),
+        (CalleeAction::Busy, CallStatus::Busy),
     ] {
-        let mut stage = Stage::start("").await;
-        let sid = ring(&stage.sim).await;
-        stage.sim.pick_up(&sid, how).await;
-        assert_eq!(client(&stage.sim).fetch_call(&sid).await.unwrap().status, status);
-        assert_eq!(heard(&mut stage).await, (status, None));
+        let mut harness = Harness::start("").await;
+        let sid = place_call(&harness.sim).await;
+        harness.sim.respond_to_call(&sid, action).await;
+        assert_eq!(client(&harness.sim).fetch_call(&sid).await.unwrap().status, status);
+        assert_eq!(next_callback(&mut harness).await, (status, None));
     }
 }
 
 #[tokio::test]
-async fn a_call_rings_out_by_itself() {
-    let mut stage = Stage::start("").await;
-    let status = format!("{PUBLIC}/status");
+async fn unanswered_call_times_out() {
+    let mut harness = Harness::start("").await;
+    let status = format!("{PUBLIC_URL}/status");
     let form = [
         ("To", TO),
         ("From", FROM),
@@ -89,16 +89,16 @@ async fn a_call_rings_out_by_itself() {
         ("Timeout", "1"),
         ("StatusCallback", status.as_str()),
     ];
-    let url = format!("{}/2010-04-01/Accounts/{ACCOUNT}/Calls.json", stage.sim.url);
+    let url = format!("{}/2010-04-01/Accounts/{ACCOUNT}/Calls.json", harness.sim.url);
     let created = http().post(url).basic_auth(ACCOUNT, Some(TOKEN)).form(&form).send().await.unwrap();
     assert_eq!(created.status(), 201);
-    assert_eq!(heard(&mut stage).await, (CallStatus::NoAnswer, None));
+    assert_eq!(next_callback(&mut harness).await, (CallStatus::NoAnswer, None));
 }
 
 #[tokio::test]
-async fn a_call_whose_answer_was_lost_is_in_the_list() {
+async fn call_is_listed_after_dropped_response() {
     let sim = start().await;
-    sim.script_fault(FaultSpec::new(FaultKind::AcceptThenDrop));
+    sim.inject_fault(FaultSpec::new(FaultKind::AcceptThenDrop));
     let client = client(&sim);
     assert!(matches!(client.create_call(&plain_call()).await, Err(SendError::Ambiguous { .. })));
     let listed = client.list_calls(FROM, TO).await.unwrap();
@@ -108,7 +108,7 @@ async fn a_call_whose_answer_was_lost_is_in_the_list() {
 }
 
 #[tokio::test]
-async fn a_wrong_request_rings_no_phone() {
+async fn invalid_request_creates_no_call() {
     let sim = start().await;
     assert!(client(&sim).find_number(FROM).await.unwrap().unwrap().capabilities.voice);
     for (call, code) in [
@@ -123,7 +123,7 @@ async fn a_wrong_request_rings_no_phone() {
 }
 
 #[tokio::test]
-async fn the_page_shows_a_call_and_its_keys_until_it_is_over() {
+async fn page_shows_keypad_until_call_ends() {
     let sim = start().await;
     let get = async |path| http().get(format!("{}{path}", sim.url)).send().await.unwrap();
     let sid = client(&sim).create_call(&plain_call()).await.unwrap().sid;
@@ -131,10 +131,10 @@ async fn the_page_shows_a_call_and_its_keys_until_it_is_over() {
     assert!(html.contains("A &lt;b&gt; leak") && html.contains("Press 1"), "{html}");
 
     let url = format!("{}/control/calls/{sid}", sim.url);
-    for (how, status) in
+    for (action, status) in
         [(json!({ "press": "x" }), 400), (json!({ "press": "1" }), 200), (json!("busy"), 400)]
     {
-        assert_eq!(http().post(&url).json(&how).send().await.unwrap().status(), status, "{how}");
+        assert_eq!(http().post(&url).json(&action).send().await.unwrap().status(), status, "{action}");
     }
     let listed: Value = get("/control/calls").await.json().await.unwrap();
     assert_eq!(listed["calls"][0]["status"], "completed");

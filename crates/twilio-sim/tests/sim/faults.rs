@@ -8,22 +8,22 @@ use deskbell_twilio_sim::{FaultKind, FaultSpec, Operation};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 
-use crate::setup::{ACCOUNT, DEADLINE, OTHER, TO, TOKEN, client, client_with, send, start, text};
+use crate::setup::{ACCOUNT, OTHER, TIMEOUT, TO, TOKEN, client, client_with, send, start, text};
 
 /// Returns the client's result, the number of accepted messages, and the recorded response status.
-async fn strike(fault: FaultSpec, timeout: Duration) -> (Result<(), SendError>, usize, String) {
+async fn send_with_fault(fault: FaultSpec, timeout: Duration) -> (Result<(), SendError>, usize, String) {
     let sim = start().await;
-    sim.script_fault(fault);
+    sim.inject_fault(fault);
     let client = client_with(&sim, ACCOUNT, Auth::AuthToken(TOKEN.into()), timeout);
     let result = client.create_message(&text(TO, "Hi")).await.map(drop);
     assert_eq!((sim.counts().requests, sim.counts().faults), (1, 1));
-    (result, sim.counts().accepted, sim.requests().remove(0).answer)
+    (result, sim.counts().accepted, sim.requests().remove(0).response_status)
 }
 
 #[tokio::test]
-async fn faults_whose_outcome_the_client_cannot_know_are_ambiguous() {
+async fn unknown_outcomes_are_ambiguous() {
     let plain = FaultSpec::new;
-    for (fault, accepted, answer) in [
+    for (fault, accepted, response_status) in [
         (plain(FaultKind::AcceptThenDrop), 1, "dropped"),
         (plain(FaultKind::AcceptThen500), 1, "500"),
         (plain(FaultKind::Error500), 0, "500"),
@@ -36,20 +36,20 @@ async fn faults_whose_outcome_the_client_cannot_know_are_ambiguous() {
         (FaultSpec { accept: true, ..plain(FaultKind::Html502) }, 1, "502"),
         (plain(FaultKind::ResetBeforeReading), 0, "dropped"),
     ] {
-        let (result, count, recorded) = strike(fault.clone(), Duration::from_millis(400)).await;
+        let (result, count, recorded) = send_with_fault(fault.clone(), Duration::from_millis(400)).await;
         assert!(matches!(result, Err(SendError::Ambiguous { .. })), "{fault:?}: {result:?}");
-        assert_eq!((count, &*recorded), (accepted, answer), "{fault:?}");
+        assert_eq!((count, &*recorded), (accepted, response_status), "{fault:?}");
     }
 }
 
 #[tokio::test]
-async fn a_body_that_is_only_slow_arrives_whole() {
+async fn slow_body_within_timeout_succeeds() {
     let fault = FaultSpec { delay_ms: Some(40), ..FaultSpec::new(FaultKind::SlowBody) };
-    assert_eq!(strike(fault, DEADLINE).await.0, Ok(()));
+    assert_eq!(send_with_fault(fault, TIMEOUT).await.0, Ok(()));
 }
 
 #[tokio::test]
-async fn refusals_carry_their_code_and_accept_nothing() {
+async fn rejections_include_code_and_create_no_message() {
     for (fault, status, code) in [
         (FaultSpec::new(FaultKind::Unauthorized), "401", 20003),
         (
@@ -58,22 +58,22 @@ async fn refusals_carry_their_code_and_accept_nothing() {
             20005,
         ),
     ] {
-        let (result, accepted, answer) = strike(fault, DEADLINE).await;
-        assert_eq!((result.unwrap_err().code(), accepted, &*answer), (Some(code), 0, status));
+        let (result, accepted, response_status) = send_with_fault(fault, TIMEOUT).await;
+        assert_eq!((result.unwrap_err().code(), accepted, &*response_status), (Some(code), 0, status));
     }
     let limited = FaultSpec { retry_after: Some("2".to_owned()), ..FaultSpec::new(FaultKind::RateLimited) };
     let retry_after = Some(Duration::from_secs(2));
     let expected = SendError::RateLimited { retry_after, code: Some(20429), class: ErrorClass::Backoff };
-    assert_eq!(strike(limited, DEADLINE).await, (Err(expected), 0, "429".to_owned()));
+    assert_eq!(send_with_fault(limited, TIMEOUT).await, (Err(expected), 0, "429".to_owned()));
 }
 
 #[tokio::test]
-async fn a_drop_closes_the_connection_and_a_reset_breaks_it() {
+async fn drop_closes_and_reset_resets_connection() {
     for (kind, expected) in
         [(FaultKind::AcceptThenDrop, Ok(0)), (FaultKind::ResetBeforeReading, Err(ErrorKind::ConnectionReset))]
     {
         let sim = start().await;
-        sim.script_fault(FaultSpec::new(kind));
+        sim.inject_fault(FaultSpec::new(kind));
         let mut stream = TcpStream::connect(sim.url.trim_start_matches("http://")).await.unwrap();
         let request =
             format!("POST /2010-04-01/Accounts/{ACCOUNT}/Messages.json HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -83,17 +83,17 @@ async fn a_drop_closes_the_connection_and_a_reset_breaks_it() {
 }
 
 #[tokio::test]
-async fn a_fault_strikes_only_the_requests_that_it_names() {
+async fn fault_triggers_only_on_matching_requests() {
     let sim = start().await;
     let error = FaultSpec::new(FaultKind::Error500);
-    sim.script_fault(FaultSpec { on: Operation::List, ..error.clone() });
-    sim.script_fault(FaultSpec { to: Some(TO.to_owned()), every: Some(2), times: Some(2), ..error });
-    let mut struck = Vec::new();
+    sim.inject_fault(FaultSpec { on: Operation::List, ..error.clone() });
+    sim.inject_fault(FaultSpec { to: Some(TO.to_owned()), every: Some(2), times: Some(2), ..error });
+    let mut failed = Vec::new();
     for number in 1..=6 {
         send(&sim, OTHER).await.unwrap();
-        struck.extend(send(&sim, TO).await.err().map(|_| number));
+        failed.extend(send(&sim, TO).await.err().map(|_| number));
     }
-    assert_eq!(struck, [2, 4]);
+    assert_eq!(failed, [2, 4]);
 
     let list = async || client(&sim).list_messages(&ListFilter::default(), 1).await;
     assert!(matches!(list().await, Err(ReadError::Api { status: 500, .. })));

@@ -5,7 +5,7 @@ use deskbell_twilio::{NewMessage, Sender};
 use crate::setup::{FROM, OTHER, TO, client, http, inbound, start, text};
 
 #[tokio::test]
-async fn each_pair_of_numbers_has_a_thread_with_links_and_nothing_executable() {
+async fn page_shows_escaped_thread_per_number_pair() {
     let sim = start().await;
     let get = async |path| http().get(format!("{}{path}", sim.url)).send().await.unwrap();
     assert!(get("/phones").await.text().await.unwrap().contains("No texts yet"));

@@ -12,7 +12,7 @@ pub const FROM: &str = "+15005550006";
 pub const TO: &str = "+15558675310";
 pub const OTHER: &str = "+15558675399";
 
-pub const DEADLINE: Duration = Duration::from_secs(10);
+pub const TIMEOUT: Duration = Duration::from_secs(10);
 
 pub async fn start() -> SimHandle {
     start_with(|_| {}).await
@@ -22,13 +22,13 @@ pub async fn start_with(change: impl FnOnce(&mut SimSettings)) -> SimHandle {
     // Fails for all but the first test of a process.
     let _ = rustls::crypto::ring::default_provider().install_default();
     let mut settings = SimSettings::default();
-    settings.behaviour.step_ms = 0;
+    settings.behavior.step_ms = 0;
     change(&mut settings);
     TwilioSim::start(settings).await.unwrap()
 }
 
 pub fn client(sim: &SimHandle) -> Client {
-    client_with(sim, ACCOUNT, Auth::AuthToken(TOKEN.into()), DEADLINE)
+    client_with(sim, ACCOUNT, Auth::AuthToken(TOKEN.into()), TIMEOUT)
 }
 
 pub fn client_with(sim: &SimHandle, account: &str, auth: Auth, timeout: Duration) -> Client {
@@ -38,7 +38,7 @@ pub fn client_with(sim: &SimHandle, account: &str, auth: Auth, timeout: Duration
 }
 
 pub fn http() -> reqwest::Client {
-    deskbell_twilio::http_client(DEADLINE).unwrap()
+    deskbell_twilio::http_client(TIMEOUT).unwrap()
 }
 
 pub fn text(to: &str, body: &str) -> NewMessage {

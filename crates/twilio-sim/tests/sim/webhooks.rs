@@ -13,28 +13,28 @@ use hyper_util::rt::TokioIo;
 use tokio::net::TcpListener;
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
-use crate::setup::{DEADLINE, FROM, OTHER, TO, TOKEN, client, inbound, send, start_with, text};
+use crate::setup::{FROM, OTHER, TIMEOUT, TO, TOKEN, client, inbound, send, start_with, text};
 
 /// Webhooks are signed for this URL, and `callback_target` redirects them to the receiver.
-pub const PUBLIC: &str = "https://chat.localhost";
+pub const PUBLIC_URL: &str = "https://chat.localhost";
 
 pub struct Post {
-    pub is_genuine: bool,
+    pub has_valid_signature: bool,
     pub params: Vec<(String, String)>,
 }
 
-pub struct Stage {
+pub struct Harness {
     pub sim: SimHandle,
     posts: UnboundedReceiver<Post>,
 }
 
-impl Stage {
+impl Harness {
     /// The receiver responds to every request with `twiml`.
     pub async fn start(twiml: &'static str) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let sim = start_with(|settings| {
             settings.callback_target = format!("http://{}", listener.local_addr().unwrap()).parse().ok();
-            settings.behaviour.inbound_url = Some(format!("{PUBLIC}/inbound"));
+            settings.behavior.inbound_url = Some(format!("{PUBLIC_URL}/inbound"));
         });
         let (sim, (sender, posts)) = (sim.await, unbounded_channel());
         tokio::spawn(async move {
@@ -48,12 +48,12 @@ impl Stage {
     }
 
     async fn send(&self, to: &str) {
-        let status_callback = format!("{PUBLIC}/status/1?x=y%20z").parse().ok();
+        let status_callback = format!("{PUBLIC_URL}/status/1?x=y%20z").parse().ok();
         client(&self.sim).create_message(&NewMessage { status_callback, ..text(to, "Hi") }).await.unwrap();
     }
 
     pub async fn next(&mut self) -> Post {
-        tokio::time::timeout(DEADLINE, self.posts.recv()).await.unwrap().unwrap()
+        tokio::time::timeout(TIMEOUT, self.posts.recv()).await.unwrap().unwrap()
     }
 
     async fn next_status(&mut self) -> StatusCallback {
@@ -69,13 +69,14 @@ async fn record(
     let (parts, body) = request.into_parts();
     let params = parse_form(&body.collect().await?.to_bytes());
     let signed = parts.headers[signature::HEADER].to_str().unwrap();
-    let is_genuine = signature::validate(&TOKEN.into(), signed, &format!("{PUBLIC}{}", parts.uri), &params);
-    let _ = posts.send(Post { is_genuine, params });
+    let has_valid_signature =
+        signature::validate(&TOKEN.into(), signed, &format!("{PUBLIC_URL}{}", parts.uri), &params);
+    let _ = posts.send(Post { has_valid_signature, params });
     Ok(Response::new(twiml.into()))
 }
 
 #[tokio::test]
-async fn each_mode_has_its_sequence_and_only_forgeries_have_a_wrong_signature() {
+async fn callback_modes_produce_expected_order_and_signatures() {
     for (mode, statuses) in [
         (CallbackMode::Normal, &["sent", "delivered"][..]),
         (CallbackMode::Early, &["sent", "delivered"]),
@@ -83,92 +84,92 @@ async fn each_mode_has_its_sequence_and_only_forgeries_have_a_wrong_signature() 
         (CallbackMode::Reordered, &["delivered", "sent"]),
         (CallbackMode::Forged, &["failed", "sent", "failed", "delivered"]),
     ] {
-        let mut stage = Stage::start("").await;
-        stage.sim.update_behaviour(|behaviour| behaviour.callbacks = mode);
-        stage.send(TO).await;
+        let mut harness = Harness::start("").await;
+        harness.sim.update_behavior(|behavior| behavior.callbacks = mode);
+        harness.send(TO).await;
         for status in statuses {
-            let post = stage.next().await;
+            let post = harness.next().await;
             assert_eq!(StatusCallback::parse(&post.params).unwrap().status.as_str(), *status, "{mode:?}");
-            assert_eq!(post.is_genuine, *status != "failed", "{mode:?}");
+            assert_eq!(post.has_valid_signature, *status != "failed", "{mode:?}");
         }
     }
 }
 
 #[tokio::test]
-async fn an_early_callback_is_answered_before_the_request() {
-    let stage = Stage::start("").await;
-    stage.sim.update_behaviour(|behaviour| {
-        behaviour.callbacks = CallbackMode::Early;
-        behaviour.step_ms = 60_000;
+async fn early_callback_precedes_create_response() {
+    let harness = Harness::start("").await;
+    harness.sim.update_behavior(|behavior| {
+        behavior.callbacks = CallbackMode::Early;
+        behavior.step_ms = 60_000;
     });
-    stage.send(TO).await;
-    assert_eq!(stage.sim.counts().callbacks_delivered, 1);
+    harness.send(TO).await;
+    assert_eq!(harness.sim.counts().callbacks_delivered, 1);
 }
 
 #[tokio::test]
-async fn late_callbacks_are_overtaken_and_lost_ones_never_come() {
-    let mut stage = Stage::start("").await;
-    stage.sim.update_behaviour(|behaviour| behaviour.late_ms = 1_000);
+async fn late_callbacks_arrive_last_and_lost_ones_never() {
+    let mut harness = Harness::start("").await;
+    harness.sim.update_behavior(|behavior| behavior.late_ms = 1_000);
     let lost = "+15558675388";
     for (to, mode) in [(lost, CallbackMode::Lost), (OTHER, CallbackMode::Late), (TO, CallbackMode::Normal)] {
-        stage.sim.set_rule(to, Some(RecipientRule { callbacks: Some(mode), outcome: None }));
-        stage.send(to).await;
+        harness.sim.set_rule(to, Some(RecipientRule { callbacks: Some(mode), outcome: None }));
+        harness.send(to).await;
     }
     for to in [TO, TO, OTHER, OTHER] {
-        assert_eq!(stage.next_status().await.to.as_deref(), Some(to));
+        assert_eq!(harness.next_status().await.to.as_deref(), Some(to));
     }
 }
 
 #[tokio::test]
-async fn only_the_failure_carries_the_error_code() {
-    let mut stage = Stage::start("").await;
+async fn only_failure_callback_has_error_code() {
+    let mut harness = Harness::start("").await;
     let outcome = Outcome { statuses: vec!["sent".into(), "undelivered".into()], error_code: Some(30003) };
-    stage.sim.set_rule(TO, Some(RecipientRule { callbacks: None, outcome: Some(outcome) }));
-    stage.send(TO).await;
-    assert_eq!(stage.next_status().await.error_code, None);
-    assert_eq!(stage.next_status().await.error_code, Some(30003));
+    harness.sim.set_rule(TO, Some(RecipientRule { callbacks: None, outcome: Some(outcome) }));
+    harness.send(TO).await;
+    assert_eq!(harness.next_status().await.error_code, None);
+    assert_eq!(harness.next_status().await.error_code, Some(30003));
 }
 
 #[tokio::test]
-async fn an_inbound_text_is_posted_as_often_as_asked() {
-    let mut stage = Stage::start("<Response></Response>").await;
+async fn inbound_webhook_can_be_duplicated() {
+    let mut harness = Harness::start("<Response></Response>").await;
     let sms = NewInbound { times: Some(2), media: vec![Default::default()], ..inbound(" Hello\n😀 ") };
-    let receipt = stage.sim.receive(sms).await.unwrap();
+    let receipt = harness.sim.receive(sms).await.unwrap();
     assert_eq!((receipt.answers, receipt.replies.len()), (vec![Some(200); 2], 0));
-    let post = stage.next().await;
-    assert!(post.is_genuine && post.params == stage.next().await.params);
+    let post = harness.next().await;
+    assert!(post.has_valid_signature && post.params == harness.next().await.params);
     let sms = InboundMessage::parse(&post.params).unwrap();
     assert_eq!((&*sms.from, &*sms.to, &*sms.body, sms.media.len()), (TO, FROM, " Hello\n😀 ", 1));
 }
 
 #[tokio::test]
-async fn a_forged_inbound_text_has_a_wrong_signature_and_leaves_no_trace() {
-    let mut stage = Stage::start("").await;
-    stage.sim.receive(NewInbound { forged: true, ..inbound("STOP") }).await.unwrap();
-    assert!(!stage.next().await.is_genuine && stage.sim.messages().is_empty());
-    send(&stage.sim, TO).await.unwrap();
+async fn forged_inbound_text_has_bad_signature_and_is_not_recorded() {
+    let mut harness = Harness::start("").await;
+    harness.sim.receive(NewInbound { forged: true, ..inbound("STOP") }).await.unwrap();
+    assert!(!harness.next().await.has_valid_signature && harness.sim.messages().is_empty());
+    send(&harness.sim, TO).await.unwrap();
 }
 
 #[tokio::test]
-async fn the_webhooks_reply_reaches_the_phone() {
-    let stage = Stage::start("<Response><Message>Sent &amp; seen</Message></Response>").await;
-    assert_eq!(stage.sim.receive(inbound("HELP")).await.unwrap().replies, ["Sent & seen"]);
-    let reply = &stage.sim.messages()[1];
-    assert_eq!((reply.direction, &*reply.to, stage.sim.counts().accepted), ("outbound-reply", TO, 0));
+async fn twiml_reply_is_sent_to_phone() {
+    let harness = Harness::start("<Response><Message>Sent &amp; seen</Message></Response>").await;
+    assert_eq!(harness.sim.receive(inbound("HELP")).await.unwrap().replies, ["Sent & seen"]);
+    let reply = &harness.sim.messages()[1];
+    assert_eq!((reply.direction, &*reply.to, harness.sim.counts().accepted), ("outbound-reply", TO, 0));
 }
 
 #[tokio::test]
-async fn after_stop_nothing_is_sent_until_start() {
-    let mut stage = Stage::start("").await;
-    stage.sim.update_behaviour(|behaviour| behaviour.advanced_opt_out = true);
-    for (body, word, refusal) in [
+async fn stop_blocks_sending_until_start() {
+    let mut harness = Harness::start("").await;
+    harness.sim.update_behavior(|behavior| behavior.advanced_opt_out = true);
+    for (body, keyword, error_code) in [
         ("stop it", None, None),
         (" Stop ", Some(OptOutType::Stop), Some(21610)),
         ("START", Some(OptOutType::Start), None),
     ] {
-        stage.sim.receive(inbound(body)).await.unwrap();
-        assert_eq!(InboundMessage::parse(&stage.next().await.params).unwrap().opt_out_type, word);
-        assert_eq!(send(&stage.sim, TO).await.err().map(|error| error.code().unwrap()), refusal);
-        send(&stage.sim, OTHER).await.unwrap();
+        harness.sim.receive(inbound(body)).await.unwrap();
+        assert_eq!(InboundMessage::parse(&harness.next().await.params).unwrap().opt_out_type, keyword);
+        assert_eq!(send(&harness.sim, TO).await.err().map(|error| error.code().unwrap()), error_code);
+        send(&harness.sim, OTHER).await.unwrap();
     }
 }

@@ -10,7 +10,7 @@ use super::outcome::{self, ReadError, SendError};
 use crate::call::Call;
 
 /// Short enough to hang up before most voicemail picks up.
-const TIMEOUT_S: u32 = 25;
+const RING_TIMEOUT_S: u32 = 25;
 /// The maximum duration of an answered call.
 const TIME_LIMIT_S: u32 = 120;
 
@@ -32,7 +32,7 @@ impl NewCall {
             ("To", self.to.clone()),
             ("From", self.from.clone()),
             ("Twiml", self.twiml.clone()),
-            ("Timeout", TIMEOUT_S.to_string()),
+            ("Timeout", RING_TIMEOUT_S.to_string()),
             ("TimeLimit", TIME_LIMIT_S.to_string()),
         ];
         form.extend(self.status_callback.as_ref().map(|url| ("StatusCallback", url.to_string())));

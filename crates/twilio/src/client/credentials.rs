@@ -23,7 +23,7 @@ pub enum Auth {
 
 impl Credentials {
     /// The username and password for HTTP Basic authentication.
-    pub(super) fn basic(&self) -> (&str, &SecretString) {
+    pub(super) fn basic_auth(&self) -> (&str, &SecretString) {
         match &self.auth {
             Auth::AuthToken(token) => (&self.account_sid, token),
             Auth::ApiKey { sid, secret } => (sid, secret),

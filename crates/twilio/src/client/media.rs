@@ -4,8 +4,8 @@ use reqwest::header::LOCATION;
 use serde::Deserialize;
 use url::Url;
 
-use super::outcome::{ReadError, describe, read_body};
-use super::{Client, reading};
+use super::outcome::{ReadError, describe_error, read_body};
+use super::{Client, read_response};
 
 /// Twilio allows up to 5 MB per MMS.
 const BYTES_MAX: usize = 6_000_000;
@@ -24,17 +24,19 @@ struct MediaPage {
 }
 
 impl Client {
-    pub async fn list_media(&self, message: &str) -> Result<Vec<Media>, ReadError> {
-        let page: MediaPage = self.read(self.media_url(message, None, ".json")).await?;
+    pub async fn list_media(&self, message_sid: &str) -> Result<Vec<Media>, ReadError> {
+        let page: MediaPage = self.read(self.media_url(message_sid, None, ".json")).await?;
         Ok(page.media_list)
     }
 
     /// The media may not be available right after the message arrives.
-    pub async fn fetch_media(&self, message: &str, media: &Media) -> Result<Vec<u8>, ReadError> {
-        let mut request = self.authorized(self.http.get(self.media_url(message, Some(media), "")));
+    pub async fn fetch_media(&self, message_sid: &str, media: &Media) -> Result<Vec<u8>, ReadError> {
+        let mut request = self.authorized(self.http.get(self.media_url(message_sid, Some(media), "")));
         for _ in 0..=REDIRECTS_MAX {
-            let response =
-                request.send().await.map_err(|error| ReadError::Transport(describe(&error.without_url())))?;
+            let response = request
+                .send()
+                .await
+                .map_err(|error| ReadError::Transport(describe_error(&error.without_url())))?;
             if response.status().is_success() {
                 return read_body(response, BYTES_MAX).await.map_err(ReadError::Transport);
             }
@@ -55,20 +57,24 @@ impl Client {
                 }
             }
         }
-        Err(ReadError::Unreadable("too many redirects".to_owned()))
+        Err(ReadError::InvalidResponse("too many redirects".to_owned()))
     }
 
     /// Twilio keeps media until it's explicitly deleted.
-    pub async fn delete_media(&self, message: &str, media: &Media) -> Result<(), ReadError> {
-        match self.authorized(self.http.delete(self.media_url(message, Some(media), ".json"))).send().await {
+    pub async fn delete_media(&self, message_sid: &str, media: &Media) -> Result<(), ReadError> {
+        match self
+            .authorized(self.http.delete(self.media_url(message_sid, Some(media), ".json")))
+            .send()
+            .await
+        {
             Ok(response) if response.status().is_success() => Ok(()),
-            failed => reading::parse_read_response(failed).await,
+            failed => read_response::parse_read_response(failed).await,
         }
     }
 
-    fn media_url(&self, message: &str, media: Option<&Media>, ending: &str) -> Url {
+    fn media_url(&self, message_sid: &str, media: Option<&Media>, suffix: &str) -> Url {
         let segment = |sid: &str| sid.chars().filter(char::is_ascii_alphanumeric).collect::<String>();
         let media = media.map(|media| format!("/{}", segment(&media.sid))).unwrap_or_default();
-        self.account_url(&format!("/Messages/{}/Media{media}{ending}", segment(message)))
+        self.account_url(&format!("/Messages/{}/Media{media}{suffix}", segment(message_sid)))
     }
 }

@@ -23,7 +23,7 @@ pub enum SendError {
     #[error("couldn't connect to Twilio: {reason}")]
     NotSent { reason: String },
     /// HTTP 429: nothing was accepted. Safe to retry later.
-    #[error("rate limited by Twilio (code {})", shown(*.code))]
+    #[error("rate limited by Twilio (code {})", format_code(*.code))]
     RateLimited {
         /// At most an hour.
         retry_after: Option<Duration>,
@@ -33,7 +33,7 @@ pub enum SendError {
         class: ErrorClass,
     },
     /// Twilio rejected the request (4xx). Nothing was sent, and an identical retry would also be rejected.
-    #[error("Twilio rejected the request (HTTP {status}, code {})", shown(*.code))]
+    #[error("Twilio rejected the request (HTTP {status}, code {})", format_code(*.code))]
     Rejected {
         status: u16,
         /// `None` if the response did not come from Twilio.
@@ -67,7 +67,7 @@ impl SendError {
 /// Reads have no side effects, so any of these is safe to retry.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum ReadError {
-    #[error("Twilio returned HTTP {status} (code {})", shown(*.code))]
+    #[error("Twilio returned HTTP {status} (code {})", format_code(*.code))]
     Api {
         status: u16,
         /// `None` if the response did not come from Twilio.
@@ -78,7 +78,7 @@ pub enum ReadError {
     #[error("no response from Twilio: {0}")]
     Transport(String),
     #[error("invalid response from Twilio: {0}")]
-    Unreadable(String),
+    InvalidResponse(String),
 }
 
 #[derive(Default, Deserialize)]
@@ -92,7 +92,7 @@ pub(super) async fn parse_create_response<T: DeserializeOwned>(
     sent: reqwest::Result<Response>,
 ) -> Result<T, SendError> {
     let response = sent.map_err(|error| {
-        let reason = describe(&error);
+        let reason = describe_error(&error);
         if error.is_connect() || error.is_builder() {
             SendError::NotSent { reason }
         } else {
@@ -103,14 +103,17 @@ pub(super) async fn parse_create_response<T: DeserializeOwned>(
     let retry_after = retry_after(response.headers());
     let body = read_body(response, BODY_BYTES_MAX).await;
     match status.as_u16() {
-        200..=299 => accepted(status, body),
+        200..=299 => parse_accepted(status, body),
         429 => Err(rate_limited(retry_after, &api_error(body))),
         400..=499 if status != StatusCode::REQUEST_TIMEOUT => Err(rejected(status, api_error(body))),
         _ => Err(SendError::Ambiguous { reason: format!("HTTP {}", status.as_u16()) }),
     }
 }
 
-fn accepted<T: DeserializeOwned>(status: StatusCode, body: Result<Vec<u8>, String>) -> Result<T, SendError> {
+fn parse_accepted<T: DeserializeOwned>(
+    status: StatusCode,
+    body: Result<Vec<u8>, String>,
+) -> Result<T, SendError> {
     let ambiguous =
         |why: String| SendError::Ambiguous { reason: format!("HTTP {}, but {why}", status.as_u16()) };
     let body = body.map_err(ambiguous)?;
@@ -138,7 +141,7 @@ pub(super) fn api_error(body: Result<Vec<u8>, String>) -> ApiError {
 /// Fails if the body is longer than `limit` bytes.
 pub(super) async fn read_body(mut response: Response, limit: usize) -> Result<Vec<u8>, String> {
     let mut body = Vec::new();
-    while let Some(chunk) = response.chunk().await.map_err(|error| describe(&error))? {
+    while let Some(chunk) = response.chunk().await.map_err(|error| describe_error(&error))? {
         if body.len() + chunk.len() > limit {
             return Err(format!("the body is longer than {limit} bytes"));
         }
@@ -163,7 +166,7 @@ pub(super) fn retry_after(headers: &HeaderMap) -> Option<Duration> {
 }
 
 /// An error and its causes in one line, without the URL.
-pub(super) fn describe(error: &reqwest::Error) -> String {
+pub(super) fn describe_error(error: &reqwest::Error) -> String {
     let kind = if error.is_timeout() { "timed out" } else { "failed" };
     let mut text = format!("request {kind}");
     let mut source = std::error::Error::source(error);
@@ -190,7 +193,7 @@ fn mask_numbers(text: &str) -> String {
     masked
 }
 
-fn shown(code: Option<u32>) -> String {
+fn format_code(code: Option<u32>) -> String {
     code.map_or_else(|| "none".to_owned(), |code| code.to_string())
 }
 
@@ -203,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn retry_after_is_read_in_both_forms_and_capped() {
+    fn retry_after_parses_seconds_and_dates_with_cap() {
         let seconds = |text: &str| retry_after(&headers(&[("retry-after", text)]));
         assert_eq!(seconds(" 7 "), Some(Duration::from_secs(7)));
         assert_eq!(seconds("999999999"), Some(RETRY_AFTER_MAX));
@@ -218,7 +221,7 @@ mod tests {
     }
 
     #[test]
-    fn phone_numbers_in_messages_are_masked_and_codes_are_not() {
+    fn masks_phone_numbers_but_not_error_codes() {
         assert_eq!(
             mask_numbers("The 'To' number +15558675310 is not valid"),
             "The 'To' number +*********10 is not valid"

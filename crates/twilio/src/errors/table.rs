@@ -19,8 +19,8 @@ const fn row(code: u32, class: ErrorClass, title: &'static str, remedy: &'static
 }
 
 const REPORT: &str = "This message can't be sent as is. Report the problem and include the error code.";
-const LOOKED_UP: &str = "No action needed. We'll check the message's status before resending it.";
-const ONCE_MORE: &str = "No action needed. We'll retry once later or notify the next person.";
+const WILL_CHECK_STATUS: &str = "No action needed. We'll check the message's status before resending it.";
+const WILL_RETRY_ONCE: &str = "No action needed. We'll retry once later or notify the next person.";
 
 const UPGRADE: &str = "Upgrade your account in the Twilio Console. We'll then send any queued texts.";
 
@@ -40,7 +40,7 @@ pub(super) static TABLE: &[Row] = &[
     row(20429, Backoff, "Twilio's rate limit was reached, so the message wasn't accepted.",
         "We'll retry shortly. If this happens often, ask Twilio for a higher rate limit."),
     row(20500, Ambiguous, "Twilio had an internal error but may have accepted the message.",
-        LOOKED_UP),
+        WILL_CHECK_STATUS),
     row(20503, Ambiguous, "Twilio was unavailable but may have accepted the message.",
         "No action needed. We'll check the message's status before resending it. For outages, see status.twilio.com."),
     row(21210, Config, "Your Twilio account can't place calls from this number.",
@@ -104,7 +104,7 @@ pub(super) static TABLE: &[Row] = &[
     row(30002, Config, "Your Twilio account was suspended before the message was sent.",
         "Log in to the Twilio Console to resolve the suspension."),
     row(30003, Later, "The phone is turned off or has no signal.",
-        ONCE_MORE),
+        WILL_RETRY_ONCE),
     row(30004, PermanentRequest, "The phone or its carrier blocked the message.",
         "Check that the phone has a signal and hasn't blocked your number. We'll still send future texts."),
     row(30005, Later, "The phone is off, has no signal, or is no longer in service.",
@@ -114,7 +114,7 @@ pub(super) static TABLE: &[Row] = &[
     row(30007, Config, "The carrier filtered the message as spam.",
         "Don't resend the same text. Register your sending number (A2P 10DLC or toll-free verification) and review the message's wording and links."),
     row(30008, Later, "The carrier reported an unknown error.",
-        ONCE_MORE),
+        WILL_RETRY_ONCE),
     row(30010, Config, "The message costs more than the maximum price.",
         "Remove the maximum price from your Twilio settings."),
     row(30017, Later, "The carrier's network is congested.",
@@ -136,13 +136,13 @@ pub(super) static TABLE: &[Row] = &[
     row(30036, Later, "The message expired before it could be sent.",
         "We'll resend it only if it's still relevant. If this happens often, add more sending numbers."),
     row(30410, Later, "The carrier didn't respond in time.",
-        ONCE_MORE),
+        WILL_RETRY_ONCE),
     row(30450, Later, "Twilio has blocked messages to this number for 15 to 30 minutes.",
         "No action needed. We'll retry when the block ends. You can adjust fraud protection in the Twilio Console."),
     row(30453, PermanentRequest, "Twilio's fraud protection has blocked this number, usually for a few hours.",
         "Add the number to Twilio's Global Safe List. We'll still send future texts."),
     row(30500, Later, "Twilio had an internal error during delivery.",
-        ONCE_MORE),
+        WILL_RETRY_ONCE),
     row(35111, PermanentRequest, "The scheduled message is missing a send time.",
         REPORT),
     row(35114, PermanentRequest, "Messages must be scheduled 5 minutes to 35 days in advance.",

@@ -62,7 +62,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_region_counts_only_where_it_has_a_voice() {
+    fn region_without_voice_falls_back_to_language() {
         for (locale, expected) in [
             ("fr-CA", Some("fr-CA")),
             ("fr-BE", Some("fr-FR")),

@@ -9,16 +9,16 @@ use tokio::sync::Notify;
 #[derive(Clone)]
 pub enum Step {
     /// Writes these bytes; `true` keeps the connection open.
-    Answer(String, bool),
+    Respond(String, bool),
     Close,
     Reset,
     Hang,
 }
 
 /// A complete response that keeps the connection open.
-pub fn answer(status: &str, content_type: &str, body: &str) -> Step {
+pub fn respond(status: &str, content_type: &str, body: &str) -> Step {
     let length = body.len();
-    Step::Answer(
+    Step::Respond(
         format!(
             "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {length}\r\n\r\n{body}"
         ),
@@ -26,51 +26,51 @@ pub fn answer(status: &str, content_type: &str, body: &str) -> Step {
     )
 }
 
-pub struct Script {
+pub struct ScriptedServer {
     pub url: String,
-    seen: Arc<Seen>,
+    recorded: Arc<Recorded>,
 }
 
 #[derive(Default)]
-struct Seen {
+struct Recorded {
     requests: Mutex<Vec<String>>,
     connections: Mutex<usize>,
     closed: Notify,
 }
 
-impl Script {
+impl ScriptedServer {
     pub async fn start(steps: Vec<Step>) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap());
-        let seen = Arc::<Seen>::default();
-        tokio::spawn(serve(listener, steps, Arc::clone(&seen)));
-        Self { url, seen }
+        let recorded = Arc::<Recorded>::default();
+        tokio::spawn(serve(listener, steps, Arc::clone(&recorded)));
+        Self { url, recorded }
     }
 
     pub fn requests(&self) -> Vec<String> {
-        self.seen.requests.lock().unwrap().clone()
+        self.recorded.requests.lock().unwrap().clone()
     }
 
     pub fn connections(&self) -> usize {
-        *self.seen.connections.lock().unwrap()
+        *self.recorded.connections.lock().unwrap()
     }
 
     /// Waits until the server has closed a connection.
     pub async fn closed(&self) {
-        self.seen.closed.notified().await;
+        self.recorded.closed.notified().await;
     }
 }
 
-async fn serve(listener: TcpListener, steps: Vec<Step>, seen: Arc<Seen>) {
+async fn serve(listener: TcpListener, steps: Vec<Step>, recorded: Arc<Recorded>) {
     let mut steps = steps.into_iter();
     while let Ok((mut stream, _)) = listener.accept().await {
-        *seen.connections.lock().unwrap() += 1;
+        *recorded.connections.lock().unwrap() += 1;
         while let Some(request) = read_request(&mut stream).await {
-            seen.requests.lock().unwrap().push(request);
+            recorded.requests.lock().unwrap().push(request);
             match steps.next().expect("the script covers every request") {
-                Step::Answer(bytes, keep) => {
+                Step::Respond(bytes, keep_alive) => {
                     stream.write_all(bytes.as_bytes()).await.unwrap();
-                    if !keep {
+                    if !keep_alive {
                         break;
                     }
                 }
@@ -83,7 +83,7 @@ async fn serve(listener: TcpListener, steps: Vec<Step>, seen: Arc<Seen>) {
             }
         }
         drop(stream);
-        seen.closed.notify_one();
+        recorded.closed.notify_one();
     }
 }
 

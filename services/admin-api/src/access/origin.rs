@@ -9,35 +9,35 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderMap};
 use deskbell_http::{Origins, Problem};
 
-use crate::state::Site;
+use crate::state::SiteConfig;
 
 const SEC_FETCH_SITE: &str = "sec-fetch-site";
 
-pub(crate) fn check(headers: &HeaderMap, site: &Site) -> Result<(), Problem> {
+pub(crate) fn check(headers: &HeaderMap, site: &SiteConfig) -> Result<(), Problem> {
     let value = |name: &str| headers.get(name).map(|value| value.to_str().unwrap_or_default());
-    let ours = match (value(SEC_FETCH_SITE), value(header::ORIGIN.as_str())) {
+    let is_same_origin = match (value(SEC_FETCH_SITE), value(header::ORIGIN.as_str())) {
         (Some("same-origin" | "none"), _) => true,
         (Some(_another_site), _) => false,
         (None, Some(origin)) => origin.eq_ignore_ascii_case(&site.origin),
         (None, None) => true,
     };
-    if ours {
+    if is_same_origin {
         return Ok(());
     }
-    Err(cross_site("Cross-site request blocked", site))
+    Err(cross_site_error("Cross-site request blocked", site))
 }
 
 /// Rejects cross-origin WebSockets. Browsers let any page open one, but always send `Origin` (RFC 6455 §10.2).
-pub(crate) fn same_origin(request: &HttpRequest, site: &Site) -> Result<(), Problem> {
+pub(crate) fn require_same_origin(request: &HttpRequest, site: &SiteConfig) -> Result<(), Problem> {
     let headers = request.headers();
-    let ours = Origins::new(std::slice::from_ref(&site.origin));
+    let allowed = Origins::new(std::slice::from_ref(&site.origin));
     match headers.get(header::ORIGIN) {
-        Some(origin) if ours.allow(origin, headers.get(header::HOST)) => Ok(()),
-        _ => Err(cross_site("Cross-site connection blocked", site)),
+        Some(origin) if allowed.allow(origin, headers.get(header::HOST)) => Ok(()),
+        _ => Err(cross_site_error("Cross-site connection blocked", site)),
     }
 }
 
-fn cross_site(title: &'static str, site: &Site) -> Problem {
+fn cross_site_error(title: &'static str, site: &SiteConfig) -> Problem {
     Problem::new(StatusCode::FORBIDDEN, "cross_site", title).with_detail(format!(
         "Requests must come from {}. If that isn't the admin panel's URL, update PUBLIC_ADMIN_URL.",
         site.origin

@@ -6,18 +6,18 @@ use std::time::Duration;
 use actix_web::dev::Payload;
 use actix_web::http::StatusCode;
 use actix_web::{FromRequest, HttpMessage as _, HttpRequest};
-use deskbell_domain::people::device::Device;
-use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::device::Device;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp, UserId};
 use deskbell_http::Problem;
-use deskbell_store::model::connection::ApiToken;
+use deskbell_store::model::integration::ApiToken;
 use deskbell_store::model::user::{Session, User};
 
 use crate::audit::Actor;
 
 /// How long sensitive actions stay allowed after a login or identity confirmation.
-const PRESENT_FOR: Duration = Duration::from_secs(600);
+const RECENT_AUTH_WINDOW: Duration = Duration::from_secs(600);
 
 #[derive(Clone, Debug)]
 pub(crate) struct CurrentUser {
@@ -27,9 +27,9 @@ pub(crate) struct CurrentUser {
     pub(crate) role: UserRole,
     pub(crate) session: TokenHash,
     /// When the user last logged in or confirmed their identity.
-    shown_at: Timestamp,
+    authenticated_at: Timestamp,
     /// Set if the request authenticated with an API token.
-    program: Option<String>,
+    token_name: Option<String>,
 }
 
 #[derive(Clone, Debug)]
@@ -45,20 +45,20 @@ pub(crate) struct LinkHolder {
 
 impl CurrentUser {
     pub(crate) fn new(user: User, token: TokenHash, session: &Session) -> Self {
-        let shown_at = session.confirmed_at.unwrap_or(session.created_at);
+        let authenticated_at = session.confirmed_at.unwrap_or(session.created_at);
         Self {
             id: user.id,
             email: user.email,
             name: user.name,
             role: user.role,
             session: token,
-            shown_at,
-            program: None,
+            authenticated_at,
+            token_name: None,
         }
     }
 
     /// `session` is set to the token's hash, which never matches a real session.
-    pub(super) fn by_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
+    pub(super) fn from_api_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
         let User { id, email, name, role, .. } = user;
         Self {
             id,
@@ -66,15 +66,15 @@ impl CurrentUser {
             name,
             role: role.min(token.role),
             session: hash,
-            shown_at: now,
-            program: Some(token.name),
+            authenticated_at: now,
+            token_name: Some(token.name),
         }
     }
 
     /// Protects actions that grant or revoke access from misuse of an unattended browser. Fails with 403
     /// unless the user authenticated within [`RECENT_AUTH_WINDOW`].
-    pub(crate) fn must_be_present(&self, now: Timestamp) -> Result<(), Problem> {
-        if now.since(self.shown_at) <= PRESENT_FOR {
+    pub(crate) fn require_recent_auth(&self, now: Timestamp) -> Result<(), Problem> {
+        if now.since(self.authenticated_at) <= RECENT_AUTH_WINDOW {
             return Ok(());
         }
         let problem = Problem::new(StatusCode::FORBIDDEN, "confirm_first", "Confirm your identity");
@@ -84,7 +84,7 @@ impl CurrentUser {
     }
 
     /// Whether the device belongs to this session.
-    pub(crate) fn is_at(&self, device: &Device) -> bool {
+    pub(crate) fn is_current_device(&self, device: &Device) -> bool {
         device.session == self.session.as_bytes()
     }
 
@@ -93,8 +93,8 @@ impl CurrentUser {
     }
 
     pub(crate) fn actor(&self) -> Actor {
-        match &self.program {
-            Some(program) => Actor::user(self.id, &format!("{program} (token of {})", self.email)),
+        match &self.token_name {
+            Some(token_name) => Actor::user(self.id, &format!("{token_name} (token of {})", self.email)),
             None => Actor::user(self.id, &self.email),
         }
     }

@@ -11,17 +11,17 @@ use crate::state::AppState;
 const BATCH: i64 = 100;
 
 pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("follow-ups", &stop, || look(&state)).await;
+    poll("follow-ups", &stop, || send_due(&state)).await;
 }
 
 /// A failure in one chat does not block the others.
-async fn look(state: &AppState) -> StoreResult<()> {
+async fn send_due(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for due in state.store.follow_ups_due(state.now(), BATCH).await? {
-        let is_at_desk = state.live.is_at_desk(due.user_id);
+        let is_online = state.live.is_available(due.user_id);
         result = state
             .store
-            .remind_of(due, is_at_desk, &*state.clock, state.site.default_country)
+            .plan_follow_up_reminder(due, is_online, &*state.clock, state.site.default_country)
             .await
             .and(result);
     }

@@ -4,25 +4,25 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::people::device::FAILING_MAX;
 use deskbell_domain::phone::Country;
+use deskbell_domain::team::device::FAILING_MAX;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_runtime::settings::RetentionSettings;
 use deskbell_runtime::{CancellationToken, Settings};
 use deskbell_store::{Store, StoreResult};
 use tokio::time::MissedTickBehavior;
 
-use crate::conversations::same_customer::index_customers;
+use crate::conversations::customer_matching::index_customers;
 
 const DAY: Duration = Duration::from_secs(86_400);
-const DEAD_LETTERS_KEPT: Duration = Duration::from_secs(90 * 86_400);
+const DEAD_LETTER_RETENTION: Duration = Duration::from_secs(90 * 86_400);
 /// How long an expired link or invitation is reported as expired rather than unknown.
-const LINKS_KEPT: Duration = Duration::from_secs(30 * 86_400);
-const OUTGOING_KEPT: Duration = Duration::from_secs(30 * 86_400);
+const LINK_RETENTION: Duration = Duration::from_secs(30 * 86_400);
+const OUTBOUND_JOB_RETENTION: Duration = Duration::from_secs(30 * 86_400);
 /// Longer than the one-day lookback for missed inbound texts.
-const INBOUND_NOTED: Duration = Duration::from_secs(3 * 86_400);
+const INBOUND_SMS_RETENTION: Duration = Duration::from_secs(3 * 86_400);
 /// How long to keep a customer's last-seen time.
-const PRESENCE_KEPT: Duration = Duration::from_secs(7 * 86_400);
+const PRESENCE_RETENTION: Duration = Duration::from_secs(7 * 86_400);
 
 pub(crate) struct RetentionSweeper {
     store: Store,
@@ -61,43 +61,43 @@ impl RetentionSweeper {
     /// Returns the count deleted under the retention settings; expired sessions, links and the like do not count.
     async fn sweep(&self) -> StoreResult<usize> {
         let now = self.clock.now();
-        self.store.forget_sessions(now).await?;
-        self.store.forget_failing_devices(now.minus(FAILING_MAX)).await?;
-        self.store.forget_absences(now).await?;
-        self.store.forget_links(now.minus(LINKS_KEPT)).await?;
-        self.store.forget_invitations(now.minus(LINKS_KEPT)).await?;
-        self.store.forget_challenges(now).await?;
-        self.store.forget_sms_answers(now.minus(DAY)).await?;
-        self.store.forget_inbound_sms(now.minus(INBOUND_NOTED)).await?;
-        self.store.forget_presence(now.minus(PRESENCE_KEPT)).await?;
-        self.store.forget_daily_secrets(now).await?;
-        self.store.forget_emergencies(now.minus(DAY)).await?;
-        self.store.forget_outgoing(now.minus(OUTGOING_KEPT)).await?;
+        self.store.purge_sessions(now).await?;
+        self.store.purge_failing_devices(now.minus(FAILING_MAX)).await?;
+        self.store.purge_time_off(now).await?;
+        self.store.purge_links(now.minus(LINK_RETENTION)).await?;
+        self.store.purge_invitations(now.minus(LINK_RETENTION)).await?;
+        self.store.purge_challenges(now).await?;
+        self.store.purge_sms_replies(now.minus(DAY)).await?;
+        self.store.purge_inbound_sms(now.minus(INBOUND_SMS_RETENTION)).await?;
+        self.store.purge_presence(now.minus(PRESENCE_RETENTION)).await?;
+        self.store.purge_daily_secrets(now).await?;
+        self.store.purge_urgent_marks(now.minus(DAY)).await?;
+        self.store.purge_outbound_jobs(now.minus(OUTBOUND_JOB_RETENTION)).await?;
         let country = self.store.settings().await?.settings.country;
         index_customers(&self.store, country.unwrap_or(self.default_country)).await?;
-        let mut forgotten = 0;
-        let conversations = limit(now, self.retention.conversations_days);
+        let mut purged = 0;
+        let conversations = cutoff(now, self.retention.conversations_days);
         if let Some(before) = conversations {
-            forgotten += self.store.forget_conversations(before).await?;
+            purged += self.store.purge_conversations(before).await?;
         }
         // Dead letters hold customers' messages, so they are kept no longer than chats. Old ones are never replayed.
-        let too_old = now.minus(DEAD_LETTERS_KEPT);
+        let too_old = now.minus(DEAD_LETTER_RETENTION);
         let dead_letters = conversations.map_or(too_old, |before| before.max(too_old));
-        forgotten += self.store.forget_dead_letters(dead_letters).await?;
-        if let Some(before) = limit(now, self.retention.deliveries_days) {
-            forgotten += self.store.forget_deliveries(before).await?;
+        purged += self.store.purge_dead_letters(dead_letters).await?;
+        if let Some(before) = cutoff(now, self.retention.deliveries_days) {
+            purged += self.store.purge_deliveries(before).await?;
         }
-        if let Some(before) = limit(now, self.retention.audit_days) {
-            forgotten += self.store.forget_audit(before).await?;
+        if let Some(before) = cutoff(now, self.retention.audit_days) {
+            purged += self.store.purge_audit_log(before).await?;
         }
-        if let Some(before) = limit(now, self.retention.events_days) {
-            forgotten += self.store.forget_replayed(before).await?;
+        if let Some(before) = cutoff(now, self.retention.events_days) {
+            purged += self.store.purge_replayed_dead_letters(before).await?;
         }
-        Ok(forgotten)
+        Ok(purged)
     }
 }
 
 /// 0 days means keep forever.
-fn limit(now: Timestamp, days: u32) -> Option<Timestamp> {
+fn cutoff(now: Timestamp, days: u32) -> Option<Timestamp> {
     (days > 0).then(|| now.minus(DAY * days))
 }

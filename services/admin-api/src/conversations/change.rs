@@ -3,11 +3,11 @@
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_store::model::conversation::{Assignee, Changed, ConversationChange};
+use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde_json::Value;
 
-use super::tell_others::tell_others;
-use super::{follow_up, take_back_texts};
+use super::notify_teammates::notify_teammates;
+use super::{cancel_texts, follow_up};
 use crate::audit::{self, Actor};
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -19,28 +19,33 @@ pub(crate) async fn change(
     change: ConversationChange,
     (by, actor): (Assignee, &Actor),
     detail: Value,
-) -> Result<Changed, Problem> {
+) -> Result<ChangeOutcome, Problem> {
     let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);
     let changed = state.store.change_conversation(id, change, &entry).await.map_err(store_problem)?;
-    if let Changed::Done(_) = changed {
-        announce(state, id, change, by).await;
+    if let ChangeOutcome::Done(_) = changed {
+        broadcast(state, id, change, by).await;
     }
     Ok(changed)
 }
 
 /// Pushes a committed change to open admin panels, and updates previously notified recipients.
-pub(crate) async fn announce(state: &AppState, id: ConversationId, change: ConversationChange, by: Assignee) {
+pub(crate) async fn broadcast(
+    state: &AppState,
+    id: ConversationId,
+    change: ConversationChange,
+    by: Assignee,
+) {
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     match change {
         ConversationChange::Release | ConversationChange::Reopen => {}
-        ConversationChange::Assign(to) => tell_others(state, id, to).await,
-        _ => tell_others(state, id, by).await,
+        ConversationChange::Assign(to) => notify_teammates(state, id, to).await,
+        _ => notify_teammates(state, id, by).await,
     }
     match change {
         ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => {
-            take_back_texts::after_taking(state, id, by).await;
+            cancel_texts::on_claim(state, id, by).await;
         }
-        ConversationChange::Assign(to) => take_back_texts::after_taking(state, id, to).await,
+        ConversationChange::Assign(to) => cancel_texts::on_claim(state, id, to).await,
         _ => {}
     }
     if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {

@@ -1,4 +1,4 @@
-mod changed;
+mod apply_change;
 
 pub(crate) mod add_note;
 pub(crate) mod assign;
@@ -8,12 +8,12 @@ pub(crate) mod close;
 pub(crate) mod count;
 pub(crate) mod delete;
 pub(crate) mod edit_contact;
+pub(crate) mod email_transcript;
 pub(crate) mod end_wait;
 pub(crate) mod list;
 pub(crate) mod list_messages;
 pub(crate) mod list_notes;
 pub(crate) mod list_same_customer;
-pub(crate) mod mail_transcript;
 pub(crate) mod put_file;
 pub(crate) mod remove_file;
 pub(crate) mod reopen;

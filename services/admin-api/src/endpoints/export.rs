@@ -1,7 +1,7 @@
 //! Data exports. Only one runs at a time; concurrent requests get 409 `export_running`.
 
+pub(crate) mod all_data;
 pub(crate) mod chats;
-pub(crate) mod everything;
 pub(crate) mod messages;
 
 use serde::Deserialize;

@@ -3,5 +3,5 @@
 pub(crate) mod accept;
 pub(crate) mod invite;
 pub(crate) mod list;
+pub(crate) mod revoke;
 pub(crate) mod show;
-pub(crate) mod withdraw;

@@ -1,6 +1,6 @@
 //! Saved replies that agents send with one tap.
 
-mod replies_body;
+mod body;
 
 pub(crate) mod save;
 pub(crate) mod show;

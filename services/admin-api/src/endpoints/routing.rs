@@ -1,10 +1,10 @@
 //! Notification routing: groups, rotations, time off, calls, and the routing preview.
 
-pub(crate) mod add_absence;
-pub(crate) mod pass_on;
-pub(crate) mod rehearse;
-pub(crate) mod remove_absence;
+pub(crate) mod add_time_off;
+pub(crate) mod preview;
+pub(crate) mod remove_time_off;
 pub(crate) mod save;
 pub(crate) mod show;
-pub(crate) mod show_duty;
+pub(crate) mod show_on_call;
 pub(crate) mod test_call;
+pub(crate) mod transfer;

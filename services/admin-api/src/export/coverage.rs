@@ -1,7 +1,7 @@
 //! The data that an export leaves out. A test fails for a table that is neither exported nor listed here.
 
 /// Pairs of a description printed by `deskbell import` and the tables it covers.
-pub const LEFT_OUT: [(&str, &str); 8] = [
+pub const EXCLUDED: [(&str, &str); 8] = [
     (
         "Webhooks, API tokens, and the identity verification secret. Recreate them in the admin panel.",
         "hooks api_tokens",
@@ -37,7 +37,7 @@ mod tests {
         messages notes follow_ups customer_reach chat_numbers";
 
     #[test]
-    fn every_table_is_exported_or_listed_as_left_out() {
+    fn every_table_is_exported_or_excluded() {
         let migrations =
             fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../crates/store/migrations/postgres"))
                 .unwrap();
@@ -47,7 +47,7 @@ mod tests {
         let statements = sql.lines().filter(|line| line.starts_with("CREATE"));
         let mut tables: Vec<_> =
             statements.filter_map(|line| line.split_once(" TABLE ")?.1.split(' ').next()).collect();
-        let lists = LEFT_OUT.iter().map(|(_, tables)| *tables).chain([EXPORTED]);
+        let lists = EXCLUDED.iter().map(|(_, tables)| *tables).chain([EXPORTED]);
         let mut listed: Vec<_> = lists.flat_map(str::split_whitespace).collect();
         tables.sort_unstable();
         listed.sort_unstable();

@@ -8,10 +8,10 @@ use actix_web::HttpResponse;
 use actix_web::http::header::ContentDisposition;
 use actix_web::web::{Bytes, Data};
 use deskbell_domain::ConversationId;
-use deskbell_domain::numbers::Counted;
+use deskbell_domain::reports::ReportFilter;
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::export::{WhichChats, WholeChat};
+use deskbell_store::model::export::{ChatSelection, FullConversation};
 use serde_json::json;
 use tokio::sync::mpsc;
 
@@ -21,27 +21,30 @@ use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// How long to wait for a running export to finish.
-const TURN_WITHIN: Duration = Duration::from_secs(5);
+const LOCK_TIMEOUT: Duration = Duration::from_secs(5);
 /// Drops a client that stops reading, so it can't block other exports.
-const STALLED_AFTER: Duration = Duration::from_secs(60);
+const STALL_TIMEOUT: Duration = Duration::from_secs(60);
 
-pub(super) const MESSAGES_AT_ONCE: u16 = 200;
+pub(super) const MESSAGE_PAGE_SIZE: u16 = 200;
 const BUFFER_BYTES: usize = 64 * 1_024;
 
 pub(crate) struct Download {
     pub(crate) state: Data<AppState>,
-    counted: Option<Counted>,
+    filter: Option<ReportFilter>,
     last: Option<ConversationId>,
     buffer: String,
     /// `None` marks the end of a complete export.
-    pieces: mpsc::Sender<Option<Bytes>>,
+    chunks: mpsc::Sender<Option<Bytes>>,
 }
 
 impl Download {
     /// Returns `None` after the last page.
-    pub(super) async fn next_chats(&mut self, messages_max: i64) -> anyhow::Result<Option<Vec<WholeChat>>> {
-        let which = WhichChats::After(self.last, self.counted.as_ref());
-        let chats = self.state.store.whole_chats(which, messages_max).await?;
+    pub(super) async fn next_chats(
+        &mut self,
+        messages_max: i64,
+    ) -> anyhow::Result<Option<Vec<FullConversation>>> {
+        let selection = ChatSelection::After(self.last, self.filter.as_ref());
+        let chats = self.state.store.export_chats(selection, messages_max).await?;
         self.last = chats.last().map(|chat| chat.conversation.id).or(self.last);
         Ok(Some(chats).filter(|chats| !chats.is_empty()))
     }
@@ -53,7 +56,7 @@ impl Download {
         last_seq: i64,
     ) -> anyhow::Result<Vec<Message>> {
         let Some(last) = page.last().filter(|last| last.seq < last_seq) else { return Ok(Vec::new()) };
-        Ok(self.state.store.messages(last.conversation_id, last.seq, MESSAGES_AT_ONCE).await?.messages)
+        Ok(self.state.store.messages(last.conversation_id, last.seq, MESSAGE_PAGE_SIZE).await?.messages)
     }
 
     pub(super) async fn send(&mut self, text: &str) -> anyhow::Result<()> {
@@ -63,7 +66,7 @@ impl Download {
 
     async fn flush(&mut self) -> anyhow::Result<()> {
         if !self.buffer.is_empty() {
-            self.pieces.send_timeout(Some(std::mem::take(&mut self.buffer).into()), STALLED_AFTER).await?;
+            self.chunks.send_timeout(Some(std::mem::take(&mut self.buffer).into()), STALL_TIMEOUT).await?;
         }
         Ok(())
     }
@@ -73,44 +76,44 @@ impl Download {
 pub(crate) async fn start(
     state: Data<AppState>,
     admin: &CurrentUser,
-    (file, counted): (&'static str, Option<Counted>),
+    (file, filter): (&'static str, Option<ReportFilter>),
     write: impl AsyncFnOnce(&mut Download) -> anyhow::Result<()> + 'static,
 ) -> Result<HttpResponse, Problem> {
-    let turn = tokio::time::timeout(TURN_WITHIN, state.limits.exporting.clone().lock_owned()).await;
-    let turn = turn.map_err(|_| {
+    let guard = tokio::time::timeout(LOCK_TIMEOUT, state.limits.export_lock.clone().lock_owned()).await;
+    let guard = guard.map_err(|_| {
         Problem::conflict("export_running", "Another export is in progress. Try again when it finishes.")
     })?;
-    let days = counted.as_ref().map(|counted| (counted.period.from, counted.period.to));
+    let days = filter.as_ref().map(|filter| (filter.period.from, filter.period.to));
     let detail = json!({ "file": file, "from": days.map(|days| days.0), "to": days.map(|days| days.1) });
     let entry = audit::entry(&*state.clock, &admin.actor(), "export.download", "export", detail);
     state.store.write_audit(&entry).await.map_err(store_problem)?;
-    let (what, ending) = file.split_once('.').expect("the file name has an extension");
+    let (stem, extension) = file.split_once('.').expect("the file name has an extension");
     let days =
         days.map_or_else(|| entry.at.to_string()[..10].to_owned(), |(from, to)| format!("{from}-to-{to}"));
 
-    let (pieces, received) = mpsc::channel(1);
+    let (chunks, receiver) = mpsc::channel(1);
     actix_web::rt::spawn(async move {
-        let mut download = Download { state, counted, last: None, buffer: String::new(), pieces };
+        let mut download = Download { state, filter, last: None, buffer: String::new(), chunks };
         let written = async {
             Box::pin(write(&mut download)).await?;
             download.flush().await
         };
         let written = written.await;
-        drop(turn);
+        drop(guard);
         match written {
-            Ok(()) => drop(download.pieces.send_timeout(None, STALLED_AFTER).await),
+            Ok(()) => drop(download.chunks.send_timeout(None, STALL_TIMEOUT).await),
             Err(error) => tracing::warn!(error = %error, "export interrupted"),
         }
     });
-    let body = futures_util::stream::try_unfold(received, async |mut received| {
-        let piece = received.recv().await.ok_or_else(|| io::Error::other("the export was interrupted"))?;
-        io::Result::Ok(piece.map(|piece| (piece, received)))
+    let body = futures_util::stream::try_unfold(receiver, async |mut receiver| {
+        let chunk = receiver.recv().await.ok_or_else(|| io::Error::other("the export was interrupted"))?;
+        io::Result::Ok(chunk.map(|chunk| (chunk, receiver)))
     });
-    let media_type = match ending {
+    let media_type = match extension {
         "csv" => "text/csv; charset=utf-8",
         "json" => "application/json",
         _ => "application/jsonl",
     };
-    let attachment = ContentDisposition::attachment(format!("deskbell-{what}-{days}.{ending}"));
+    let attachment = ContentDisposition::attachment(format!("deskbell-{stem}-{days}.{extension}"));
     Ok(HttpResponse::Ok().content_type(media_type).insert_header(attachment).streaming(body))
 }

@@ -3,16 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::company::opening_hours::QuietHours;
-use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::business::business_hours::QuietHours;
+use deskbell_domain::conversations::body::normalize_email;
 use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::people::recipient::{DisabledReason, MailWhen, RecipientRole};
-use deskbell_domain::people::user::UserRole;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::{AbsenceId, ConversationId, GroupId, RecipientId, Timestamp, UserId};
+use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
+use deskbell_domain::team::user::UserRole;
+use deskbell_domain::{ConversationId, GroupId, RecipientId, TimeOffId, Timestamp, UserId};
 use deskbell_store::model::export::{ChatNumber, ContactRecord};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -76,7 +76,7 @@ pub(super) struct RecipientLine {
     pub(super) user_id: Option<UserId>,
     pub(super) phone: String,
     pub(super) email: Option<String>,
-    pub(super) email_when: MailWhen,
+    pub(super) email_when: EmailPolicy,
     pub(super) role: RecipientRole,
     pub(super) types: Option<BTreeSet<NoticeType>>,
     pub(super) quiet_hours: Option<QuietHours>,
@@ -153,7 +153,7 @@ pub(super) struct ChatFollowUp {
 
 #[derive(Debug, Deserialize, Serialize)]
 pub(super) struct TimeOffLine {
-    pub(super) id: AbsenceId,
+    pub(super) id: TimeOffId,
     pub(super) recipient_id: RecipientId,
     pub(super) covered_by: Option<RecipientId>,
     pub(super) from: Timestamp,
@@ -163,5 +163,5 @@ pub(super) struct TimeOffLine {
 
 /// Normalizes an opt-out's address. `None` for anything that is never texted or emailed, such as a short code.
 pub(super) fn contact_address(text: &str) -> Option<String> {
-    mailable(text).or_else(|| PhoneNumber::from_e164_stored(text).ok().map(|_| text.to_owned()))
+    normalize_email(text).or_else(|| PhoneNumber::from_e164_stored(text).ok().map(|_| text.to_owned()))
 }

@@ -1,10 +1,10 @@
 //! Imports a full export. Validates the whole file before writing anything, and skips records that already
 //! exist.
 
+mod business;
 mod chat;
-mod company;
-mod file;
-mod pace;
+mod reader;
+mod throttle;
 
 use std::path::Path;
 use std::time::{Duration, Instant};
@@ -13,14 +13,14 @@ use anyhow::{Context as _, ensure};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{Clock, Timestamp};
 use deskbell_store::Store;
-use deskbell_store::model::export::WholeChat;
-use deskbell_store::model::reach::Silence;
+use deskbell_store::model::export::FullConversation;
+use deskbell_store::model::offline_reply::OptOutReason;
 use serde_json::json;
 
 use super::format::{Line, OPTED_IN, contact_address};
 use crate::audit::{self, Actor};
-use company::People;
-use pace::{MESSAGES_AT_ONCE, paced};
+use business::BusinessImporter;
+use throttle::{MESSAGE_BATCH_SIZE, throttled};
 
 const PROGRESS_INTERVAL: Duration = Duration::from_secs(2);
 
@@ -32,9 +32,9 @@ pub struct ImportOptions {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Imported {
+pub struct ImportSummary {
     pub chats: usize,
-    pub passed_over: usize,
+    pub skipped: usize,
     pub users: usize,
     pub recipients: usize,
     pub sections: usize,
@@ -50,7 +50,7 @@ pub async fn import(
     clock: &dyn Clock,
     path: &Path,
     options: ImportOptions,
-) -> anyhow::Result<Imported> {
+) -> anyhow::Result<ImportSummary> {
     ensure!(store.count_users().await? > 0, "start Deskbell and create the first user before importing");
     let checked = run(store, clock, path, ImportOptions { is_dry_run: true, ..options })
         .await
@@ -58,11 +58,11 @@ pub async fn import(
     if options.is_dry_run {
         return Ok(checked);
     }
-    let done = run(store, clock, path, options)
+    let summary = run(store, clock, path, options)
         .await
         .context("the import was interrupted; you can run it again without creating duplicates")?;
-    if done.chats + done.users + done.recipients + done.sections > 0 {
-        let detail = json!({ "chats": done.chats, "users": done.users, "recipients": done.recipients, "settings": done.sections });
+    if summary.chats + summary.users + summary.recipients + summary.sections > 0 {
+        let detail = json!({ "chats": summary.chats, "users": summary.users, "recipients": summary.recipients, "settings": summary.sections });
         store
             .write_audit(&audit::entry(
                 clock,
@@ -73,7 +73,7 @@ pub async fn import(
             ))
             .await?;
     }
-    Ok(done)
+    Ok(summary)
 }
 
 async fn run(
@@ -81,16 +81,16 @@ async fn run(
     clock: &dyn Clock,
     path: &Path,
     options: ImportOptions,
-) -> anyhow::Result<Imported> {
-    let mut file = file::Lines::open(path, options.is_dry_run)?;
+) -> anyhow::Result<ImportSummary> {
+    let mut file = reader::LineReader::open(path, options.is_dry_run)?;
     let mut pass = Pass {
         store,
         clock,
         options,
-        people: People::new(store, clock, options),
+        importer: BusinessImporter::new(store, clock, options),
         exported_at: Timestamp::default(),
         chats: Vec::new(),
-        done: Imported::default(),
+        summary: ImportSummary::default(),
     };
     let mut reported_at = Instant::now();
     while let Some(line) = file.next_line()? {
@@ -100,7 +100,7 @@ async fn run(
             let action = if options.is_dry_run { "checked" } else { "imported" };
             tracing::info!(
                 "{action} {} chats ({}% of the file)",
-                pass.done.chats + pass.done.passed_over,
+                pass.summary.chats + pass.summary.skipped,
                 file.percent()
             );
         }
@@ -108,7 +108,7 @@ async fn run(
         tokio::task::yield_now().await;
     }
     pass.flush_chats().await?;
-    Ok(pass.done)
+    Ok(pass.summary)
 }
 
 fn check_times(times: impl IntoIterator<Item = Timestamp>) -> anyhow::Result<()> {
@@ -121,32 +121,32 @@ struct Pass<'a> {
     store: &'a Store,
     clock: &'a dyn Clock,
     options: ImportOptions,
-    people: People<'a>,
+    importer: BusinessImporter<'a>,
     exported_at: Timestamp,
     /// The next batch.
-    chats: Vec<WholeChat>,
-    done: Imported,
+    chats: Vec<FullConversation>,
+    summary: ImportSummary,
 }
 
 impl Pass<'_> {
     async fn add(&mut self, line: Line) -> anyhow::Result<()> {
-        let Self { people, done, .. } = self;
+        let Self { importer, summary, .. } = self;
         match line {
             Line::Deskbell { exported_at, .. } => self.exported_at = exported_at.unwrap_or_default(),
-            Line::User(user) => done.users += usize::from(people.add_user(user).await?),
+            Line::User(user) => summary.users += usize::from(importer.add_user(user).await?),
             Line::Recipient(person) => {
-                done.recipients += usize::from(people.add_recipient(*person, self.exported_at).await?);
+                summary.recipients += usize::from(importer.add_recipient(*person, self.exported_at).await?);
             }
-            Line::TimeOff(time_off) => people.add_time_off(time_off).await?,
+            Line::TimeOff(time_off) => importer.add_time_off(time_off).await?,
             Line::Settings { section, value } => {
-                done.sections += usize::from(people.replace_section(&section, &value).await?);
+                summary.sections += usize::from(importer.replace_section(&section, &value).await?);
             }
             Line::OptOut { address, reason, at } => self.add_opt_out(&address, reason.as_deref(), at).await?,
             Line::BlockedNumber { phone, at } => self.add_blocked_number(&phone, at).await?,
-            Line::Chat(chat) => self.chats.push(chat::whole(*chat, people, self.clock.now())?),
+            Line::Chat(chat) => self.chats.push(chat::to_rows(*chat, importer, self.clock.now())?),
             Line::Delivery(_) | Line::End { .. } => {}
         }
-        if self.chats.iter().map(|chat| chat.messages.len()).sum::<usize>() >= MESSAGES_AT_ONCE {
+        if self.chats.iter().map(|chat| chat.messages.len()).sum::<usize>() >= MESSAGE_BATCH_SIZE {
             self.flush_chats().await?;
         }
         Ok(())
@@ -159,16 +159,16 @@ impl Pass<'_> {
         at: Timestamp,
     ) -> anyhow::Result<()> {
         let reason = match reason {
-            None => Some(Silence::Stopped),
+            None => Some(OptOutReason::Stopped),
             Some(OPTED_IN) => None,
             Some(reason) => Some(reason.parse().context("reason")?),
         };
         let address = contact_address(address)
             .context("address: expected an email address or a number like +14155550101")?;
         check_times([at])?;
-        self.done.opt_outs += usize::from(reason.is_some());
+        self.summary.opt_outs += usize::from(reason.is_some());
         if !self.options.is_dry_run {
-            paced(async || self.store.import_opt_out(&address, reason, at).await).await?;
+            throttled(async || self.store.import_opt_out(&address, reason, at).await).await?;
         }
         Ok(())
     }
@@ -176,25 +176,26 @@ impl Pass<'_> {
     async fn add_blocked_number(&mut self, phone: &str, at: Timestamp) -> anyhow::Result<()> {
         PhoneNumber::from_e164_stored(phone).context("phone")?;
         check_times([at])?;
-        self.done.opt_outs += 1;
+        self.summary.opt_outs += 1;
         if !self.options.is_dry_run {
-            paced(async || self.store.import_blocked_number(phone, at).await).await?;
+            throttled(async || self.store.import_blocked_number(phone, at).await).await?;
         }
         Ok(())
     }
 
     async fn flush_chats(&mut self) -> anyhow::Result<()> {
-        let (chats, done) = (std::mem::take(&mut self.chats), &mut self.done);
+        let (chats, summary) = (std::mem::take(&mut self.chats), &mut self.summary);
         let count = chats.len();
-        done.oldest = chats.iter().map(|chat| chat.conversation.last_message_at).chain(done.oldest).min();
+        summary.oldest =
+            chats.iter().map(|chat| chat.conversation.last_message_at).chain(summary.oldest).min();
         let new = if self.options.is_dry_run {
             let ids: Vec<_> = chats.iter().map(|chat| chat.conversation.id).collect();
-            count - self.store.conversations_of(&ids).await?.len()
+            count - self.store.conversations_by_ids(&ids).await?.len()
         } else {
-            pace::write_chats(self.store, chats, self.clock.now()).await?
+            throttle::write_chats(self.store, chats, self.clock.now()).await?
         };
-        done.chats += new;
-        done.passed_over += count - new;
+        summary.chats += new;
+        summary.skipped += count - new;
         Ok(())
     }
 }

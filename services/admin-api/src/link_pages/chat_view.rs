@@ -1,16 +1,16 @@
 use std::time::Duration;
 
-mod delivery;
+mod delivery_status;
 
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
-use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::business::clock::BusinessClock;
 use deskbell_domain::conversations::body::mailto_uri;
-use deskbell_domain::conversations::files::AWAITED_FOR;
-use deskbell_domain::conversations::quick_reply::{QuickReply, with_name};
+use deskbell_domain::conversations::files::UPLOAD_OVERDUE_AFTER;
+use deskbell_domain::conversations::quick_reply::{QuickReply, fill_name};
 use deskbell_domain::conversations::{Author, ConversationStatus};
-use deskbell_domain::phone::dialled;
+use deskbell_domain::phone::extract_number;
 use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_live::hint;
@@ -20,28 +20,28 @@ use maud::{Markup, html};
 
 use super::icons::{BACK, MORE, PHONE, SEND, icon};
 use super::layout::chat_page;
-use super::status_line::{customer, is_waiting, status_line, who_was_texted};
-use super::tappable::tappable;
-use super::{LIST, address, company_clock, files};
+use super::linkify::linkify;
+use super::status_line::{customer_name, is_waiting, status_line, texted_summary};
+use super::{CHAT_LIST_PATH, business_clock, chat_path, files};
 use crate::access::LinkHolder;
-use crate::conversations::take_back_texts::after_look;
+use crate::conversations::cancel_texts::on_view;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::Presence;
-use crate::view::reach::ReachView;
+use crate::view::reachability::ReachabilityView;
 use crate::view::user::Names;
 
 /// Older messages are only in the inbox.
-const SHOWN_MAX: u16 = 200;
+const MESSAGES_MAX: u16 = 200;
 
 /// Messages by one author within this time are grouped.
-const SAME_TIME: Duration = Duration::from_secs(5 * 60);
+const GROUPING_WINDOW: Duration = Duration::from_secs(5 * 60);
 
 /// An unsent reply and its error, redisplayed so the text isn't lost.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Draft<'a> {
     pub(super) text: &'a str,
-    pub(super) wrong: Option<&'a str>,
+    pub(super) error: Option<&'a str>,
 }
 
 /// Renders the chat page, and marks the chat as seen if `is_visible`.
@@ -50,42 +50,43 @@ pub(super) async fn show(
     holder: LinkHolder,
     status: StatusCode,
     draft: Draft<'_>,
-    is_watched: bool,
+    is_visible: bool,
 ) -> Result<HttpResponse, Problem> {
     let id = holder.conversation_id;
     let store = &state.store;
     let conversation =
         store.conversation(id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    if is_watched {
+    if is_visible {
         mark_seen(state, &conversation).await?;
-        after_look(state, id, Assignee::Recipient(holder.recipient_id), conversation.last_seq).await;
+        on_view(state, id, Assignee::Recipient(holder.recipient_id), conversation.last_seq).await;
     }
-    let earlier = (conversation.last_seq - i64::from(SHOWN_MAX)).max(0);
-    let messages = store.messages(id, earlier, SHOWN_MAX).await.map_err(store_problem)?.messages;
+    let earlier = (conversation.last_seq - i64::from(MESSAGES_MAX)).max(0);
+    let messages = store.messages(id, earlier, MESSAGES_MAX).await.map_err(store_problem)?.messages;
     let online_until = store.visitors_online_until(&[id]).await.map_err(store_problem)?;
-    let reach =
-        store.reach_of(std::slice::from_ref(&conversation), state.site.default_country, state.now()).await;
+    let reach = store
+        .customer_reachability(std::slice::from_ref(&conversation), state.site.default_country, state.now())
+        .await;
     let mut texted = None;
     if conversation.first_reply_at.is_none() {
         let deliveries =
-            store.deliveries_of_conversation(id, SHOWN_MAX.into()).await.map_err(store_problem)?;
-        texted = who_was_texted(&deliveries, holder.recipient_id);
+            store.conversation_deliveries(id, MESSAGES_MAX.into()).await.map_err(store_problem)?;
+        texted = texted_summary(&deliveries, holder.recipient_id);
     }
-    let chat = Chat {
+    let chat = ChatPage {
         texted,
         files: &state.files,
         holder,
-        others: Others::read(state, holder).await?,
+        others: OtherChats::read(state, holder).await?,
         names: Names::read(store).await?,
-        clock: company_clock(state).await?,
+        clock: business_clock(state).await?,
         form_id: ClientMessageId::mint(&*state.clock),
         quick_replies: store.quick_replies().await.map_err(store_problem)?.replies.into_vec(),
         presence: Presence::at(state.now(), online_until.get(&id).copied()),
-        reach: ReachView::new(reach.map_err(store_problem)?[0], state.now()),
+        reach: ReachabilityView::new(reach.map_err(store_problem)?[0], state.now()),
         conversation,
         messages,
     };
-    Ok(chat_page(&state.site, status, &format!("Chat with {}", chat.customer()), &chat.markup(draft)))
+    Ok(chat_page(&state.site, status, &format!("Chat with {}", chat.customer()), &chat.render(draft)))
 }
 
 async fn mark_seen(state: &AppState, chat: &Conversation) -> Result<(), Problem> {
@@ -99,51 +100,51 @@ async fn mark_seen(state: &AppState, chat: &Conversation) -> Result<(), Problem>
 }
 
 /// The other chats that are open in this browser.
-struct Others {
+struct OtherChats {
     count: usize,
     waiting: usize,
 }
 
-impl Others {
+impl OtherChats {
     async fn read(state: &AppState, holder: LinkHolder) -> Result<Self, Problem> {
         let opened = state.store.opened_chats(holder.browser, state.now()).await.map_err(store_problem)?;
         let ids: Vec<_> = opened.iter().map(|opened| opened.conversation_id).collect();
-        let mut chats = state.store.conversations_of(&ids).await.map_err(store_problem)?;
+        let mut chats = state.store.conversations_by_ids(&ids).await.map_err(store_problem)?;
         chats.retain(|chat| chat.id != holder.conversation_id);
         Ok(Self { count: chats.len(), waiting: chats.iter().filter(|chat| is_waiting(chat)).count() })
     }
 }
 
-struct Chat<'a> {
+struct ChatPage<'a> {
     files: &'a Files,
     /// The "Texted you and Mia" line, shown until the first reply.
     texted: Option<String>,
     holder: LinkHolder,
-    others: Others,
+    others: OtherChats,
     names: Names,
-    clock: CompanyClock,
+    clock: BusinessClock,
     form_id: ClientMessageId,
     quick_replies: Vec<QuickReply>,
     presence: Presence,
-    reach: ReachView,
+    reach: ReachabilityView,
     conversation: Conversation,
     messages: Vec<Message>,
 }
 
-impl Chat<'_> {
+impl ChatPage<'_> {
     fn customer(&self) -> &str {
-        customer(&self.conversation)
+        customer_name(&self.conversation)
     }
 
     /// The script replaces elements with `data-live` when they change.
-    fn markup(&self, draft: Draft<'_>) -> Markup {
+    fn render(&self, draft: Draft<'_>) -> Markup {
         html! {
-            (self.head())
+            (self.header())
             details id="more" data-live {
                 summary.sign aria-label="More" { (icon(MORE)) }
                 div.menu {
                     (self.actions())
-                    (self.facts())
+                    (self.customer_details())
                     p {
                         a href=(format_args!("/inbox/{}", self.conversation.id)) { "Open full inbox" }
                         " (login required)"
@@ -152,28 +153,28 @@ impl Chat<'_> {
             }
             // Laid out bottom-up, so that it opens at the latest message even without a script.
             div id="thread" tabindex="0" role="region" aria-label="Messages" data-customer=(self.customer()) {
-                p id="refresh" { a href=(address(self.holder.conversation_id)) { "Show new messages" } }
+                p id="refresh" { a href=(chat_path(self.holder.conversation_id)) { "Show new messages" } }
                 ol.messages id="messages" data-live {
                     @if self.messages.first().is_some_and(|message| message.seq > 1) {
                         li { "Open the full inbox to see earlier messages." }
                     }
-                    @for (place, message) in self.messages.iter().enumerate() {
-                        (self.message(message, self.messages.get(place + 1)))
+                    @for (index, message) in self.messages.iter().enumerate() {
+                        (self.message(message, self.messages.get(index + 1)))
                     }
                     @if let Some(texted) = &self.texted { li.told { (texted) } }
                 }
             }
-            (self.away())
-            (self.answer(draft))
+            (self.delivery_status())
+            (self.reply_form(draft))
         }
     }
 
-    fn head(&self) -> Markup {
+    fn header(&self) -> Markup {
         let chat = &self.conversation;
         html! {
             header id="head" data-live {
                 @if self.others.count > 0 {
-                    a.back href=(LIST) aria-label=(format_args!("All chats, {} waiting", self.others.waiting)) {
+                    a.back href=(CHAT_LIST_PATH) aria-label=(format_args!("All chats, {} waiting", self.others.waiting)) {
                         (icon(BACK)) @if self.others.waiting > 0 { strong { (self.others.waiting) } }
                     }
                 }
@@ -195,10 +196,10 @@ impl Chat<'_> {
     }
 
     fn number(&self) -> Option<String> {
-        dialled(self.conversation.phone.as_deref()?, self.clock.country())
+        extract_number(self.conversation.phone.as_deref()?, self.clock.country())
     }
 
-    fn facts(&self) -> Markup {
+    fn customer_details(&self) -> Markup {
         let chat = &self.conversation;
         html! {
             dl {
@@ -232,29 +233,29 @@ impl Chat<'_> {
         }
         let by = match (message.author, message.author_id, message.recipient_id) {
             (Author::Visitor, ..) => self.customer(),
-            (Author::Agent, Some(user), _) => self.names.of(user),
+            (Author::Agent, Some(user), _) => self.names.user_name(user),
             (Author::Agent, None, Some(recipient)) if recipient == self.holder.recipient_id => "You",
             (Author::Agent, None, Some(recipient)) => self.names.recipient(recipient),
             (Author::Agent, None, None) => "Teammate",
         };
         let author = |message: &Message| (message.author, message.author_id, message.recipient_id);
-        let goes_on = next.is_some_and(|next| {
-            author(next) == author(message) && next.created_at.since(message.created_at) < SAME_TIME
+        let continues_group = next.is_some_and(|next| {
+            author(next) == author(message) && next.created_at.since(message.created_at) < GROUPING_WINDOW
         });
         let seen = message.author == Author::Agent
             && message.seq == self.conversation.last_seq
             && message.seq <= self.conversation.seen_by_visitor;
         let addresses = &self.files.addresses;
-        let from = format!("from {by}, {}", self.clock.show(message.created_at));
-        let is_awaited = addresses.clock.now().since(message.created_at) < AWAITED_FOR;
+        let from = format!("from {by}, {}", self.clock.format_time(message.created_at));
+        let is_uploading = addresses.clock.now().since(message.created_at) < UPLOAD_OVERDUE_AFTER;
         html! {
             li.(message.author.as_str()) {
-                @for file in addresses.views(&message.files) { (files::file(&file, &from, is_awaited)) }
-                @if !message.body.is_empty() { p dir="auto" { (tappable(&message.body, self.clock.country())) } }
-                @if !goes_on {
+                @for file in addresses.views(&message.files) { (files::attachment(&file, &from, is_uploading)) }
+                @if !message.body.is_empty() { p dir="auto" { (linkify(&message.body, self.clock.country())) } }
+                @if !continues_group {
                     span.by {
                         span.who { bdi { (by) } ", " }
-                        time datetime=(message.created_at) { (self.clock.show(message.created_at)) }
+                        time datetime=(message.created_at) { (self.clock.format_time(message.created_at)) }
                         @if seen { " · Seen" }
                         @if message.by_text.is_some() { " · by text" }
                     }
@@ -263,45 +264,45 @@ impl Chat<'_> {
         }
     }
 
-    fn answer(&self, draft: Draft<'_>) -> Markup {
+    fn reply_form(&self, draft: Draft<'_>) -> Markup {
         let name = self.conversation.name.as_deref();
-        let (chat, has_files) = (address(self.holder.conversation_id), self.files.has_place());
+        let (chat, has_files) = (chat_path(self.holder.conversation_id), self.files.has_storage());
         let (action, encoding) =
             if has_files { ("files", Some("multipart/form-data")) } else { ("reply", None) };
         html! {
             form id="answer" method="post" action=(format_args!("{chat}/{action}")) enctype=[encoding] {
                 input type="hidden" name="client_message_id" value=(self.form_id);
-                p.wrong[draft.wrong.is_some()] id="notice" role="status" { (draft.wrong.unwrap_or_default()) }
+                p.wrong[draft.error.is_some()] id="notice" role="status" { (draft.error.unwrap_or_default()) }
                 @if !self.quick_replies.is_empty() {
                     // Updated live, since the customer may give their name later.
                     div.quick id="quick" data-live role="group" aria-label="Quick replies" {
                         @for reply in &self.quick_replies {
-                            button name="quick_reply" value=(with_name(&reply.body, name)) formnovalidate {
+                            button name="quick_reply" value=(fill_name(&reply.body, name)) formnovalidate {
                                 (reply.title)
                             }
                         }
                     }
                 }
                 div.write {
-                    @if has_files { (files::camera()) }
+                    @if has_files { (files::camera_button()) }
                     // No `maxlength`: it would silently truncate pasted text.
                     textarea id="body" name="body" rows="2" required[!has_files] aria-label="Your reply"
-                        placeholder=(with_name("Message {name}", name))
-                        aria-invalid=[draft.wrong.map(|_| "true")] aria-describedby="notice" {
+                        placeholder=(fill_name("Message {name}", name))
+                        aria-invalid=[draft.error.map(|_| "true")] aria-describedby="notice" {
                         // A browser drops the first line break of a text area.
                         "\n" (draft.text)
                     }
-                    @if has_files { (files::microphone()) }
+                    @if has_files { (files::microphone_button()) }
                     button.send type="submit" aria-label="Send" { (icon(SEND)) }
                 }
-                @if has_files { (files::field()) }
+                @if has_files { (files::fallback_input()) }
             }
         }
     }
 
     fn action(&self, path: &str, label: &str) -> Markup {
         html! {
-            form method="post" action=(format_args!("{}/{path}", address(self.holder.conversation_id))) {
+            form method="post" action=(format_args!("{}/{path}", chat_path(self.holder.conversation_id))) {
                 input type="hidden" name="seen" value=(self.conversation.last_seq);
                 button.quiet type="submit" { (label) }
             }

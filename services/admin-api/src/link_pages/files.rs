@@ -8,26 +8,26 @@ use super::icons::{CAMERA, MICROPHONE, icon};
 const ACCEPT: &str = "image/jpeg,image/png,application/pdf";
 
 /// `from` completes the accessible label, as in "from Maria, 14:02".
-pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
-    let (thing, title) = match file.kind {
+pub(super) fn attachment(file: &FileView, from: &str, is_uploading: bool) -> Markup {
+    let (noun, title) = match file.kind {
         FileKind::Photo => ("photo", "Photo"),
         FileKind::Document => ("PDF", "PDF"),
         FileKind::Voice => ("voice message", "Voice message"),
     };
-    let is_awaited = is_awaited && !file.refused;
+    let is_uploading = is_uploading && !file.refused;
     let label = format!("{title} {from}");
     html! {
         @match (&file.url, file.kind) {
             (None, _) if file.state == FileState::Removed => p.absent { (title) " removed" },
-            (None, _) => p.absent data-coming=(file.id) data-moving[is_awaited] {
-                @if is_awaited { "A " (thing) " is on its way." } @else { "The " (thing) " didn't upload." }
+            (None, _) => p.absent data-coming=(file.id) data-moving[is_uploading] {
+                @if is_uploading { "A " (noun) " is on its way." } @else { "The " (noun) " didn't upload." }
             },
             (Some(url), FileKind::Photo) => a.photo href=(url) target="_blank" {
                 img src=[&file.small_url] width=[file.width] height=[file.height] alt=(label) loading="lazy";
             },
             (Some(url), FileKind::Document) => p {
                 a href=(url) { bdi { (file.name.as_deref().unwrap_or("PDF")) } }
-                " (" (size(file.bytes.unwrap_or_default())) ")"
+                " (" (format_size(file.bytes.unwrap_or_default())) ")"
             },
             // Audio players show no duration until the metadata has loaded.
             (Some(url), FileKind::Voice) => audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {},
@@ -35,7 +35,7 @@ pub(super) fn file(file: &FileView, from: &str, is_awaited: bool) -> Markup {
     }
 }
 
-fn size(bytes: i64) -> String {
+fn format_size(bytes: i64) -> String {
     if bytes < 999_000 {
         format!("{} kB", ((bytes + 500) / 1_000).max(1))
     } else {
@@ -44,19 +44,19 @@ fn size(bytes: i64) -> String {
 }
 
 /// Hidden until the script loads.
-pub(super) fn camera() -> Markup {
+pub(super) fn camera_button() -> Markup {
     html! {
-        input id="chooser" type="file" accept=(ACCEPT) multiple hidden data-reads-heic[deskbell_files::READS_HEIC];
+        input id="chooser" type="file" accept=(ACCEPT) multiple hidden data-reads-heic[deskbell_files::SUPPORTS_HEIC];
         button.sign id="camera" type="button" aria-label="Send a photo" hidden { (icon(CAMERA)) }
     }
 }
 
-pub(super) fn microphone() -> Markup {
+pub(super) fn microphone_button() -> Markup {
     html! { button.sign id="microphone" type="button" aria-label="Record a voice message" hidden { (icon(MICROPHONE)) } }
 }
 
 /// The file input for browsers without JavaScript.
-pub(super) fn field() -> Markup {
+pub(super) fn fallback_input() -> Markup {
     html! {
         details id="upload" {
             summary { "Add a photo" }

@@ -6,7 +6,7 @@ use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
 use maud::{DOCTYPE, Markup, html};
 
-use crate::state::Site;
+use crate::state::SiteConfig;
 
 /// Appended to [`POLICY`] for live pages. Their scripts never turn text into markup.
 const LIVE_POLICY: &str =
@@ -23,9 +23,14 @@ pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpRes
     respond(status, POLICY, document(title, &html! { main.door { (content) } }))
 }
 
-pub(super) fn chat_page(site: &Site, status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
+pub(super) fn chat_page(
+    site: &SiteConfig,
+    status: StatusCode,
+    title: &str,
+    content: &Markup,
+) -> HttpResponse {
     let body = html! { main.chat { (content) } script src="/assets/page.js" defer {} };
-    respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.policy_for_files()), document(title, &body))
+    respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.media_csp()), document(title, &body))
 }
 
 pub(super) fn list_page(title: &str, content: &Markup) -> HttpResponse {
@@ -67,22 +72,22 @@ pub(super) fn see_other_with(path: &str, cookie: Cookie<'_>) -> HttpResponse {
     HttpResponse::SeeOther().insert_header((header::LOCATION, path)).cookie(cookie).finish()
 }
 
-pub(super) fn error_page(status: StatusCode, title: &str, why: &str, what_to_do: &str) -> HttpResponse {
+pub(super) fn error_page(status: StatusCode, title: &str, reason: &str, next_step: &str) -> HttpResponse {
     page(
         status,
         title,
         &html! {
             h1 { (title) }
-            p { (why) }
-            p { (what_to_do) }
+            p { (reason) }
+            p { (next_step) }
             p { a href="/" { "Open full inbox" } " (login required)" }
         },
     )
 }
 
-pub(crate) fn refusal(problem: &Problem) -> HttpResponse {
+pub(crate) fn problem_page(problem: &Problem) -> HttpResponse {
     let status = problem.status_code();
-    let (title, why, what_to_do) = match problem.code() {
+    let (title, reason, next_step) = match problem.code() {
         "unauthorized" => (
             "You don't have access to this chat",
             "Chat links only work in the browser that opened them, and only for a limited time.",
@@ -106,12 +111,12 @@ pub(crate) fn refusal(problem: &Problem) -> HttpResponse {
         ),
         _ => ("Invalid request", "We couldn't process your request.", "Go back and try again."),
     };
-    let mut page = error_page(status, title, why, what_to_do);
+    let mut page = error_page(status, title, reason, next_step);
     if let Some(retry_after) = problem.error_response().headers().get(header::RETRY_AFTER) {
         page.headers_mut().insert(header::RETRY_AFTER, retry_after.clone());
     }
     if let Some(cause) = problem.cause() {
-        tracing::error!(error = deskbell_runtime::exit::chain(cause), "failed to render link page");
+        tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to render link page");
     }
     page
 }

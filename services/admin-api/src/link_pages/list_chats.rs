@@ -8,51 +8,51 @@ use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::link::OpenedChat;
 use maud::html;
 
-use super::layout::{list_page, refusal, see_other};
-use super::status_line::{customer, is_waiting, status_line};
-use super::{address, company_clock, is_unwatched};
+use super::layout::{list_page, problem_page, see_other};
+use super::status_line::{customer_name, is_waiting, status_line};
+use super::{business_clock, chat_path, is_background_refresh};
 use crate::access::LinkHolder;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::user::Names;
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, request: HttpRequest) -> HttpResponse {
-    let answer = answer(&state, holder, is_unwatched(&request)).await;
-    answer.unwrap_or_else(|problem| refusal(&problem))
+    let response = respond(&state, holder, is_background_refresh(&request)).await;
+    response.unwrap_or_else(|problem| problem_page(&problem))
 }
 
-async fn answer(state: &AppState, holder: LinkHolder, is_unwatched: bool) -> Result<HttpResponse, Problem> {
+async fn respond(state: &AppState, holder: LinkHolder, is_background: bool) -> Result<HttpResponse, Problem> {
     let opened = state.store.opened_chats(holder.browser, state.now()).await.map_err(store_problem)?;
     // Redirecting an unattended page would mark the chat as seen.
-    if opened.len() > 1 || is_unwatched {
+    if opened.len() > 1 || is_background {
         list(state, &opened).await
     } else {
-        Ok(see_other(&address(holder.conversation_id)))
+        Ok(see_other(&chat_path(holder.conversation_id)))
     }
 }
 
 async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, Problem> {
     let store = &state.store;
     let ids: Vec<ConversationId> = opened.iter().map(|opened| opened.conversation_id).collect();
-    let mut chats = store.conversations_of(&ids).await.map_err(store_problem)?;
-    chats.sort_by_key(place);
+    let mut chats = store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+    chats.sort_by_key(sort_key);
     let previews = store.previews(&ids).await.map_err(store_problem)?;
     let names = Names::read(store).await?;
-    let clock = company_clock(state).await?;
+    let clock = business_clock(state).await?;
     let reader_of = |chat: &Conversation| opened.iter().find(|opened| opened.conversation_id == chat.id);
     let waiting = chats.iter().filter(|chat| is_waiting(chat)).count();
     let title = match waiting {
         0 => "No customers waiting".to_owned(),
         1 => "1 customer waiting".to_owned(),
-        several => format!("{several} customers waiting"),
+        count => format!("{count} customers waiting"),
     };
     let content = html! {
         h1 { (title) }
         ul.chats {
             @for chat in &chats {
                 li {
-                    a href=(address(chat.id)) {
-                        strong { bdi { (customer(chat)) } }
+                    a href=(chat_path(chat.id)) {
+                        strong { bdi { (customer_name(chat)) } }
                         @if let Some(opened) = reader_of(chat) {
                             span.by { (status_line(chat, opened.recipient_id, &names, &clock)) }
                         }
@@ -68,7 +68,7 @@ async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, P
 }
 
 /// Waiting chats first, by longest wait, then the rest by latest message.
-fn place(chat: &Conversation) -> (bool, i64) {
+fn sort_key(chat: &Conversation) -> (bool, i64) {
     match chat.waiting_since.filter(|_| is_waiting(chat)) {
         Some(since) => (false, since.as_micros()),
         None => (true, -chat.last_message_at.as_micros()),

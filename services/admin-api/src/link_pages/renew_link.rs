@@ -5,15 +5,15 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use deskbell_domain::EventId;
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_http::{BoundedBody, Problem, RequestTrace};
 use maud::html;
 use serde::Deserialize;
 use serde_json::json;
 
 use super::form;
-use super::layout::{error_page, page, refusal};
-use super::show_link::{read_token, revoked, unknown};
+use super::layout::{error_page, page, problem_page};
+use super::show_link::{not_found_page, parse_token, revoked_page};
 use crate::audit::{self, Actor};
 use crate::events;
 use crate::problems::{no_such_conversation, store_problem};
@@ -21,7 +21,7 @@ use crate::state::AppState;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-struct Renew {
+struct RenewForm {
     /// Generated with the form, so that a double tap sends one text.
     request_id: EventId,
 }
@@ -32,44 +32,44 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     body: BoundedBody,
 ) -> HttpResponse {
-    answer(&state, &token, trace, &body).await.unwrap_or_else(|problem| refusal(&problem))
+    respond(&state, &token, trace, &body).await.unwrap_or_else(|problem| problem_page(&problem))
 }
 
-async fn answer(
+async fn respond(
     state: &AppState,
     token: &str,
     trace: RequestTrace,
     body: &BoundedBody,
 ) -> Result<HttpResponse, Problem> {
-    let Ok(token) = read_token(token) else { return Ok(unknown()) };
-    let Renew { request_id } = form::read(body)?;
+    let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
+    let RenewForm { request_id } = form::parse(body)?;
     let link = state.store.peek_link(token.hash()).await.map_err(store_problem)?;
-    let Some(link) = link else { return Ok(unknown()) };
+    let Some(link) = link else { return Ok(not_found_page()) };
     let recipients = state.store.recipients().await.map_err(store_problem)?;
     let recipient = recipients.iter().find(|recipient| recipient.id == link.recipient_id);
-    let Some(recipient) = recipient.filter(|_| link.revoked_at.is_none()) else { return Ok(revoked()) };
-    if recipient.disabled_reason.is_some() && recipient.mailed_at().is_none() {
-        return Ok(not_texted());
+    let Some(recipient) = recipient.filter(|_| link.revoked_at.is_none()) else { return Ok(revoked_page()) };
+    if recipient.disabled_reason.is_some() && recipient.notification_email().is_none() {
+        return Ok(cannot_text_page());
     }
     if state.store.event_name(request_id).await.map_err(store_problem)?.is_some() {
-        return Ok(on_its_way(recipient));
+        return Ok(link_sent_page(recipient));
     }
     if state.limits.new_links.check(&recipient.id).is_err() {
-        return Ok(too_many());
+        return Ok(rate_limited_page());
     }
     let conversation = state.store.conversation(link.conversation_id).await.map_err(store_problem)?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     let event = events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
     let actor = Actor::link_recipient(&recipient.name);
-    let target = audit::of_conversation(conversation.id);
+    let target = audit::conversation_target(conversation.id);
     let entry = audit::entry(&*state.clock, &actor, "link.renew", target, json!({}));
     if state.store.write_event_once(&event, &entry, state.lease_until()).await.map_err(store_problem)? {
         state.publish(event);
     }
-    Ok(on_its_way(recipient))
+    Ok(link_sent_page(recipient))
 }
 
-fn on_its_way(recipient: &Recipient) -> HttpResponse {
+fn link_sent_page(recipient: &Recipient) -> HttpResponse {
     page(
         StatusCode::ACCEPTED,
         "A new link is on its way",
@@ -77,7 +77,7 @@ fn on_its_way(recipient: &Recipient) -> HttpResponse {
             h1 { "A new link is on its way" }
             p {
                 "We'll send it by text to " span.number { (recipient.phone.masked()) }
-                @if recipient.mailed_at().is_some() { " or by email" }
+                @if recipient.notification_email().is_some() { " or by email" }
                 " in a few seconds. You can close this page."
             }
             p { a href="/" { "Open full inbox" } " (login required)" }
@@ -85,7 +85,7 @@ fn on_its_way(recipient: &Recipient) -> HttpResponse {
     )
 }
 
-fn not_texted() -> HttpResponse {
+fn cannot_text_page() -> HttpResponse {
     error_page(
         StatusCode::CONFLICT,
         "We can't text your number",
@@ -94,7 +94,7 @@ fn not_texted() -> HttpResponse {
     )
 }
 
-fn too_many() -> HttpResponse {
+fn rate_limited_page() -> HttpResponse {
     error_page(
         StatusCode::TOO_MANY_REQUESTS,
         "Too many link requests",

@@ -7,20 +7,20 @@ use deskbell_domain::ClientMessageId;
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_http::{BoundedBody, Problem};
-use deskbell_store::model::conversation::{Assignee, Replied};
+use deskbell_store::model::conversation::{Assignee, ReplyOutcome};
 use serde::Deserialize;
 
 use super::chat_view::{Draft, show};
-use super::layout::{refusal, see_other};
-use super::{address, form};
+use super::layout::{problem_page, see_other};
+use super::{chat_path, form};
 use crate::access::LinkHolder;
-use crate::conversations::answer;
+use crate::conversations::reply;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Answer {
+pub(super) struct ReplyForm {
     pub(super) client_message_id: ClientMessageId,
     pub(super) body: String,
     /// JSON metadata for the files the script will upload.
@@ -30,40 +30,44 @@ pub(super) struct Answer {
 }
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
-    let sent = async { submit(&state, holder, form::read(&body)?).await };
-    sent.await.unwrap_or_else(|problem| refusal(&problem))
+    let sent = async { submit(&state, holder, form::parse(&body)?).await };
+    sent.await.unwrap_or_else(|problem| problem_page(&problem))
 }
 
 /// Redirects if the reply was saved. Otherwise, renders the chat with the reply as a draft.
 pub(super) async fn submit(
     state: &AppState,
     holder: LinkHolder,
-    answer: Answer,
+    input: ReplyForm,
 ) -> Result<HttpResponse, Problem> {
-    let text = form::lines(&answer.body);
-    if let Some(quick_reply) = answer.quick_reply {
-        let text = format!("{} {}", text.trim_end(), form::lines(&quick_reply));
-        return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), wrong: None }, true)
+    let text = form::normalize_newlines(&input.body);
+    if let Some(quick_reply) = input.quick_reply {
+        let text = format!("{} {}", text.trim_end(), form::normalize_newlines(&quick_reply));
+        return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), error: None }, true)
             .await;
     }
-    let files = answer.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
-    let files = files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(form::foreign)?;
-    let message = match MessageBody::beside(&text, &files) {
+    let files = input.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
+    let files = files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(form::invalid)?;
+    let message = match MessageBody::parse_with_files(&text, &files) {
         Ok(message) => message,
         Err(error) => {
-            let wrong = error.to_string();
-            let draft = Draft { text: &text, wrong: Some(&wrong) };
+            let error_message = error.to_string();
+            let draft = Draft { text: &text, error: Some(&error_message) };
             return show(state, holder, StatusCode::UNPROCESSABLE_ENTITY, draft, true).await;
         }
     };
     let (id, by) = (holder.conversation_id, Assignee::Recipient(holder.recipient_id));
-    let reply = answer::new_reply(state, id, by, answer.client_message_id, (message, files));
-    match answer::answer(state, by, &reply).await? {
-        Replied::Created(_) | Replied::Repeated(_) => Ok(see_other(&format!("{}#body", address(id)))),
-        Replied::Conflict | Replied::Overtaken => {
-            let wrong = "You already sent a different reply from this page. Tap Send to send this one too.";
-            show(state, holder, StatusCode::CONFLICT, Draft { text: &text, wrong: Some(wrong) }, true).await
+    let reply = reply::new_reply(state, id, by, input.client_message_id, (message, files));
+    match reply::send_reply(state, by, &reply).await? {
+        ReplyOutcome::Created(_) | ReplyOutcome::Duplicate(_) => {
+            Ok(see_other(&format!("{}#body", chat_path(id))))
         }
-        Replied::NotFound => Err(no_such_conversation()),
+        ReplyOutcome::Conflict | ReplyOutcome::Stale => {
+            let error_message =
+                "You already sent a different reply from this page. Tap Send to send this one too.";
+            show(state, holder, StatusCode::CONFLICT, Draft { text: &text, error: Some(error_message) }, true)
+                .await
+        }
+        ReplyOutcome::NotFound => Err(no_such_conversation()),
     }
 }

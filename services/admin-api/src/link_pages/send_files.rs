@@ -9,7 +9,7 @@ use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_domain::conversations::body::preview;
 use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE};
 use deskbell_domain::{ClientMessageId, FileId};
-use deskbell_files::{FileError, Received};
+use deskbell_files::{FileError, SpooledFile};
 use deskbell_http::Problem;
 use futures_util::StreamExt as _;
 use tokio::time::timeout;
@@ -17,14 +17,14 @@ use uuid::Uuid;
 
 use super::chat_view::{Draft, show};
 use super::form;
-use super::layout::refusal;
-use super::reply::{Answer, submit};
+use super::layout::problem_page;
+use super::reply::{ReplyForm, submit};
 use crate::access::LinkHolder;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-const PATIENCE: Duration = Duration::from_secs(30);
-const NAME_SHOWN_MAX: usize = 60;
+const READ_TIMEOUT: Duration = Duration::from_secs(30);
+const FILE_NAME_MAX_CHARS: usize = 60;
 const TEXT_BYTES_MAX: usize = 65_536;
 
 #[derive(Default)]
@@ -33,7 +33,7 @@ struct Form {
     body: Option<String>,
     quick_reply: Option<String>,
     /// Pairs of file name and upload.
-    files: Vec<(String, Received)>,
+    files: Vec<(String, SpooledFile)>,
 }
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Multipart) -> HttpResponse {
@@ -47,25 +47,28 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
         Err(problem) => problem,
     };
     if let Some(cause) = problem.cause() {
-        tracing::error!(error = deskbell_runtime::exit::chain(cause), "failed to store file");
+        tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to store file");
     }
-    let (text, wrong) =
-        (form::lines(&form.body.unwrap_or_default()), format!("Not sent. {}", problem.detail()));
-    let page = show(&state, holder, problem.status_code(), Draft { text: &text, wrong: Some(&wrong) }, true);
-    page.await.unwrap_or_else(|problem| refusal(&problem))
+    let (text, error_message) =
+        (form::normalize_newlines(&form.body.unwrap_or_default()), format!("Not sent. {}", problem.detail()));
+    let page =
+        show(&state, holder, problem.status_code(), Draft { text: &text, error: Some(&error_message) }, true);
+    page.await.unwrap_or_else(|problem| problem_page(&problem))
 }
 
 /// Prefixes the error with the file name.
-fn about(name: &str, error: FileError) -> Problem {
+fn file_problem(name: &str, error: FileError) -> Problem {
     let problem = Problem::from(error);
-    let detail = format!("{}: {}", preview(name, NAME_SHOWN_MAX), problem.detail());
+    let detail = format!("{}: {}", preview(name, FILE_NAME_MAX_CHARS), problem.detail());
     problem.with_detail(detail)
 }
 
 impl Form {
     async fn read(&mut self, state: &AppState, mut fields: Multipart) -> Result<(), Problem> {
-        while let Some(field) = timeout(PATIENCE, fields.next()).await.map_err(|_| FileError::Broken)? {
-            let mut field = field.map_err(|_| FileError::Broken)?;
+        while let Some(field) =
+            timeout(READ_TIMEOUT, fields.next()).await.map_err(|_| FileError::Interrupted)?
+        {
+            let mut field = field.map_err(|_| FileError::Interrupted)?;
             let text = match field.name() {
                 Some("client_message_id") => &mut self.client_message_id,
                 Some("body") => &mut self.body,
@@ -74,49 +77,55 @@ impl Form {
                     return Err(Problem::invalid("You can attach up to 10 files at a time."));
                 }
                 _ => {
-                    let name = field.content_disposition().and_then(|about| about.get_filename());
+                    let name = field.content_disposition().and_then(|disposition| disposition.get_filename());
                     // An empty file input has no file name. Skip it, so text-only replies don't depend on the
                     // file store.
                     if let Some(name) = name.filter(|name| !name.is_empty()).map(str::to_owned) {
-                        let received =
-                            state.files.receive(&mut field).await.map_err(|error| about(&name, error))?;
+                        let received = state
+                            .files
+                            .receive(&mut field)
+                            .await
+                            .map_err(|error| file_problem(&name, error))?;
                         self.files.push((name, received));
                     }
                     continue;
                 }
             };
-            let bytes =
-                timeout(PATIENCE, field.bytes(TEXT_BYTES_MAX)).await.ok().and_then(|bytes| bytes.ok()?.ok());
-            *text = Some(String::from_utf8_lossy(&bytes.ok_or_else(form::foreign)?).into_owned());
+            let bytes = timeout(READ_TIMEOUT, field.bytes(TEXT_BYTES_MAX))
+                .await
+                .ok()
+                .and_then(|bytes| bytes.ok()?.ok());
+            *text = Some(String::from_utf8_lossy(&bytes.ok_or_else(form::invalid)?).into_owned());
         }
         Ok(())
     }
 
     async fn send(&self, state: &AppState, holder: LinkHolder) -> Result<HttpResponse, Problem> {
         let id: Uuid =
-            self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(form::foreign)?;
-        let (chat, mut announced) = (holder.conversation_id, Vec::new());
+            self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(form::invalid)?;
+        let (chat, mut attachments) = (holder.conversation_id, Vec::new());
         // Validate every file before the customer sees the reply. Discard the results, because holding them
         // would block other uploads.
-        for (place, (name, received)) in (0..).zip(&self.files) {
-            state.files.check_room(Some(chat)).await?;
-            let kind = state.files.remake(received, None).await.map_err(|error| about(name, error))?.kind;
-            let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ place));
-            announced.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
+        for (index, (name, received)) in (0..).zip(&self.files) {
+            state.files.check_capacity(Some(chat)).await?;
+            let kind =
+                state.files.sanitize(received, None).await.map_err(|error| file_problem(name, error))?.kind;
+            let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ index));
+            attachments.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
         }
-        let answer = Answer {
+        let reply = ReplyForm {
             client_message_id: ClientMessageId::from_uuid(id),
             body: self.body.clone().unwrap_or_default(),
-            files: serde_json::to_string(&announced).ok(),
+            files: serde_json::to_string(&attachments).ok(),
             quick_reply: self.quick_reply.clone(),
         };
-        let page = submit(state, holder, answer).await?;
+        let page = submit(state, holder, reply).await?;
         for (file, (_, received)) in
-            announced.iter().zip(&self.files).filter(|_| page.status().is_redirection())
+            attachments.iter().zip(&self.files).filter(|_| page.status().is_redirection())
         {
-            let place = state.store.announced_file(chat, file.id, None).await.map_err(store_problem)?;
-            if let Some(place) = place.filter(|place| place.file.content.is_wanted()) {
-                state.files.keep(&place, state.files.remake(received, Some(file.kind)).await?).await?;
+            let location = state.store.announced_file(chat, file.id, None).await.map_err(store_problem)?;
+            if let Some(location) = location.filter(|location| location.file.content.accepts_upload()) {
+                state.files.save(&location, state.files.sanitize(received, Some(file.kind)).await?).await?;
             }
         }
         Ok(page)

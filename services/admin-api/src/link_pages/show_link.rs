@@ -4,7 +4,7 @@
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::people::token::{LinkToken, SessionToken, TokenError};
+use deskbell_domain::team::token::{LinkToken, SessionToken, TokenError};
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Conversation;
@@ -12,60 +12,60 @@ use deskbell_store::model::link::Link;
 use maud::{Markup, html};
 
 use super::icons::{BELL, icon};
-use super::layout::{error_page, page, refusal, see_other};
+use super::layout::{error_page, page, problem_page, see_other};
 use super::status_line::is_waiting;
-use super::{LIST, address, company_clock};
+use super::{CHAT_LIST_PATH, business_clock, chat_path};
 use crate::login::cookies::SessionCookie;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
 pub(crate) async fn handle(state: Data<AppState>, request: HttpRequest, token: Path<String>) -> HttpResponse {
-    answer(&state, &request, &token).await.unwrap_or_else(|problem| refusal(&problem))
+    respond(&state, &request, &token).await.unwrap_or_else(|problem| problem_page(&problem))
 }
 
-async fn answer(state: &AppState, request: &HttpRequest, token: &str) -> Result<HttpResponse, Problem> {
-    let Ok(token) = read_token(token) else { return Ok(unknown()) };
+async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result<HttpResponse, Problem> {
+    let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
     let Some(link) = state.store.peek_link(token.hash()).await.map_err(store_problem)? else {
-        return Ok(unknown());
+        return Ok(not_found_page());
     };
     let chats = chats_of(state, &token, &link).await?;
     let open = match SessionCookie::Chats.token(&state.site, request) {
         Some(browser) => count_open(state, &browser, &link, &chats).await?,
         None => 0,
     };
-    let refusal = if link.revoked_at.is_some() {
-        Some(revoked())
+    let rejection = if link.revoked_at.is_some() {
+        Some(revoked_page())
     } else if link.spent_at.is_some() {
-        Some(spent(state, &token))
+        Some(used_page(state, &token))
     } else {
-        (link.expires_at <= state.now()).then(|| expired(state, &token))
+        (link.expires_at <= state.now()).then(|| expired_page(state, &token))
     };
-    if open == chats.len() || (open > 0 && refusal.is_some()) {
+    if open == chats.len() || (open > 0 && rejection.is_some()) {
         return Ok(see_other(&destination(&chats)));
     }
-    if let Some(refusal) = refusal {
-        return Ok(refusal);
+    if let Some(rejection) = rejection {
+        return Ok(rejection);
     }
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    Ok(invitation(&settings.business_name, since(state, &chats).await?, open, chats.len() - open))
+    Ok(landing_page(&settings.business_name, waiting_label(state, &chats).await?, open, chats.len() - open))
 }
 
 /// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
 /// no one is waiting.
-async fn since(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
-    let mut waiting = state.store.conversations_of(chats).await.map_err(store_problem)?;
+async fn waiting_label(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
+    let mut waiting = state.store.conversations_by_ids(chats).await.map_err(store_problem)?;
     waiting.retain(is_waiting);
-    let clock = company_clock(state).await?;
-    let first = waiting.iter().filter_map(Conversation::needs_answer_since).min();
+    let clock = business_clock(state).await?;
+    let first = waiting.iter().filter_map(Conversation::needs_reply_since).min();
     let is_urgent = waiting.iter().any(|chat| chat.urgent_since.is_some());
     Ok(first.map(|at| {
-        html! { @if is_urgent { strong.urgent { "Urgent" } ", since " } @else { "Since " } (clock.show(at)) }
+        html! { @if is_urgent { strong.urgent { "Urgent" } ", since " } @else { "Since " } (clock.format_time(at)) }
     }))
 }
 
 /// Ignores trailing punctuation, which phones may include in the link.
-pub(super) fn read_token(written: &str) -> Result<LinkToken, TokenError> {
-    LinkToken::parse(written.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '>', '"', '\'', '*']))
+pub(super) fn parse_token(raw: &str) -> Result<LinkToken, TokenError> {
+    LinkToken::parse(raw.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '>', '"', '\'', '*']))
 }
 
 /// All chats that a link opens, its own first.
@@ -74,7 +74,7 @@ pub(super) async fn chats_of(
     token: &LinkToken,
     link: &Link,
 ) -> Result<Vec<ConversationId>, Problem> {
-    let others = state.store.other_chats_of_link(token.hash()).await.map_err(store_problem)?;
+    let others = state.store.other_linked_chats(token.hash()).await.map_err(store_problem)?;
     Ok(std::iter::once(link.conversation_id).chain(others).collect())
 }
 
@@ -90,18 +90,18 @@ pub(super) async fn count_open(
 }
 
 pub(super) fn destination(chats: &[ConversationId]) -> String {
-    if let [chat] = chats { address(*chat) } else { LIST.to_owned() }
+    if let [chat] = chats { chat_path(*chat) } else { CHAT_LIST_PATH.to_owned() }
 }
 
 /// `open` counts the link's chats that this browser already has open, and `unopened` the rest.
-fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: usize) -> HttpResponse {
-    let (what, button) = if closed == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
-    let title = match (open, closed) {
+fn landing_page(business_name: &str, since: Option<Markup>, open: usize, unopened: usize) -> HttpResponse {
+    let (noun, button) = if unopened == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
+    let title = match (open, unopened) {
         _ if since.is_none() => "No one is waiting right now".to_owned(),
         (0, 1) => "A customer is waiting".to_owned(),
-        (0, several) => format!("{several} customers are waiting"),
+        (0, count) => format!("{count} customers are waiting"),
         (_, 1) => "1 more customer is waiting".to_owned(),
-        (_, several) => format!("{several} more customers are waiting"),
+        (_, count) => format!("{count} more customers are waiting"),
     };
     page(
         StatusCode::OK,
@@ -115,12 +115,12 @@ fn invitation(business_name: &str, since: Option<Markup>, open: usize, closed: u
                 input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
                 button.big type="submit" { (button) }
             }
-            p { "This single-use link opens " (what) " in this browser only." }
+            p { "This single-use link opens " (noun) " in this browser only." }
         },
     )
 }
 
-pub(crate) fn unknown() -> HttpResponse {
+pub(crate) fn not_found_page() -> HttpResponse {
     error_page(
         StatusCode::NOT_FOUND,
         "Link not found",
@@ -129,8 +129,8 @@ pub(crate) fn unknown() -> HttpResponse {
     )
 }
 
-pub(super) fn spent(state: &AppState, token: &LinkToken) -> HttpResponse {
-    renewable(
+pub(super) fn used_page(state: &AppState, token: &LinkToken) -> HttpResponse {
+    renewal_page(
         state,
         token,
         "This link has already been used",
@@ -139,8 +139,8 @@ pub(super) fn spent(state: &AppState, token: &LinkToken) -> HttpResponse {
     )
 }
 
-pub(super) fn expired(state: &AppState, token: &LinkToken) -> HttpResponse {
-    renewable(
+pub(super) fn expired_page(state: &AppState, token: &LinkToken) -> HttpResponse {
+    renewal_page(
         state,
         token,
         "This link has expired",
@@ -148,7 +148,7 @@ pub(super) fn expired(state: &AppState, token: &LinkToken) -> HttpResponse {
     )
 }
 
-pub(super) fn revoked() -> HttpResponse {
+pub(super) fn revoked_page() -> HttpResponse {
     error_page(
         StatusCode::GONE,
         "This link was revoked",
@@ -157,13 +157,13 @@ pub(super) fn revoked() -> HttpResponse {
     )
 }
 
-fn renewable(state: &AppState, token: &LinkToken, title: &str, why: &str) -> HttpResponse {
+fn renewal_page(state: &AppState, token: &LinkToken, title: &str, reason: &str) -> HttpResponse {
     page(
         StatusCode::GONE,
         title,
         &html! {
             h1 { (title) }
-            p { (why) }
+            p { (reason) }
             form method="post" action=(format_args!("/r/{}/renew", token.reveal())) {
                 input type="hidden" name="request_id" value=(EventId::mint(&*state.clock));
                 button.big type="submit" { "Send me a new link" }

@@ -1,7 +1,7 @@
 //! A chat's customer name and status line, shared by the chat page and the list.
 
 use deskbell_domain::RecipientId;
-use deskbell_domain::company::clock::CompanyClock;
+use deskbell_domain::business::clock::BusinessClock;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;
@@ -11,52 +11,52 @@ use maud::{Markup, html};
 use crate::view::delivery::{Step, step};
 use crate::view::user::Names;
 
-pub(super) fn customer(chat: &Conversation) -> &str {
+pub(super) fn customer_name(chat: &Conversation) -> &str {
     chat.name.as_deref().or(chat.phone.as_deref()).unwrap_or("a customer")
 }
 
 pub(super) fn is_waiting(chat: &Conversation) -> bool {
-    chat.needs_answer_since().is_some()
+    chat.needs_reply_since().is_some()
 }
 
 /// For example "Urgent · assigned to Sam, waiting since 2:02 PM".
 pub(super) fn status_line(
     chat: &Conversation,
-    reader: RecipientId,
+    viewer: RecipientId,
     names: &Names,
-    clock: &CompanyClock,
+    clock: &BusinessClock,
 ) -> Markup {
-    let keeper = chat.assignee().map(|assignee| match assignee {
-        Assignee::Recipient(id) if id == reader => "assigned to you".to_owned(),
-        Assignee::User(id) if names.user_of(reader) == Some(id) => "assigned to you".to_owned(),
+    let assignment = chat.assignee().map(|assignee| match assignee {
+        Assignee::Recipient(id) if id == viewer => "assigned to you".to_owned(),
+        Assignee::User(id) if names.linked_user(viewer) == Some(id) => "assigned to you".to_owned(),
         assignee => format!("assigned to {}", names.assignee(assignee)),
     });
     let since = chat.waiting_since.filter(|_| is_waiting(chat));
-    let wait = since.map(|since| format!("waiting since {}", clock.show(since)));
-    let wait = wait.or(chat.is_unreached().then(|| "reply not delivered".to_owned()));
-    let known: Vec<String> = keeper.into_iter().chain(wait).collect();
+    let wait = since.map(|since| format!("waiting since {}", clock.format_time(since)));
+    let wait = wait.or(chat.has_undelivered_reply().then(|| "reply not delivered".to_owned()));
+    let parts: Vec<String> = assignment.into_iter().chain(wait).collect();
     html! {
         @if chat.urgent_since.is_some() && is_waiting(chat) { strong.urgent { "Urgent" } " · " }
         @if chat.is_blocked {
             "blocked: no notifications until you unblock or reply"
         } @else if chat.status == ConversationStatus::Closed {
             "closed: reply to reopen"
-        } @else if known.is_empty() {
+        } @else if parts.is_empty() {
             "open"
         } @else {
-            (known.join(", "))
+            (parts.join(", "))
         }
     }
 }
 
 /// For example, "Texted you and Mia", which shows who else knows about the chat. `None` until a text is sent.
-pub(super) fn who_was_texted(deliveries: &[Delivery], reader: RecipientId) -> Option<String> {
-    let has_left =
+pub(super) fn texted_summary(deliveries: &[Delivery], viewer: RecipientId) -> Option<String> {
+    let was_sent =
         |text: &&Delivery| matches!(step(text.state), Step::Sending | Step::Sent | Step::Delivered);
-    let alerts = deliveries.iter().filter(|text| matches!(text.kind, NoticeKind::Chat(_)) && text.is_text());
+    let texts = deliveries.iter().filter(|text| matches!(text.kind, NoticeKind::Chat(_)) && text.is_text());
     let mut names = Vec::new();
-    for text in alerts.filter(has_left) {
-        let name = if text.recipient_id == Some(reader) { "you" } else { &text.recipient_name };
+    for text in texts.filter(was_sent) {
+        let name = if text.recipient_id == Some(viewer) { "you" } else { &text.recipient_name };
         if !names.contains(&name) {
             names.push(name);
         }

@@ -2,28 +2,28 @@
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::FileAddresses;
+use deskbell_domain::conversations::files::FileUrlSigner;
 use deskbell_live::{Frame, FrameEncoder, RoomEvent};
 
 use super::frames::ServerFrame;
-use super::people::People;
+use super::name_cache::NameCache;
 use crate::view::conversation::MessageView;
 
-pub(super) fn agent_encoder(people: People, addresses: FileAddresses) -> Box<FrameEncoder> {
+pub(super) fn agent_encoder(name_cache: NameCache, addresses: FileUrlSigner) -> Box<FrameEncoder> {
     Box::new(move |conversation_id, event| match event {
         RoomEvent::Message(message) => {
-            let message = &MessageView::new(message, &people.names(), &addresses);
+            let message = &MessageView::new(message, &name_cache.names(), &addresses);
             Some(Frame::json(&ServerFrame::Message { conversation_id, message }))
         }
         RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { conversation_id, seq })),
         RoomEvent::Typing(author, agent) => {
-            let agent = agent.map(|agent| people.names().person(agent));
+            let agent = agent.map(|agent| name_cache.names().person(agent));
             Some(Frame::json(&ServerFrame::Typing { conversation_id, author, agent }))
         }
         RoomEvent::Seen(author, seq) => Some(seen_frame(conversation_id, author, seq)),
         // State changes are sent to every panel, not only to followers.
         RoomEvent::State(_) => None,
-        RoomEvent::Gone => {
+        RoomEvent::Deleted => {
             Some(error_frame("conversation_not_found", "this chat no longer exists", Some(conversation_id)))
         }
     })

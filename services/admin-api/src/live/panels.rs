@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, HashSet};
 use std::sync::{Arc, Mutex, MutexGuard};
 
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, UserId};
-use deskbell_live::hint::Present;
-use deskbell_live::{CloseCode, Frame, Mail, Mailbox};
+use deskbell_live::hint::PresentUser;
+use deskbell_live::{CloseCode, Frame, Mailbox, QueuedFrame};
 use tokio::sync::Notify;
 
 use super::frames::{PresentAgent, ServerFrame};
@@ -20,7 +20,7 @@ pub(super) struct Panels {
 
 #[derive(Default)]
 struct Inner {
-    next: u64,
+    next_key: u64,
     /// In the order in which they were opened.
     open: BTreeMap<u64, Panel>,
     /// The last presence frame sent.
@@ -45,11 +45,11 @@ pub(super) struct PanelGuard {
 impl Panels {
     pub(super) fn open(self: &Arc<Self>, mailbox: &Arc<Mailbox>, user: &CurrentUser) -> PanelGuard {
         let mut inner = self.lock();
-        let key = inner.next;
-        inner.next += 1;
+        let key = inner.next_key;
+        inner.next_key += 1;
         let mailbox = Arc::clone(mailbox);
         if let Some(frame) = &inner.presence {
-            mailbox.post(Mail::without_room(frame.clone()));
+            mailbox.post(QueuedFrame::without_room(frame.clone()));
         }
         let panel = Panel { mailbox, user_id: user.id, session: user.session, looking_at: None };
         inner.open.insert(key, panel);
@@ -63,17 +63,17 @@ impl Panels {
         self.changed.notified().await;
     }
 
-    pub(super) fn post(&self, frame: &Frame) {
-        self.lock().post(frame);
+    pub(super) fn broadcast(&self, frame: &Frame) {
+        self.lock().broadcast(frame);
     }
 
     /// Sends presence to all panels, and keeps it for panels that open later.
-    pub(super) fn show_presence(&self, agents: &[PresentAgent]) {
+    pub(super) fn broadcast_presence(&self, agents: &[PresentAgent]) {
         let frame = Frame::json(&ServerFrame::Presence { agents });
         let mut inner = self.lock();
         inner.available =
             agents.iter().filter(|agent| agent.away_until.is_none()).map(|agent| agent.id).collect();
-        inner.post(&frame);
+        inner.broadcast(&frame);
         inner.presence = Some(frame);
     }
 
@@ -87,14 +87,14 @@ impl Panels {
 
     /// Returns one entry per user. If several of their panels are viewing a conversation, the newest panel
     /// wins.
-    pub(super) fn present(&self) -> Vec<Present> {
+    pub(super) fn present(&self) -> Vec<PresentUser> {
         let inner = self.lock();
         let mut present: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();
         for panel in inner.open.values() {
             let looking_at = present.entry(panel.user_id).or_default();
             *looking_at = panel.looking_at.or(*looking_at);
         }
-        present.into_iter().map(|(user_id, looking_at)| Present { user_id, looking_at }).collect()
+        present.into_iter().map(|(user_id, looking_at)| PresentUser { user_id, looking_at }).collect()
     }
 
     pub(super) fn sessions(&self) -> HashSet<TokenHash> {
@@ -114,15 +114,15 @@ impl Panels {
 }
 
 impl Inner {
-    fn post(&self, frame: &Frame) {
+    fn broadcast(&self, frame: &Frame) {
         for panel in self.open.values() {
-            panel.mailbox.post(Mail::without_room(frame.clone()));
+            panel.mailbox.post(QueuedFrame::without_room(frame.clone()));
         }
     }
 }
 
 impl PanelGuard {
-    pub(super) fn look_at(&self, conversation_id: Option<ConversationId>) {
+    pub(super) fn set_viewing(&self, conversation_id: Option<ConversationId>) {
         let mut inner = self.panels.lock();
         let Some(panel) = inner.open.get_mut(&self.key) else { return };
         if panel.looking_at != conversation_id {

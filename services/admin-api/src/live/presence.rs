@@ -5,50 +5,50 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::Duration;
 
 use deskbell_domain::{ConversationId, UserId};
-use deskbell_live::hint::{PRESENT_MAX, PresenceHint, Present};
+use deskbell_live::hint::{PRESENT_MAX, PresenceHint, PresentUser};
 use tokio::time::Instant;
 
-const BELIEVED_FOR: Duration = Duration::from_secs(45);
-const OTHERS_MAX: usize = 64;
+const REPORT_TTL: Duration = Duration::from_secs(45);
+const PEERS_MAX: usize = 64;
 
 pub(super) struct Presence {
     /// Identifies this process.
     instance: u64,
-    others: HashMap<u64, (Instant, Vec<Present>)>,
+    peers: HashMap<u64, (Instant, Vec<PresentUser>)>,
 }
 
 impl Presence {
     pub(super) fn new(instance: u64) -> Self {
-        Self { instance, others: HashMap::new() }
+        Self { instance, peers: HashMap::new() }
     }
 
-    pub(super) fn own_hint(&self, mut present: Vec<Present>) -> PresenceHint {
+    pub(super) fn own_hint(&self, mut present: Vec<PresentUser>) -> PresenceHint {
         present.truncate(PRESENT_MAX);
         PresenceHint { instance: self.instance, present }
     }
 
-    pub(super) fn apply(&mut self, said: PresenceHint, now: Instant) {
-        let is_known = self.others.contains_key(&said.instance);
-        if said.instance == self.instance || (!is_known && self.others.len() == OTHERS_MAX) {
+    pub(super) fn apply(&mut self, report: PresenceHint, now: Instant) {
+        let is_known = self.peers.contains_key(&report.instance);
+        if report.instance == self.instance || (!is_known && self.peers.len() == PEERS_MAX) {
             return;
         }
-        if said.present.is_empty() {
-            self.others.remove(&said.instance);
+        if report.present.is_empty() {
+            self.peers.remove(&report.instance);
         } else {
-            self.others.insert(said.instance, (now, said.present));
+            self.peers.insert(report.instance, (now, report.present));
         }
     }
 
     /// Returns one entry per user across all processes. `local` lists this process's users.
-    pub(super) fn everybody(&mut self, ours: Vec<Present>, now: Instant) -> Vec<Present> {
-        self.others.retain(|_, (heard_at, _)| now.duration_since(*heard_at) < BELIEVED_FOR);
-        let mut everybody: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();
-        let theirs = self.others.values().flat_map(|(_, present)| present.iter().copied());
-        for Present { user_id, looking_at } in theirs.chain(ours) {
-            let known = everybody.entry(user_id).or_default();
-            *known = looking_at.or(*known);
+    pub(super) fn merged(&mut self, local: Vec<PresentUser>, now: Instant) -> Vec<PresentUser> {
+        self.peers.retain(|_, (received_at, _)| now.duration_since(*received_at) < REPORT_TTL);
+        let mut merged: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();
+        let remote = self.peers.values().flat_map(|(_, present)| present.iter().copied());
+        for PresentUser { user_id, looking_at } in remote.chain(local) {
+            let entry = merged.entry(user_id).or_default();
+            *entry = looking_at.or(*entry);
         }
-        everybody.into_iter().map(|(user_id, looking_at)| Present { user_id, looking_at }).collect()
+        merged.into_iter().map(|(user_id, looking_at)| PresentUser { user_id, looking_at }).collect()
     }
 }
 
@@ -58,42 +58,42 @@ mod tests {
 
     use super::*;
 
-    fn present(user: u128, looking_at: Option<u128>) -> Present {
+    fn present(user: u128, looking_at: Option<u128>) -> PresentUser {
         let looking_at = looking_at.map(|id| ConversationId::from_uuid(Uuid::from_u128(id)));
-        Present { user_id: UserId::from_uuid(Uuid::from_u128(user)), looking_at }
+        PresentUser { user_id: UserId::from_uuid(Uuid::from_u128(user)), looking_at }
     }
 
-    fn said(instance: u64, present: Vec<Present>) -> PresenceHint {
+    fn report(instance: u64, present: Vec<PresentUser>) -> PresenceHint {
         PresenceHint { instance, present }
     }
 
     #[test]
-    fn everybody_stands_there_once_wherever_their_panels_are() {
+    fn users_are_deduplicated_across_processes() {
         let (mut presence, now) = (Presence::new(1), Instant::now());
-        presence.apply(said(2, vec![present(1, Some(7)), present(2, None)]), now);
-        presence.apply(said(1, vec![present(9, None)]), now);
-        let ours = vec![present(1, None), present(3, Some(8))];
-        let everybody = vec![present(1, Some(7)), present(2, None), present(3, Some(8))];
-        assert_eq!(presence.everybody(ours.clone(), now), everybody);
-        presence.apply(said(2, vec![]), now);
-        assert_eq!(presence.everybody(ours.clone(), now), ours);
+        presence.apply(report(2, vec![present(1, Some(7)), present(2, None)]), now);
+        presence.apply(report(1, vec![present(9, None)]), now);
+        let local = vec![present(1, None), present(3, Some(8))];
+        let merged = vec![present(1, Some(7)), present(2, None), present(3, Some(8))];
+        assert_eq!(presence.merged(local.clone(), now), merged);
+        presence.apply(report(2, vec![]), now);
+        assert_eq!(presence.merged(local.clone(), now), local);
     }
 
     #[test]
-    fn a_process_that_says_nothing_more_is_forgotten() {
+    fn silent_process_expires() {
         let (mut presence, now) = (Presence::new(1), Instant::now());
-        presence.apply(said(2, vec![present(1, None)]), now);
-        let later = now + BELIEVED_FOR;
-        assert_eq!(presence.everybody(vec![], later - Duration::from_millis(1)), [present(1, None)]);
-        assert_eq!(presence.everybody(vec![], later), []);
+        presence.apply(report(2, vec![present(1, None)]), now);
+        let later = now + REPORT_TTL;
+        assert_eq!(presence.merged(vec![], later - Duration::from_millis(1)), [present(1, None)]);
+        assert_eq!(presence.merged(vec![], later), []);
     }
 
     #[test]
-    fn there_are_only_so_many_processes() {
+    fn peer_count_is_capped() {
         let (mut presence, now) = (Presence::new(0), Instant::now());
         for instance in 1..1_000 {
-            presence.apply(said(instance, vec![present(instance.into(), None)]), now);
+            presence.apply(report(instance, vec![present(instance.into(), None)]), now);
         }
-        assert_eq!(presence.everybody(vec![], now).len(), OTHERS_MAX);
+        assert_eq!(presence.merged(vec![], now).len(), PEERS_MAX);
     }
 }

@@ -1,6 +1,6 @@
 //! One panel's WebSocket connection.
 
-mod following;
+mod subscriptions;
 
 use std::collections::{HashMap, VecDeque};
 
@@ -8,7 +8,7 @@ use actix_web::web::Data;
 use bytes::Bytes;
 use deskbell_domain::ConversationId;
 use deskbell_http::{NetworkKey, Problem};
-use deskbell_live::{CloseCode, Connection, End, Event, Frame, Mail, hint, reject_connection};
+use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, QueuedFrame, hint, reject_connection};
 use tokio::net::TcpStream;
 
 use super::encoder::error_frame;
@@ -18,96 +18,96 @@ use crate::access::CurrentUser;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::user::Person;
-use following::Followed;
+use subscriptions::FollowedConversation;
 
 /// Captured during the WebSocket handshake.
-pub(crate) struct Visit {
+pub(crate) struct SessionContext {
     pub(crate) state: Data<AppState>,
     pub(crate) user: CurrentUser,
     pub(crate) network: NetworkKey,
 }
 
 struct Session {
-    visit: Visit,
+    context: SessionContext,
     connection: Connection<TcpStream>,
-    followed: HashMap<ConversationId, Followed>,
-    entry: PanelGuard,
+    followed: HashMap<ConversationId, FollowedConversation>,
+    panel: PanelGuard,
 }
 
-pub(crate) async fn visit(visit: Visit, stream: TcpStream, received: Bytes) {
-    let guard = match visit.state.live.registry.register(visit.network) {
+pub(crate) async fn serve_connection(context: SessionContext, stream: TcpStream, received: Bytes) {
+    let guard = match context.state.live.registry.register(context.network) {
         Ok(guard) => guard,
         Err(code) => return reject_connection(stream, code).await,
     };
     let mut connection = Connection::new(stream, &received, guard);
-    let end = match greeting(&mut connection).await {
+    let end = match await_hello(&mut connection).await {
         Ok(()) => {
-            let mut session = Session::open(visit, connection).await;
+            let mut session = Session::open(context, connection).await;
             let end = session.serve().await;
             connection = session.connection;
             end
         }
         Err(end) => end,
     };
-    if let End::Close(code) = end {
+    if let Disconnect::Close(code) = end {
         connection.close(code).await;
     }
 }
 
-async fn greeting(connection: &mut Connection<TcpStream>) -> Result<(), End> {
+async fn await_hello(connection: &mut Connection<TcpStream>) -> Result<(), Disconnect> {
     match connection.next().await {
         Event::Text(text) => match serde_json::from_str(&text) {
             Ok(ClientFrame::Hello {}) => {
-                connection.guard().greet();
+                connection.guard().mark_greeted();
                 Ok(())
             }
-            _ => Err(End::Close(CloseCode::POLICY)),
+            _ => Err(Disconnect::Close(CloseCode::POLICY)),
         },
-        Event::End(end) => Err(end),
-        Event::Mail(_) => unreachable!("panels receive no updates before registering"),
+        Event::Disconnect(end) => Err(end),
+        Event::Frames(_) => unreachable!("panels receive no updates before registering"),
     }
 }
 
 impl Session {
-    async fn open(visit: Visit, mut connection: Connection<TcpStream>) -> Self {
-        let live = &visit.state.live;
-        let me = Person { id: visit.user.id, name: visit.user.name.clone() };
-        if !live.people.names().knows(me.id) {
+    async fn open(context: SessionContext, mut connection: Connection<TcpStream>) -> Self {
+        let live = &context.state.live;
+        let me = Person { id: context.user.id, name: context.user.name.clone() };
+        if !live.name_cache.names().has_user(me.id) {
             // New user: reload the name cache so teammates see their name.
-            if let Err(error) = live.people.refresh().await {
+            if let Err(error) = live.name_cache.refresh().await {
                 tracing::warn!(name: "retry", error = %error, "failed to load names; retrying");
             }
-            hint::publish_people_changed(&visit.state.bus);
+            hint::publish_team_changed(&context.state.bus);
         }
         connection.send(Frame::json(&ServerFrame::Welcome { me: &me, epoch: &live.rooms.epoch() }));
-        let entry = live.panels.open(connection.guard().mailbox(), &visit.user);
-        Self { visit, connection, followed: HashMap::new(), entry }
+        let panel = live.panels.open(connection.guard().mailbox(), &context.user);
+        Self { context, connection, followed: HashMap::new(), panel }
     }
 
-    async fn serve(&mut self) -> End {
+    async fn serve(&mut self) -> Disconnect {
         loop {
-            let done = match self.connection.next().await {
-                Event::Mail(mail) => self.deliver(mail).await,
+            let result = match self.connection.next().await {
+                Event::Frames(updates) => self.deliver(updates).await,
                 Event::Text(text) => self.handle_text(&text).await,
-                Event::End(end) => Err(end),
+                Event::Disconnect(end) => Err(end),
             };
-            if let Err(end) = done {
+            if let Err(end) = result {
                 return end;
             }
         }
     }
 
-    async fn deliver(&mut self, mail: VecDeque<Mail>) -> Result<(), End> {
-        for mail in mail {
-            match mail.room {
-                None => self.connection.send(mail.frame),
-                Some(id) => self.deliver_from(id, mail).await?,
+    async fn deliver(&mut self, updates: VecDeque<QueuedFrame>) -> Result<(), Disconnect> {
+        for update in updates {
+            match update.room {
+                None => self.connection.send(update.frame),
+                Some(id) => self.deliver_from(id, update).await?,
             }
         }
         Ok(())
     }
 
-    async fn handle_text(&mut self, text: &str) -> Result<(), End> {
+    async fn handle_text(&mut self, text: &str) -> Result<(), Disconnect> {
         match serde_json::from_str(text) {
             Ok(ClientFrame::Follow { conversation_id, after_seq }) => {
                 return self.follow(conversation_id, after_seq).await;
@@ -115,22 +115,22 @@ impl Session {
             Ok(ClientFrame::Unfollow { conversation_id }) => {
                 self.followed.remove(&conversation_id);
             }
-            Ok(ClientFrame::Typing { conversation_id }) => self.pass_on_typing(conversation_id),
-            Ok(ClientFrame::Seen { conversation_id, seq }) => self.note_seen(conversation_id, seq).await,
-            Ok(ClientFrame::Looking { conversation_id }) => self.entry.look_at(conversation_id),
+            Ok(ClientFrame::Typing { conversation_id }) => self.forward_typing(conversation_id),
+            Ok(ClientFrame::Seen { conversation_id, seq }) => self.record_seen(conversation_id, seq).await,
+            Ok(ClientFrame::Looking { conversation_id }) => self.panel.set_viewing(conversation_id),
             Ok(ClientFrame::Hello {}) => {
-                self.refuse("unexpected_frame", "hello is only allowed as the first frame", None);
+                self.send_error("unexpected_frame", "hello is only allowed as the first frame", None);
             }
-            Err(error) => self.refuse("invalid_frame", &error.to_string(), None),
+            Err(error) => self.send_error("invalid_frame", &error.to_string(), None),
         }
         Ok(())
     }
 
-    fn refuse(&mut self, code: &str, detail: &str, conversation_id: Option<ConversationId>) {
+    fn send_error(&mut self, code: &str, detail: &str, conversation_id: Option<ConversationId>) {
         self.connection.send(error_frame(code, detail, conversation_id));
     }
 
-    fn report(&mut self, problem: &Problem, conversation_id: ConversationId) {
-        self.refuse(problem.code(), problem.detail(), Some(conversation_id));
+    fn send_problem(&mut self, problem: &Problem, conversation_id: ConversationId) {
+        self.send_error(problem.code(), problem.detail(), Some(conversation_id));
     }
 }

@@ -8,9 +8,9 @@ use actix_web::HttpRequest;
 use actix_web::cookie::time::Duration as CookieDuration;
 use actix_web::cookie::{Cookie, SameSite};
 use deskbell_domain::UserId;
-use deskbell_domain::people::token::SessionToken;
+use deskbell_domain::team::token::SessionToken;
 
-use crate::state::Site;
+use crate::state::SiteConfig;
 
 /// The longest lifetime that browsers allow. The store decides when a session expires.
 const MAX_AGE_S: i64 = 400 * 86_400;
@@ -23,47 +23,47 @@ pub(crate) enum SessionCookie {
 }
 
 impl SessionCookie {
-    fn name(self, site: &Site) -> String {
+    fn name(self, site: &SiteConfig) -> String {
         match self {
-            Self::Panel => name_of(site, "deskbell"),
-            Self::Chats => name_of(site, "deskbell-chat"),
+            Self::Panel => prefixed_name(site, "deskbell"),
+            Self::Chats => prefixed_name(site, "deskbell-chat"),
         }
     }
 
-    pub(crate) fn token(self, site: &Site, request: &HttpRequest) -> Option<SessionToken> {
+    pub(crate) fn token(self, site: &SiteConfig, request: &HttpRequest) -> Option<SessionToken> {
         let cookie = request.cookie(&self.name(site))?;
         SessionToken::parse(cookie.value()).ok()
     }
 
     /// `max_age_s` is given for chats, whose expiry is known.
-    pub(crate) fn holding(
+    pub(crate) fn with_token(
         self,
-        site: &Site,
+        site: &SiteConfig,
         token: &SessionToken,
         max_age_s: Option<i64>,
     ) -> Cookie<'static> {
         build(site, self.name(site), token.reveal(), max_age_s.unwrap_or(MAX_AGE_S))
     }
 
-    pub(crate) fn cleared(self, site: &Site) -> Cookie<'static> {
+    pub(crate) fn cleared(self, site: &SiteConfig) -> Cookie<'static> {
         build(site, self.name(site), String::new(), 0)
     }
 }
 
-pub(crate) fn name_of_known_browser(site: &Site, user: UserId) -> String {
+pub(crate) fn known_browser_name(site: &SiteConfig, user: UserId) -> String {
     // Uses the random tail of the user ID.
-    name_of(site, &format!("deskbell-known-{}", &user.as_uuid().simple().to_string()[20..]))
+    prefixed_name(site, &format!("deskbell-known-{}", &user.as_uuid().simple().to_string()[20..]))
 }
 
-pub(crate) fn of_known_browser(site: &Site, user: UserId, proof: String) -> Cookie<'static> {
-    build(site, name_of_known_browser(site, user), proof, MAX_AGE_S)
+pub(crate) fn known_browser(site: &SiteConfig, user: UserId, proof: String) -> Cookie<'static> {
+    build(site, known_browser_name(site, user), proof, MAX_AGE_S)
 }
 
-fn name_of(site: &Site, name: &str) -> String {
+fn prefixed_name(site: &SiteConfig, name: &str) -> String {
     format!("{}{name}", if site.secure { "__Host-" } else { "" })
 }
 
-fn build(site: &Site, name: String, value: String, max_age_s: i64) -> Cookie<'static> {
+fn build(site: &SiteConfig, name: String, value: String, max_age_s: i64) -> Cookie<'static> {
     Cookie::build(name, value)
         .path("/")
         .http_only(true)

@@ -4,7 +4,7 @@ use deskbell_store::model::user::User;
 
 use crate::access::CurrentUser;
 use crate::login::passkeys::Passkeys;
-use crate::login::passwords::{Asker, Password, Passwords};
+use crate::login::passwords::{Caller, Password, Passwords};
 use crate::problems::{no_such_user, store_problem};
 use crate::state::AppState;
 
@@ -23,16 +23,16 @@ impl Credentials {
 
 /// Re-checks a logged-in user's password, so that an unattended browser is not enough. Rate limited; a wrong
 /// password is reported at the JSON pointer `field`.
-pub(crate) async fn confirm(
+pub(crate) async fn confirm_password(
     state: &AppState,
     user: &CurrentUser,
     password: Password,
     field: &'static str,
 ) -> Result<User, Problem> {
     state.limits.confirmations.check(&user.id)?;
-    let known = state.store.user(user.id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
-    if !state.credentials.passwords.fits(password, Some(&known.password_hash), Asker::Known).await? {
+    let account = state.store.user(user.id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    if !state.credentials.passwords.verify(password, Some(&account.password_hash), Caller::Known).await? {
         return Err(Problem::invalid_field(field, "must match your current password"));
     }
-    Ok(known)
+    Ok(account)
 }

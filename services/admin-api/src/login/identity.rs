@@ -22,10 +22,10 @@ impl std::error::Error for IdentityError {}
 /// A loosely validated email address, normalized by [`normalize_email`]. `admin@localhost` is valid.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "String")]
-pub(crate) struct MailAddress(String);
+pub(crate) struct EmailAddress(String);
 
 /// Lowercases the address and decodes a Punycode host: browsers send `xn--mller-kva.de` for `müller.de`.
-pub(crate) fn readable(address: &str) -> String {
+pub(crate) fn normalize_email(address: &str) -> String {
     let address = address.to_lowercase();
     match address.rsplit_once('@').map(|(name, host)| (name, idna::domain_to_unicode(host))) {
         Some((name, (host, Ok(())))) => format!("{name}@{host}"),
@@ -33,19 +33,20 @@ pub(crate) fn readable(address: &str) -> String {
     }
 }
 
-impl MailAddress {
+impl EmailAddress {
     pub(crate) fn parse(text: &str) -> Result<Self, IdentityError> {
         let text = text.trim();
-        let shaped = text.split_once('@').is_some_and(|(name, host)| !name.is_empty() && !host.is_empty());
+        let has_both_parts =
+            text.split_once('@').is_some_and(|(name, host)| !name.is_empty() && !host.is_empty());
         let plain = !text.chars().any(|c| c.is_whitespace() || c.is_control());
-        if text.len() <= ADDRESS_MAX_BYTES && shaped && plain {
-            return Ok(Self(readable(text)));
+        if text.len() <= ADDRESS_MAX_BYTES && has_both_parts && plain {
+            return Ok(Self(normalize_email(text)));
         }
         Err(IdentityError("must be an email address"))
     }
 
     /// The forms that may be in the database: earlier releases stored the host in Punycode, as sent.
-    pub(crate) fn spellings(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn stored_forms(&self) -> impl Iterator<Item = String> {
         let as_sent = self.0.rsplit_once('@').and_then(|(name, host)| {
             let sent = idna::domain_to_ascii(host).ok().filter(|sent| sent != host)?;
             Some(format!("{name}@{sent}"))
@@ -67,7 +68,7 @@ impl MailAddress {
     }
 }
 
-impl TryFrom<String> for MailAddress {
+impl TryFrom<String> for EmailAddress {
     type Error = IdentityError;
 
     fn try_from(text: String) -> Result<Self, IdentityError> {
@@ -107,31 +108,31 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_trimmed_and_written_small() {
-        assert_eq!(MailAddress::parse(" Ada@Example.com ").unwrap().as_str(), "ada@example.com");
-        assert_eq!(MailAddress::parse("admin@localhost").unwrap().name(), "admin");
-        for (text, spellings) in [
+    fn addresses_are_normalized_and_validated() {
+        assert_eq!(EmailAddress::parse(" Ada@Example.com ").unwrap().as_str(), "ada@example.com");
+        assert_eq!(EmailAddress::parse("admin@localhost").unwrap().name(), "admin");
+        for (text, stored_forms) in [
             ("Info@Müller.de", &["info@müller.de", "info@xn--mller-kva.de"][..]),
             ("info@xn--mller-kva.de", &["info@müller.de", "info@xn--mller-kva.de"]),
             ("info@xn--", &["info@xn--"]),
             ("ada@example.com", &["ada@example.com"]),
         ] {
             assert_eq!(
-                MailAddress::parse(text).unwrap().spellings().collect::<Vec<_>>(),
-                spellings,
+                EmailAddress::parse(text).unwrap().stored_forms().collect::<Vec<_>>(),
+                stored_forms,
                 "{text}"
             );
         }
-        for wrong in ["", "ada", "@", "a@", "@b", "a b@c", "a@b\u{7}", &format!("{}@b", "a".repeat(254))] {
-            assert!(MailAddress::parse(wrong).is_err(), "{wrong}");
+        for invalid in ["", "ada", "@", "a@", "@b", "a b@c", "a@b\u{7}", &format!("{}@b", "a".repeat(254))] {
+            assert!(EmailAddress::parse(invalid).is_err(), "{invalid}");
         }
     }
 
     #[test]
-    fn names_stand_on_one_line() {
+    fn names_must_be_one_non_empty_line() {
         assert_eq!(PersonName::try_from(" Ada L. ".to_owned()).unwrap().as_str(), "Ada L.");
-        for wrong in ["", "   ", "a\nb", "a\u{0}", &"x".repeat(101)] {
-            assert!(PersonName::try_from(wrong.to_owned()).is_err(), "{wrong}");
+        for invalid in ["", "   ", "a\nb", "a\u{0}", &"x".repeat(101)] {
+            assert!(PersonName::try_from(invalid.to_owned()).is_err(), "{invalid}");
         }
     }
 }

@@ -25,20 +25,20 @@ pub(crate) async fn new_cookie(state: &AppState, user: UserId) -> Result<Cookie<
     let nonce: Nonce = rand::random();
     let mut proof = nonce.to_vec();
     proof.extend_from_slice(&mac(state, user, &nonce).await?.finalize().into_bytes());
-    Ok(cookies::of_known_browser(&state.site, user, URL_SAFE_NO_PAD.encode(proof)))
+    Ok(cookies::known_browser(&state.site, user, URL_SAFE_NO_PAD.encode(proof)))
 }
 
 /// `None` unless the user has logged in with this browser before.
-pub(crate) async fn recognise(
+pub(crate) async fn recognize(
     state: &AppState,
     request: &HttpRequest,
     user: UserId,
 ) -> Result<Option<Nonce>, Problem> {
-    let cookie = request.cookie(&cookies::name_of_known_browser(&state.site, user));
+    let cookie = request.cookie(&cookies::known_browser_name(&state.site, user));
     let proof = cookie.and_then(|cookie| URL_SAFE_NO_PAD.decode(cookie.value()).ok()).unwrap_or_default();
     let Some((nonce, code)) = proof.split_first_chunk::<NONCE_BYTES>() else { return Ok(None) };
-    let is_ours = mac(state, user, nonce).await?.verify_slice(code).is_ok();
-    Ok(is_ours.then_some(*nonce))
+    let is_valid = mac(state, user, nonce).await?.verify_slice(code).is_ok();
+    Ok(is_valid.then_some(*nonce))
 }
 
 async fn mac(state: &AppState, user: UserId, nonce: &Nonce) -> Result<Hmac<Sha256>, Problem> {

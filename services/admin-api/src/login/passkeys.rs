@@ -42,7 +42,7 @@ pub(crate) struct NewPasskey {
     pub(crate) credential: Value,
 }
 
-pub(crate) struct ClaimedPasskey<'a> {
+pub(crate) struct UnverifiedPasskey<'a> {
     pub(crate) user: UserId,
     pub(crate) credential_id: &'a [u8],
 }
@@ -69,10 +69,11 @@ impl Passkeys {
         user: UserId,
         email: &str,
         name: &str,
-        known: &[Stored],
+        existing: &[Stored],
     ) -> Result<PasskeyCeremony, Problem> {
-        let known = known.iter().map(|passkey| passkey.credential_id.clone()).collect();
-        let started = self.webauthn()?.start_passkey_registration(user.as_uuid(), email, name, Some(known));
+        let existing = existing.iter().map(|passkey| passkey.credential_id.clone()).collect();
+        let started =
+            self.webauthn()?.start_passkey_registration(user.as_uuid(), email, name, Some(existing));
         let (mut creation, state) = started.map_err(Problem::internal)?;
         if let Some(selection) = &mut creation.public_key.authenticator_selection {
             selection.resident_key = Some(ResidentKeyRequirement::Required);
@@ -83,11 +84,11 @@ impl Passkeys {
 
     pub(crate) fn finish_registration(
         &self,
-        answer: &RegisterPublicKeyCredential,
+        response: &RegisterPublicKeyCredential,
         state: Value,
     ) -> Result<NewPasskey, Problem> {
         let state: PasskeyRegistration = from_json(state)?;
-        let passkey = self.webauthn()?.finish_passkey_registration(answer, &state).map_err(|error| {
+        let passkey = self.webauthn()?.finish_passkey_registration(response, &state).map_err(|error| {
             tracing::info!(error = %error, "passkey registration rejected");
             Problem::invalid_field("/credential", format!("couldn't be verified: {error}"))
         })?;
@@ -102,22 +103,25 @@ impl Passkeys {
     }
 
     /// The user and credential that a response names, not yet verified.
-    pub(crate) fn claim<'a>(&self, answer: &'a PublicKeyCredential) -> Result<ClaimedPasskey<'a>, Problem> {
-        let named = self.webauthn()?.identify_discoverable_authentication(answer);
-        let (user, credential_id) = named.map_err(|_| wrong_passkey())?;
-        Ok(ClaimedPasskey { user: UserId::from_uuid(user), credential_id })
+    pub(crate) fn identify<'a>(
+        &self,
+        response: &'a PublicKeyCredential,
+    ) -> Result<UnverifiedPasskey<'a>, Problem> {
+        let identified = self.webauthn()?.identify_discoverable_authentication(response);
+        let (user, credential_id) = identified.map_err(|_| wrong_passkey())?;
+        Ok(UnverifiedPasskey { user: UserId::from_uuid(user), credential_id })
     }
 
     /// Verifies the response and returns the passkey with its updated counter.
-    pub(crate) fn check(
+    pub(crate) fn verify(
         &self,
-        answer: &PublicKeyCredential,
+        response: &PublicKeyCredential,
         state: Value,
         stored: &Stored,
     ) -> Result<Value, Problem> {
         let state: DiscoverableAuthentication = from_json(state)?;
         let mut passkey: Passkey = from_json(stored.credential.clone())?;
-        let checked = self.webauthn()?.finish_discoverable_authentication_v2(answer, state, &passkey);
+        let checked = self.webauthn()?.finish_discoverable_authentication_v2(response, state, &passkey);
         let result = checked.map_err(|error| {
             tracing::info!(error = %error, passkey.id = %stored.id, "passkey authentication failed");
             wrong_passkey()

@@ -28,9 +28,9 @@ const ESTIMATED_CHARS: usize = 20;
 const PASSWORD_MAX_BYTES: usize = 256;
 
 /// Each concurrent check uses 19 MiB.
-const STRANGERS_AT_ONCE: usize = 2;
-const KNOWN_AT_ONCE: usize = 1;
-const WAIT_MAX: Duration = Duration::from_secs(5);
+const ANONYMOUS_CONCURRENCY: usize = 2;
+const KNOWN_CONCURRENCY: usize = 1;
+const QUEUE_TIMEOUT: Duration = Duration::from_secs(5);
 /// Used for unknown users: costs as much as a real hash and matches no password.
 const DUMMY_HASH: &str =
     "$argon2id$v=19$m=19456,t=2,p=1$bm9ib2R5IGhhcyB0aGlzIQ$AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA";
@@ -85,8 +85,8 @@ impl TryFrom<SecretString> for NewPassword {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Asker {
-    Stranger,
+pub(crate) enum Caller {
+    Anonymous,
     /// Logged in, holding a link, or using a known browser.
     Known,
 }
@@ -94,7 +94,7 @@ pub(crate) enum Asker {
 /// Cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Passwords {
-    strangers: Arc<Semaphore>,
+    anonymous: Arc<Semaphore>,
     known: Arc<Semaphore>,
     /// Reused argon2 buffers: the allocator would not give memory freed by one thread to another.
     memory: Arc<Mutex<Vec<Vec<Block>>>>,
@@ -102,8 +102,12 @@ pub(crate) struct Passwords {
 
 impl Passwords {
     pub(crate) fn new() -> Self {
-        let at_once = |most| Arc::new(Semaphore::new(most));
-        Self { strangers: at_once(STRANGERS_AT_ONCE), known: at_once(KNOWN_AT_ONCE), memory: Arc::default() }
+        let semaphore = |permits| Arc::new(Semaphore::new(permits));
+        Self {
+            anonymous: semaphore(ANONYMOUS_CONCURRENCY),
+            known: semaphore(KNOWN_CONCURRENCY),
+            memory: Arc::default(),
+        }
     }
 
     /// Rejects an easily guessed password, with an error at the JSON pointer `field`.
@@ -113,46 +117,46 @@ impl Passwords {
         field: &'static str,
     ) -> Result<String, Problem> {
         let work = move || if is_common(&password) { Ok(None) } else { hash(&password).map(Some) };
-        self.run_limited(Asker::Known, work).await?.ok_or_else(|| {
+        self.run_limited(Caller::Known, work).await?.ok_or_else(|| {
             Problem::invalid_field(field, "must be harder to guess; try a few unrelated words")
         })
     }
 
     /// Without a hash, does the same work and returns `false`.
-    pub(crate) async fn fits(
+    pub(crate) async fn verify(
         &self,
         Password(password): Password,
         hash: Option<&str>,
-        asker: Asker,
+        caller: Caller,
     ) -> Result<bool, Problem> {
-        let known = hash.is_some();
+        let has_hash = hash.is_some();
         let hash = hash.unwrap_or(DUMMY_HASH).to_owned();
         let memory = Arc::clone(&self.memory);
         let check = move || {
-            let mut known = memory.lock().unwrap_or_else(PoisonError::into_inner).pop().unwrap_or_default();
-            let fits = fits(&password, &hash, &mut known);
-            memory.lock().unwrap_or_else(PoisonError::into_inner).push(known);
-            fits
+            let mut buffer = memory.lock().unwrap_or_else(PoisonError::into_inner).pop().unwrap_or_default();
+            let is_match = verify_hash(&password, &hash, &mut buffer);
+            memory.lock().unwrap_or_else(PoisonError::into_inner).push(buffer);
+            is_match
         };
-        let fits = self.run_limited(asker, check).await?;
-        Ok(fits && known)
+        let is_match = self.run_limited(caller, check).await?;
+        Ok(is_match && has_hash)
     }
 
-    async fn run_limited<T, F>(&self, asker: Asker, work: F) -> Result<T, Problem>
+    async fn run_limited<T, F>(&self, caller: Caller, work: F) -> Result<T, Problem>
     where
         T: Send + 'static,
         F: FnOnce() -> anyhow::Result<T> + Send + 'static,
     {
-        let turns = match asker {
-            Asker::Stranger => &self.strangers,
-            Asker::Known => &self.known,
+        let semaphore = match caller {
+            Caller::Anonymous => &self.anonymous,
+            Caller::Known => &self.known,
         };
-        let turn = tokio::time::timeout(WAIT_MAX, Arc::clone(turns).acquire_owned())
+        let permit = tokio::time::timeout(QUEUE_TIMEOUT, Arc::clone(semaphore).acquire_owned())
             .await
             .map_err(|waited| Problem::unavailable("too many logins in progress; try again", waited))?
             .map_err(Problem::internal)?;
         let done = tokio::task::spawn_blocking(move || {
-            let _turn = turn;
+            let _permit = permit;
             work()
         });
         let done = done.await.context("hashing was interrupted").and_then(|result| result);
@@ -166,11 +170,11 @@ fn hash(password: &SecretString) -> anyhow::Result<String> {
 }
 
 fn is_common(password: &SecretString) -> bool {
-    let beginning: String = password.expose_secret().chars().take(ESTIMATED_CHARS).collect();
-    zxcvbn(&beginning, &["deskbell"]).score() < NEW_PASSWORD_MIN_SCORE
+    let prefix: String = password.expose_secret().chars().take(ESTIMATED_CHARS).collect();
+    zxcvbn(&prefix, &["deskbell"]).score() < NEW_PASSWORD_MIN_SCORE
 }
 
-fn fits(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> anyhow::Result<bool> {
+fn verify_hash(password: &SecretString, hash: &str, memory: &mut Vec<Block>) -> anyhow::Result<bool> {
     let hash = PasswordHash::new(hash).map_err(|error| anyhow!("couldn't parse the stored hash: {error}"))?;
     let (Some(salt), Some(expected)) = (&hash.salt, &hash.hash) else {
         bail!("the stored hash is incomplete")
@@ -203,7 +207,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn only_the_right_password_fits_and_nobodys_never_does() {
+    async fn only_correct_password_of_existing_user_verifies() {
         let passwords = Passwords::new();
         let new = NewPassword::try_from(SecretString::from("correct horse")).unwrap();
         let hash = passwords.hash(new, "/password").await.unwrap();
@@ -213,20 +217,20 @@ mod tests {
             DUMMY_HASH.starts_with(cost) && DUMMY_HASH.len() == hash.len(),
             "the dummy hash must cost the same as a real one"
         );
-        assert!(passwords.fits(password("correct horse"), Some(&hash), Asker::Stranger).await.unwrap());
-        assert!(!passwords.fits(password("correct house"), Some(&hash), Asker::Known).await.unwrap());
-        assert!(!passwords.fits(password("correct horse"), None, Asker::Stranger).await.unwrap());
+        assert!(passwords.verify(password("correct horse"), Some(&hash), Caller::Anonymous).await.unwrap());
+        assert!(!passwords.verify(password("correct house"), Some(&hash), Caller::Known).await.unwrap());
+        assert!(!passwords.verify(password("correct horse"), None, Caller::Anonymous).await.unwrap());
     }
 
     #[tokio::test]
-    async fn whoever_is_known_does_not_wait_for_strangers() {
+    async fn known_callers_skip_anonymous_queue() {
         let passwords = Passwords::new();
-        let _guessing = passwords.strangers.acquire_many(2).await.unwrap();
-        assert!(!passwords.fits(password("wrong"), None, Asker::Known).await.unwrap());
+        let _guessing = passwords.anonymous.acquire_many(2).await.unwrap();
+        assert!(!passwords.verify(password("wrong"), None, Caller::Known).await.unwrap());
     }
 
     #[tokio::test]
-    async fn passwords_that_are_short_huge_or_common_are_refused_and_none_is_shown() {
+    async fn bad_passwords_are_rejected_and_debug_is_redacted() {
         let new = |text: &str| NewPassword::try_from(SecretString::from(text));
         for common in ["12345678", "password1", "Qwertyuiop", "deskbell1", "aaaaaaaaaaaa", "P@ssw0rd"] {
             assert!(Passwords::new().hash(new(common).unwrap(), "/new").await.is_err(), "{common}");

@@ -4,8 +4,8 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
-use deskbell_domain::people::token::InvitationToken;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock, InvitationId, Timestamp};
 use deskbell_runtime::Settings;
 use deskbell_store::model::invitation::Invitation;
@@ -13,13 +13,13 @@ use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
-use super::identity::MailAddress;
+use super::identity::EmailAddress;
 use crate::audit::{self, Actor};
-use crate::state::Site;
-use crate::view::invitation::link_of;
+use crate::state::SiteConfig;
+use crate::view::invitation::invitation_url;
 
-const GOOD_FOR: Duration = Duration::from_secs(86_400);
-const USERS_LOOKED_AT: i64 = 1_000;
+const LINK_TTL: Duration = Duration::from_secs(86_400);
+const USER_SCAN_LIMIT: i64 = 1_000;
 
 /// Returns the link's token, and when it expires.
 pub(crate) async fn begin(
@@ -36,12 +36,12 @@ pub(crate) async fn begin(
         name: user.name,
         role: user.role,
         created_at: now,
-        expires_at: now.plus(GOOD_FOR),
+        expires_at: now.plus(LINK_TTL),
         used_at: None,
         created_by: by.user_id(),
     };
     let token = InvitationToken::generate(&mut rand::rng());
-    let entry = audit::entry(clock, by, "user.reset", audit::of_user(user.id), json!({}));
+    let entry = audit::entry(clock, by, "user.reset", audit::user_target(user.id), json!({}));
     store.add_invitation(&reset, token.hash(), &entry).await?;
     Ok((token, reset.expires_at))
 }
@@ -54,9 +54,9 @@ pub async fn reset_link(
     email: &str,
 ) -> anyhow::Result<String> {
     let address =
-        MailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
+        EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
     let Some(user) = store.user_by_email(address.as_str()).await? else {
-        let users = store.users(USERS_LOOKED_AT).await?.into_iter();
+        let users = store.users(USER_SCAN_LIMIT).await?.into_iter();
         let admins: Vec<String> = users
             .filter(|user| user.role == UserRole::Admin && user.disabled_at.is_none())
             .map(|user| user.email)
@@ -66,5 +66,5 @@ pub async fn reset_link(
     };
     ensure!(user.disabled_at.is_none(), "{email} is disabled; an admin can enable them in Settings > Team");
     let (token, _) = begin(store, clock, user, &Actor::system("command line")).await?;
-    Ok(link_of(&Site::new(settings), &token))
+    Ok(invitation_url(&SiteConfig::new(settings), &token))
 }

@@ -4,7 +4,7 @@
 //! the token's hash is stored.
 
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::people::token::SessionToken;
+use deskbell_domain::team::token::SessionToken;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::{Session, User};
 use serde_json::json;
@@ -18,14 +18,14 @@ use crate::state::AppState;
 
 /// Recorded in the audit log.
 #[derive(Clone, Copy)]
-pub(crate) enum Proof {
+pub(crate) enum LoginMethod {
     Password,
     Passkey,
     /// A setup code or an invitation link.
     Link,
 }
 
-impl Proof {
+impl LoginMethod {
     const fn as_str(self) -> &'static str {
         match self {
             Self::Password => "password",
@@ -41,10 +41,10 @@ pub(crate) async fn begin(
     request: &HttpRequest,
     client: ClientIp,
     user: &User,
-    proof: Proof,
+    method: LoginMethod,
 ) -> Result<HttpResponse, Problem> {
-    if let Some(before) = SessionCookie::Panel.token(&state.site, request) {
-        state.store.end_session(before.hash()).await.map_err(store_problem)?;
+    if let Some(previous) = SessionCookie::Panel.token(&state.site, request) {
+        state.store.end_session(previous.hash()).await.map_err(store_problem)?;
     }
     let token = SessionToken::generate(&mut rand::rng());
     let now = state.now();
@@ -54,21 +54,27 @@ pub(crate) async fn begin(
         expires_at: now.plus(state.site.session_ttl),
         confirmed_at: None,
     };
-    let detail = json!({ "with": proof.as_str(), "address": client.0 });
+    let detail = json!({ "with": method.as_str(), "address": client.0 });
     let actor = Actor::user(user.id, &user.email);
-    let entry = audit::entry(&*state.clock, &actor, "user.log_in", audit::of_user(user.id), detail);
+    let entry = audit::entry(&*state.clock, &actor, "user.log_in", audit::user_target(user.id), detail);
     state.store.add_session(token.hash(), &session, &entry).await.map_err(store_problem)?;
     Ok(HttpResponse::NoContent()
-        .cookie(SessionCookie::Panel.holding(&state.site, &token, None))
+        .cookie(SessionCookie::Panel.with_token(&state.site, &token, None))
         .cookie(known_browser::new_cookie(state, user.id).await?)
         .finish())
 }
 
 /// Audits a failed login in the background, so that the response time does not reveal whether the user exists.
-pub(crate) fn note_refusal(state: &AppState, client: ClientIp, user: &User, wrong: &'static str) {
-    let detail = json!({ "wrong": wrong, "address": client.0 });
+pub(crate) fn record_failed_login(
+    state: &AppState,
+    client: ClientIp,
+    user: &User,
+    failed_factor: &'static str,
+) {
+    let detail = json!({ "wrong": failed_factor, "address": client.0 });
     let actor = Actor::system(&user.email);
-    let entry = audit::entry(&*state.clock, &actor, "user.log_in_refused", audit::of_user(user.id), detail);
+    let entry =
+        audit::entry(&*state.clock, &actor, "user.log_in_refused", audit::user_target(user.id), detail);
     let store = state.store.clone();
     tokio::spawn(async move {
         if let Err(error) = store.write_audit(&entry).await {

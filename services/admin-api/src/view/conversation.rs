@@ -2,10 +2,10 @@ use std::collections::HashMap;
 
 use deskbell_domain::GroupId;
 use deskbell_domain::conversations::body::mailto_uri;
-use deskbell_domain::conversations::files::{FileAddresses, FileView};
+use deskbell_domain::conversations::files::{FileUrlSigner, FileView};
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::conversations::search::Hit;
-use deskbell_domain::conversations::{Author, ConversationStatus, VISIT_HOLDS, Via};
+use deskbell_domain::conversations::search::SearchMatch;
+use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, Via};
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
@@ -15,7 +15,7 @@ use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::reach::ReachView;
+use super::reachability::ReachabilityView;
 use super::user::{Names, Person};
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -62,7 +62,7 @@ pub(crate) struct ConversationView {
     /// Present from when a teammate assigns the chat until the assignee claims it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    hand_over: Option<HandOverView>,
+    hand_over: Option<AssignmentView>,
     /// Present while auto-assignment is offering the chat to an agent. The chat stays unassigned until they
     /// reply or claim it.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -79,7 +79,7 @@ pub(crate) struct ConversationView {
     /// Present only if the customer's identity was verified with a token from your website.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    known_customer: Option<KnownCustomerView>,
+    known_customer: Option<VerifiedCustomerView>,
     /// Present after the customer is asked for a rating, which happens only once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     was_asked: bool,
@@ -97,12 +97,12 @@ pub(crate) struct ConversationView {
     visitor_left_at: Option<Timestamp>,
     /// A preview of the latest message.
     preview: Option<PreviewView>,
-    reach: ReachView,
+    reach: ReachabilityView,
     /// The latest matching message or, if there's none, the latest matching note. Included only in search
     /// results.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    pub(crate) hit: Option<Hit>,
+    pub(crate) hit: Option<SearchMatch>,
     /// Up to 120 characters of the first message. Included only when listing a customer's other chats.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -111,7 +111,7 @@ pub(crate) struct ConversationView {
 
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = HandOver)]
-struct HandOverView {
+struct AssignmentView {
     /// A unique ID for this assignment.
     id: EventId,
     by: Person,
@@ -130,7 +130,7 @@ struct RatingView {
 /// A verified customer who is logged in to your website.
 #[derive(Debug, Serialize, ToSchema)]
 #[schema(as = KnownCustomer)]
-struct KnownCustomerView {
+struct VerifiedCustomerView {
     /// The customer's ID on your website.
     id: String,
     /// The customer's name on your website.
@@ -159,7 +159,7 @@ struct Offer {
 
 impl ConversationView {
     /// Keeps the order of `conversations`.
-    pub(crate) async fn all(
+    pub(crate) async fn load_all(
         store: &Store,
         conversations: Vec<Conversation>,
         names: &Names,
@@ -172,13 +172,14 @@ impl ConversationView {
         let ids: Vec<ConversationId> = conversations.iter().map(|conversation| conversation.id).collect();
         let mut previews = store.previews(&ids).await?;
         let online_until = store.visitors_online_until(&ids).await?;
-        let mut extras = store.extras(&ids).await?;
-        let reach = store.reach_of(&conversations, default_country, now).await?;
-        let shown = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
+        let mut extras = store.extras_by_conversation(&ids).await?;
+        let reach = store.customer_reachability(&conversations, default_country, now).await?;
+        let views = conversations.into_iter().zip(reach).map(|(conversation, reach)| {
             let preview = previews.remove(&conversation.id);
             let presence = Presence::at(now, online_until.get(&conversation.id).copied());
-            let is_free = conversation.assignee().is_none() && conversation.needs_answer_since().is_some();
-            let offer = offers.get(&conversation.id).filter(|_| is_free);
+            let is_offerable =
+                conversation.assignee().is_none() && conversation.needs_reply_since().is_some();
+            let offer = offers.get(&conversation.id).filter(|_| is_offerable);
             let group = routing.group(conversation.group_id).filter(|_| routing.groups.len() > 1);
             let extras = extras.remove(&conversation.id).unwrap_or_default();
             let rated = extras.rating.zip(extras.rated_at);
@@ -186,36 +187,42 @@ impl ConversationView {
                 rating: rated.map(|(rating, at)| RatingView { rating, words: extras.rating_words, at }),
                 known_customer: extras
                     .customer_id
-                    .map(|id| KnownCustomerView { id, name: extras.customer_name }),
+                    .map(|id| VerifiedCustomerView { id, name: extras.customer_name }),
                 was_asked: extras.asked_at.is_some(),
                 offer: offer
                     .map(|(to, at)| Offer { to: names.person(*to), until: routing.share.offer_ends_at(*at) }),
                 group_id: group.map(|group| group.id),
-                ..Self::new(conversation, preview, (presence, ReachView::new(reach, now)), names, country)
+                ..Self::new(
+                    conversation,
+                    preview,
+                    (presence, ReachabilityView::new(reach, now)),
+                    names,
+                    country,
+                )
             }
         });
-        Ok(shown.collect())
+        Ok(views.collect())
     }
 
-    pub(crate) async fn one(state: &AppState, conversation: Conversation) -> Result<Self, Problem> {
+    pub(crate) async fn load(state: &AppState, conversation: Conversation) -> Result<Self, Problem> {
         let names = Names::read(&state.store).await?;
         let country = state.site.default_country;
-        let views = Self::all(&state.store, vec![conversation], &names, state.now(), country).await;
+        let views = Self::load_all(&state.store, vec![conversation], &names, state.now(), country).await;
         Ok(views.map_err(store_problem)?.remove(0))
     }
 
     fn new(
         conversation: Conversation,
         preview: Option<Preview>,
-        (presence, reach): (Presence, ReachView),
+        (presence, reach): (Presence, ReachabilityView),
         names: &Names,
         country: Country,
     ) -> Self {
-        let waiting_since = conversation.needs_answer_since();
+        let waiting_since = conversation.needs_reply_since();
         let hand_over = conversation.hand_over_id.zip(conversation.handed_over_by);
         // A chat claimed by phone is shown as assigned to the linked user.
         let (assignee, taker) = match conversation.assignee() {
-            Some(Assignee::Recipient(id)) => match names.user_of(id) {
+            Some(Assignee::Recipient(id)) => match names.linked_user(id) {
                 Some(user) => (Some(names.person(user)), None),
                 None => (None, Some(names.recipient(id).to_owned())),
             },
@@ -240,7 +247,7 @@ impl ConversationView {
             urgent_since: conversation.urgent_since.filter(|_| waiting_since.is_some()),
             assignee,
             taker,
-            hand_over: hand_over.map(|(id, by)| HandOverView { id, by: names.person(by) }),
+            hand_over: hand_over.map(|(id, by)| AssignmentView { id, by: names.person(by) }),
             offer: None,
             rating: None,
             known_customer: None,
@@ -274,7 +281,7 @@ pub(crate) struct Presence {
 
 impl Presence {
     pub(crate) fn at(now: Timestamp, online_until: Option<Timestamp>) -> Self {
-        let online_until = online_until.map(|until| until.within(VISIT_HOLDS, now));
+        let online_until = online_until.map(|until| until.reset_if_beyond(PRESENCE_TTL, now));
         let online = online_until.is_some_and(|until| until > now);
         Self { online, left_at: online_until.filter(|_| !online) }
     }
@@ -312,7 +319,7 @@ pub(crate) struct MessageView {
 }
 
 impl MessageView {
-    pub(crate) fn new(message: &Message, names: &Names, addresses: &FileAddresses) -> Self {
+    pub(crate) fn new(message: &Message, names: &Names, addresses: &FileUrlSigner) -> Self {
         Self {
             id: message.id,
             seq: message.seq,

@@ -14,7 +14,7 @@ pub(crate) struct Cost {
 
 impl Cost {
     /// None when no price is set.
-    pub(crate) fn of(segments: u64, settings: &NotificationSettings) -> Option<Self> {
+    pub(crate) fn for_segments(segments: u64, settings: &NotificationSettings) -> Option<Self> {
         let price = settings.price_per_segment?;
         Some(Self {
             amount: price.times(segments).to_string(),

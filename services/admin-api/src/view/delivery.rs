@@ -4,9 +4,9 @@ mod step;
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::body::masked_address;
+use deskbell_domain::conversations::body::mask_email;
 use deskbell_domain::delivery::{
-    AttemptOutcome, Delivery, DeliveryReason, DeliveryState, MAIL, PUSH, Resend,
+    AttemptOutcome, Delivery, DeliveryReason, DeliveryState, EMAIL, PUSH, Resend,
 };
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
@@ -14,7 +14,7 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 use deskbell_http::Problem;
 use deskbell_store::Store;
 use deskbell_store::model::delivery::Attempt;
-use deskbell_twilio::{LOOK_UP_CODE, known};
+use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code};
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -23,12 +23,12 @@ use crate::problems::store_problem;
 pub(crate) use step::{Step, step};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Detail {
+pub(crate) enum DetailLevel {
     Full,
     Masked,
 }
 
-impl Detail {
+impl DetailLevel {
     pub(crate) fn for_admin(is_admin: bool) -> Self {
         if is_admin { Self::Full } else { Self::Masked }
     }
@@ -47,7 +47,7 @@ pub(crate) struct DeliveryView {
     #[schema(nullable = false)]
     pub(crate) customer: Option<String>,
     /// The recipient. Null if there was no one to notify.
-    recipient: Option<DeliveredTo>,
+    recipient: Option<DeliveryRecipient>,
     /// One of `twilio`, `dry_run`, `mail`, `call`, or `push`. A call counts as delivered when the recipient
     /// presses 1.
     provider: String,
@@ -83,7 +83,8 @@ pub(crate) struct DeliveryView {
 
 /// The recipient's details at the time of the notification.
 #[derive(Debug, Serialize, ToSchema)]
-pub(crate) struct DeliveredTo {
+#[schema(as = DeliveredTo)]
+pub(crate) struct DeliveryRecipient {
     id: Option<RecipientId>,
     name: String,
     role: AddresseeRole,
@@ -144,23 +145,23 @@ pub(crate) struct AttemptView {
 pub(crate) async fn with_attempts(
     store: &Store,
     deliveries: Vec<Delivery>,
-    detail: Detail,
+    detail: DetailLevel,
 ) -> Result<Vec<DeliveryView>, Problem> {
-    let mut of: HashMap<DeliveryId, Vec<Attempt>> = HashMap::new();
-    for attempt in store.attempts_of(&deliveries).await.map_err(store_problem)? {
-        of.entry(attempt.delivery_id).or_default().push(attempt);
+    let mut by_delivery: HashMap<DeliveryId, Vec<Attempt>> = HashMap::new();
+    for attempt in store.delivery_attempts(&deliveries).await.map_err(store_problem)? {
+        by_delivery.entry(attempt.delivery_id).or_default().push(attempt);
     }
     Ok(deliveries
         .into_iter()
         .map(|delivery| {
-            let attempts = of.remove(&delivery.id).unwrap_or_default();
+            let attempts = by_delivery.remove(&delivery.id).unwrap_or_default();
             DeliveryView::new(delivery, attempts, detail)
         })
         .collect())
 }
 
 impl DeliveryView {
-    fn new(delivery: Delivery, attempts: Vec<Attempt>, detail: Detail) -> Self {
+    fn new(delivery: Delivery, attempts: Vec<Attempt>, detail: DetailLevel) -> Self {
         Self {
             id: delivery.id,
             event_id: delivery.event_id,
@@ -174,15 +175,15 @@ impl DeliveryView {
                 (DeliveryState::Ready, _, Some(_)) if delivery.text_after_s > 0 => Step::NotSent,
                 (state, ..) => step(state),
             },
-            explanation: while_away(&delivery)
-                .or(behind_alert(&delivery))
-                .or(not_in_turn(&delivery))
+            explanation: explain_away(&delivery)
+                .or(explain_push_delay(&delivery))
+                .or(explain_not_on_call(&delivery))
                 .or(delivery.reason.map(|reason| explanation(reason, delivery.code))),
-            waits_for_return: while_away(&delivery).is_some(),
+            waits_for_return: explain_away(&delivery).is_some(),
             text_after_s: delivery.text_after_s,
             shown_at: delivery.shown_at,
             seen_at: delivery.seen_at,
-            recipient: DeliveredTo::of(&delivery, detail),
+            recipient: DeliveryRecipient::from_delivery(&delivery, detail),
             provider: delivery.provider,
             reason: delivery.reason,
             code: delivery.code,
@@ -191,7 +192,7 @@ impl DeliveryView {
             created_at: delivery.created_at,
             updated_at: delivery.updated_at,
             // Texts to customers are acknowledged by this service, not by a person.
-            acknowledged_at: delivery.acknowledged_at.filter(|_| delivery.kind != NoticeKind::CustomerAnswer),
+            acknowledged_at: delivery.acknowledged_at.filter(|_| delivery.kind != NoticeKind::OfflineReply),
             attempts: attempts.into_iter().map(|attempt| AttemptView::new(attempt, detail)).collect(),
         }
     }
@@ -201,7 +202,7 @@ impl DeliveryView {
     }
 
     /// Orders by time, then owner first, then name.
-    pub(crate) fn place(&self) -> (Timestamp, bool, &str) {
+    pub(crate) fn sort_key(&self) -> (Timestamp, bool, &str) {
         let recipient = self.recipient.as_ref();
         let is_owner = recipient.is_some_and(|recipient| recipient.role == AddresseeRole::Owner);
         (self.created_at, !is_owner, recipient.map_or("", |recipient| &recipient.name))
@@ -209,28 +210,28 @@ impl DeliveryView {
 
     /// Whether no further status is expected.
     pub(crate) fn is_done(&self) -> bool {
-        self.step.is_last() || ([MAIL, PUSH].contains(&&*self.provider) && self.step == Step::Sent)
+        self.step.is_final() || ([EMAIL, PUSH].contains(&&*self.provider) && self.step == Step::Sent)
     }
 }
 
 /// The provider's code has the more precise title, but only the reason's remedy describes what happens
 /// automatically.
 fn explanation(reason: DeliveryReason, code: Option<i32>) -> Explanation {
-    let (title, remedy) = match code.and_then(|code| u32::try_from(code).ok()).map(known) {
+    let (title, remedy) = match code.and_then(|code| u32::try_from(code).ok()).map(lookup_code) {
         None => (reason.title(), reason.remedy()),
-        Some(None) => (reason.title(), LOOK_UP_CODE),
+        Some(None) => (reason.title(), UNKNOWN_CODE_REMEDY),
         Some(Some(code)) if code.class.needs_human_action() => (code.title, code.remedy),
         Some(Some(code)) => (code.title, reason.remedy()),
     };
     Explanation::new(title.to_owned(), remedy)
 }
 
-fn not_in_turn(text: &Delivery) -> Option<Explanation> {
+fn explain_not_on_call(text: &Delivery) -> Option<Explanation> {
     let name = text.facts.on_duty.as_ref().filter(|_| text.reason == Some(DeliveryReason::NotInTurn))?;
     Some(Explanation::new(format!("{name} is on call."), DeliveryReason::NotInTurn.remedy()))
 }
 
-fn while_away(notice: &Delivery) -> Option<Explanation> {
+fn explain_away(notice: &Delivery) -> Option<Explanation> {
     let is_waiting =
         notice.state == DeliveryState::Ready && notice.reason.is_none() && notice.seen_at.is_none();
     let title =
@@ -240,7 +241,7 @@ fn while_away(notice: &Delivery) -> Option<Explanation> {
 }
 
 /// Explains a text that is delayed after a push notification, or was canceled during that delay.
-fn behind_alert(text: &Delivery) -> Option<Explanation> {
+fn explain_push_delay(text: &Delivery) -> Option<Explanation> {
     let is_waiting = text.state == DeliveryState::Ready && text.reason.is_none();
     if text.text_after_s == 0 || !(is_waiting || text.reason == Some(DeliveryReason::TakenUp)) {
         return None;
@@ -253,15 +254,15 @@ fn behind_alert(text: &Delivery) -> Option<Explanation> {
     Some(Explanation::new(title, DeliveryReason::TakenUp.remedy()))
 }
 
-impl DeliveredTo {
-    fn of(delivery: &Delivery, detail: Detail) -> Option<Self> {
+impl DeliveryRecipient {
+    fn from_delivery(delivery: &Delivery, detail: DetailLevel) -> Option<Self> {
         if delivery.phone.is_empty() {
             return None;
         }
         let phone = match (detail, PhoneNumber::from_e164_stored(&delivery.phone)) {
-            (Detail::Full, _) => delivery.phone.clone(),
-            (Detail::Masked, Ok(phone)) => phone.masked(),
-            (Detail::Masked, Err(_)) => masked_address(&delivery.phone),
+            (DetailLevel::Full, _) => delivery.phone.clone(),
+            (DetailLevel::Masked, Ok(phone)) => phone.masked(),
+            (DetailLevel::Masked, Err(_)) => mask_email(&delivery.phone),
         };
         Some(Self {
             id: delivery.recipient_id,
@@ -277,12 +278,12 @@ impl DeliveredTo {
 }
 
 impl AttemptView {
-    fn new(attempt: Attempt, detail: Detail) -> Self {
+    fn new(attempt: Attempt, detail: DetailLevel) -> Self {
         Self {
             id: attempt.id,
             number: attempt.number,
             segments: attempt.segments,
-            text: (detail == Detail::Full && !attempt.body.is_empty()).then_some(attempt.body),
+            text: (detail == DetailLevel::Full && !attempt.body.is_empty()).then_some(attempt.body),
             started_at: attempt.started_at,
             ended_at: attempt.ended_at,
             outcome: attempt.outcome,
@@ -303,23 +304,23 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_code_says_what_happened_and_the_reason_what_is_done_about_it() {
-        let told = |reason, code| {
+    fn explanation_combines_code_title_and_reason_remedy() {
+        let explain = |reason, code| {
             let Explanation { title, remedy, .. } = explanation(reason, code);
             (&*title.leak(), remedy)
         };
-        let (busy, refused) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);
-        let unreachable = known(30_003).unwrap();
-        assert_eq!(told(busy, Some(30_003)), (unreachable.title, busy.remedy()));
-        assert_eq!(told(refused, Some(30_003)), (unreachable.title, refused.remedy()), "not retried");
-        let unregistered = known(30_034).unwrap();
-        assert_eq!(told(refused, Some(30_034)), (unregistered.title, unregistered.remedy));
-        assert_eq!(told(refused, Some(39_999)), (refused.title(), LOOK_UP_CODE));
-        assert_eq!(told(refused, None), (refused.title(), refused.remedy()));
+        let (busy, rejected) = (DeliveryReason::CarrierBusy, DeliveryReason::CarrierRefused);
+        let unreachable = lookup_code(30_003).unwrap();
+        assert_eq!(explain(busy, Some(30_003)), (unreachable.title, busy.remedy()));
+        assert_eq!(explain(rejected, Some(30_003)), (unreachable.title, rejected.remedy()), "not retried");
+        let unregistered = lookup_code(30_034).unwrap();
+        assert_eq!(explain(rejected, Some(30_034)), (unregistered.title, unregistered.remedy));
+        assert_eq!(explain(rejected, Some(39_999)), (rejected.title(), UNKNOWN_CODE_REMEDY));
+        assert_eq!(explain(rejected, None), (rejected.title(), rejected.remedy()));
     }
 
     #[test]
-    fn whose_turn_it_is_explains_only_a_text_that_was_passed_over() {
+    fn on_call_explanation_applies_only_to_skipped_texts() {
         let planned = NewDelivery {
             id: DeliveryId::mint(&SystemClock),
             event_id: EventId::mint(&SystemClock),
@@ -333,7 +334,12 @@ mod tests {
             text_after_s: 0,
         };
         let text = Delivery::planned(planned, SystemClock.now());
-        assert_eq!(not_in_turn(&text).map(|why| why.title).as_deref(), Some("Ann is on call."));
-        assert!(not_in_turn(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none());
+        assert_eq!(
+            explain_not_on_call(&text).map(|explanation| explanation.title).as_deref(),
+            Some("Ann is on call.")
+        );
+        assert!(
+            explain_not_on_call(&Delivery { reason: Some(DeliveryReason::CarrierRefused), ..text }).is_none()
+        );
     }
 }

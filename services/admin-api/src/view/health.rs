@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_bus::Health;
-use deskbell_doctor::{Check, Status, late_remedy, refusal};
+use deskbell_doctor::{Check, Status, check_sms_rejection, late_remedy};
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_twilio::explain;
 use serde::Serialize;
@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 /// A human-readable status for a system component.
 #[derive(Debug, PartialEq, Eq, Serialize, ToSchema)]
 pub(crate) struct HealthItem {
-    part: Part,
+    part: Component,
     status: HealthStatus,
     title: String,
     /// The suggested fix.
@@ -26,7 +26,8 @@ pub(crate) struct HealthItem {
 /// A system component.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
 #[serde(rename_all = "snake_case")]
-enum Part {
+#[schema(as = Part)]
+enum Component {
     Database,
     Broker,
     Sms,
@@ -55,7 +56,7 @@ enum HealthStatus {
 }
 
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct HealthFacts<'a> {
+pub(crate) struct HealthSnapshot<'a> {
     pub(crate) notices: &'a NoticeHealth,
     pub(crate) broker: &'a Health,
     /// The age of the oldest due notice, if it's past the alarm threshold.
@@ -65,65 +66,65 @@ pub(crate) struct HealthFacts<'a> {
     /// The configuration problem, if any.
     pub(crate) settings: Option<&'a Check>,
     /// Whether the business has turned off all chat notifications.
-    pub(crate) is_switched_off: bool,
-    pub(crate) takes_writes: bool,
+    pub(crate) notifications_disabled: bool,
+    pub(crate) is_writable: bool,
     /// Set if any services aren't running.
-    pub(crate) missing: Option<&'a Check>,
+    pub(crate) missing_services: Option<&'a Check>,
 }
 
-impl HealthFacts<'_> {
-    pub(crate) fn in_words(self) -> Vec<HealthItem> {
+impl HealthSnapshot<'_> {
+    pub(crate) fn into_items(self) -> Vec<HealthItem> {
         vec![
-            self.of_database(),
-            self.of_broker(),
-            self.of_sms(),
-            self.of_notices(),
-            self.of_dead_letters(),
-            self.of_settings(),
-            self.missing.map_or_else(
-                || ok(Part::Services, "All services are running."),
-                |check| of_check(Part::Services, check),
+            self.database_status(),
+            self.broker_status(),
+            self.sms_status(),
+            self.notices_status(),
+            self.dead_letters_status(),
+            self.settings_status(),
+            self.missing_services.map_or_else(
+                || ok(Component::Services, "All services are running."),
+                |check| from_check(Component::Services, check),
             ),
         ]
     }
 
     /// Skips the connectivity check, because this snapshot was just read from the database.
-    fn of_database(self) -> HealthItem {
-        if self.takes_writes {
-            return ok(Part::Database, "Messages are being saved.");
+    fn database_status(self) -> HealthItem {
+        if self.is_writable {
+            return ok(Component::Database, "Messages are being saved.");
         }
         HealthItem {
             title: "The database can't save new data, so customers can't send messages.".to_owned(),
             ..alarm(
-                Part::Database,
+                Component::Database,
                 "Contact your server administrator immediately. Free up disk space on the database server, \
                  or point DATABASE_URL to a writable server. Check the log for the database error.",
             )
         }
     }
 
-    fn of_settings(self) -> HealthItem {
+    fn settings_status(self) -> HealthItem {
         match self.settings {
-            Some(check) => of_check(Part::Settings, check),
-            None => ok(Part::Settings, "Links and URLs are set up correctly."),
+            Some(check) => from_check(Component::Settings, check),
+            None => ok(Component::Settings, "Links and URLs are set up correctly."),
         }
     }
 
-    fn of_broker(self) -> HealthItem {
+    fn broker_status(self) -> HealthItem {
         let waiting = match self.notices.unpublished {
             0 => String::new(),
             1 => " 1 message is queued.".to_owned(),
             count => format!(" {count} messages are queued."),
         };
         match (self.broker.connected, &self.broker.blocked) {
-            (true, None) => ok(Part::Broker, "The message queue is running."),
+            (true, None) => ok(Component::Broker, "The message queue is running."),
             (true, Some(reason)) => HealthItem {
                 title: format!(
                     "The message queue is blocked, so texts aren't going out.{waiting} The broker \
                      reported: {reason}."
                 ),
                 ..alarm(
-                    Part::Broker,
+                    Component::Broker,
                     "Contact your server administrator. Messages are still being saved, so keep an eye on \
                      Live Chat. Free up memory or disk space on the RabbitMQ server.",
                 )
@@ -134,7 +135,7 @@ impl HealthFacts<'_> {
                      the broker."
                 ),
                 ..alarm(
-                    Part::Broker,
+                    Component::Broker,
                     "Contact your server administrator. Messages are still being saved, so keep an eye on \
                      Live Chat. Check that RabbitMQ is running and AMQP_URL is correct.",
                 )
@@ -142,29 +143,29 @@ impl HealthFacts<'_> {
         }
     }
 
-    fn of_sms(self) -> HealthItem {
-        if self.is_switched_off {
+    fn sms_status(self) -> HealthItem {
+        if self.notifications_disabled {
             return HealthItem {
                 title: "Notifications are off, so no one is texted about chats.".to_owned(),
                 ..warning(
-                    Part::Sms,
+                    Component::Sms,
                     "Turn them on in Mobile Notifications, and select at least one notification type under \
                      Rules.",
                 )
             };
         }
-        let is_held_back = self.notices.circuit_until.is_some() || self.notices.over_cap > 0;
-        refusal(self.notices)
-            .filter(|_| !is_held_back)
-            .map_or_else(|| self.of_sending(), |check| of_check(Part::Sms, &check))
+        let is_on_hold = self.notices.circuit_until.is_some() || self.notices.over_cap > 0;
+        check_sms_rejection(self.notices)
+            .filter(|_| !is_on_hold)
+            .map_or_else(|| self.sending_status(), |check| from_check(Component::Sms, &check))
     }
 
-    fn of_sending(self) -> HealthItem {
+    fn sending_status(self) -> HealthItem {
         if self.notices.is_nobody_reachable {
             return HealthItem {
                 title: "None of your recipients can receive texts.".to_owned(),
                 ..alarm(
-                    Part::Sms,
+                    Component::Sms,
                     "Check each recipient's status in Mobile Notifications, or add and confirm a new \
                      number. Anyone who opted out can text START to resume.",
                 )
@@ -175,13 +176,13 @@ impl HealthFacts<'_> {
             return match known {
                 Some(known) => HealthItem {
                     title: format!("Texts are on hold. {}", known.title),
-                    ..alarm(Part::Sms, known.remedy)
+                    ..alarm(Component::Sms, known.remedy)
                 },
                 None => HealthItem {
                     title:
                         "Texts are on hold because of a problem with your SMS provider account or settings."
                             .to_owned(),
-                    ..alarm(Part::Sms, "Run diagnostics in Settings > Health to find the cause.")
+                    ..alarm(Component::Sms, "Run diagnostics in Settings > Health to find the cause.")
                 },
             };
         }
@@ -194,7 +195,7 @@ impl HealthFacts<'_> {
                     }
                 },
                 ..alarm(
-                    Part::Sms,
+                    Component::Sms,
                     "Reply in Live Chat, or raise the limit in Mobile Notifications > Usage to resume \
                      texts within 10 minutes.",
                 )
@@ -204,18 +205,18 @@ impl HealthFacts<'_> {
             return HealthItem {
                 title: "Texting is not set up, so no texts are being sent.".to_owned(),
                 ..warning(
-                    Part::Sms,
+                    Component::Sms,
                     "Set TWILIO_ACCOUNT_SID and the other Twilio settings for sms-notifier, and make sure \
                      ENABLE_SMS_NOTIFICATIONS isn't false.",
                 )
             };
         }
-        self.of_delivery()
+        self.delivery_status()
     }
 
-    fn of_delivery(self) -> HealthItem {
+    fn delivery_status(self) -> HealthItem {
         match (self.notices.unknown, self.notices.unreachable) {
-            (0, 0) => ok(Part::Sms, "No sending problems detected."),
+            (0, 0) => ok(Component::Sms, "No sending problems detected."),
             (0, count) => HealthItem {
                 code: Some("recipient_unreachable"),
                 title: match count {
@@ -223,14 +224,14 @@ impl HealthFacts<'_> {
                     _ => format!("{count} recipients are no longer receiving texts."),
                 },
                 ..warning(
-                    Part::Sms,
+                    Component::Sms,
                     "Go to Mobile Notifications > Recipients to see who's affected and how to fix it.",
                 )
             },
             (count, _) => HealthItem {
-                title: format!("Couldn't confirm delivery of {}.", texts(count)),
+                title: format!("Couldn't confirm delivery of {}.", format_text_count(count)),
                 ..warning(
-                    Part::Sms,
+                    Component::Sms,
                     "Look for “Status unknown” in Mobile Notifications > Log. Check with the recipient, \
                      then select “Mark as resolved” to clear this warning.",
                 )
@@ -238,12 +239,15 @@ impl HealthFacts<'_> {
         }
     }
 
-    fn of_notices(self) -> HealthItem {
+    fn notices_status(self) -> HealthItem {
         if let Some(age) = self.unrecorded {
             return HealthItem {
-                title: format!("No one has been texted about a customer message from {} ago.", in_words(age)),
+                title: format!(
+                    "No one has been texted about a customer message from {} ago.",
+                    format_duration(age)
+                ),
                 ..alarm(
-                    Part::Notices,
+                    Component::Notices,
                     "Contact your server administrator. Messages are still being saved, so keep an eye on \
                      Live Chat. Start sms-notifier or check its log.",
                 )
@@ -251,32 +255,32 @@ impl HealthFacts<'_> {
         }
         match (self.late, self.notices.unsettled) {
             (Some(age), _) => HealthItem {
-                title: format!("A text that was due {} ago hasn't been sent yet.", in_words(age)),
+                title: format!("A text that was due {} ago hasn't been sent yet.", format_duration(age)),
                 ..alarm(
-                    Part::Notices,
-                    if self.takes_writes {
+                    Component::Notices,
+                    if self.is_writable {
                         late_remedy(self.notices)
                     } else {
                         "Texts will resume once the database can save data again."
                     },
                 )
             },
-            (None, 0) => ok(Part::Notices, "No texts are overdue."),
-            (None, 1) => ok(Part::Notices, "1 text is on its way."),
-            (None, count) => ok(Part::Notices, &format!("{count} texts are on their way.")),
+            (None, 0) => ok(Component::Notices, "No texts are overdue."),
+            (None, 1) => ok(Component::Notices, "1 text is on its way."),
+            (None, count) => ok(Component::Notices, &format!("{count} texts are on their way.")),
         }
     }
 
-    fn of_dead_letters(self) -> HealthItem {
+    fn dead_letters_status(self) -> HealthItem {
         match self.notices.dead_letters {
-            0 => ok(Part::DeadLetters, "No failed events."),
+            0 => ok(Component::DeadLetters, "No failed events."),
             count => HealthItem {
                 title: match count {
                     1 => "1 event couldn't be processed.".to_owned(),
                     _ => format!("{count} events couldn't be processed."),
                 },
                 ..warning(
-                    Part::DeadLetters,
+                    Component::DeadLetters,
                     "Check Live Chat for waiting customers. An admin can retry failed events in Settings > \
                      Health.",
                 )
@@ -286,32 +290,32 @@ impl HealthFacts<'_> {
 }
 
 impl HealthItem {
-    pub(crate) fn of_mail(check: &Check) -> Self {
-        of_check(Part::Mail, check)
+    pub(crate) fn for_email(check: &Check) -> Self {
+        from_check(Component::Mail, check)
     }
 
-    pub(crate) fn of_alerts(check: &Check) -> Self {
-        of_check(Part::Alerts, check)
+    pub(crate) fn for_push(check: &Check) -> Self {
+        from_check(Component::Alerts, check)
     }
 
-    pub(crate) fn of_connection(check: &Check) -> Self {
-        of_check(Part::Connections, check)
+    pub(crate) fn for_integrations(check: &Check) -> Self {
+        from_check(Component::Connections, check)
     }
 
-    pub(crate) fn of_files(check: &Check) -> Self {
-        of_check(Part::Files, check)
+    pub(crate) fn for_files(check: &Check) -> Self {
+        from_check(Component::Files, check)
     }
 
-    pub(crate) fn of_backup(check: &Check) -> Self {
-        of_check(Part::Backup, check)
+    pub(crate) fn for_backup(check: &Check) -> Self {
+        from_check(Component::Backup, check)
     }
 
-    pub(crate) fn of_chat_numbers(check: &Check) -> Self {
-        of_check(Part::ChatNumbers, check)
+    pub(crate) fn for_chat_numbers(check: &Check) -> Self {
+        from_check(Component::ChatNumbers, check)
     }
 }
 
-fn of_check(part: Part, Check { status, title, remedy, .. }: &Check) -> HealthItem {
+fn from_check(part: Component, Check { status, title, remedy, .. }: &Check) -> HealthItem {
     let mut characters = title.chars();
     let title =
         characters.next().map_or_else(String::new, |first| first.to_uppercase().chain(characters).collect());
@@ -328,24 +332,24 @@ fn of_check(part: Part, Check { status, title, remedy, .. }: &Check) -> HealthIt
     }
 }
 
-fn ok(part: Part, title: &str) -> HealthItem {
+fn ok(part: Component, title: &str) -> HealthItem {
     HealthItem { part, status: HealthStatus::Ok, title: title.to_owned(), remedy: None, code: None }
 }
 
-fn warning(part: Part, remedy: &str) -> HealthItem {
+fn warning(part: Component, remedy: &str) -> HealthItem {
     HealthItem { status: HealthStatus::Warning, remedy: Some(remedy.to_owned()), ..ok(part, "") }
 }
 
-fn alarm(part: Part, remedy: &str) -> HealthItem {
+fn alarm(part: Component, remedy: &str) -> HealthItem {
     HealthItem { status: HealthStatus::Alarm, ..warning(part, remedy) }
 }
 
-fn texts(count: i64) -> String {
+fn format_text_count(count: i64) -> String {
     if count == 1 { "1 text".to_owned() } else { format!("{count} texts") }
 }
 
 /// Uses a single unit, such as "5 minutes".
-fn in_words(age: Duration) -> String {
+fn format_duration(age: Duration) -> String {
     let (count, unit) = match age.as_secs() {
         seconds @ ..120 => (seconds, "second"),
         seconds @ ..7_200 => (seconds / 60, "minute"),
@@ -361,149 +365,153 @@ mod tests {
 
     use super::*;
 
-    const WELL: Health = Health { connected: true, blocked: None, last_error: None };
+    const HEALTHY: Health = Health { connected: true, blocked: None, last_error: None };
 
-    fn words(notices: NoticeHealth, broker: &Health, late_s: Option<u64>) -> Vec<HealthItem> {
+    fn items(notices: NoticeHealth, broker: &Health, late_s: Option<u64>) -> Vec<HealthItem> {
         let late = late_s.map(Duration::from_secs);
-        let facts = HealthFacts {
+        let snapshot = HealthSnapshot {
             notices: &notices,
             broker,
             late,
             unrecorded: None,
             settings: None,
-            is_switched_off: false,
-            takes_writes: true,
-            missing: None,
+            notifications_disabled: false,
+            is_writable: true,
+            missing_services: None,
         };
-        facts.in_words()
+        snapshot.into_items()
     }
 
-    fn not_ok(words: &[HealthItem]) -> Vec<(Part, HealthStatus, &str)> {
-        let others = words.iter().filter(|word| word.status != HealthStatus::Ok);
-        others.map(|word| (word.part, word.status, word.title.as_str())).collect()
-    }
-
-    #[test]
-    fn all_is_well_when_nothing_is_amiss() {
-        let words = words(NoticeHealth { unsettled: 2, ..NoticeHealth::default() }, &WELL, None);
-        assert_eq!((words.len(), not_ok(&words)), (7, vec![]));
-        assert!(words.iter().all(|word| word.remedy.is_none() && !word.title.is_empty()), "{words:?}");
+    fn not_ok(items: &[HealthItem]) -> Vec<(Component, HealthStatus, &str)> {
+        let others = items.iter().filter(|item| item.status != HealthStatus::Ok);
+        others.map(|item| (item.part, item.status, item.title.as_str())).collect()
     }
 
     #[test]
-    fn a_notifier_that_takes_up_nothing_is_an_alarm() {
+    fn healthy_system_reports_all_ok() {
+        let items = items(NoticeHealth { unsettled: 2, ..NoticeHealth::default() }, &HEALTHY, None);
+        assert_eq!((items.len(), not_ok(&items)), (7, vec![]));
+        assert!(items.iter().all(|item| item.remedy.is_none() && !item.title.is_empty()), "{items:?}");
+    }
+
+    #[test]
+    fn unconsumed_events_raise_alarm() {
         let notices = &NoticeHealth::default();
         let unrecorded = Some(Duration::from_secs(150));
-        let facts = HealthFacts {
+        let snapshot = HealthSnapshot {
             notices,
-            broker: &WELL,
+            broker: &HEALTHY,
             late: None,
             unrecorded,
             settings: None,
-            is_switched_off: false,
-            takes_writes: true,
-            missing: None,
+            notifications_disabled: false,
+            is_writable: true,
+            missing_services: None,
         };
-        let words = facts.in_words();
-        let [(Part::Notices, HealthStatus::Alarm, title)] = not_ok(&words)[..] else { panic!("{words:?}") };
+        let items = snapshot.into_items();
+        let [(Component::Notices, HealthStatus::Alarm, title)] = not_ok(&items)[..] else {
+            panic!("{items:?}")
+        };
         assert_eq!(title, "No one has been texted about a customer message from 2 minutes ago.");
     }
 
     #[test]
-    fn links_that_open_nowhere_and_a_full_disk_are_alarms() {
+    fn bad_public_urls_and_unwritable_database_raise_alarms() {
         let settings = Check::failed("Public addresses", "the links open here only").with_remedy("Set it.");
         let notices = &NoticeHealth::default();
         let settings = Some(&settings);
-        let facts = HealthFacts {
-            is_switched_off: false,
+        let snapshot = HealthSnapshot {
+            notifications_disabled: false,
             notices,
-            broker: &WELL,
+            broker: &HEALTHY,
             late: None,
             unrecorded: None,
             settings,
-            takes_writes: false,
-            missing: None,
+            is_writable: false,
+            missing_services: None,
         };
-        let words = facts.in_words();
+        let items = snapshot.into_items();
         let database = "The database can't save new data, so customers can't send messages.";
-        let expected = [(Part::Database, database), (Part::Settings, "The links open here only.")];
-        assert_eq!(not_ok(&words), expected.map(|(part, title)| (part, HealthStatus::Alarm, title)));
+        let expected = [(Component::Database, database), (Component::Settings, "The links open here only.")];
+        assert_eq!(not_ok(&items), expected.map(|(part, title)| (part, HealthStatus::Alarm, title)));
     }
 
     #[test]
-    fn a_notifier_that_may_not_send_is_not_blamed() {
+    fn open_circuit_is_not_blamed_on_notifier() {
         let circuit =
             NoticeHealth { circuit_until: Some(Timestamp::from_micros(1)), ..NoticeHealth::default() };
         for (notices, is_blamed) in [(NoticeHealth::default(), true), (circuit, false)] {
-            let words = words(notices, &WELL, Some(90));
-            let late =
-                words.iter().find(|word| word.part == Part::Notices).and_then(|word| word.remedy.as_deref());
+            let items = items(notices, &HEALTHY, Some(90));
+            let late = items
+                .iter()
+                .find(|item| item.part == Component::Notices)
+                .and_then(|item| item.remedy.as_deref());
             assert_eq!(late.is_some_and(|remedy| remedy.contains("sms-notifier")), is_blamed, "{late:?}");
         }
     }
 
     #[test]
-    fn each_trouble_is_of_one_part_and_says_what_to_do() {
-        let away = Health { connected: false, ..WELL };
-        let full = Health { blocked: Some("low on disk".to_owned()), ..WELL };
+    fn each_problem_has_one_component_and_a_remedy() {
+        let disconnected = Health { connected: false, ..HEALTHY };
+        let full = Health { blocked: Some("low on disk".to_owned()), ..HEALTHY };
         let health = NoticeHealth::default();
         let circuit = NoticeHealth {
             circuit_until: Some(Timestamp::from_micros(1)),
             circuit_code: Some(20_003),
             ..health
         };
-        for (found, part, status, said) in [
+        for (found, part, status, expected) in [
             (
-                words(NoticeHealth { unpublished: 3, ..health }, &away, None),
-                Part::Broker,
+                items(NoticeHealth { unpublished: 3, ..health }, &disconnected, None),
+                Component::Broker,
                 HealthStatus::Alarm,
                 "3 messages are queued",
             ),
-            (words(health, &full, None), Part::Broker, HealthStatus::Alarm, "low on disk"),
-            (words(circuit, &WELL, None), Part::Sms, HealthStatus::Alarm, "on hold"),
+            (items(health, &full, None), Component::Broker, HealthStatus::Alarm, "low on disk"),
+            (items(circuit, &HEALTHY, None), Component::Sms, HealthStatus::Alarm, "on hold"),
             (
-                words(NoticeHealth { over_cap: 4, ..health }, &WELL, None),
-                Part::Sms,
+                items(NoticeHealth { over_cap: 4, ..health }, &HEALTHY, None),
+                Component::Sms,
                 HealthStatus::Alarm,
                 "4 texts are on hold until tomorrow",
             ),
             (
-                words(NoticeHealth { is_dry_run: true, ..health }, &WELL, None),
-                Part::Sms,
+                items(NoticeHealth { is_dry_run: true, ..health }, &HEALTHY, None),
+                Component::Sms,
                 HealthStatus::Warning,
                 "not set up",
             ),
             (
-                words(NoticeHealth { is_nobody_reachable: true, unreachable: 1, ..health }, &WELL, None),
-                Part::Sms,
+                items(NoticeHealth { is_nobody_reachable: true, unreachable: 1, ..health }, &HEALTHY, None),
+                Component::Sms,
                 HealthStatus::Alarm,
                 "None of your recipients can receive texts",
             ),
             (
-                words(NoticeHealth { unreachable: 1, ..health }, &WELL, None),
-                Part::Sms,
+                items(NoticeHealth { unreachable: 1, ..health }, &HEALTHY, None),
+                Component::Sms,
                 HealthStatus::Warning,
                 "1 recipient is",
             ),
             (
-                words(NoticeHealth { unknown: 2, ..health }, &WELL, None),
-                Part::Sms,
+                items(NoticeHealth { unknown: 2, ..health }, &HEALTHY, None),
+                Component::Sms,
                 HealthStatus::Warning,
                 "2 texts",
             ),
-            (words(health, &WELL, Some(300)), Part::Notices, HealthStatus::Alarm, "5 minutes ago"),
+            (items(health, &HEALTHY, Some(300)), Component::Notices, HealthStatus::Alarm, "5 minutes ago"),
             (
-                words(NoticeHealth { dead_letters: 1, ..health }, &WELL, None),
-                Part::DeadLetters,
+                items(NoticeHealth { dead_letters: 1, ..health }, &HEALTHY, None),
+                Component::DeadLetters,
                 HealthStatus::Warning,
                 "1 event",
             ),
         ] {
-            let [(of, how, title)] = not_ok(&found)[..] else { panic!("{found:?}") };
-            assert_eq!((of, how), (part, status), "{found:?}");
-            assert!(title.contains(said), "{title}");
+            let [(actual_part, actual_status, title)] = not_ok(&found)[..] else { panic!("{found:?}") };
+            assert_eq!((actual_part, actual_status), (part, status), "{found:?}");
+            assert!(title.contains(expected), "{title}");
             assert!(
-                found.iter().all(|word| (word.status == HealthStatus::Ok) == word.remedy.is_none()),
+                found.iter().all(|item| (item.status == HealthStatus::Ok) == item.remedy.is_none()),
                 "{found:?}"
             );
         }

@@ -1,13 +1,13 @@
 //! An invitation link is shown only once, because only its hash is stored.
 
-use deskbell_domain::people::token::InvitationToken;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp};
 use deskbell_store::model::invitation::Invitation;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::state::Site;
+use crate::state::SiteConfig;
 
 /// An invitation to join the team.
 #[derive(Serialize, ToSchema)]
@@ -46,8 +46,8 @@ pub(crate) struct InvitationLink {
 }
 
 impl InvitationLink {
-    pub(crate) fn new(site: &Site, token: &InvitationToken, invitation: &Invitation) -> Self {
-        Self { id: invitation.id, url: link_of(site, token), expires_at: invitation.expires_at }
+    pub(crate) fn new(site: &SiteConfig, token: &InvitationToken, invitation: &Invitation) -> Self {
+        Self { id: invitation.id, url: invitation_url(site, token), expires_at: invitation.expires_at }
     }
 }
 
@@ -61,12 +61,12 @@ pub(crate) struct ResetLink {
 }
 
 impl ResetLink {
-    pub(crate) fn new(site: &Site, token: &InvitationToken, expires_at: Timestamp) -> Self {
-        Self { url: link_of(site, token), expires_at }
+    pub(crate) fn new(site: &SiteConfig, token: &InvitationToken, expires_at: Timestamp) -> Self {
+        Self { url: invitation_url(site, token), expires_at }
     }
 }
 
 /// The token is in the fragment, which browsers never send, so it appears in no log or Referer.
-pub(crate) fn link_of(site: &Site, token: &InvitationToken) -> String {
+pub(crate) fn invitation_url(site: &SiteConfig, token: &InvitationToken) -> String {
     format!("{}/invite#{}", site.url, token.reveal())
 }

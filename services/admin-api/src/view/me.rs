@@ -1,4 +1,4 @@
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Timestamp, UserId};
 use deskbell_http::Problem;
 use deskbell_store::Store;

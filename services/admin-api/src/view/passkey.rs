@@ -43,7 +43,7 @@ pub(crate) struct PasskeyChallenge {
 
 impl PasskeyChallenge {
     /// Stores the ceremony's state for verifying the response.
-    pub(crate) async fn keep(
+    pub(crate) async fn issue(
         state: &AppState,
         user: Option<UserId>,
         ceremony: PasskeyCeremony,

@@ -1,9 +1,9 @@
 use std::collections::BTreeSet;
 
-use deskbell_domain::company::opening_hours::QuietHours;
-use deskbell_domain::conversations::body::masked_address;
+use deskbell_domain::business::business_hours::QuietHours;
+use deskbell_domain::conversations::body::mask_email;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::people::recipient::{DisabledReason, MailWhen, Recipient, RecipientRole};
+use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use serde::Serialize;
 use utoipa::ToSchema;
@@ -21,7 +21,7 @@ pub(crate) struct RecipientView {
     phone: String,
     /// The address for email notifications. Masked for agents.
     email: Option<String>,
-    email_when: MailWhen,
+    email_when: EmailPolicy,
     role: RecipientRole,
     /// The notification types the recipient receives. If null, they receive all enabled types.
     types: Option<BTreeSet<NoticeType>>,
@@ -52,7 +52,7 @@ pub(crate) struct RecipientView {
 impl RecipientView {
     pub(crate) fn masked(recipient: Recipient) -> Self {
         let phone = recipient.phone.masked();
-        let email = recipient.email.as_deref().map(masked_address);
+        let email = recipient.email.as_deref().map(mask_email);
         Self { phone, email, ..Self::from(recipient) }
     }
 }

@@ -1,5 +1,5 @@
-use deskbell_domain::notices::calls::Calling;
-use deskbell_domain::routing::{Group, InvalidRouting, Routing, Sharing, UrgentSteps};
+use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::routing::{AutoAssignment, EscalationSettings, Group, InvalidRouting, Routing};
 use deskbell_http::Problem;
 use deskbell_store::StoreResult;
 use serde::{Deserialize, Serialize};
@@ -14,18 +14,19 @@ use crate::state::AppState;
 #[schema(as = Routing)]
 pub(crate) struct RoutingBody {
     groups: Vec<Group>,
-    urgent: UrgentSteps,
-    share: Sharing,
+    urgent: EscalationSettings,
+    share: AutoAssignment,
 }
 
 impl RoutingBody {
     /// `pointer` is the JSON pointer to this object in the request body.
-    pub(crate) async fn checked(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
+    pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await.map_err(crate::problems::store_problem)?;
         let Self { groups, urgent, share } = self;
-        let invalid =
-            |InvalidRouting { field, must }| Problem::invalid_field(format!("{pointer}{field}"), must);
-        Routing { groups, urgent, share }.checked(&recipients).map_err(invalid)
+        let invalid = |InvalidRouting { field, message: must }| {
+            Problem::invalid_field(format!("{pointer}{field}"), must)
+        };
+        Routing { groups, urgent, share }.validated(&recipients).map_err(invalid)
     }
 }
 
@@ -59,7 +60,7 @@ impl StoredRouting {
             routing: RoutingBody { groups, urgent, share },
             time_zone: time_zone.map(String::from),
             can_call: calling.is_some(),
-            hears_keys: calling == Some(Calling::WithKeys),
+            hears_keys: calling == Some(CallCapability::WithKeypad),
             call_number: state.site.call_number.clone(),
         })
     }

@@ -1,18 +1,18 @@
 use std::collections::HashMap;
 
-use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_http::Problem;
+use deskbell_store::model::account::SignInStatus;
 use deskbell_store::model::conversation::{Assignee, Conversation};
-use deskbell_store::model::person::SignInStatus;
-use deskbell_store::model::user::{Colleague, User};
+use deskbell_store::model::user::{Teammate, User};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::problems::store_problem;
-use crate::state::Site;
+use crate::state::SiteConfig;
 
 /// The maximum number of users listed. Deskbell isn't designed for larger teams.
 pub(crate) const USERS_MAX: i64 = 1_000;
@@ -41,7 +41,7 @@ pub(crate) struct UserView {
 
 impl UserView {
     /// Adds the fields that only admins see.
-    pub(crate) fn show_sign_in_status(&mut self, status: SignInStatus, site: &Site) {
+    pub(crate) fn set_sign_in_status(&mut self, status: SignInStatus, site: &SiteConfig) {
         self.totp = Some(status.totp);
         self.passkeys = Some(status.passkeys);
         self.last_seen_at = status.session_until.map(|until| site.last_seen(until));
@@ -75,66 +75,66 @@ pub(crate) struct Person {
 /// The names of users and recipients.
 #[derive(Debug, Default)]
 pub(crate) struct Names {
-    colleagues: HashMap<UserId, Colleague>,
+    teammates: HashMap<UserId, Teammate>,
     recipients: HashMap<RecipientId, Recipient>,
 }
 
 impl Names {
     pub(crate) async fn read(store: &Store) -> Result<Self, Problem> {
-        Self::look_up(store).await.map_err(store_problem)
+        Self::load(store).await.map_err(store_problem)
     }
 
-    pub(crate) async fn look_up(store: &Store) -> StoreResult<Self> {
-        let colleagues = store.colleagues(USERS_MAX).await?;
+    pub(crate) async fn load(store: &Store) -> StoreResult<Self> {
+        let teammates = store.teammates(USERS_MAX).await?;
         let recipients = store.recipients().await?;
         Ok(Self {
-            colleagues: colleagues.into_iter().map(|colleague| (colleague.id, colleague)).collect(),
+            teammates: teammates.into_iter().map(|teammate| (teammate.id, teammate)).collect(),
             recipients: recipients.into_iter().map(|recipient| (recipient.id, recipient)).collect(),
         })
     }
 
     /// A removed user keeps their id and gets a placeholder name.
     pub(crate) fn person(&self, id: UserId) -> Person {
-        Person { id, name: self.of(id).to_owned() }
+        Person { id, name: self.user_name(id).to_owned() }
     }
 
-    pub(crate) fn of(&self, id: UserId) -> &str {
-        self.colleagues.get(&id).map_or("a former user", |colleague| colleague.name.as_str())
+    pub(crate) fn user_name(&self, id: UserId) -> &str {
+        self.teammates.get(&id).map_or("a former user", |teammate| teammate.name.as_str())
     }
 
     pub(crate) fn recipient(&self, id: RecipientId) -> &str {
         self.recipients.get(&id).map_or("a former recipient", |recipient| &recipient.name)
     }
 
-    pub(crate) fn user_of(&self, id: RecipientId) -> Option<UserId> {
+    pub(crate) fn linked_user(&self, id: RecipientId) -> Option<UserId> {
         self.recipients.get(&id)?.user_id
     }
 
     pub(crate) fn author(&self, user: Option<UserId>, recipient: Option<RecipientId>) -> Option<String> {
-        let user = user.map(|id| self.of(id));
+        let user = user.map(|id| self.user_name(id));
         user.or(recipient.map(|id| self.recipient(id))).map(str::to_owned)
     }
 
     pub(crate) fn assignee(&self, assignee: Assignee) -> String {
         match assignee {
-            Assignee::User(id) => self.of(id).to_owned(),
+            Assignee::User(id) => self.user_name(id).to_owned(),
             Assignee::Recipient(id) => format!("{} (by SMS)", self.recipient(id)),
         }
     }
 
-    pub(crate) fn know_assignee_of(&self, conversation: &Conversation) -> bool {
+    pub(crate) fn has_assignee_of(&self, conversation: &Conversation) -> bool {
         match conversation.assignee() {
-            Some(Assignee::User(id)) => self.knows(id),
+            Some(Assignee::User(id)) => self.has_user(id),
             Some(Assignee::Recipient(id)) => self.recipients.contains_key(&id),
             None => true,
         }
     }
 
-    pub(crate) fn knows(&self, id: UserId) -> bool {
-        self.colleagues.contains_key(&id)
+    pub(crate) fn has_user(&self, id: UserId) -> bool {
+        self.teammates.contains_key(&id)
     }
 
     pub(crate) fn away_until(&self, id: UserId) -> Option<Timestamp> {
-        self.colleagues.get(&id).and_then(|colleague| colleague.away_until)
+        self.teammates.get(&id).and_then(|teammate| teammate.away_until)
     }
 }

@@ -6,9 +6,9 @@ use deskbell_admin_api::{Access, endpoints};
 use reqwest::Method;
 use serde_json::json;
 
-use crate::app::TestApp;
-use crate::client::{Answer, Client};
-use crate::{link, notifier, tokens};
+use crate::client::{Client, TestResponse};
+use crate::harness::TestApp;
+use crate::{api_tokens, chat_links, fake_notifier};
 
 const ID: &str = "01919191-9191-7191-9191-919191919191";
 
@@ -21,8 +21,8 @@ enum Caller {
     Link,
     /// Puts a link's token into the panel's cookie.
     LinkAsPanel,
-    AgentsToken,
-    AdminsToken,
+    AgentToken,
+    AdminToken,
 }
 
 const CALLERS: [Caller; 7] = [
@@ -31,38 +31,41 @@ const CALLERS: [Caller; 7] = [
     Caller::Admin,
     Caller::Link,
     Caller::LinkAsPanel,
-    Caller::AgentsToken,
-    Caller::AdminsToken,
+    Caller::AgentToken,
+    Caller::AdminToken,
 ];
 
 /// 401 for unauthenticated callers, 403 for forbidden ones, `None` for allowed ones.
-fn expected(access: Access, caller: Caller) -> Option<u16> {
+fn expected_rejection(access: Access, caller: Caller) -> Option<u16> {
     match (access, caller) {
         (Access::Anyone, _)
-        | (Access::User | Access::UserInPerson, Caller::Agent | Caller::Admin)
-        | (Access::Admin | Access::AdminInPerson, Caller::Admin)
-        | (Access::User, Caller::AgentsToken)
-        | (Access::User | Access::Admin, Caller::AdminsToken)
+        | (Access::User | Access::UserSession, Caller::Agent | Caller::Admin)
+        | (Access::Admin | Access::AdminSession, Caller::Admin)
+        | (Access::User, Caller::AgentToken)
+        | (Access::User | Access::Admin, Caller::AdminToken)
         | (Access::Link, Caller::Link) => None,
         (Access::Link, _) | (_, Caller::Anonymous | Caller::Link | Caller::LinkAsPanel) => Some(401),
         _ => Some(403),
     }
 }
 
-async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: TestApp) {
+async fn every_route_enforces_its_access_level(app: TestApp) {
     add_recipient(&app).await;
-    let programs = [tokens::program(&app, "agent").await, tokens::program(&app, "admin").await];
-    let link = become_caller(&app, Caller::Link).await;
-    let link_as_panel = become_caller(&app, Caller::LinkAsPanel).await;
+    let token_clients =
+        [api_tokens::token_client(&app, "agent").await, api_tokens::token_client(&app, "admin").await];
+    let link = client_for(&app, Caller::Link).await;
+    let link_as_panel = client_for(&app, Caller::LinkAsPanel).await;
     for endpoint in endpoints() {
         for caller in CALLERS {
             // A route may end the session that it accepts, so each such call has its own.
             let (client, chat) = match caller {
-                Caller::AgentsToken => (programs[0].clone(), ID.to_owned()),
-                Caller::AdminsToken => (programs[1].clone(), ID.to_owned()),
-                Caller::Link if expected(endpoint.access, caller).is_some() => link.clone(),
-                Caller::LinkAsPanel if expected(endpoint.access, caller).is_some() => link_as_panel.clone(),
-                _ => become_caller(&app, caller).await,
+                Caller::AgentToken => (token_clients[0].clone(), ID.to_owned()),
+                Caller::AdminToken => (token_clients[1].clone(), ID.to_owned()),
+                Caller::Link if expected_rejection(endpoint.access, caller).is_some() => link.clone(),
+                Caller::LinkAsPanel if expected_rejection(endpoint.access, caller).is_some() => {
+                    link_as_panel.clone()
+                }
+                _ => client_for(&app, caller).await,
             };
             let id = if endpoint.access == Access::Link { &chat } else { ID };
             let path = endpoint
@@ -72,14 +75,19 @@ async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: Te
                 .replace("{token}", &"A".repeat(22));
             let method: Method = endpoint.method.as_str().parse().unwrap();
             let body = (method != Method::GET && method != Method::DELETE).then(|| json!({}));
-            let answer = client.call(method, &path, body).await;
-            let what = format!("{caller:?} {} {}: {answer:?}", endpoint.method, endpoint.path);
-            match expected(endpoint.access, caller) {
+            let response = client.call(method, &path, body).await;
+            let context = format!("{caller:?} {} {}: {response:?}", endpoint.method, endpoint.path);
+            match expected_rejection(endpoint.access, caller) {
                 Some(status) => {
-                    assert_eq!(answer.status, status, "{what}");
-                    assert_form(&answer, &endpoint.path, &what);
+                    assert_eq!(response.status, status, "{context}");
+                    assert_content_type(&response, &endpoint.path, &context);
                 }
-                None => assert!(![401, 403, 405].contains(&answer.status) && answer.status < 500, "{what}"),
+                None => {
+                    assert!(
+                        ![401, 403, 405].contains(&response.status) && response.status < 500,
+                        "{context}"
+                    );
+                }
             }
         }
     }
@@ -91,22 +99,22 @@ async fn every_route_is_open_to_those_it_is_for_and_closed_to_all_others(app: Te
 }
 
 /// API routes return errors as problem JSON, and pages as HTML.
-fn assert_form(answer: &Answer, path: &str, what: &str) {
-    let form =
+fn assert_content_type(response: &TestResponse, path: &str, context: &str) {
+    let content_type =
         if path.starts_with("/api/") { "application/problem+json" } else { "text/html; charset=utf-8" };
-    assert_eq!(answer.header("content-type"), form, "{what}");
+    assert_eq!(response.header("content-type"), content_type, "{context}");
 }
 
 /// Returns a client and a chat id. Link callers have opened that chat.
-async fn become_caller(app: &TestApp, caller: Caller) -> (Client<'_>, String) {
+async fn client_for(app: &TestApp, caller: Caller) -> (Client<'_>, String) {
     let chat = app.chat("Maria", "Hello").await;
     let client = match caller {
-        Caller::Anonymous | Caller::AgentsToken | Caller::AdminsToken => app.anonymous(),
+        Caller::Anonymous | Caller::AgentToken | Caller::AdminToken => app.anonymous(),
         Caller::Agent => app.agent("Ada").await,
         Caller::Admin => app.admin().await,
         Caller::Link | Caller::LinkAsPanel => {
-            let texted = notifier::tell_of_chat(app, chat.id).await.remove(0);
-            let client = link::opened(app, &texted).await;
+            let texted = fake_notifier::notify_new_chat(app, chat.id).await.remove(0);
+            let client = chat_links::open_in_new_browser(app, &texted).await;
             match caller {
                 Caller::Link => client,
                 _ => app.anonymous().with_cookie("deskbell", &client.cookies["deskbell-chat"]),
@@ -121,7 +129,7 @@ pub(crate) async fn add_recipient(app: &TestApp) {
     app.admin().await.post("/api/v1/notifications/recipients", request).await.ok(201);
 }
 
-async fn nothing_answers_beside_the_table(app: TestApp) {
+async fn unlisted_routes_and_methods_are_rejected(app: TestApp) {
     let admin = app.admin().await;
     let table = endpoints();
     let paths: BTreeSet<&str> = table.iter().map(|endpoint| endpoint.path.as_str()).collect();
@@ -131,25 +139,25 @@ async fn nothing_answers_beside_the_table(app: TestApp) {
                 continue;
             }
             let call = path.replace("{id}", ID).replace("{event_id}", ID).replace("{token}", &"A".repeat(22));
-            let answer = admin.call(method.parse().unwrap(), &call, None).await;
-            assert!([404, 405].contains(&answer.status), "{method} {path}: {answer:?}");
+            let response = admin.call(method.parse().unwrap(), &call, None).await;
+            assert!([404, 405].contains(&response.status), "{method} {path}: {response:?}");
         }
     }
     admin.get("/api/v1/nothing").await.assert_problem(404, "not_found");
 }
 
 #[test]
-fn the_openapi_document_and_the_table_have_the_same_routes() {
+fn openapi_document_matches_route_table() {
     let document = serde_json::to_value(deskbell_admin_api::openapi_document()).unwrap();
     let mut documented = BTreeSet::new();
     for (path, item) in document["paths"].as_object().unwrap() {
         for (method, operation) in item.as_object().unwrap() {
             documented.insert((method.to_uppercase(), path.clone()));
-            let told = operation["description"].as_str().unwrap();
+            let description = operation["description"].as_str().unwrap();
             assert!(
-                told.contains("For agents and admins.")
-                    || told.contains("For admins.")
-                    || told.contains("Open to")
+                description.contains("For agents and admins.")
+                    || description.contains("For admins.")
+                    || description.contains("Open to")
             );
         }
     }
@@ -162,7 +170,7 @@ fn the_openapi_document_and_the_table_have_the_same_routes() {
 }
 
 #[test]
-fn only_ways_to_log_in_and_pages_are_open_to_everybody() {
+fn only_login_routes_and_pages_are_public() {
     let open: Vec<String> = endpoints()
         .iter()
         .filter(|endpoint| endpoint.access == Access::Anyone)
@@ -193,6 +201,6 @@ fn only_ways_to_log_in_and_pages_are_open_to_everybody() {
 }
 
 on_each_database! {
-    every_route_is_open_to_those_it_is_for_and_closed_to_all_others,
-    nothing_answers_beside_the_table,
+    every_route_enforces_its_access_level,
+    unlisted_routes_and_methods_are_rejected,
 }

@@ -7,36 +7,36 @@ use deskbell_domain::delivery::ProviderStatus;
 use serde_json::{Value, json};
 
 use crate::access::add_recipient;
-use crate::app::TestApp;
-use crate::notifier;
+use crate::fake_notifier;
+use crate::harness::TestApp;
 
 const PATH: &str = "/api/v1/notifications/deliveries";
 
-async fn an_admin_sees_texts_and_numbers_and_an_agent_does_not(app: TestApp) {
+async fn only_admins_see_message_text_and_full_numbers(app: TestApp) {
     add_recipient(&app).await;
     let chat = app.chat("Maria", "Hello").await;
-    let texted = notifier::tell_of_chat(&app, chat.id).await.remove(0);
-    let whole = app.admin().await.get(PATH).await;
-    let delivery = &whole.ok(200)["deliveries"][0];
+    let texted = fake_notifier::notify_new_chat(&app, chat.id).await.remove(0);
+    let unmasked = app.admin().await.get(PATH).await;
+    let delivery = &unmasked.ok(200)["deliveries"][0];
     assert_eq!(delivery["recipient"]["phone"], "+14155552671");
     assert!(delivery["attempts"][0]["text"].as_str().unwrap().starts_with("Acme: New chat http"));
-    assert!(!whole.text.contains(&texted.link.reveal()), "the log must not expose the link token");
+    assert!(!unmasked.text.contains(&texted.link.reveal()), "the log must not expose the link token");
 
     let masked = app.agent("Ada").await.get(PATH).await;
     assert_eq!(masked.ok(200)["deliveries"][0]["recipient"]["phone"], "+1••••••••71");
     assert!(!masked.text.contains("4155552671") && !masked.text.contains("New chat http"), "{masked:?}");
 }
 
-async fn the_log_is_filtered_and_paged(app: TestApp) {
+async fn log_supports_filtering_and_pagination(app: TestApp) {
     add_recipient(&app).await;
     let admin = app.admin().await;
     let mut chats = Vec::new();
     for number in 0..5 {
         app.clock.advance(Duration::from_secs(1));
         let chat = app.chat("Maria", &format!("Hello {number}")).await;
-        let texted = notifier::tell_of_chat(&app, chat.id).await.remove(0);
+        let texted = fake_notifier::notify_new_chat(&app, chat.id).await.remove(0);
         if number == 3 {
-            notifier::accepted(&app, &texted).await;
+            fake_notifier::mark_accepted(&app, &texted).await;
         }
         chats.push(chat.id.to_string());
     }
@@ -49,7 +49,7 @@ async fn the_log_is_filtered_and_paged(app: TestApp) {
                 .as_array()
                 .unwrap()
                 .iter()
-                .map(|one| one["conversation_id"].as_str().unwrap().to_owned()),
+                .map(|item| item["conversation_id"].as_str().unwrap().to_owned()),
         );
         match page["next_cursor"].as_str() {
             Some(next) => cursor = format!("&cursor={next}"),
@@ -58,8 +58,8 @@ async fn the_log_is_filtered_and_paged(app: TestApp) {
     }
     chats.reverse();
     assert_eq!(seen, chats, "newest first, each once");
-    let of_one = admin.get(&format!("{PATH}?conversation_id={}", chats[0])).await.ok(200);
-    assert_eq!(of_one["deliveries"].as_array().unwrap().len(), 1);
+    let filtered = admin.get(&format!("{PATH}?conversation_id={}", chats[0])).await.ok(200);
+    assert_eq!(filtered["deliveries"].as_array().unwrap().len(), 1);
     let accepted = admin.get(&format!("{PATH}?status=accepted")).await.ok(200);
     assert_eq!(accepted["deliveries"][0]["conversation_id"], chats[1].as_str());
     for query in ["status=lost", "cursor=x", "limit=0", "limit=201", "surprise=1", "conversation_id=x"] {
@@ -67,12 +67,12 @@ async fn the_log_is_filtered_and_paged(app: TestApp) {
     }
 }
 
-async fn the_log_names_customers_and_is_searched_by_name_and_date(app: TestApp) {
+async fn log_is_searchable_by_name_and_date(app: TestApp) {
     add_recipient(&app).await;
     let mut times = Vec::new();
     for name in ["Jürgen Maß", "Tom 100%", "Uma"] {
         app.clock.advance(Duration::from_secs(60));
-        notifier::tell_of_chat(&app, app.chat(name, "Hello").await.id).await;
+        fake_notifier::notify_new_chat(&app, app.chat(name, "Hello").await.id).await;
         times.push(json!(app.clock.now()).as_str().unwrap().to_owned());
     }
     let agent = app.agent("Ada").await;
@@ -86,7 +86,7 @@ async fn the_log_names_customers_and_is_searched_by_name_and_date(app: TestApp) 
     ] {
         let page = agent.get(&format!("{PATH}?{query}")).await.ok(200);
         let found =
-            page["deliveries"].as_array().unwrap().iter().map(|one| one["customer"].as_str().unwrap());
+            page["deliveries"].as_array().unwrap().iter().map(|item| item["customer"].as_str().unwrap());
         assert_eq!(found.collect::<Vec<_>>(), customers, "{query}");
     }
     for query in ["q=%00", "from=yesterday"] {
@@ -94,7 +94,7 @@ async fn the_log_names_customers_and_is_searched_by_name_and_date(app: TestApp) 
     }
 }
 
-async fn the_timeline_tells_who_was_notified_and_who_did_what(app: TestApp) {
+async fn timeline_lists_notifications_and_actions(app: TestApp) {
     add_recipient(&app).await;
     let manager = json!({ "name": "Mo", "phone": "+14155552672", "role": "manager" });
     let admin = app.admin().await;
@@ -102,23 +102,23 @@ async fn the_timeline_tells_who_was_notified_and_who_did_what(app: TestApp) {
     let chat = app.chat("Maria", "My sink leaks").await;
     let tick = || app.clock.advance(Duration::from_secs(60));
     tick();
-    let texted = notifier::tell_of_chat(&app, chat.id).await;
+    let texted = fake_notifier::notify_new_chat(&app, chat.id).await;
     tick();
-    for one in &texted {
-        notifier::accepted(&app, one).await;
-        let (status, code) = match one.recipient_name.as_str() {
+    for item in &texted {
+        fake_notifier::mark_accepted(&app, item).await;
+        let (status, code) = match item.recipient_name.as_str() {
             "Olga" => (ProviderStatus::Delivered, None),
             _ => (ProviderStatus::Undelivered, Some(30034)),
         };
-        notifier::reported(&app, one, status, code).await;
+        fake_notifier::report_status(&app, item, status, code).await;
     }
     admin.post(&chat.path("/claim"), json!({})).await.ok(200);
     tick();
-    let answer = json!({ "client_message_id": "01919191-9191-7191-9191-919191919191", "body": "On our way" });
-    admin.post(&chat.path("/messages"), answer).await.ok(201);
+    let reply = json!({ "client_message_id": "01919191-9191-7191-9191-919191919191", "body": "On our way" });
+    admin.post(&chat.path("/messages"), reply).await.ok(201);
 
     let timeline = admin.get(&chat.path("/timeline")).await.ok(200);
-    let told: Vec<Value> = timeline["entries"]
+    let entries: Vec<Value> = timeline["entries"]
         .as_array()
         .unwrap()
         .iter()
@@ -132,7 +132,7 @@ async fn the_timeline_tells_who_was_notified_and_who_did_what(app: TestApp) {
         })
         .collect();
     assert_eq!(
-        Value::from(told),
+        Value::from(entries),
         json!([
             ["visitor", "My sink leaks"],
             ["Olga", "delivered", null, "2026-05-28T20:28:40Z"],
@@ -145,21 +145,21 @@ async fn the_timeline_tells_who_was_notified_and_who_did_what(app: TestApp) {
     assert!(masked.status == 200 && !masked.text.contains("4155552671"), "{masked:?}");
 }
 
-async fn the_log_is_filtered_by_recipient_kind_and_step(app: TestApp) {
+async fn log_filters_by_recipient_kind_and_step(app: TestApp) {
     add_recipient(&app).await;
     let admin = app.admin().await;
     let manager = json!({ "name": "Mo", "phone": "+14155552672", "role": "manager", "verified": true });
     let manager = admin.post("/api/v1/notifications/recipients", manager).await.ok(201);
     let chat = app.chat("Maria", "Hello").await;
-    let texted = notifier::tell_of_chat(&app, chat.id).await;
-    let to_owner = texted.iter().find(|one| one.recipient_name == "Olga").unwrap();
-    notifier::accepted(&app, to_owner).await;
-    notifier::reported(&app, to_owner, ProviderStatus::Delivered, None).await;
+    let texted = fake_notifier::notify_new_chat(&app, chat.id).await;
+    let to_owner = texted.iter().find(|item| item.recipient_name == "Olga").unwrap();
+    fake_notifier::mark_accepted(&app, to_owner).await;
+    fake_notifier::report_status(&app, to_owner, ProviderStatus::Delivered, None).await;
 
     let found = async |query: &str| -> Vec<String> {
         let page = admin.get(&format!("{PATH}?{query}")).await.ok(200);
         let names = page["deliveries"].as_array().unwrap().iter();
-        names.map(|one| one["recipient"]["name"].as_str().unwrap().to_owned()).collect()
+        names.map(|item| item["recipient"]["name"].as_str().unwrap().to_owned()).collect()
     };
     assert_eq!(found(&format!("recipient_id={}", manager["id"].as_str().unwrap())).await, ["Mo"]);
     assert_eq!(found("step=delivered").await, ["Olga"]);
@@ -167,21 +167,21 @@ async fn the_log_is_filtered_by_recipient_kind_and_step(app: TestApp) {
     assert_eq!(found("step=failed").await, [""; 0]);
     assert_eq!(found("kind=new_chat").await.len(), 2);
     assert_eq!(found("kind=test_notification").await, [""; 0]);
-    for wrong in ["kind=chat", "step=lost", "recipient_id=Mo", "step=sent&status=sent"] {
-        admin.get(&format!("{PATH}?{wrong}")).await.assert_problem(400, "invalid_query");
+    for invalid in ["kind=chat", "step=lost", "recipient_id=Mo", "step=sent&status=sent"] {
+        admin.get(&format!("{PATH}?{invalid}")).await.assert_problem(400, "invalid_query");
     }
 }
 
-async fn a_text_of_unknown_fate_warns_until_somebody_has_seen_to_it(app: TestApp) {
+async fn unknown_delivery_warns_until_acknowledged(app: TestApp) {
     add_recipient(&app).await;
     let agent = app.agent("Ada").await;
     let chat = app.chat("Maria", "Hello").await;
-    let texted = notifier::tell_of_chat(&app, chat.id).await.remove(0);
+    let texted = fake_notifier::notify_new_chat(&app, chat.id).await.remove(0);
     let delivery = async || agent.get(PATH).await.ok(200)["deliveries"][0].clone();
     let path = format!("{PATH}/{}/acknowledge", delivery().await["id"].as_str().unwrap());
     agent.post(&path, json!({})).await.assert_problem(404, "delivery_not_found");
 
-    notifier::lost(&app, &texted).await;
+    fake_notifier::mark_lost(&app, &texted).await;
     let unknown = async || agent.get("/api/v1/health").await.ok(200)["unknown"].clone();
     assert_eq!((unknown().await, &delivery().await["acknowledged_at"]), (json!(1), &Value::Null));
     for _ in 0..2 {
@@ -194,10 +194,10 @@ async fn a_text_of_unknown_fate_warns_until_somebody_has_seen_to_it(app: TestApp
 }
 
 on_each_database! {
-    a_text_of_unknown_fate_warns_until_somebody_has_seen_to_it,
-    the_log_is_filtered_by_recipient_kind_and_step,
-    an_admin_sees_texts_and_numbers_and_an_agent_does_not,
-    the_log_is_filtered_and_paged,
-    the_log_names_customers_and_is_searched_by_name_and_date,
-    the_timeline_tells_who_was_notified_and_who_did_what,
+    unknown_delivery_warns_until_acknowledged,
+    log_filters_by_recipient_kind_and_step,
+    only_admins_see_message_text_and_full_numbers,
+    log_supports_filtering_and_pagination,
+    log_is_searchable_by_name_and_date,
+    timeline_lists_notifications_and_actions,
 }

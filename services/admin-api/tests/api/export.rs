@@ -3,27 +3,31 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use deskbell_admin_api::{ImportOptions, Imported, import};
+use deskbell_admin_api::{ImportOptions, ImportSummary, import};
 use deskbell_domain::Clock as _;
-use deskbell_domain::people::token::VisitorToken;
+use deskbell_domain::team::token::VisitorToken;
 use deskbell_store::Visitor;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::access::add_recipient;
-use crate::app::TestApp;
-use crate::notifier;
+use crate::fake_notifier;
+use crate::harness::TestApp;
 
-const EVERYTHING: &str = "/api/v1/export/everything";
+const FULL_EXPORT_PATH: &str = "/api/v1/export/everything";
 pub(crate) const WITH_SETTINGS: ImportOptions = ImportOptions { is_dry_run: false, with_settings: true };
 
-pub(crate) async fn imported(app: &TestApp, text: &str, options: ImportOptions) -> Result<Imported, String> {
+pub(crate) async fn run_import(
+    app: &TestApp,
+    text: &str,
+    options: ImportOptions,
+) -> Result<ImportSummary, String> {
     let file = tempfile::NamedTempFile::new().unwrap();
     std::fs::write(&file, text).unwrap();
     import(&app.store, &*app.clock, file.path(), options).await.map_err(|error| format!("{error:#}"))
 }
 
-async fn with_two_chats(app: &TestApp) {
+async fn seed_two_chats(app: &TestApp) {
     add_recipient(app).await;
     let visitor = Visitor {
         name: Some("=Zoë".to_owned()),
@@ -31,7 +35,7 @@ async fn with_two_chats(app: &TestApp) {
         ..Visitor::default()
     };
     let zoe = app.chat_by(visitor, "-1 \"tap\",\ndrips", VisitorToken::generate(&mut rand::rng())).await;
-    notifier::tell_of_chat(app, zoe.id).await;
+    fake_notifier::notify_new_chat(app, zoe.id).await;
     app.clock.advance(Duration::from_millis(1_500));
     let ben = app.agent("Ben").await;
     ben.post(&zoe.path("/messages"), json!({ "client_message_id": Uuid::new_v4(), "body": "Yes" }))
@@ -40,12 +44,12 @@ async fn with_two_chats(app: &TestApp) {
     ben.post(&zoe.path("/notes"), json!({ "client_note_id": Uuid::new_v4(), "body": "Pays late" }))
         .await
         .ok(201);
-    app.act(&zoe, "/close").await;
+    app.post_action(&zoe, "/close").await;
     app.chat("Ada", "Still here").await;
 }
 
-async fn tables_have_one_line_for_each_and_no_formula(app: TestApp) {
-    with_two_chats(&app).await;
+async fn csv_has_one_row_per_record_and_escapes_formulas(app: TestApp) {
+    seed_two_chats(&app).await;
     let admin = app.admin().await;
     let csv = admin.get("/api/v1/export/chats").await;
     assert_eq!(csv.header("content-disposition"), "attachment; filename=\"deskbell-chats-2026-05-28.csv\"");
@@ -70,9 +74,9 @@ async fn tables_have_one_line_for_each_and_no_formula(app: TestApp) {
     assert!(admin.get("/api/v1/audit").await.text.contains("messages.csv"));
 }
 
-async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
+async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
     let old = TestApp::on_sqlite().await;
-    with_two_chats(&old).await;
+    seed_two_chats(&old).await;
     let admin = old.admin().await;
     let secret = admin.post("/api/v1/identity", json!({})).await.ok(200)["secret"].take();
     admin
@@ -80,7 +84,7 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
         .await
         .ok(200);
     let file = admin
-        .get(EVERYTHING)
+        .get(FULL_EXPORT_PATH)
         .await
         .text
         .replace(r#""disabled_reason":null"#, r#""disabled_reason":"opted_out""#);
@@ -88,43 +92,47 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
     assert!(!file.contains(secret.as_str().unwrap()) && !file.contains("argon2") && !file.contains("/r/"));
 
     let whole_lines = file.trim_end().rsplit_once('\n').unwrap().0;
-    for (broken, why) in [
+    for (broken, expected_error) in [
         (whole_lines, "the file is incomplete"),
         (&whole_lines[..whole_lines.len() - 9], "the file is incomplete"),
         ("a,b\n", "isn't a full Deskbell export"),
         (r#"{"type":"deskbell","format":"1"}"#, "must be the number 1"),
         (r#"{"type":"deskbell","format":1,"exported_at":5}"#, "line 1: invalid type"),
     ] {
-        assert!(imported(&new, broken, WITH_SETTINGS).await.unwrap_err().contains(why), "{broken}");
+        assert!(
+            run_import(&new, broken, WITH_SETTINGS).await.unwrap_err().contains(expected_error),
+            "{broken}"
+        );
     }
-    let planned = imported(&new, &file, ImportOptions { is_dry_run: true, ..WITH_SETTINGS }).await.unwrap();
+    let dry_run = run_import(&new, &file, ImportOptions { is_dry_run: true, ..WITH_SETTINGS }).await.unwrap();
     assert_eq!(new.store.count_users().await.unwrap(), 1);
-    let done =
-        imported(&new, &format!("\u{feff}{}\r\n", file.replace('\n', "\r\n")), WITH_SETTINGS).await.unwrap();
-    assert_eq!((done, done.chats, done.users, done.recipients), (planned, 2, 1, 1));
-    let again = imported(&new, &file, WITH_SETTINGS).await.unwrap();
-    assert_eq!(again, Imported { passed_over: 2, oldest: done.oldest, ..Imported::default() });
+    let done = run_import(&new, &format!("\u{feff}{}\r\n", file.replace('\n', "\r\n")), WITH_SETTINGS)
+        .await
+        .unwrap();
+    assert_eq!((done, done.chats, done.users, done.recipients), (dry_run, 2, 1, 1));
+    let again = run_import(&new, &file, WITH_SETTINGS).await.unwrap();
+    assert_eq!(again, ImportSummary { skipped: 2, oldest: done.oldest, ..ImportSummary::default() });
 
     let admin = new.admin().await;
-    let kept = |file: &str| {
+    let preserved_lines = |file: &str| {
         let lines = file.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
         Vec::from_iter(
             lines.filter(|line| ["chat", "settings", "recipient"].iter().any(|kind| line["type"] == *kind)),
         )
     };
-    assert_eq!(kept(&admin.get(EVERYTHING).await.text), kept(&file));
+    assert_eq!(preserved_lines(&admin.get(FULL_EXPORT_PATH).await.text), preserved_lines(&file));
     assert_eq!(admin.get("/api/v1/numbers").await.ok(200)["chats"], 0);
-    let told = new
+    let notified = new
         .store
-        .tell_of_unreachable(new.clock.now(), &|_, _, _| {
+        .plan_unreachable_notices(new.clock.now(), &|_, _, _| {
             panic!("an imported opt-out must not trigger a notice")
         })
         .await;
-    assert_eq!(told.unwrap(), 0);
+    assert_eq!(notified.unwrap(), 0);
     let later = done.oldest.unwrap().plus(Duration::from_secs(3_600));
     assert_eq!(
         new.store
-            .look_at_waits(later, later, 9, &|_| panic!("an imported chat must not trigger a reminder"))
+            .check_waits(later, later, 9, &|_| panic!("an imported chat must not trigger a reminder"))
             .await
             .unwrap()
             .len(),
@@ -132,7 +140,7 @@ async fn everything_comes_back_once_and_rings_nobody(new: TestApp) {
     );
 }
 
-async fn an_export_goes_on_from_page_to_page(app: TestApp) {
+async fn export_spans_multiple_pages(app: TestApp) {
     let message = json!({ "at": "2026-05-01T10:00:00Z", "author": "visitor", "text": "Hel\u{0}lo" });
     let chat = |messages| json!({ "type": "chat", "id": Uuid::new_v4(), "status": "closed", "messages": vec![&message; messages] });
     let lines = [
@@ -142,11 +150,14 @@ async fn an_export_goes_on_from_page_to_page(app: TestApp) {
         chat(1),
         json!({ "type": "end", "lines": 5 }),
     ];
-    imported(&app, &lines.map(|line| line.to_string()).join("\n"), WITH_SETTINGS).await.unwrap();
+    run_import(&app, &lines.map(|line| line.to_string()).join("\n"), WITH_SETTINGS).await.unwrap();
     let admin = app.admin().await;
     assert_eq!(admin.get("/api/v1/export/messages").await.text.matches("\"Hello\"").count(), 4_003);
-    let whole = exported(&app, &json!("chat")).await;
-    assert_eq!(whole.iter().map(|chat| chat["messages"].as_array().unwrap().len()).sum::<usize>(), 4_003);
+    let full_chats = exported_lines(&app, &json!("chat")).await;
+    assert_eq!(
+        full_chats.iter().map(|chat| chat["messages"].as_array().unwrap().len()).sum::<usize>(),
+        4_003
+    );
     let chats = admin.get("/api/v1/export/chats?format=json").await.ok(200);
     assert_eq!(
         chats
@@ -160,28 +171,28 @@ async fn an_export_goes_on_from_page_to_page(app: TestApp) {
 }
 
 on_each_database! {
-    tables_have_one_line_for_each_and_no_formula,
-    everything_comes_back_once_and_rings_nobody,
-    an_export_goes_on_from_page_to_page,
+    csv_has_one_row_per_record_and_escapes_formulas,
+    import_is_complete_idempotent_and_sends_no_notices,
+    export_spans_multiple_pages,
     opt_outs_consent_and_schedules_survive_a_round_trip,
-    an_old_export_does_not_undo_a_later_opt_out,
+    old_export_does_not_undo_later_opt_out,
 }
 
-pub(crate) fn file_of(lines: &[Value]) -> String {
+pub(crate) fn build_export_file(lines: &[Value]) -> String {
     let ends =
         [json!({ "type": "deskbell", "format": 1 }), json!({ "type": "end", "lines": lines.len() + 2 })];
     [&ends[..1], lines, &ends[1..]].concat().iter().map(|line| line.to_string() + "\n").collect()
 }
 
-async fn exported(app: &TestApp, kind: &Value) -> Vec<Value> {
-    let file = app.admin().await.get(EVERYTHING).await.text;
+async fn exported_lines(app: &TestApp, kind: &Value) -> Vec<Value> {
+    let file = app.admin().await.get(FULL_EXPORT_PATH).await.text;
     let lines = file.lines().map(|line| serde_json::from_str::<Value>(line).unwrap());
     lines.filter(|line| line["type"] == *kind).collect()
 }
 
 async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
     add_recipient(&app).await;
-    let mut recipient = exported(&app, &json!("recipient")).await.remove(0);
+    let mut recipient = exported_lines(&app, &json!("recipient")).await.remove(0);
     recipient["disabled_reason"] = json!("opted_out");
     let (at, later) = (app.clock.now(), app.clock.now().plus(Duration::from_hours(48)));
     let (user, phone, owner) = (Uuid::new_v4(), "+14155550101", recipient["id"].clone());
@@ -205,22 +216,26 @@ async fn opt_outs_consent_and_schedules_survive_a_round_trip(app: TestApp) {
         }),
     ];
     for _ in 0..2 {
-        assert_eq!(imported(&app, &file_of(&lines), WITH_SETTINGS).await.unwrap().opt_outs, 3);
+        assert_eq!(run_import(&app, &build_export_file(&lines), WITH_SETTINGS).await.unwrap().opt_outs, 3);
     }
     for line in &lines {
-        let found = exported(&app, &line["type"]).await;
+        let found = exported_lines(&app, &line["type"]).await;
         let is_same =
             |other: &&Value| line.as_object().unwrap().iter().all(|(key, value)| other[key] == *value);
         assert_eq!(found.iter().filter(is_same).count(), 1, "{line} in {found:?}");
     }
 }
 
-async fn an_old_export_does_not_undo_a_later_opt_out(app: TestApp) {
+async fn old_export_does_not_undo_later_opt_out(app: TestApp) {
     for (reason, month) in [("opted_in", 1), ("stopped", 5), ("opted_in", 3)] {
         let line = json!({ "type": "opt_out", "address": "+14155550101", "reason": reason, "at": format!("2026-0{month}-01T00:00:00Z") });
-        imported(&app, &file_of(&[line]), ImportOptions { with_settings: false, ..WITH_SETTINGS })
-            .await
-            .unwrap();
+        run_import(
+            &app,
+            &build_export_file(&[line]),
+            ImportOptions { with_settings: false, ..WITH_SETTINGS },
+        )
+        .await
+        .unwrap();
     }
-    assert_eq!(exported(&app, &json!("opt_out")).await[0]["reason"], "stopped");
+    assert_eq!(exported_lines(&app, &json!("opt_out")).await[0]["reason"], "stopped");
 }

@@ -7,9 +7,9 @@ use deskbell_testkit::service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::json;
 
-use crate::app::TestApp;
+use crate::harness::TestApp;
 
-const FIRST: [(&str, &str); 5] = [
+const SEED_ENV: [(&str, &str); 5] = [
     ("OWNER_PHONE_NUMBER", "+1 415 555 2671"),
     ("MANAGER_PHONE_NUMBERS", "+14155552672,(415) 555-2671,+14155552672"),
     ("SMS_NOTIFICATION_TYPES", "new_chat,urgent_chat"),
@@ -17,8 +17,8 @@ const FIRST: [(&str, &str); 5] = [
     ("ENABLE_SMS_NOTIFICATIONS", "false"),
 ];
 
-async fn the_environment_is_the_first_content(database: std::sync::Arc<Database>) {
-    let app = TestApp::with(database, &FIRST).await;
+async fn assert_env_seeds_database(database: std::sync::Arc<Database>) {
+    let app = TestApp::with(database, &SEED_ENV).await;
     let admin = app.admin().await;
     let settings = admin.get("/api/v1/notifications/settings").await.ok(200);
     assert_eq!(settings["business_name"], "Acme Plumbing");
@@ -27,7 +27,10 @@ async fn the_environment_is_the_first_content(database: std::sync::Arc<Database>
     assert_eq!(settings["enabled"], true);
     let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
     let listed: Vec<_> = recipients["recipients"].as_array().unwrap().iter().collect();
-    let seen: Vec<_> = listed.iter().map(|one| (&one["phone"], &one["role"], &one["verified"])).collect();
+    let seen: Vec<_> = listed
+        .iter()
+        .map(|recipient| (&recipient["phone"], &recipient["role"], &recipient["verified"]))
+        .collect();
     assert_eq!(
         json!(seen),
         json!([["+14155552671", "owner", true], ["+14155552672", "manager", true]]),
@@ -36,20 +39,20 @@ async fn the_environment_is_the_first_content(database: std::sync::Arc<Database>
 }
 
 #[tokio::test]
-async fn the_environment_is_the_first_content_on_sqlite() {
-    the_environment_is_the_first_content(Database::sqlite()).await;
+async fn env_seeds_database_on_sqlite() {
+    assert_env_seeds_database(Database::sqlite()).await;
 }
 
 #[tokio::test]
-async fn the_environment_is_the_first_content_on_postgres() {
-    the_environment_is_the_first_content(Database::postgres().await).await;
+async fn env_seeds_database_on_postgres() {
+    assert_env_seeds_database(Database::postgres().await).await;
 }
 
 #[tokio::test]
-async fn after_the_first_start_the_database_rules() {
+async fn seed_env_is_ignored_after_first_start() {
     let database = Database::sqlite();
-    drop(TestApp::with(database.clone(), &FIRST).await);
-    let again = TestApp::with(
+    drop(TestApp::with(database.clone(), &SEED_ENV).await);
+    let restarted = TestApp::with(
         database,
         &[
             ("OWNER_PHONE_NUMBER", "+14155552673"),
@@ -58,10 +61,10 @@ async fn after_the_first_start_the_database_rules() {
         ],
     )
     .await;
-    let admin = again.admin().await;
+    let admin = restarted.admin().await;
     let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
     let phones: Vec<_> =
-        recipients["recipients"].as_array().unwrap().iter().map(|one| &one["phone"]).collect();
+        recipients["recipients"].as_array().unwrap().iter().map(|recipient| &recipient["phone"]).collect();
     assert_eq!(json!(phones), json!(["+14155552671", "+14155552672"]));
     assert_eq!(admin.get("/api/v1/notifications/settings").await.ok(200)["business_name"], "Acme Plumbing");
     assert_eq!(admin.get("/api/v1/users").await.ok(200)["users"].as_array().unwrap().len(), 1);
@@ -69,36 +72,37 @@ async fn after_the_first_start_the_database_rules() {
 
 /// A missing or mistyped number can be fixed in the environment.
 #[tokio::test]
-async fn a_number_that_is_set_later_counts_while_nobody_is_on_the_list() {
+async fn owner_number_is_seeded_later_if_no_recipients_exist() {
     let database = Database::sqlite();
     drop(TestApp::with(database.clone(), &[("BUSINESS_NAME", "Acme Plumbing")]).await);
     for (number, listed) in [("+14155552671", "+14155552671"), ("+14155552673", "+14155552671")] {
         let app = TestApp::with(database.clone(), &[("OWNER_PHONE_NUMBER", number)]).await;
         let recipients = app.store.recipients().await.unwrap();
-        let phones: Vec<_> = recipients.iter().map(|one| one.phone.as_e164()).collect();
+        let phones: Vec<_> = recipients.iter().map(|recipient| recipient.phone.as_e164()).collect();
         assert_eq!(phones, [listed]);
-        assert!(recipients[0].is_texted());
+        assert!(recipients[0].is_textable());
     }
 }
 
 #[tokio::test]
-async fn a_start_with_empty_settings_does_not_decide_the_company() {
-    let (database, nobody) = (Database::sqlite(), [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", "")]);
-    drop(TestApp::with(database.clone(), &nobody).await);
+async fn business_settings_can_be_seeded_after_blank_start() {
+    let (database, no_admin) = (Database::sqlite(), [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", "")]);
+    drop(TestApp::with(database.clone(), &no_admin).await);
     let filled_in = [("BUSINESS_NAME", "Rohr frei"), ("OWNER_PHONE_NUMBER", "+4915123456789")];
-    let mut app = TestApp::with(database, &[nobody, filled_in].concat()).await;
+    let mut app = TestApp::with(database, &[no_admin, filled_in].concat()).await;
     let settings = app.store.settings().await.unwrap().settings;
     assert_eq!(settings.business_name, "Rohr frei");
     assert_eq!(settings.known_time_zone().unwrap().name(), "Europe/Berlin");
     wait_until("the outbox is empty", Duration::from_secs(15), async || app.unpublished().await.is_empty())
         .await;
-    assert_eq!(app.published_in_the_end().await.len(), 1, "the other services are notified");
+    assert_eq!(app.stop_and_drain_events().await.len(), 1, "the other services are notified");
 }
 
 #[tokio::test]
-async fn several_processes_that_start_at_once_do_everything_once() {
+async fn concurrent_starts_seed_once() {
     let database = Database::postgres().await;
-    let apps = futures_util::future::join_all((0..4).map(|_| TestApp::with(database.clone(), &FIRST))).await;
+    let apps =
+        futures_util::future::join_all((0..4).map(|_| TestApp::with(database.clone(), &SEED_ENV))).await;
     let admin = apps[0].admin().await;
     assert_eq!(admin.get("/api/v1/users").await.ok(200)["users"].as_array().unwrap().len(), 1);
     let recipients = admin.get("/api/v1/notifications/recipients").await.ok(200);
@@ -107,7 +111,7 @@ async fn several_processes_that_start_at_once_do_everything_once() {
 }
 
 #[tokio::test]
-async fn without_a_password_nobody_is_made() {
+async fn no_admin_is_created_without_password() {
     for email in ["", "owner@example.com"] {
         let app = TestApp::with(Database::sqlite(), &[("ADMIN_EMAIL", email), ("ADMIN_PASSWORD", "")]).await;
         assert_eq!(app.store.count_users().await.unwrap(), 0);
@@ -116,7 +120,7 @@ async fn without_a_password_nobody_is_made() {
 }
 
 #[tokio::test]
-async fn an_admin_can_be_added_from_the_command_line() {
+async fn cli_creates_admin() {
     let app = TestApp::on_sqlite().await;
     let add = async |email: &str, password: &str| {
         create_admin(&app.store, &*app.clock, email, password.into()).await
@@ -124,12 +128,12 @@ async fn an_admin_can_be_added_from_the_command_line() {
     add("Second@Example.com", "a long password").await.unwrap();
     let log_in = json!({ "email": "second@example.com", "password": "a long password" });
     app.anonymous().post("/api/v1/session", log_in).await.ok(204);
-    for (email, password, wrong) in [
+    for (email, password, expected_error) in [
         ("second@example.com", "a long password", "already exists"),
         ("nobody", "a long password", "not a valid email address"),
         ("third@example.com", "short", "invalid password"),
     ] {
         let error = add(email, password).await.unwrap_err().to_string();
-        assert!(error.contains(wrong), "{error}");
+        assert!(error.contains(expected_error), "{error}");
     }
 }

@@ -4,62 +4,62 @@
 
 /// Runs each function, which takes a `TestApp`, as a test on each database.
 macro_rules! on_each_database {
-    ($($behaviour:ident),+ $(,)?) => {
+    ($($test:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test]
-            async fn $behaviour() {
-                super::$behaviour(crate::app::TestApp::on_sqlite().await).await;
+            async fn $test() {
+                super::$test(crate::harness::TestApp::on_sqlite().await).await;
             })+
         }
         mod on_postgres {
             $(#[tokio::test]
-            async fn $behaviour() {
-                super::$behaviour(crate::app::TestApp::on_postgres().await).await;
+            async fn $test() {
+                super::$test(crate::harness::TestApp::on_postgres().await).await;
             })+
         }
     };
 }
 
 mod access;
-mod answers_that_waited;
-mod app;
-mod authenticator;
-mod auto_answers;
+mod admin_assets;
+mod api_contract;
+mod api_tokens;
+mod assignment;
+mod auto_replies;
+mod bundle_links;
+mod chat_links;
+mod claim_notices;
 mod client;
-mod confirm;
 mod customers;
 mod deliveries;
-mod documents;
 mod export;
+mod fake_authenticator;
+mod fake_notifier;
 mod first_start;
 mod follow_ups;
-mod hand_over;
-mod hooks;
-mod import_damage;
+mod harness;
+mod import_fuzz;
 mod inbox;
 mod invitations;
-mod link;
-mod link_of_several;
+mod link_pages;
+mod linked_recipients;
 mod live;
-mod money;
 mod notes;
-mod notifier;
-mod numbers;
-mod one_person;
+mod notification_settings;
 mod operations;
-mod pages;
-mod panel;
 mod passkeys;
 mod quick_replies;
+mod reauthentication;
 mod recipients;
+mod reports;
 mod routing;
 mod session;
-mod settings;
 mod setup;
-mod site;
-mod taken;
+mod sms_costs;
+mod stale_replies;
 mod team;
 mod test_notification;
-mod tokens;
 mod totp;
 mod users;
+mod webhooks;
+mod widget_settings;

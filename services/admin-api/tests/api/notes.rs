@@ -1,9 +1,9 @@
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::app::TestApp;
+use crate::harness::TestApp;
 
-async fn a_note_is_stored_once_and_stands_in_the_timeline(app: TestApp) {
+async fn note_is_idempotent_and_appears_in_timeline(app: TestApp) {
     let agent = app.agent("Ada").await;
     let chat = app.chat("Maria", "Hello").await;
     let path = chat.path("/notes");
@@ -23,19 +23,19 @@ async fn a_note_is_stored_once_and_stands_in_the_timeline(app: TestApp) {
     assert!(!messages.text.contains("money"), "notes are not listed as messages");
 }
 
-async fn what_is_no_note_is_refused(app: TestApp) {
+async fn invalid_note_is_rejected(app: TestApp) {
     let agent = app.agent("Ada").await;
     let chat = app.chat("Maria", "Hello").await;
     let note = |body: &str| json!({ "client_note_id": Uuid::new_v4(), "body": body });
     for body in ["", " \n ", &"x".repeat(4_001), "a\u{0}b"] {
         agent.post(&chat.path("/notes"), note(body)).await.assert_field("/body");
     }
-    let nowhere = format!("/api/v1/conversations/{}/notes", Uuid::new_v4());
-    agent.post(&nowhere, note("x")).await.assert_problem(404, "conversation_not_found");
-    agent.get(&nowhere).await.assert_problem(404, "conversation_not_found");
+    let unknown_path = format!("/api/v1/conversations/{}/notes", Uuid::new_v4());
+    agent.post(&unknown_path, note("x")).await.assert_problem(404, "conversation_not_found");
+    agent.get(&unknown_path).await.assert_problem(404, "conversation_not_found");
 }
 
-async fn a_search_finds_notes_and_shows_where(app: TestApp) {
+async fn search_matches_notes_and_returns_snippets(app: TestApp) {
     let ada = app.agent("Ada").await;
     let noted = app.chat("Maria", "Hello").await;
     app.clock.advance(std::time::Duration::from_secs(1));
@@ -54,6 +54,6 @@ async fn a_search_finds_notes_and_shows_where(app: TestApp) {
 }
 
 on_each_database! {
-    a_search_finds_notes_and_shows_where, a_note_is_stored_once_and_stands_in_the_timeline,
-    what_is_no_note_is_refused,
+    search_matches_notes_and_returns_snippets, note_is_idempotent_and_appears_in_timeline,
+    invalid_note_is_rejected,
 }

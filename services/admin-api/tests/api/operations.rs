@@ -10,8 +10,8 @@ use deskbell_testkit::wait_until;
 use serde_json::json;
 
 use crate::access::add_recipient;
-use crate::app::TestApp;
-use crate::notifier;
+use crate::fake_notifier;
+use crate::harness::TestApp;
 
 async fn add_dead_letter(
     app: &TestApp,
@@ -32,12 +32,12 @@ async fn add_dead_letter(
     letter.id
 }
 
-async fn a_dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
+async fn dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
     let event_id = EventId::mint(&*app.clock);
     let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
     let payload = Envelope::new(event_id.as_uuid(), 0, event).encode_to_bytes().to_vec();
     let good = add_dead_letter(&app, "settings_changed", payload, Some(event_id)).await;
-    let strange = add_dead_letter(&app, "party_time", b"rubbish".to_vec(), None).await;
+    let unknown = add_dead_letter(&app, "party_time", b"rubbish".to_vec(), None).await;
     {
         let admin = app.admin().await;
         let listed = admin.get("/api/v1/dead-letters").await.ok(200);
@@ -47,7 +47,7 @@ async fn a_dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
             admin.post(&format!("/api/v1/dead-letters/{id}/replay"), json!({})).await
         };
         app.clock.advance(Duration::from_secs(1));
-        replay(strange).await.assert_problem(409, "not_replayable");
+        replay(unknown).await.assert_problem(409, "not_replayable");
         replay(good).await.ok(202);
         replay(good).await.assert_problem(409, "already_replayed");
         replay(DeadLetterId::mint(&*app.clock)).await.assert_problem(404, "not_found");
@@ -60,19 +60,19 @@ async fn a_dead_letter_is_replayed_once_or_dismissed(mut app: TestApp) {
     {
         let admin = app.admin().await;
         app.clock.advance(Duration::from_secs(1));
-        let path = format!("/api/v1/dead-letters/{strange}");
+        let path = format!("/api/v1/dead-letters/{unknown}");
         admin.delete(&path).await.ok(204);
         admin.delete(&path).await.assert_problem(404, "not_found");
         admin.delete(&format!("/api/v1/dead-letters/{good}")).await.assert_problem(404, "not_found");
         assert_eq!(admin.get("/api/v1/health").await.ok(200)["dead_letters"], 0);
         assert_eq!(admin.get("/api/v1/audit").await.ok(200)["entries"][0]["action"], "dead_letter.dismiss");
     }
-    let events = app.published_in_the_end().await;
+    let events = app.stop_and_drain_events().await;
     assert_eq!(events.iter().filter_map(Envelope::id).collect::<Vec<_>>(), [event_id.as_uuid()]);
 }
 
 #[tokio::test]
-async fn texts_that_are_switched_off_are_not_called_good() {
+async fn health_reports_disabled_notifications() {
     let app = TestApp::on_sqlite().await;
     let (admin, path) = (app.admin().await, "/api/v1/notifications/settings");
     for (enabled, types, is_off) in
@@ -81,13 +81,13 @@ async fn texts_that_are_switched_off_are_not_called_good() {
         let mut settings = admin.get(path).await.ok(200);
         (settings["enabled"], settings["types"]) = (enabled.into(), types);
         admin.put(path, settings).await.ok(200);
-        let words = admin.get("/api/v1/health").await.ok(200)["words"].to_string();
-        assert_eq!(words.contains("Notifications are off"), is_off, "{words}");
+        let findings = admin.get("/api/v1/health").await.ok(200)["words"].to_string();
+        assert_eq!(findings.contains("Notifications are off"), is_off, "{findings}");
     }
 }
 
 #[tokio::test]
-async fn links_that_no_phone_opens_are_an_alarm() {
+async fn localhost_admin_url_raises_alarm() {
     for (url, status) in [("http://localhost:8081", "alarm"), ("http://desk.example.com", "ok")] {
         let settings = [
             ("PUBLIC_ADMIN_URL", url),
@@ -102,13 +102,13 @@ async fn links_that_no_phone_opens_are_an_alarm() {
     }
 }
 
-async fn a_due_notice_that_does_not_get_out_is_an_alarm(app: TestApp) {
+async fn overdue_notice_raises_alarm(app: TestApp) {
     add_recipient(&app).await;
     let agent = app.agent("Ada").await;
     let health = agent.get("/api/v1/health").await.ok(200);
     assert_eq!((&health["status"], &health["unsettled"]), (&json!("ok"), &json!(0)));
     let chat = app.chat("Maria", "Hello").await;
-    notifier::tell_of_chat(&app, chat.id).await;
+    fake_notifier::notify_new_chat(&app, chat.id).await;
     app.clock.advance(Duration::from_secs(4));
     assert_eq!(agent.get("/api/v1/health").await.ok(200)["status"], "ok");
     app.clock.advance(Duration::from_secs(2));
@@ -119,7 +119,7 @@ async fn a_due_notice_that_does_not_get_out_is_an_alarm(app: TestApp) {
     );
 }
 
-async fn the_audit_log_is_paged(app: TestApp) {
+async fn audit_log_is_paginated(app: TestApp) {
     let admin = app.admin().await;
     for number in 0..5 {
         app.clock.advance(Duration::from_secs(1));
@@ -156,29 +156,29 @@ async fn the_audit_log_is_paged(app: TestApp) {
     admin.get("/api/v1/audit?cursor=x").await.assert_problem(400, "invalid_query");
 }
 
-async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
+async fn health_and_doctor_explain_problems(app: TestApp) {
     let (admin, agent) = (app.admin().await, app.agent("Ada").await);
-    let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
+    let findings = agent.get("/api/v1/health").await.ok(200)["words"].clone();
     let parts: Vec<&str> =
-        words.as_array().unwrap().iter().map(|word| word["part"].as_str().unwrap()).collect();
+        findings.as_array().unwrap().iter().map(|finding| finding["part"].as_str().unwrap()).collect();
     assert_eq!(
         parts[7..],
         ["backup", "files"][usize::from(app.store.file().is_none())..],
         "only SQLite is backed up"
     );
-    assert_eq!(words.to_string().contains("chats are text only"), app.store.file().is_none());
+    assert_eq!(findings.to_string().contains("chats are text only"), app.store.file().is_none());
     assert_eq!(parts[..7], ["database", "broker", "sms", "notices", "dead_letters", "settings", "services"]);
     let status: Vec<&str> =
-        words.as_array().unwrap().iter().map(|word| word["status"].as_str().unwrap()).collect();
+        findings.as_array().unwrap().iter().map(|finding| finding["status"].as_str().unwrap()).collect();
     assert_eq!(
         status[..7],
         ["ok", "ok", "alarm", "ok", "ok", "warning", "ok"],
         "no recipients, and links only open locally"
     );
     add_dead_letter(&app, "party_time", b"rubbish".to_vec(), None).await;
-    let words = agent.get("/api/v1/health").await.ok(200)["words"].clone();
-    assert_eq!(words[4]["status"], "warning");
-    assert!(words[4]["remedy"].as_str().unwrap().contains("retry"), "{words}");
+    let findings = agent.get("/api/v1/health").await.ok(200)["words"].clone();
+    assert_eq!(findings[4]["status"], "warning");
+    assert!(findings[4]["remedy"].as_str().unwrap().contains("retry"), "{findings}");
 
     let check = async |name: &str| {
         let found = admin.get("/api/v1/doctor").await.ok(200);
@@ -187,9 +187,9 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
     assert_eq!(check("Database").await["status"], "ok");
     assert_eq!(check("Dead letters").await["status"], "warning");
     assert_eq!(check("SMS").await["status"], "warning", "no Twilio account is configured");
-    let nobody = check("Recipients").await;
-    assert_eq!(nobody["status"], "failed");
-    assert!(nobody["remedy"].as_str().unwrap().contains("owner's number"), "{nobody}");
+    let recipients_check = check("Recipients").await;
+    assert_eq!(recipients_check["status"], "failed");
+    assert!(recipients_check["remedy"].as_str().unwrap().contains("owner's number"), "{recipients_check}");
     add_recipient(&app).await;
     assert_eq!(check("Recipients").await["status"], "ok");
     let sms = agent.get("/api/v1/health").await.ok(200)["words"][2].clone();
@@ -204,13 +204,13 @@ async fn health_and_doctor_say_in_words_what_is_wrong(app: TestApp) {
 }
 
 on_each_database! {
-    health_and_doctor_say_in_words_what_is_wrong,
-    a_dead_letter_is_replayed_once_or_dismissed,
-    a_due_notice_that_does_not_get_out_is_an_alarm,
-    the_audit_log_is_paged,
+    health_and_doctor_explain_problems,
+    dead_letter_is_replayed_once_or_dismissed,
+    overdue_notice_raises_alarm,
+    audit_log_is_paginated,
 }
 
-async fn what_is_older_than_it_may_be_is_forgotten(database: std::sync::Arc<Database>) {
+async fn assert_expired_data_is_purged(database: std::sync::Arc<Database>) {
     let app = TestApp::with(
         database,
         &[
@@ -221,24 +221,24 @@ async fn what_is_older_than_it_may_be_is_forgotten(database: std::sync::Arc<Data
     .await;
     add_recipient(&app).await;
     let old = app.chat("Maria", "Hello").await;
-    notifier::tell_of_chat(&app, old.id).await;
+    fake_notifier::notify_new_chat(&app, old.id).await;
     app.clock.advance(Duration::from_secs(29 * 86_400));
-    let young = app.chat("Ben", "Hello").await;
+    let recent = app.chat("Ben", "Hello").await;
     app.clock.advance(Duration::from_secs(2 * 86_400));
     wait_until("the old chat is purged", Duration::from_secs(10), async || {
         app.store.conversation(old.id).await.unwrap().is_none()
     })
     .await;
-    assert!(app.store.conversation(young.id).await.unwrap().is_some());
-    assert!(app.store.deliveries_of_conversation(old.id, 10).await.unwrap().is_empty());
+    assert!(app.store.conversation(recent.id).await.unwrap().is_some());
+    assert!(app.store.conversation_deliveries(old.id, 10).await.unwrap().is_empty());
 }
 
 #[tokio::test]
-async fn what_is_older_than_it_may_be_is_forgotten_on_sqlite() {
-    what_is_older_than_it_may_be_is_forgotten(Database::sqlite()).await;
+async fn expired_data_is_purged_on_sqlite() {
+    assert_expired_data_is_purged(Database::sqlite()).await;
 }
 
 #[tokio::test]
-async fn what_is_older_than_it_may_be_is_forgotten_on_postgres() {
-    what_is_older_than_it_may_be_is_forgotten(Database::postgres().await).await;
+async fn expired_data_is_purged_on_postgres() {
+    assert_expired_data_is_purged(Database::postgres().await).await;
 }

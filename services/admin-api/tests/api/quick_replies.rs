@@ -1,11 +1,11 @@
 use serde_json::json;
 use uuid::Uuid;
 
-use crate::app::TestApp;
+use crate::harness::TestApp;
 
 const PATH: &str = "/api/v1/quick-replies";
 
-async fn the_owner_words_them_and_agents_read_them(app: TestApp) {
+async fn admin_edits_and_agents_read_quick_replies(app: TestApp) {
     let (admin, agent) = (app.admin().await, app.agent("Ada").await);
     let first = agent.get(PATH).await.ok(200);
     assert_eq!(first["replies"].as_array().unwrap().len(), 4);
@@ -14,15 +14,15 @@ async fn the_owner_words_them_and_agents_read_them(app: TestApp) {
     let saved = admin.put(PATH, new.clone()).await.ok(200);
     assert_eq!((&saved["replies"][0]["title"], &saved["version"]), (&json!("Yes"), &json!(2)));
     assert_eq!(agent.get(PATH).await.ok(200), saved);
-    for never_read in [1, i64::MAX] {
-        new["version"] = never_read.into();
+    for wrong_version in [1, i64::MAX] {
+        new["version"] = wrong_version.into();
         admin.put(PATH, new.clone()).await.assert_problem(409, "quick_replies_changed");
     }
     let audit = admin.get("/api/v1/audit").await.ok(200);
     assert_eq!(audit["entries"][0]["action"], "quick_replies.update");
 }
 
-async fn what_is_too_long_or_twice_there_is_refused_with_its_place(app: TestApp) {
+async fn validation_error_includes_field_and_index(app: TestApp) {
     let admin = app.admin().await;
     let reply = |title: &str, body: &str| json!({ "id": Uuid::new_v4(), "title": title, "body": body });
     let put = async |replies: Vec<serde_json::Value>| {
@@ -37,6 +37,6 @@ async fn what_is_too_long_or_twice_there_is_refused_with_its_place(app: TestApp)
 }
 
 on_each_database! {
-    the_owner_words_them_and_agents_read_them,
-    what_is_too_long_or_twice_there_is_refused_with_its_place,
+    admin_edits_and_agents_read_quick_replies,
+    validation_error_includes_field_and_index,
 }

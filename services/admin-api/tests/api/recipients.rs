@@ -1,13 +1,13 @@
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;
-use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
-use deskbell_store::model::sms_answer::InboundSms;
+use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
+use deskbell_store::model::sms_reply::InboundSms;
 use serde_json::{Value, json};
 
-use crate::app::TestApp;
 use crate::client::Client;
-use crate::{link, notifier};
+use crate::harness::TestApp;
+use crate::{chat_links, fake_notifier};
 
 const PATH: &str = "/api/v1/notifications/recipients";
 
@@ -15,7 +15,7 @@ fn recipient(name: &str, phone: &str) -> Value {
     json!({ "name": name, "phone": phone, "role": "manager" })
 }
 
-async fn added(client: &Client<'_>, request: Value) -> Value {
+async fn create_recipient(client: &Client<'_>, request: Value) -> Value {
     client.post(PATH, request).await.ok(201)
 }
 
@@ -23,30 +23,30 @@ fn path_of(recipient: &Value) -> String {
     format!("{PATH}/{}", recipient["id"].as_str().unwrap())
 }
 
-async fn numbers_are_read_as_people_write_them(app: TestApp) {
+async fn phone_numbers_are_normalized_and_unique(app: TestApp) {
     let admin = app.admin().await;
-    let one = added(&admin, recipient("Mo", "(415) 555-2671")).await;
-    assert_eq!((&one["phone"], &one["verified"]), (&json!("+14155552671"), &json!(false)));
-    assert_eq!(one["types"], Value::Null);
+    let created = create_recipient(&admin, recipient("Mo", "(415) 555-2671")).await;
+    assert_eq!((&created["phone"], &created["verified"]), (&json!("+14155552671"), &json!(false)));
+    assert_eq!(created["types"], Value::Null);
     let taken = admin.post(PATH, recipient("Mo again", "+1 415 555 2671")).await;
     taken.assert_problem(409, "number_taken");
-    let other = added(&admin, json!({ "name": "Ann", "phone": "+44 20 7183 8750", "role": "owner", "verified": true, "types": ["urgent_chat"] })).await;
+    let other = create_recipient(&admin, json!({ "name": "Ann", "phone": "+44 20 7183 8750", "role": "owner", "verified": true, "types": ["urgent_chat"] })).await;
     assert_eq!((&other["verified"], &other["types"]), (&json!(true), &json!(["urgent_chat"])));
     let listed = admin.get(PATH).await.ok(200);
-    assert_eq!(listed["recipients"], json!([other, one]), "the owner comes first");
+    assert_eq!(listed["recipients"], json!([other, created]), "the owner comes first");
 }
 
-async fn agents_see_who_is_texted_and_not_the_whole_number(app: TestApp) {
-    let one = added(&app.admin().await, recipient("Mo", "(415) 555-2671")).await;
+async fn agents_see_masked_numbers(app: TestApp) {
+    let created = create_recipient(&app.admin().await, recipient("Mo", "(415) 555-2671")).await;
     let listed = app.agent("Ada").await.get(PATH).await.ok(200);
     let seen = &listed["recipients"][0];
     assert_eq!(
         (&seen["id"], &seen["name"], &seen["phone"]),
-        (&one["id"], &json!("Mo"), &json!("+1••••••••71"))
+        (&created["id"], &json!("Mo"), &json!("+1••••••••71"))
     );
 }
 
-async fn a_number_is_read_while_it_is_typed(app: TestApp) {
+async fn parse_phone_validates_without_saving(app: TestApp) {
     let admin = app.admin().await;
     let parse = "/api/v1/notifications/recipients/parse-phone";
     for (typed, e164, national, country) in [
@@ -56,18 +56,20 @@ async fn a_number_is_read_while_it_is_typed(app: TestApp) {
         let parsed = admin.post(parse, json!({ "phone": typed })).await.ok(200);
         assert_eq!(parsed, json!({ "e164": e164, "national": national, "country": country }));
     }
-    for (typed, why) in [("415", "valid phone number"), ("", "number"), ("415 CALL NOW", "without letters")] {
-        let said = admin.post(parse, json!({ "phone": typed })).await.assert_field("/phone");
-        assert!(said.contains(why), "{typed:?}: {said}");
+    for (typed, expected_error) in
+        [("415", "valid phone number"), ("", "number"), ("415 CALL NOW", "without letters")]
+    {
+        let message = admin.post(parse, json!({ "phone": typed })).await.assert_field("/phone");
+        assert!(message.contains(expected_error), "{typed:?}: {message}");
     }
     assert_eq!(admin.get(PATH).await.ok(200)["recipients"], json!([]), "no recipient was added");
 }
 
-async fn the_order_is_as_the_admin_wants_it(app: TestApp) {
+async fn admin_can_reorder_recipients(app: TestApp) {
     let admin = app.admin().await;
     let mut ids = Vec::new();
     for (name, phone) in [("Ann", "+14155552671"), ("Ben", "+14155552672"), ("Cid", "+14155552673")] {
-        ids.push(added(&admin, recipient(name, phone)).await["id"].clone());
+        ids.push(create_recipient(&admin, recipient(name, phone)).await["id"].clone());
     }
     app.clock.advance(Duration::from_secs(1));
     let order = format!("{PATH}/order");
@@ -77,7 +79,7 @@ async fn the_order_is_as_the_admin_wants_it(app: TestApp) {
             .as_array()
             .unwrap()
             .iter()
-            .map(|one| one["name"].as_str().unwrap().to_owned())
+            .map(|entry| entry["name"].as_str().unwrap().to_owned())
             .collect()
     };
     assert_eq!(names(admin.put(&order, wanted).await.ok(200)), ["Cid", "Ann", "Ben"]);
@@ -85,15 +87,15 @@ async fn the_order_is_as_the_admin_wants_it(app: TestApp) {
     let log = admin.get("/api/v1/audit").await.ok(200);
     let ordered = |entry: &Value| entry["action"] == "recipients.order";
     assert!(log["entries"].as_array().unwrap().iter().any(ordered), "{log}");
-    for wrong in [json!([]), json!([ids[0], ids[1]]), json!([ids[0], ids[1], ids[1]])] {
-        admin.put(&order, json!({ "ids": wrong })).await.assert_problem(409, "recipients_changed");
+    for invalid in [json!([]), json!([ids[0], ids[1]]), json!([ids[0], ids[1], ids[1]])] {
+        admin.put(&order, json!({ "ids": invalid })).await.assert_problem(409, "recipients_changed");
     }
     assert_eq!(names(admin.get(PATH).await.ok(200)), ["Cid", "Ann", "Ben"]);
 }
 
-async fn numbers_that_cannot_be_texted_say_why(app: TestApp) {
+async fn invalid_number_error_gives_reason(app: TestApp) {
     let admin = app.admin().await;
-    for (phone, why) in [
+    for (phone, expected_error) in [
         ("+1234567890", "enter a valid phone number"),
         ("call me", "without letters or symbols"),
         ("+1 900 555 2671", "premium"),
@@ -103,7 +105,7 @@ async fn numbers_that_cannot_be_texted_say_why(app: TestApp) {
         ("+1415555267\u{0}", "without letters or symbols"),
     ] {
         let message = admin.post(PATH, recipient("Mo", phone)).await.assert_field("/phone");
-        assert!(message.to_lowercase().contains(why), "{phone:?}: {message}");
+        assert!(message.to_lowercase().contains(expected_error), "{phone:?}: {message}");
     }
     for name in ["", " ", "a\nb", &"x".repeat(61)] {
         admin.post(PATH, recipient(name, "+14155552671")).await.assert_field("/name");
@@ -114,12 +116,14 @@ async fn numbers_that_cannot_be_texted_say_why(app: TestApp) {
         .assert_field("/role");
 }
 
-async fn a_change_touches_what_is_given_and_a_new_number_is_unverified(app: TestApp) {
+async fn patch_is_partial_and_new_number_is_unverified(app: TestApp) {
     let admin = app.admin().await;
-    let one =
-        added(&admin, json!({ "name": "Mo", "phone": "+14155552671", "role": "owner", "verified": true }))
-            .await;
-    let path = path_of(&one);
+    let created = create_recipient(
+        &admin,
+        json!({ "name": "Mo", "phone": "+14155552671", "role": "owner", "verified": true }),
+    )
+    .await;
+    let path = path_of(&created);
     let renamed = admin.patch(&path, json!({ "name": "Moe", "types": ["new_chat"] })).await.ok(200);
     assert_eq!(
         (&renamed["name"], &renamed["types"], &renamed["verified"]),
@@ -132,65 +136,68 @@ async fn a_change_touches_what_is_given_and_a_new_number_is_unverified(app: Test
     let confirmed = admin.patch(&path, json!({ "verified": true })).await.ok(200);
     assert_eq!(confirmed["verified"], true);
 
-    let other = added(&admin, recipient("Ann", "+14155552673")).await;
+    let other = create_recipient(&admin, recipient("Ann", "+14155552673")).await;
     admin
         .patch(&path_of(&other), json!({ "phone": "+14155552672" }))
         .await
         .assert_problem(409, "number_taken");
     admin.patch(&path, json!({ "disabled_reason": "because" })).await.assert_field("/disabled_reason");
     admin.patch(&path, json!({ "phone": "+1234567890" })).await.assert_field("/phone");
-    let nobody = format!("{PATH}/01919191-9191-7191-9191-919191919191");
-    admin.patch(&nobody, json!({})).await.assert_problem(404, "recipient_not_found");
+    let unknown_path = format!("{PATH}/01919191-9191-7191-9191-919191919191");
+    admin.patch(&unknown_path, json!({})).await.assert_problem(404, "recipient_not_found");
     admin.patch(&format!("{PATH}/x"), json!({})).await.assert_problem(404, "not_found");
 }
 
-async fn a_recipient_that_was_switched_off_can_be_switched_on(app: TestApp) {
+async fn disabled_recipient_can_be_reenabled(app: TestApp) {
     let admin = app.admin().await;
-    let one = added(&admin, recipient("Mo", "+14155552671")).await;
+    let created = create_recipient(&admin, recipient("Mo", "+14155552671")).await;
     let (from, received_at) = ("+14155552671", app.clock.now());
     let stop = InboundSms { sid: "SM1", from, to: None, body: "STOP", media: &[], received_at };
-    assert_eq!(app.store.heed_sms(&stop, SmsWish::Stop).await.unwrap(), TakenIn::Heeded);
+    assert_eq!(
+        app.store.apply_sms_keyword(&stop, SmsKeyword::Stop).await.unwrap(),
+        InboundSmsOutcome::KeywordApplied
+    );
     assert_eq!(admin.get(PATH).await.ok(200)["recipients"][0]["disabled_reason"], "opted_out");
-    let on = admin.patch(&path_of(&one), json!({ "disabled_reason": null })).await.ok(200);
+    let on = admin.patch(&path_of(&created), json!({ "disabled_reason": null })).await.ok(200);
     assert_eq!(on["disabled_reason"], Value::Null);
 }
 
-async fn a_removed_recipient_and_a_new_number_lose_their_links(app: TestApp) {
+async fn deleting_recipient_or_changing_number_revokes_links(app: TestApp) {
     let admin = app.admin().await;
-    let one = added(&admin, recipient("Mo", "+14155552671")).await;
+    let created = create_recipient(&admin, recipient("Mo", "+14155552671")).await;
     let chat = app.chat("Maria", "Hello").await;
-    let texted = notifier::tell_of_chat(&app, chat.id).await;
-    let opened = link::opened(&app, &texted[0]).await;
-    assert_eq!(opened.get(&chat.page("")).await.status, 200);
-    admin.patch(&path_of(&one), json!({ "phone": "+14155552672" })).await.ok(200);
-    assert_eq!(opened.get(&chat.page("")).await.status, 401, "the number changed");
+    let notices = fake_notifier::notify_new_chat(&app, chat.id).await;
+    let link_client = chat_links::open_in_new_browser(&app, &notices[0]).await;
+    assert_eq!(link_client.get(&chat.page("")).await.status, 200);
+    admin.patch(&path_of(&created), json!({ "phone": "+14155552672" })).await.ok(200);
+    assert_eq!(link_client.get(&chat.page("")).await.status, 401, "the number changed");
 
-    admin.patch(&path_of(&one), json!({ "verified": true })).await.ok(200);
-    let texted = notifier::tell_of_chat(&app, chat.id).await;
-    let opened = link::opened(&app, &texted[0]).await;
-    assert_eq!(opened.get(&chat.page("")).await.status, 200);
-    admin.patch(&path_of(&one), json!({ "verified": false })).await.ok(200);
+    admin.patch(&path_of(&created), json!({ "verified": true })).await.ok(200);
+    let notices = fake_notifier::notify_new_chat(&app, chat.id).await;
+    let link_client = chat_links::open_in_new_browser(&app, &notices[0]).await;
+    assert_eq!(link_client.get(&chat.page("")).await.status, 200);
+    admin.patch(&path_of(&created), json!({ "verified": false })).await.ok(200);
     assert_eq!(
-        opened.get(&chat.page("")).await.status,
+        link_client.get(&chat.page("")).await.status,
         401,
         "an unverified number may belong to someone else"
     );
 
-    let texted = notifier::tell_of_chat(&app, chat.id).await;
-    admin.delete(&path_of(&one)).await.ok(204);
-    assert_eq!(app.anonymous().submit(&texted[0].path(), &[]).await.status, 410);
-    admin.delete(&path_of(&one)).await.assert_problem(404, "recipient_not_found");
+    let notices = fake_notifier::notify_new_chat(&app, chat.id).await;
+    admin.delete(&path_of(&created)).await.ok(204);
+    assert_eq!(app.anonymous().submit(&notices[0].path(), &[]).await.status, 410);
+    admin.delete(&path_of(&created)).await.assert_problem(404, "recipient_not_found");
 }
 
-async fn the_log_of_changes_shows_no_whole_number(app: TestApp) {
+async fn audit_log_masks_numbers(app: TestApp) {
     let admin = app.admin().await;
     let tick = || app.clock.advance(Duration::from_secs(1));
     tick();
-    let one = added(&admin, recipient("Mo", "+14155552671")).await;
+    let created = create_recipient(&admin, recipient("Mo", "+14155552671")).await;
     tick();
-    admin.patch(&path_of(&one), json!({ "phone": "+14155552672" })).await.ok(200);
+    admin.patch(&path_of(&created), json!({ "phone": "+14155552672" })).await.ok(200);
     tick();
-    admin.delete(&path_of(&one)).await.ok(204);
+    admin.delete(&path_of(&created)).await.ok(204);
     let audit = admin.get("/api/v1/audit").await;
     let entries = audit.ok(200)["entries"].clone();
     let actions: Vec<_> =
@@ -200,13 +207,13 @@ async fn the_log_of_changes_shows_no_whole_number(app: TestApp) {
 }
 
 on_each_database! {
-    agents_see_who_is_texted_and_not_the_whole_number,
-    a_number_is_read_while_it_is_typed,
-    the_order_is_as_the_admin_wants_it,
-    numbers_are_read_as_people_write_them,
-    numbers_that_cannot_be_texted_say_why,
-    a_change_touches_what_is_given_and_a_new_number_is_unverified,
-    a_recipient_that_was_switched_off_can_be_switched_on,
-    a_removed_recipient_and_a_new_number_lose_their_links,
-    the_log_of_changes_shows_no_whole_number,
+    agents_see_masked_numbers,
+    parse_phone_validates_without_saving,
+    admin_can_reorder_recipients,
+    phone_numbers_are_normalized_and_unique,
+    invalid_number_error_gives_reason,
+    patch_is_partial_and_new_number_is_unverified,
+    disabled_recipient_can_be_reenabled,
+    deleting_recipient_or_changing_number_revokes_links,
+    audit_log_masks_numbers,
 }

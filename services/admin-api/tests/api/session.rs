@@ -6,83 +6,88 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::app::{ADMIN_EMAIL, ADMIN_PASSWORD, TestApp};
-use crate::client::Answer;
-use crate::team::audited;
+use crate::client::TestResponse;
+use crate::harness::{ADMIN_EMAIL, ADMIN_PASSWORD, TestApp};
+use crate::team::audit_entries;
 
 fn credentials(email: &str, password: &str) -> Value {
     json!({ "email": email, "password": password })
 }
 
-async fn log_in(app: &TestApp, email: &str, password: &str) -> Answer {
+async fn log_in(app: &TestApp, email: &str, password: &str) -> TestResponse {
     app.anonymous().post("/api/v1/session", credentials(email, password)).await
 }
 
-async fn whoever_logs_in_is_known_until_they_log_out(app: TestApp) {
+async fn session_is_valid_until_logout(app: TestApp) {
     let mut client = app.anonymous();
     client.get("/api/v1/me").await.assert_problem(401, "unauthorized");
-    let answer = client.post("/api/v1/session", credentials(" Owner@Example.com ", ADMIN_PASSWORD)).await;
-    answer.ok(204);
-    client.keep_cookies(&answer);
+    let response = client.post("/api/v1/session", credentials(" Owner@Example.com ", ADMIN_PASSWORD)).await;
+    response.ok(204);
+    client.store_cookies(&response);
     let me = client.get("/api/v1/me").await.ok(200);
     assert_eq!((me["email"].as_str(), me["role"].as_str()), (Some(ADMIN_EMAIL), Some("admin")));
 
     let copied = client.clone();
-    let out = client.delete("/api/v1/session").await;
-    out.ok(204);
-    assert!(out.cookies()[0].starts_with("deskbell=;") && out.cookies()[0].contains("Max-Age=0"), "{out:?}");
+    let logout = client.delete("/api/v1/session").await;
+    logout.ok(204);
+    assert!(
+        logout.cookies()[0].starts_with("deskbell=;") && logout.cookies()[0].contains("Max-Age=0"),
+        "{logout:?}"
+    );
     copied.get("/api/v1/me").await.assert_problem(401, "unauthorized");
 }
 
-async fn unknown_address_and_wrong_password_get_the_same_answer(app: TestApp) {
+async fn unknown_email_and_wrong_password_get_same_response(app: TestApp) {
     let wrong = log_in(&app, ADMIN_EMAIL, "wrong password").await;
     let unknown = log_in(&app, "nobody@example.com", "wrong password").await;
     wrong.assert_problem(401, "wrong_credentials");
-    let senseless = log_in(&app, "no\0body@example.com", "wrong password").await;
-    for other in [&unknown, &senseless] {
+    let malformed = log_in(&app, "no\0body@example.com", "wrong password").await;
+    for other in [&unknown, &malformed] {
         assert_eq!((wrong.status, &wrong.text), (other.status, &other.text));
     }
     assert!(wrong.cookies().is_empty() && unknown.cookies().is_empty());
 }
 
-async fn right_and_wrong_log_ins_are_in_the_audit_log(app: TestApp) {
+async fn successful_and_failed_logins_are_audited(app: TestApp) {
     log_in(&app, ADMIN_EMAIL, "wrong password").await.assert_problem(401, "wrong_credentials");
     log_in(&app, "nobody@example.com", ADMIN_PASSWORD).await.assert_problem(401, "wrong_credentials");
     log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await.ok(204);
     let admin = app.admin().await;
-    let logged_in = audited(&admin, "user.log_in").await;
+    let logged_in = audit_entries(&admin, "user.log_in").await;
     let detail = json!({ "with": "password", "address": "127.0.0.1" });
     assert!(logged_in.iter().any(|line| line["detail"] == detail), "{logged_in:?}");
     // Failed logins are recorded in the background.
-    let refused = async || audited(&admin, "user.log_in_refused").await;
-    wait_until("the failed login is recorded", Duration::from_secs(20), async || !refused().await.is_empty())
-        .await;
-    let refused = refused().await.remove(0);
-    assert_eq!(refused["detail"], json!({ "wrong": "password", "address": "127.0.0.1" }));
-    assert_eq!(refused["actor"], ADMIN_EMAIL);
+    let rejected = async || audit_entries(&admin, "user.log_in_refused").await;
+    wait_until("the failed login is recorded", Duration::from_secs(20), async || {
+        !rejected().await.is_empty()
+    })
+    .await;
+    let rejected = rejected().await.remove(0);
+    assert_eq!(rejected["detail"], json!({ "wrong": "password", "address": "127.0.0.1" }));
+    assert_eq!(rejected["actor"], ADMIN_EMAIL);
     assert!(!admin.get("/api/v1/audit").await.text.contains("nobody@example.com"));
 }
 
-async fn each_login_has_a_new_token_and_ends_the_session_before(app: TestApp) {
+async fn login_rotates_token_and_ends_previous_session(app: TestApp) {
     let planted = "A".repeat(43);
     let client = app.anonymous().with_cookie("deskbell", &planted);
     let first = client.post("/api/v1/session", credentials(ADMIN_EMAIL, ADMIN_PASSWORD)).await;
     first.ok(204);
-    let mut one = app.anonymous();
-    one.keep_cookies(&first);
-    assert_ne!(one.cookies["deskbell"], planted);
+    let mut browser = app.anonymous();
+    browser.store_cookies(&first);
+    assert_ne!(browser.cookies["deskbell"], planted);
 
-    let second = one.post("/api/v1/session", credentials(ADMIN_EMAIL, ADMIN_PASSWORD)).await;
+    let second = browser.post("/api/v1/session", credentials(ADMIN_EMAIL, ADMIN_PASSWORD)).await;
     second.ok(204);
-    one.get("/api/v1/me").await.assert_problem(401, "unauthorized");
-    one.keep_cookies(&second);
-    one.get("/api/v1/me").await.ok(200);
+    browser.get("/api/v1/me").await.assert_problem(401, "unauthorized");
+    browser.store_cookies(&second);
+    browser.get("/api/v1/me").await.ok(200);
 }
 
-async fn a_session_lives_while_it_is_used_and_dies_of_disuse(app: TestApp) {
+async fn session_expires_when_idle(app: TestApp) {
     let mut client = app.anonymous();
-    let answer = log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await;
-    client.keep_cookies(&answer);
+    let response = log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await;
+    client.store_cookies(&response);
     let week = Duration::from_secs(7 * 86_400);
     for _ in 0..5 {
         app.clock.advance(week);
@@ -92,9 +97,9 @@ async fn a_session_lives_while_it_is_used_and_dies_of_disuse(app: TestApp) {
     client.get("/api/v1/me").await.assert_problem(401, "unauthorized");
 }
 
-async fn a_session_ends_after_its_lifetime_however_much_it_is_used(app: TestApp) {
+async fn active_session_expires_at_max_lifetime(app: TestApp) {
     let mut client = app.anonymous();
-    client.keep_cookies(&log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await);
+    client.store_cookies(&log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await);
     let day = Duration::from_secs(86_400);
     for _ in 0..8 {
         app.clock.advance(day * 11);
@@ -102,11 +107,11 @@ async fn a_session_ends_after_its_lifetime_however_much_it_is_used(app: TestApp)
     }
     app.clock.advance(day * 2);
     client.get("/api/v1/me").await.assert_problem(401, "unauthorized");
-    client.keep_cookies(&log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await);
+    client.store_cookies(&log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await);
     client.get("/api/v1/me").await.ok(200);
 }
 
-async fn a_new_password_ends_all_sessions(app: TestApp) {
+async fn password_change_ends_all_sessions(app: TestApp) {
     let (client, other) = (app.admin().await, app.admin().await);
     let path = "/api/v1/me/password";
     let change = |current: &str, new: &str| json!({ "current": current, "new": new });
@@ -121,18 +126,18 @@ async fn a_new_password_ends_all_sessions(app: TestApp) {
 }
 
 on_each_database! {
-    whoever_logs_in_is_known_until_they_log_out,
-    unknown_address_and_wrong_password_get_the_same_answer,
-    right_and_wrong_log_ins_are_in_the_audit_log,
-    each_login_has_a_new_token_and_ends_the_session_before,
-    a_session_lives_while_it_is_used_and_dies_of_disuse,
-    a_session_ends_after_its_lifetime_however_much_it_is_used,
-    a_new_password_ends_all_sessions,
-    an_address_is_the_same_however_its_host_is_written,
+    session_is_valid_until_logout,
+    unknown_email_and_wrong_password_get_same_response,
+    successful_and_failed_logins_are_audited,
+    login_rotates_token_and_ends_previous_session,
+    session_expires_when_idle,
+    active_session_expires_at_max_lifetime,
+    password_change_ends_all_sessions,
+    unicode_and_punycode_email_domains_are_equivalent,
 }
 
 #[tokio::test]
-async fn unknown_addresses_cost_as_much_time_as_known_ones() {
+async fn login_timing_does_not_reveal_known_emails() {
     let app = TestApp::on_sqlite().await;
     let mut times = [Vec::new(), Vec::new()];
     for _ in 0..7 {
@@ -150,42 +155,42 @@ async fn unknown_addresses_cost_as_much_time_as_known_ones() {
 }
 
 #[tokio::test]
-async fn over_http_the_cookie_is_plain_and_over_https_it_is_bound_to_the_host() {
+async fn cookie_is_secure_and_host_bound_only_over_https() {
     let plain = TestApp::on_sqlite().await;
     let cookie = log_in(&plain, ADMIN_EMAIL, ADMIN_PASSWORD).await.cookies().remove(0);
     assert!(cookie.starts_with("deskbell="), "{cookie}");
     assert!(!cookie.contains("Secure"), "{cookie}");
 
     let tls = TestApp::with(Database::sqlite(), &[("PUBLIC_ADMIN_URL", "https://panel.example")]).await;
-    let answer = log_in(&tls, ADMIN_EMAIL, ADMIN_PASSWORD).await;
-    let cookie = answer.cookies().remove(0);
+    let response = log_in(&tls, ADMIN_EMAIL, ADMIN_PASSWORD).await;
+    let cookie = response.cookies().remove(0);
     assert!(cookie.starts_with("__Host-deskbell="), "{cookie}");
     for attribute in ["; Secure", "; HttpOnly", "; SameSite=Lax", "; Path=/;"] {
         assert!(cookie.contains(attribute), "{attribute} in {cookie}");
     }
     assert!(!cookie.contains("Domain"), "{cookie}");
-    assert_eq!(answer.header("strict-transport-security"), "max-age=15552000");
+    assert_eq!(response.header("strict-transport-security"), "max-age=15552000");
     assert_eq!(log_in(&plain, ADMIN_EMAIL, ADMIN_PASSWORD).await.header("strict-transport-security"), "");
     let mut client = tls.anonymous();
-    client.keep_cookies(&answer);
+    client.store_cookies(&response);
     client.get("/api/v1/me").await.ok(200);
     let unbound = tls.anonymous().with_cookie("deskbell", &client.cookies["__Host-deskbell"]);
     unbound.get("/api/v1/me").await.assert_problem(401, "unauthorized");
 }
 
 #[tokio::test]
-async fn one_address_may_try_only_so_often() {
+async fn logins_are_rate_limited_per_ip() {
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "3")]).await;
     for _ in 0..3 {
         log_in(&app, ADMIN_EMAIL, "wrong password").await.assert_problem(401, "wrong_credentials");
     }
-    let refused = log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await;
-    refused.assert_problem(429, "too_many_requests");
-    assert!(refused.header("retry-after").parse::<u64>().unwrap() > 0);
+    let rejected = log_in(&app, ADMIN_EMAIL, ADMIN_PASSWORD).await;
+    rejected.assert_problem(429, "too_many_requests");
+    assert!(rejected.header("retry-after").parse::<u64>().unwrap() > 0);
 }
 
 #[tokio::test]
-async fn one_account_is_tried_only_so_often_wherever_from() {
+async fn logins_are_rate_limited_per_account() {
     let app = TestApp::with(
         Database::sqlite(),
         &[
@@ -194,23 +199,23 @@ async fn one_account_is_tried_only_so_often_wherever_from() {
         ],
     )
     .await;
-    let mut refused = None;
+    let mut rejected = None;
     for attempt in 0..70 {
         let client = app.anonymous().with_header("x-forwarded-for", &format!("198.51.{attempt}.1"));
         let email = if attempt % 2 == 0 { "victim@example.com" } else { " VICTIM@example.com" };
-        let answer = client.post("/api/v1/session", credentials(email, "wrong password")).await;
-        if answer.status == 429 {
-            refused = Some(attempt);
+        let response = client.post("/api/v1/session", credentials(email, "wrong password")).await;
+        if response.status == 429 {
+            rejected = Some(attempt);
             break;
         }
     }
-    assert!(refused.is_some_and(|attempt| attempt >= 60), "{refused:?}");
+    assert!(rejected.is_some_and(|attempt| attempt >= 60), "{rejected:?}");
     let client = app.anonymous().with_header("x-forwarded-for", "192.0.2.200");
     client.post("/api/v1/session", credentials(ADMIN_EMAIL, ADMIN_PASSWORD)).await.ok(204);
 }
 
 #[tokio::test]
-async fn nobody_alone_locks_the_owner_out() {
+async fn single_network_cannot_lock_out_account() {
     let proxied = ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1");
     let unlimited = ("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "0");
     let app = TestApp::with(Database::sqlite(), &[proxied, unlimited]).await;
@@ -221,23 +226,23 @@ async fn nobody_alone_locks_the_owner_out() {
                 app.anonymous().with_header("x-forwarded-for", &network.replace("{}", &number.to_string()));
             guesser.post("/api/v1/session", credentials(ADMIN_EMAIL, "wrong password")).await.status
         };
-        let mut taken = 0;
-        while taken < 70 && guess(taken).await == 401 {
-            taken += 1;
+        let mut allowed = 0;
+        while allowed < 70 && guess(allowed).await == 401 {
+            allowed += 1;
         }
-        assert!((20..=22).contains(&taken), "{taken} from {network}");
+        assert!((20..=22).contains(&allowed), "{allowed} from {network}");
     }
     let owner = app.anonymous().with_header("x-forwarded-for", "203.0.113.2");
     owner.post("/api/v1/session", credentials(ADMIN_EMAIL, ADMIN_PASSWORD)).await.ok(204);
 }
 
 #[tokio::test]
-async fn a_browser_that_the_account_knows_passes_while_others_guess() {
+async fn known_browser_can_log_in_during_brute_force() {
     let proxied = ("DESKBELL__HTTP__TRUSTED_PROXIES", "127.0.0.1");
     let app = TestApp::with(Database::sqlite(), &[proxied]).await;
     let mut owner = app.anonymous();
     let credentials = || credentials(ADMIN_EMAIL, ADMIN_PASSWORD);
-    owner.keep_cookies(&owner.post("/api/v1/session", credentials()).await);
+    owner.store_cookies(&owner.post("/api/v1/session", credentials()).await);
     owner.delete("/api/v1/session").await.ok(204);
 
     // Guesses come from many networks, including the owner's.
@@ -248,21 +253,21 @@ async fn a_browser_that_the_account_knows_passes_while_others_guess() {
         let guess = json!({ "email": ADMIN_EMAIL, "password": "wrong password" });
         guesser.post("/api/v1/session", guess).await.status
     };
-    let answers = futures_util::future::join_all((0..150).map(guess)).await;
-    assert!(answers.contains(&429), "{answers:?}");
+    let statuses = futures_util::future::join_all((0..150).map(guess)).await;
+    assert!(statuses.contains(&429), "{statuses:?}");
     app.anonymous().post("/api/v1/session", credentials()).await.assert_problem(429, "too_many_requests");
-    let answer = owner.post("/api/v1/session", credentials()).await;
-    answer.ok(204);
+    let response = owner.post("/api/v1/session", credentials()).await;
+    response.ok(204);
 
     // The browser stays known after a password change.
-    owner.keep_cookies(&answer);
+    owner.store_cookies(&response);
     let change = json!({ "current": ADMIN_PASSWORD, "new": "another password" });
     owner.put("/api/v1/me/password", change).await.ok(204);
     let renewed = json!({ "email": ADMIN_EMAIL, "password": "another password" });
     owner.post("/api/v1/session", renewed).await.ok(204);
 }
 
-async fn an_address_is_the_same_however_its_host_is_written(app: TestApp) {
+async fn unicode_and_punycode_email_domains_are_equivalent(app: TestApp) {
     let admin = app.admin().await;
     for (number, (added, typed)) in [
         ("info@müller.example", "Info@xn--mller-kva.example"),
@@ -272,8 +277,8 @@ async fn an_address_is_the_same_however_its_host_is_written(app: TestApp) {
     .enumerate()
     {
         let user = json!({ "email": added, "name": "Ada", "role": "agent", "password": "correct horse" });
-        let shown = admin.post("/api/v1/users", user.clone()).await.ok(201);
-        assert!(shown["email"].as_str().unwrap().ends_with("@müller.example"), "{number}: {shown}");
+        let created = admin.post("/api/v1/users", user.clone()).await.ok(201);
+        assert!(created["email"].as_str().unwrap().ends_with("@müller.example"), "{number}: {created}");
         admin.post("/api/v1/users", user).await.assert_problem(409, "email_taken");
         for email in [added, typed] {
             log_in(&app, email, "correct horse").await.ok(204);
@@ -282,23 +287,23 @@ async fn an_address_is_the_same_however_its_host_is_written(app: TestApp) {
 }
 
 #[tokio::test]
-async fn changes_are_taken_from_our_own_pages_only() {
+async fn cross_site_writes_are_rejected() {
     let app = TestApp::on_sqlite().await;
-    let sent_with = async |headers: &[(&str, &str)]| {
+    let post_with = async |headers: &[(&str, &str)]| {
         let admin = app.admin().await;
         let client = headers.iter().fold(admin, |client, (name, value)| client.with_header(name, value));
         client.post("/api/v1/users", json!({})).await
     };
-    for ours in [
+    for same_origin in [
         &[][..],
         &[("origin", "http://panel.example")],
         &[("origin", "http://panel.example"), ("sec-fetch-site", "same-origin")],
         &[("origin", "null"), ("sec-fetch-site", "same-origin")],
         &[("origin", "http://127.0.0.1:8081"), ("sec-fetch-site", "same-origin")],
     ] {
-        sent_with(ours).await.assert_problem(422, "invalid_body");
+        post_with(same_origin).await.assert_problem(422, "invalid_body");
     }
-    for foreign in [
+    for cross_site in [
         &[("origin", "https://evil.example")][..],
         &[("origin", "null")],
         &[("origin", "https://panel.example")],
@@ -307,7 +312,7 @@ async fn changes_are_taken_from_our_own_pages_only() {
         &[("sec-fetch-site", "cross-site")],
         &[("sec-fetch-site", "same-site"), ("origin", "http://panel.example")],
     ] {
-        sent_with(foreign).await.assert_problem(403, "cross_site");
+        post_with(cross_site).await.assert_problem(403, "cross_site");
     }
     let reading = app.admin().await.with_header("origin", "https://evil.example");
     let read = reading.get("/api/v1/me").await;
@@ -316,7 +321,7 @@ async fn changes_are_taken_from_our_own_pages_only() {
 }
 
 #[tokio::test]
-async fn one_address_may_ask_only_so_often() {
+async fn requests_are_rate_limited_per_ip() {
     let app =
         TestApp::with(Database::sqlite(), &[("DESKBELL__ADMIN_API__REQUESTS_PER_IP_PER_MINUTE", "5")]).await;
     for _ in 0..5 {

@@ -1,25 +1,26 @@
 //! First run: the setup code creates the first user, once.
 
 use deskbell_domain::Clock as _;
-use deskbell_domain::people::token::SetupCode;
+use deskbell_domain::team::token::SetupCode;
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
 use deskbell_testkit::service::Database;
 use serde_json::{Value, json};
 
-use crate::app::TestApp;
-use crate::team::audited;
+use crate::harness::TestApp;
+use crate::team::audit_entries;
 
 const PATH: &str = "/api/v1/setup";
-const NOBODY: [(&str, &str); 3] = [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", ""), ("BUSINESS_NAME", "Acme")];
+const NO_ADMIN_ENV: [(&str, &str); 3] =
+    [("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", ""), ("BUSINESS_NAME", "Acme")];
 
-async fn code(app: &TestApp) -> String {
+async fn create_setup_code(app: &TestApp) -> String {
     let code = SetupCode::generate(&mut rand::rng());
     app.store.add_setup_code(code.hash(), app.clock.now()).await.unwrap();
     code.reveal()
 }
 
-fn owner(code: &str) -> Value {
+fn setup_body(code: &str) -> Value {
     json!({
         "code": code,
         "business_name": " Acme Plumbing ",
@@ -29,21 +30,21 @@ fn owner(code: &str) -> Value {
     })
 }
 
-fn with(mut body: Value, key: &str, value: &str) -> Value {
+fn with_field(mut body: Value, key: &str, value: &str) -> Value {
     body[key] = value.into();
     body
 }
 
-async fn the_code_makes_the_first_user_once(database: std::sync::Arc<Database>) {
-    let mut app = TestApp::with(database, &NOBODY).await;
-    let (first, second) = (code(&app).await, code(&app).await);
+async fn assert_code_creates_first_user_once(database: std::sync::Arc<Database>) {
+    let mut app = TestApp::with(database, &NO_ADMIN_ENV).await;
+    let (first, second) = (create_setup_code(&app).await, create_setup_code(&app).await);
     assert_eq!(app.anonymous().get(PATH).await.ok(200), json!({ "needed": true, "business_name": "Acme" }));
 
     let planted = "A".repeat(43);
     let mut client = app.anonymous().with_cookie("deskbell", &planted);
-    let made = client.post(PATH, owner(&first)).await;
-    made.ok(204);
-    client.keep_cookies(&made);
+    let response = client.post(PATH, setup_body(&first)).await;
+    response.ok(204);
+    client.store_cookies(&response);
     assert_ne!(client.cookies["deskbell"], planted);
     let me = client.get("/api/v1/me").await.ok(200);
     assert_eq!(
@@ -56,55 +57,58 @@ async fn the_code_makes_the_first_user_once(database: std::sync::Arc<Database>) 
     );
 
     for code in [first, second] {
-        app.anonymous().post(PATH, owner(&code)).await.assert_problem(409, "setup_done");
+        app.anonymous().post(PATH, setup_body(&code)).await.assert_problem(409, "setup_done");
     }
     let audit = client.get("/api/v1/audit").await;
     assert_eq!(audit.ok(200)["entries"].as_array().unwrap().len(), 3);
     for action in ["user.create", "settings.update", "user.log_in"] {
-        assert_eq!(audited(&client, action).await[0]["actor"], "olga@example.com");
+        assert_eq!(audit_entries(&client, action).await[0]["actor"], "olga@example.com");
     }
     assert!(!audit.text.contains("horse") && !audit.text.contains("argon2"), "{audit:?}");
-    let told = app.published_in_the_end().await;
-    assert_eq!(told.iter().map(Envelope::name).collect::<Vec<_>>(), [Some(EventName::SettingsChanged)]);
+    let events = app.stop_and_drain_events().await;
+    assert_eq!(events.iter().map(Envelope::name).collect::<Vec<_>>(), [Some(EventName::SettingsChanged)]);
 }
 
 #[tokio::test]
-async fn the_code_makes_the_first_user_once_on_sqlite() {
-    the_code_makes_the_first_user_once(Database::sqlite()).await;
+async fn code_creates_first_user_once_on_sqlite() {
+    assert_code_creates_first_user_once(Database::sqlite()).await;
 }
 
 #[tokio::test]
-async fn the_code_makes_the_first_user_once_on_postgres() {
-    the_code_makes_the_first_user_once(Database::postgres().await).await;
+async fn code_creates_first_user_once_on_postgres() {
+    assert_code_creates_first_user_once(Database::postgres().await).await;
 }
 
 #[tokio::test]
-async fn without_the_code_nobody_is_made() {
-    let app = TestApp::with(Database::sqlite(), &NOBODY).await;
-    let good = code(&app).await;
+async fn invalid_code_or_field_creates_no_user() {
+    let app = TestApp::with(Database::sqlite(), &NO_ADMIN_ENV).await;
+    let valid = create_setup_code(&app).await;
     let client = app.anonymous();
-    let foreign = SetupCode::generate(&mut rand::rng()).reveal();
-    for wrong in [foreign.as_str(), "", "no code at all"] {
-        client.post(PATH, owner(wrong)).await.assert_problem(403, "wrong_setup_code");
+    let unknown = SetupCode::generate(&mut rand::rng()).reveal();
+    for wrong in [unknown.as_str(), "", "no code at all"] {
+        client.post(PATH, setup_body(wrong)).await.assert_problem(403, "wrong_setup_code");
     }
     for (field, value) in [("email", "nobody"), ("name", " "), ("password", "short"), ("business_name", "")] {
-        client.post(PATH, with(owner(&good), field, value)).await.assert_field(&format!("/{field}"));
+        client
+            .post(PATH, with_field(setup_body(&valid), field, value))
+            .await
+            .assert_field(&format!("/{field}"));
     }
     assert_eq!(app.store.count_users().await.unwrap(), 0);
     assert_eq!(client.get(PATH).await.ok(200)["business_name"], "Acme", "settings are unchanged");
-    client.post(PATH, owner(&good)).await.ok(204);
+    client.post(PATH, setup_body(&valid)).await.ok(204);
 }
 
 #[tokio::test]
-async fn codes_are_tried_only_so_often() {
+async fn code_attempts_are_rate_limited() {
     let app = TestApp::with(
         Database::sqlite(),
         &[("ADMIN_EMAIL", ""), ("ADMIN_PASSWORD", ""), ("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "3")],
     )
     .await;
-    let good = code(&app).await;
+    let valid = create_setup_code(&app).await;
     for _ in 0..3 {
-        app.anonymous().post(PATH, owner("guess")).await.assert_problem(403, "wrong_setup_code");
+        app.anonymous().post(PATH, setup_body("guess")).await.assert_problem(403, "wrong_setup_code");
     }
-    app.anonymous().post(PATH, owner(&good)).await.assert_problem(429, "too_many_requests");
+    app.anonymous().post(PATH, setup_body(&valid)).await.assert_problem(429, "too_many_requests");
 }

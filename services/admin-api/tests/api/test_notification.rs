@@ -5,8 +5,8 @@ use deskbell_testkit::service::Database;
 use serde_json::{Value, json};
 
 use crate::access::add_recipient;
-use crate::app::TestApp;
-use crate::notifier;
+use crate::fake_notifier;
+use crate::harness::TestApp;
 
 const PATH: &str = "/api/v1/notifications/test";
 
@@ -14,7 +14,7 @@ fn path_of(test: &Value) -> String {
     format!("{PATH}/{}", test["event_id"].as_str().unwrap())
 }
 
-async fn its_way_can_be_followed(mut app: TestApp) {
+async fn delivery_progress_is_reported(mut app: TestApp) {
     add_recipient(&app).await;
     let test = {
         let admin = app.admin().await;
@@ -24,12 +24,12 @@ async fn its_way_can_be_followed(mut app: TestApp) {
         assert_eq!((&waiting["done"], &waiting["deliveries"]), (&json!(false), &json!([])));
 
         let event: EventId = test["event_id"].as_str().unwrap().parse().unwrap();
-        let texted = notifier::tell_of_test(&app, event).await.remove(0);
+        let notice = fake_notifier::notify_test(&app, event).await.remove(0);
         let step = async || admin.get(&path).await.ok(200)["deliveries"][0]["step"].clone();
         assert_eq!(step().await, "sending");
-        notifier::accepted(&app, &texted).await;
+        fake_notifier::mark_accepted(&app, &notice).await;
         assert_eq!(step().await, "sent");
-        notifier::reported(&app, &texted, ProviderStatus::Undelivered, Some(30034)).await;
+        fake_notifier::report_status(&app, &notice, ProviderStatus::Undelivered, Some(30034)).await;
         let failed = admin.get(&path).await.ok(200);
         let delivery = &failed["deliveries"][0];
         assert_eq!(
@@ -44,9 +44,9 @@ async fn its_way_can_be_followed(mut app: TestApp) {
         );
         test
     };
-    let events = app.published_in_the_end().await;
+    let events = app.stop_and_drain_events().await;
     let [Some(Event::TestNotification(event))] =
-        &events.iter().map(|one| one.event.clone()).collect::<Vec<_>>()[..]
+        &events.iter().map(|envelope| envelope.event.clone()).collect::<Vec<_>>()[..]
     else {
         panic!("{events:?}")
     };
@@ -54,23 +54,23 @@ async fn its_way_can_be_followed(mut app: TestApp) {
     assert_eq!(event.recipient_id, "");
 }
 
-async fn only_recipients_and_tests_that_exist_are_known(app: TestApp) {
+async fn unknown_recipient_or_test_is_rejected(app: TestApp) {
     let admin = app.admin().await;
-    let nobody = "01919191-9191-7191-9191-919191919191";
-    admin.post(PATH, json!({ "recipient_id": nobody })).await.assert_field("/recipient_id");
-    admin.get(&format!("{PATH}/{nobody}")).await.assert_problem(404, "not_found");
+    let unknown_id = "01919191-9191-7191-9191-919191919191";
+    admin.post(PATH, json!({ "recipient_id": unknown_id })).await.assert_field("/recipient_id");
+    admin.get(&format!("{PATH}/{unknown_id}")).await.assert_problem(404, "not_found");
     let chat = app.chat("Maria", "Hello").await;
     add_recipient(&app).await;
-    notifier::tell_of_chat(&app, chat.id).await;
-    let about_a_chat = admin.get("/api/v1/notifications/deliveries").await.ok(200);
-    let event = about_a_chat["deliveries"][0]["event_id"].as_str().unwrap().to_owned();
+    fake_notifier::notify_new_chat(&app, chat.id).await;
+    let chat_deliveries = admin.get("/api/v1/notifications/deliveries").await.ok(200);
+    let event = chat_deliveries["deliveries"][0]["event_id"].as_str().unwrap().to_owned();
     admin.get(&format!("{PATH}/{event}")).await.assert_problem(404, "not_found");
 }
 
-on_each_database! { its_way_can_be_followed, only_recipients_and_tests_that_exist_are_known }
+on_each_database! { delivery_progress_is_reported, unknown_recipient_or_test_is_rejected }
 
 #[tokio::test]
-async fn there_are_only_a_few_an_hour() {
+async fn test_notifications_are_rate_limited() {
     let app =
         TestApp::with(Database::sqlite(), &[("DESKBELL__ADMIN__TEST_NOTIFICATIONS_PER_HOUR", "2")]).await;
     let admin = app.admin().await;

@@ -1,6 +1,6 @@
 use serde_json::{Value, json};
 
-use crate::app::TestApp;
+use crate::harness::TestApp;
 
 const PATH: &str = "/api/v1/users";
 
@@ -8,7 +8,7 @@ fn user(email: &str, password: &str) -> Value {
     json!({ "email": email, "name": "Ada", "role": "agent", "password": password })
 }
 
-async fn an_admin_adds_users_who_can_log_in(app: TestApp) {
+async fn admin_creates_user_who_can_log_in(app: TestApp) {
     let admin = app.admin().await;
     let added = admin.post(PATH, user(" Ada@Example.com ", "long enough")).await;
     assert_eq!(added.ok(201)["email"], "ada@example.com");
@@ -29,4 +29,4 @@ async fn an_admin_adds_users_who_can_log_in(app: TestApp) {
     );
 }
 
-on_each_database! { an_admin_adds_users_who_can_log_in }
+on_each_database! { admin_creates_user_who_can_log_in }

@@ -6,16 +6,16 @@ use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerN
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::reach::{ContactAuthor, ContactChange, ContactChanged};
+use deskbell_store::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use super::show_contact::Contact;
-use crate::known_customer;
 use crate::openapi::{ContactProblems, OriginProblem, VisitorProblems};
-use crate::problems::{conversation_not_found, read};
+use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
+use crate::verified_customer;
 use crate::visitor_auth::VisitorAuth;
 
 /// The contact details to update. Omitted or blank fields are left unchanged. Limits are the same as when
@@ -61,7 +61,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
-    let customer_token_problem = body.take_in_customer(&state, *id).await?;
+    let customer_token_problem = body.apply_customer_token(&state, *id).await?;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
     let change = ContactChange {
@@ -70,47 +70,49 @@ pub(crate) async fn handle(
         email: body.email.as_deref().and_then(ContactEmail::new).map(|email| Some(email.into_string())),
         country: texting.country(),
     };
-    let consent = texting.consent_sentence().filter(|_| body.agrees_to_texts);
+    let consent = texting.consent_id().filter(|_| body.agrees_to_texts);
     let author = ContactAuthor { token: visitor.0, consent, now: state.clock.now() };
-    match read(state.store.change_own_contact(*id, &change, author)).await? {
-        ContactChanged::Done(chat) => {
+    match run_query(state.store.update_contact_as_visitor(*id, &change, author)).await? {
+        ContactChangeOutcome::Done(chat) => {
             hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-            let mut contact = Contact::of(*chat, &state).await?;
+            let mut contact = Contact::load(*chat, &state).await?;
             contact.customer_token_problem = customer_token_problem;
             Ok(Json(contact))
         }
-        ContactChanged::TooOften => Err(Problem::conflict(
+        ContactChangeOutcome::LimitReached => Err(Problem::conflict(
             "too_many_corrections",
             "contact details can no longer be changed; send them in a message instead",
         )),
-        ContactChanged::NotFound => Err(conversation_not_found()),
+        ContactChangeOutcome::NotFound => Err(conversation_not_found()),
     }
 }
 
 impl ChangeContact {
     /// Merges in the verified identity; a typed name never replaces a verified one. Returns why the token was
     /// ignored, if it was.
-    async fn take_in_customer(
+    async fn apply_customer_token(
         &mut self,
         state: &AppState,
         id: ConversationId,
     ) -> Result<Option<String>, Problem> {
-        let (known, problem) = known_customer::check(state, self.customer_token.as_deref()).await?;
-        if let Some(customer) = known {
-            if !read(state.store.know_customer(id, &customer)).await? {
+        let (verified, problem) =
+            verified_customer::verify_identity(state, self.customer_token.as_deref()).await?;
+        if let Some(customer) = verified {
+            if !run_query(state.store.set_verified_customer(id, &customer)).await? {
                 (self.name, self.email, self.phone) = (None, None, None);
                 return Ok(Some(
                     "this chat belongs to another customer; call reset() when a customer logs out".to_owned(),
                 ));
             }
-            let chat = read(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
+            let chat = run_query(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
             self.email = self.email.take().or(customer.email.filter(|_| chat.email.is_none()));
             // Consent applies only to a number the customer entered.
             self.agrees_to_texts &= self.phone.is_some();
             self.phone = self.phone.take().or(customer.phone.filter(|_| chat.phone.is_none()));
         }
         if self.name.is_some() || self.customer_token.is_some() {
-            let extras = read(state.store.extras(&[id])).await?.remove(&id).unwrap_or_default();
+            let extras =
+                run_query(state.store.extras_by_conversation(&[id])).await?.remove(&id).unwrap_or_default();
             self.name = extras.customer_name.or(self.name.take());
         }
         Ok(problem)

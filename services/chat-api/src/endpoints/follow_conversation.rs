@@ -5,7 +5,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::ConversationId;
 use deskbell_http::{ClientIp, Problem, RequestTrace};
 
-use crate::live::{Visit, visit};
+use crate::live::{SessionContext, serve_connection};
 use crate::openapi::{HandshakeProblems, OriginProblem};
 use crate::state::AppState;
 
@@ -49,7 +49,11 @@ pub(crate) async fn handle(
     request: HttpRequest,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_handshake(client.network())?;
-    let window =
-        Visit { state, conversation_id: conversation_id.into_inner(), network: client.network(), trace };
-    deskbell_live::accept(&request, move |stream, received| visit(window, stream, received))
+    let context = SessionContext {
+        state,
+        conversation_id: conversation_id.into_inner(),
+        network: client.network(),
+        trace,
+    };
+    deskbell_live::accept(&request, move |stream, received| serve_connection(context, stream, received))
 }

@@ -10,13 +10,13 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use super::message::MessageView;
+use super::message_view::MessageView;
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
-use crate::problems::{conversation_not_found, read};
+use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
-const PAGE_DEFAULT: u16 = 50;
+const DEFAULT_PAGE_SIZE: u16 = 50;
 const PAGE_MAX: u16 = 200;
 
 /// Pagination and read receipt parameters.
@@ -42,7 +42,7 @@ pub(crate) struct ListMessagesQuery {
 }
 
 const fn page_default() -> u16 {
-    PAGE_DEFAULT
+    DEFAULT_PAGE_SIZE
 }
 
 /// A page of messages, ordered by `seq`.
@@ -84,14 +84,14 @@ pub(crate) async fn handle(
 ) -> Result<Json<ListMessagesResponse>, Problem> {
     state.limits.count_read(client.network())?;
     let id = conversation_id.into_inner();
-    let view = read(state.store.live_view(id, visitor.0)).await?.ok_or_else(conversation_not_found)?;
-    state.note_visit(id);
-    let mut page = read(state.store.messages(id, query.after_seq, query.limit)).await?;
+    let view = run_query(state.store.live_view(id, visitor.0)).await?.ok_or_else(conversation_not_found)?;
+    state.record_visit(id);
+    let mut page = run_query(state.store.messages(id, query.after_seq, query.limit)).await?;
     page.messages.iter_mut().for_each(|message| message.reveal(view.proven_after));
-    let last_answer = page.messages.iter().rfind(|message| message.author == Author::Agent);
+    let last_reply = page.messages.iter().rfind(|message| message.author == Author::Agent);
     // Ignore errors so that listing still works when the database rejects writes.
-    if let Some(seq) = query.seen_seq.or(last_answer.map(|answer| answer.seq)).filter(|seq| *seq > 0)
-        && let Ok(Some(seq)) = read(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
+    if let Some(seq) = query.seen_seq.or(last_reply.map(|reply| reply.seq)).filter(|seq| *seq > 0)
+        && let Ok(Some(seq)) = run_query(state.store.mark_seen_by_visitor(id, seq, view.proven_after)).await
     {
         hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Visitor, seq });
     }

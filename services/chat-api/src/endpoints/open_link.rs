@@ -3,13 +3,13 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::people::token::{LinkToken, VisitorToken};
+use deskbell_domain::team::token::{LinkToken, VisitorToken};
 use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::openapi::{LinkProblem, OriginProblem, QueryProblems};
-use crate::problems::{link_not_found, read};
+use crate::problems::{link_not_found, run_query};
 use crate::state::AppState;
 
 /// The linked chat and a token to access it.
@@ -47,12 +47,14 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_read(client.network())?;
     let link = LinkToken::parse(&token).map_err(|_| link_not_found())?;
-    let key = VisitorToken::generate(&mut rand::rng());
-    let opened = read(state.store.open_customer_link(link.hash(), key.hash(), state.clock.now())).await?;
+    let visitor_token = VisitorToken::generate(&mut rand::rng());
+    let opened =
+        run_query(state.store.open_customer_link(link.hash(), visitor_token.hash(), state.clock.now()))
+            .await?;
     let chat = opened.ok_or_else(link_not_found)?;
     Ok(HttpResponse::Created().json(LinkOpened {
         conversation_id: chat.id,
-        visitor_token: key.reveal(),
+        visitor_token: visitor_token.reveal(),
         locale: chat.locale,
     }))
 }

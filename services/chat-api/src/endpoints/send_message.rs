@@ -9,10 +9,10 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::message::MessageView;
+use super::message_view::MessageView;
 use crate::openapi::{MessageProblems, OriginProblem, VisitorProblems};
 use crate::state::AppState;
-use crate::store_message::{Draft, Sender, Stored, send};
+use crate::store_message::{Draft, Sender, StoredMessage, send};
 use crate::visitor_auth::VisitorAuth;
 
 /// A message to add to an existing chat.
@@ -70,6 +70,6 @@ pub(crate) async fn handle(
         trace,
     };
     let draft = Draft { client_message_id, body: &body, files, urgent };
-    let Stored { message, status } = send(&state, sender, draft).await?;
+    let StoredMessage { message, status } = send(&state, sender, draft).await?;
     Ok(HttpResponse::build(status).json(MessageView::new(&message, &state.files.addresses)))
 }

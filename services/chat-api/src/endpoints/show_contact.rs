@@ -5,12 +5,12 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
-use deskbell_store::model::reach::VisitorReach;
+use deskbell_store::model::offline_reply::VisitorChannels;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::openapi::{OriginProblem, QueryProblems, VisitorProblems};
-use crate::problems::{conversation_not_found, read};
+use crate::problems::{conversation_not_found, run_query};
 use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
@@ -37,21 +37,23 @@ pub(crate) struct Contact {
 }
 
 impl Contact {
-    pub(super) async fn of(
+    pub(super) async fn load(
         Conversation { id, name, phone, email, .. }: Conversation,
         state: &AppState,
     ) -> Result<Self, Problem> {
-        let VisitorReach { ruled_out, is_text_only } = read(state.store.reach_for_visitor(id)).await?;
+        let VisitorChannels { ruled_out, is_text_only } =
+            run_query(state.store.visitor_reachability(id)).await?;
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
         let settings = state.settings.current();
         let texting = state.texting(&settings);
         let answers_to = texting
-            .number(phone.as_deref())
+            .textable_number(phone.as_deref())
             .ok()
             .filter(|_| !ruled_out.contains(&Via::Text))
-            .map(|number| number.written_in(texting.country()));
-        let mails_to = texting.mailbox(email.as_deref()).ok().filter(|_| !ruled_out.contains(&Via::Mail));
-        Ok(Self { name, phone, email, answers_to, mails_to, customer_token_problem: None })
+            .map(|number| number.format_for(texting.country()));
+        let emails_to =
+            texting.email_address(email.as_deref()).ok().filter(|_| !ruled_out.contains(&Via::Mail));
+        Ok(Self { name, phone, email, answers_to, mails_to: emails_to, customer_token_problem: None })
     }
 }
 
@@ -80,6 +82,6 @@ pub(crate) async fn handle(
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_read(client.network())?;
     visitor.check(&state.store, *id).await?;
-    let chat = read(state.store.conversation(*id)).await?.ok_or_else(conversation_not_found)?;
-    Ok(Json(Contact::of(chat, &state).await?))
+    let chat = run_query(state.store.conversation(*id)).await?.ok_or_else(conversation_not_found)?;
+    Ok(Json(Contact::load(chat, &state).await?))
 }

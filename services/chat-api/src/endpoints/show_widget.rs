@@ -5,17 +5,17 @@ use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::Via;
-use deskbell_domain::phone::{fewest_digits, tel_uri};
+use deskbell_domain::phone::{min_digits, tel_uri};
 use deskbell_http::{ClientIp, Problem};
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::business_hours::BusinessHours;
 use crate::openapi::{OriginProblem, StorageProblem};
-use crate::problems::read;
+use crate::problems::run_query;
 use crate::state::AppState;
 
-const CACHED_FOR: &str = "max-age=15";
+const CACHE_POLICY: &str = "max-age=15";
 
 /// The business details and settings that the chat widget needs before a chat starts.
 #[derive(Serialize, ToSchema)]
@@ -97,9 +97,9 @@ pub(crate) async fn handle(
     client: ClientIp,
     request: HttpRequest,
 ) -> Result<HttpResponse, Problem> {
-    state.installations.note(request.headers(), client.network());
+    state.installations.record(request.headers(), client.network());
     let settings = state.settings.current();
-    let hours = BusinessHours::new(state.settings.clone(), state.clock.clone()).now();
+    let hours = BusinessHours::new(state.settings.clone(), state.clock.clone()).availability();
     let site = state.settings.site();
     let country = settings.country.unwrap_or(state.default_country);
     let emergency_phone = site
@@ -107,29 +107,29 @@ pub(crate) async fn handle(
         .as_ref()
         .and_then(|text| Some(EmergencyPhone { text: text.clone(), uri: tel_uri(text, country)? }));
     let texting = state.texting(&settings);
-    let median = read(state.answer_time.median(&state.store, state.clock.now())).await?;
-    Ok(HttpResponse::Ok().insert_header((header::CACHE_CONTROL, CACHED_FOR)).json(WidgetInfo {
+    let median = run_query(state.reply_time.median(&state.store, state.clock.now())).await?;
+    Ok(HttpResponse::Ok().insert_header((header::CACHE_CONTROL, CACHE_POLICY)).json(WidgetInfo {
         business_name: settings.business_name.clone(),
         open: hours.open,
         can_notify: hours.can_notify,
         open_again_at: hours.open_again_at,
         answers_within_s: median.map(|median| median.as_secs()),
         urgent_allowed: settings.visitor_may_mark_urgent,
-        phone_digits_min: fewest_digits(country),
+        phone_digits_min: min_digits(country),
         greeting: site.widget.greeting.clone(),
         emergency_phone,
         answers_by: texting
-            .is_on()
+            .texts_enabled()
             .then_some(Via::Text)
             .into_iter()
-            .chain(texting.mails().then_some(Via::Mail))
+            .chain(texting.emails_enabled().then_some(Via::Mail))
             .collect(),
         text_terms: texting.terms_to_show().map(|(terms, privacy)| TextTerms {
             terms_url: terms.to_owned(),
             privacy_url: privacy.to_owned(),
         }),
         contact_first: site.widget.contact_first,
-        files_allowed: state.takes_files(),
-        reads_heic: deskbell_files::READS_HEIC,
+        files_allowed: state.accepts_files(),
+        reads_heic: deskbell_files::SUPPORTS_HEIC,
     }))
 }

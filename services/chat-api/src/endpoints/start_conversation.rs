@@ -6,12 +6,12 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use deskbell_domain::connections::customer_token::KnownCustomer;
 use deskbell_domain::conversations::body::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
 use deskbell_domain::conversations::files::{Attachment, Attachments};
-use deskbell_domain::people::token::VisitorToken;
+use deskbell_domain::integrations::identity_token::VerifiedCustomer;
+use deskbell_domain::team::token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
@@ -20,15 +20,15 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::message::MessageView;
-use crate::fields::FieldReader;
-use crate::known_customer;
-use crate::networks::Source;
+use super::message_view::MessageView;
+use crate::emergency_limits::Source;
+use crate::field_errors::FieldErrors;
+use crate::first_message::{FirstMessage, create_conversation};
 use crate::openapi::{MessageProblems, OriginProblem};
-use crate::problems::read;
-use crate::starting::{FirstMessage, begin};
+use crate::problems::run_query;
 use crate::state::AppState;
-use crate::store_message::Stored;
+use crate::store_message::StoredMessage;
+use crate::verified_customer;
 
 /// The first message and optional customer details. Invalid details don't cause the message to be rejected:
 /// `name`, `email`, and `phone` are stored as text up to their length limits, and an invalid `page_url` or
@@ -96,10 +96,12 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
 
     fn try_from(request: StartConversationRequest) -> Result<Self, Problem> {
         let StartConversationRequest { client_message_id, body, files, urgent, visitor_token, .. } = &request;
-        let mut fields = FieldReader::default();
-        let files = fields.read("/files", Attachments::parse(files.clone()));
-        let body = files.as_ref().and_then(|files| fields.read("/body", MessageBody::beside(body, files)));
-        let token = fields.read("/visitor_token", token(visitor_token.as_deref()));
+        let mut fields = FieldErrors::default();
+        let files = fields.check("/files", Attachments::parse(files.clone()));
+        let body = files
+            .as_ref()
+            .and_then(|files| fields.check("/body", MessageBody::parse_with_files(body, files)));
+        let token = fields.check("/visitor_token", token(visitor_token.as_deref()));
         let (Some(body), Some(files), Some(token)) = (body, files, token) else {
             return Err(fields.into_problem());
         };
@@ -119,7 +121,7 @@ impl TryFrom<StartConversationRequest> for (FirstMessage, VisitorToken) {
 }
 
 impl FirstMessage {
-    fn texts(&self) -> impl Iterator<Item = &str> {
+    fn stored_strings(&self) -> impl Iterator<Item = &str> {
         let Visitor { name, email, phone, page_url, locale, .. } = &self.visitor;
         let details = [name, email, phone, page_url, locale];
         details.into_iter().flatten().map(String::as_str).chain([self.body.as_str()])
@@ -138,8 +140,8 @@ fn visitor(request: StartConversationRequest) -> Visitor {
     }
 }
 
-fn token(chosen: Option<&str>) -> Result<VisitorToken, &'static str> {
-    match chosen {
+fn token(provided: Option<&str>) -> Result<VisitorToken, &'static str> {
+    match provided {
         Some(text) => {
             VisitorToken::parse(text).map_err(|_| "must be 32 random bytes in base64url (43 characters)")
         }
@@ -171,23 +173,25 @@ pub(crate) async fn handle(
     JsonBody(mut request): JsonBody<StartConversationRequest>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.count_conversation(client.network())?;
-    let (known, customer_token_problem) =
-        known_customer::check(&state, request.customer_token.as_deref()).await?;
-    if let Some(KnownCustomer { name, email, phone, .. }) = known.clone() {
+    let (verified, customer_token_problem) =
+        verified_customer::verify_identity(&state, request.customer_token.as_deref()).await?;
+    if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
         (request.name, request.email, request.phone) =
             (name.or(request.name), email.or(request.email), phone.or(request.phone));
     }
     let (first, token): (FirstMessage, VisitorToken) = request.try_into()?;
-    state.limits.count_stored(client.network(), first.texts().chain(first.files.to_json().as_deref()))?;
+    state
+        .limits
+        .count_stored(client.network(), first.stored_strings().chain(first.files.to_json().as_deref()))?;
     let visitor_token = token.reveal();
-    let begun = begin(&state, Source::Network(client.network()), trace, first).await;
-    if !begun.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED) {
-        state.limits.forget_conversation(client.network());
+    let result = create_conversation(&state, Source::Network(client.network()), trace, first).await;
+    if !result.as_ref().is_ok_and(|stored| stored.status == StatusCode::CREATED) {
+        state.limits.refund_conversation(client.network());
     }
-    let Stored { message, status } = begun?;
+    let StoredMessage { message, status } = result?;
     // If this fails, the client's retry runs it again.
-    if let Some(customer) = &known {
-        read(state.store.know_customer(message.conversation_id, customer)).await?;
+    if let Some(customer) = &verified {
+        run_query(state.store.set_verified_customer(message.conversation_id, customer)).await?;
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
     }
     Ok(HttpResponse::build(status).json(StartConversationResponse {

@@ -1,27 +1,27 @@
 //! Encodes room events as frames for customers.
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::FileAddresses;
+use deskbell_domain::conversations::files::FileUrlSigner;
 use deskbell_live::{ConversationState, Frame, FrameEncoder, RoomEvent};
 use deskbell_store::model::conversation::Message;
 
 use super::frames::ServerFrame;
 use crate::business_hours::BusinessHours;
 
-pub(super) fn visitor_encoder(hours: BusinessHours, addresses: FileAddresses) -> Box<FrameEncoder> {
+pub(super) fn visitor_encoder(hours: BusinessHours, addresses: FileUrlSigner) -> Box<FrameEncoder> {
     Box::new(move |_, event| match event {
-        RoomEvent::Message(message) => Some(of_message(message, &addresses)),
+        RoomEvent::Message(message) => Some(message_frame(message, &addresses)),
         RoomEvent::File(seq) => Some(Frame::json(&ServerFrame::File { seq })),
         RoomEvent::Typing(Author::Visitor, _) => None,
         RoomEvent::Typing(author, _) => Some(Frame::json(&ServerFrame::Typing { author })),
         RoomEvent::Seen(author, seq) => Some(Frame::json(&ServerFrame::Seen { author, seq })),
         RoomEvent::State(state) => Some(state_frame(state, &hours)),
         // The token is no longer valid, so the connection is closed instead.
-        RoomEvent::Gone => None,
+        RoomEvent::Deleted => None,
     })
 }
 
-fn of_message(message: &Message, addresses: &FileAddresses) -> Frame {
+fn message_frame(message: &Message, addresses: &FileUrlSigner) -> Frame {
     let client_message_id = (message.author == Author::Visitor).then_some(message.client_message_id);
     Frame::json(&ServerFrame::Message {
         id: message.id,
@@ -37,12 +37,12 @@ fn of_message(message: &Message, addresses: &FileAddresses) -> Frame {
 }
 
 pub(super) fn state_frame(state: &ConversationState, hours: &BusinessHours) -> Frame {
-    let now = hours.now();
+    let availability = hours.availability();
     Frame::json(&ServerFrame::Status {
-        open: now.open,
-        can_notify: now.can_notify,
-        open_again_at: now.open_again_at,
-        alerted: hours.are_alerted(state.urgent_since),
+        open: availability.open,
+        can_notify: availability.can_notify,
+        open_again_at: availability.open_again_at,
+        alerted: hours.is_still_urgent(state.urgent_since),
         agent: state.agent.as_deref(),
         claimed: state.is_claimed,
         safety_seq: state.safety_seq,

@@ -6,7 +6,7 @@ use deskbell_domain::{ClientMessageId, MessageId, Timestamp};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
-use crate::endpoints::message::author_schema;
+use crate::endpoints::message_view::author_schema;
 
 /// A WebSocket frame sent by the client.
 #[derive(Debug, Deserialize, ToSchema)]

@@ -9,7 +9,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use deskbell_bus::Bus;
-use deskbell_domain::conversations::VISIT_HOLDS;
+use deskbell_domain::conversations::PRESENCE_TTL;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use deskbell_live::hint::ConversationActivity;
 use deskbell_live::{Rooms, hint};
@@ -19,34 +19,34 @@ use tokio::sync::Notify;
 use tokio::time::{MissedTickBehavior, sleep};
 
 /// Presence is renewed when it expires within this time.
-const RENEWED_BEFORE: Duration = Duration::from_secs(120);
+const RENEWAL_MARGIN: Duration = Duration::from_secs(120);
 /// Arrivals within this time are written as one batch.
-const TOGETHER: Duration = Duration::from_millis(300);
+const BATCH_WINDOW: Duration = Duration::from_millis(300);
 /// Missed polls before a customer counts as offline. One is tolerated for page navigation.
-const LOOKS_MISSED: u32 = 2;
+const MAX_MISSED_POLLS: u32 = 2;
 /// Hint limit per batch, since all clients reconnect after a restart. Admin panels fetch the rest themselves.
-const HINTS_MAX: usize = 100;
+const MAX_HINTS: usize = 100;
 
 /// Customers seen since the last check, through a message, a poll, or an open widget.
 #[derive(Debug, Default)]
 pub(crate) struct Visits {
     latest: Mutex<HashMap<ConversationId, Timestamp>>,
-    begun: Notify,
+    arrived: Notify,
 }
 
 impl Visits {
-    pub(crate) fn note(&self, id: ConversationId, now: Timestamp) {
+    pub(crate) fn record(&self, id: ConversationId, now: Timestamp) {
         self.latest.lock().unwrap_or_else(PoisonError::into_inner).insert(id, now);
-        self.begun.notify_one();
+        self.arrived.notify_one();
     }
 
     fn take(&self) -> HashMap<ConversationId, Timestamp> {
         mem::take(&mut *self.latest.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    async fn some(&self) {
-        self.begun.notified().await;
-        sleep(TOGETHER).await;
+    async fn wait_for_batch(&self) {
+        self.arrived.notified().await;
+        sleep(BATCH_WINDOW).await;
     }
 }
 
@@ -56,102 +56,102 @@ pub(crate) struct VisitorPresence {
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) rooms: Arc<Rooms>,
     pub(crate) visits: Arc<Visits>,
-    pub(crate) look_interval: Duration,
+    pub(crate) poll_interval: Duration,
 }
 
-struct Sighting {
+struct PresenceEntry {
     seen_at: Timestamp,
     /// The expiry last written to the store.
-    noted_until: Option<Timestamp>,
+    online_until: Option<Timestamp>,
 }
 
-type Sightings = HashMap<ConversationId, Sighting>;
+type PresenceMap = HashMap<ConversationId, PresenceEntry>;
 
 impl VisitorPresence {
     pub(crate) async fn run(self, stop: CancellationToken) {
-        let mut looks = tokio::time::interval(self.look_interval);
-        looks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut sightings = Sightings::new();
+        let mut interval = tokio::time::interval(self.poll_interval);
+        interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        let mut entries = PresenceMap::new();
         let mut is_failing = false;
         while !stop.is_cancelled() {
-            let noted = tokio::select! {
-                _ = looks.tick() => self.look(&mut sightings).await,
-                () = self.visits.some() => self.welcome(&mut sightings).await,
+            let result = tokio::select! {
+                _ = interval.tick() => self.poll(&mut entries).await,
+                () = self.visits.wait_for_batch() => self.record_arrivals(&mut entries).await,
                 // Flush the latest arrivals before stopping.
-                () = stop.cancelled() => self.welcome(&mut sightings).await,
+                () = stop.cancelled() => self.record_arrivals(&mut entries).await,
             };
-            if let Err(error) = &noted
+            if let Err(error) = &result
                 && !is_failing
             {
                 tracing::warn!(name: "retry", error = %error, "failed to record customer presence; retrying");
             }
-            is_failing = noted.is_err();
+            is_failing = result.is_err();
         }
     }
 
-    async fn welcome(&self, sightings: &mut Sightings) -> StoreResult<()> {
+    async fn record_arrivals(&self, entries: &mut PresenceMap) -> StoreResult<()> {
         let mut new = Vec::new();
         for (id, seen_at) in self.visits.take() {
-            let sighting = sightings.entry(id).or_insert(Sighting { seen_at, noted_until: None });
-            sighting.seen_at = seen_at;
-            new.extend(sighting.noted_until.is_none_or(|until| until < seen_at).then_some(id));
+            let entry = entries.entry(id).or_insert(PresenceEntry { seen_at, online_until: None });
+            entry.seen_at = seen_at;
+            new.extend(entry.online_until.is_none_or(|until| until < seen_at).then_some(id));
         }
-        self.hold(sightings, &new).await?;
-        self.tell(&new);
+        self.extend_presence(entries, &new).await?;
+        self.publish_hints(&new);
         Ok(())
     }
 
     /// Renews presence for customers still online and records departures.
-    async fn look(&self, sightings: &mut Sightings) -> StoreResult<()> {
-        self.welcome(sightings).await?;
+    async fn poll(&self, entries: &mut PresenceMap) -> StoreResult<()> {
+        self.record_arrivals(entries).await?;
         let now = self.clock.now();
-        for id in self.rooms.followed() {
-            sightings.entry(id).or_insert(Sighting { seen_at: now, noted_until: None }).seen_at = now;
+        for id in self.rooms.subscribed_ids() {
+            entries.entry(id).or_insert(PresenceEntry { seen_at: now, online_until: None }).seen_at = now;
         }
         let (mut due, mut left) = (Vec::new(), BTreeMap::<_, Vec<_>>::new());
-        for (id, sighting) in &mut *sightings {
+        for (id, entry) in &mut *entries {
             // The clock may have been set back.
-            sighting.seen_at = sighting.seen_at.min(now);
-            let is_here = now.since(sighting.seen_at) < self.look_interval * LOOKS_MISSED;
-            match sighting.noted_until {
-                Some(until) if !is_here => {
-                    left.entry((until, second(sighting.seen_at))).or_default().push(*id);
+            entry.seen_at = entry.seen_at.min(now);
+            let is_online = now.since(entry.seen_at) < self.poll_interval * MAX_MISSED_POLLS;
+            match entry.online_until {
+                Some(until) if !is_online => {
+                    left.entry((until, truncate_to_second(entry.seen_at))).or_default().push(*id);
                 }
-                Some(until) if until.within(VISIT_HOLDS, now) > now.plus(RENEWED_BEFORE) => {}
+                Some(until) if until.reset_if_beyond(PRESENCE_TTL, now) > now.plus(RENEWAL_MARGIN) => {}
                 _ => due.push(*id),
             }
         }
-        self.hold(sightings, &due).await?;
-        for ((noted_until, left_at), ids) in left {
-            self.store.note_visitors_left(&ids, left_at, noted_until).await?;
+        self.extend_presence(entries, &due).await?;
+        for ((online_until, left_at), ids) in left {
+            self.store.record_visitors_left(&ids, left_at, online_until).await?;
             for id in &ids {
-                sightings.remove(id);
+                entries.remove(id);
             }
-            self.tell(&ids);
+            self.publish_hints(&ids);
         }
         Ok(())
     }
 
-    async fn hold(&self, sightings: &mut Sightings, ids: &[ConversationId]) -> StoreResult<()> {
-        let until = self.clock.now().plus(VISIT_HOLDS);
+    async fn extend_presence(&self, entries: &mut PresenceMap, ids: &[ConversationId]) -> StoreResult<()> {
+        let until = self.clock.now().plus(PRESENCE_TTL);
         self.store.set_visitors_online_until(ids, until).await?;
         for id in ids {
-            if let Some(sighting) = sightings.get_mut(id) {
-                sighting.noted_until = Some(until);
+            if let Some(entry) = entries.get_mut(id) {
+                entry.online_until = Some(until);
             }
         }
         Ok(())
     }
 
-    fn tell(&self, ids: &[ConversationId]) {
-        for id in ids.iter().take(HINTS_MAX) {
+    fn publish_hints(&self, ids: &[ConversationId]) {
+        for id in ids.iter().take(MAX_HINTS) {
             hint::publish_activity(&self.bus, *id, ConversationActivity::VisitorPresence);
         }
     }
 }
 
 /// Truncates to the second, so that simultaneous departures share one write.
-fn second(at: Timestamp) -> Timestamp {
+fn truncate_to_second(at: Timestamp) -> Timestamp {
     const SECOND: i64 = 1_000_000;
     Timestamp::from_micros(at.as_micros().div_euclid(SECOND) * SECOND)
 }

@@ -8,67 +8,71 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
-use crate::app::{Answer, Chat, TestApp, message, token};
+use crate::harness::{Chat, TestApp, TestResponse, message, token};
 
 const PDF: &[u8] = b"%PDF-1.7 0123456789";
 
-fn with(words: &str, kinds: &[&str]) -> Value {
-    let mut request = message(words);
+fn message_with_files(body: &str, kinds: &[&str]) -> Value {
+    let mut request = message(body);
     request["files"] = kinds.iter().map(|kind| json!({ "id": Uuid::new_v4(), "kind": kind })).collect();
     request
 }
 
-async fn put(app: &TestApp, chat: &Chat, file: &Value, bytes: &[u8]) -> Answer {
+async fn upload(app: &TestApp, chat: &Chat, file: &Value, bytes: &[u8]) -> TestResponse {
     let path = format!("/api/v1/conversations/{}/files/{}", chat.id, file["id"].as_str().unwrap());
     app.call(Method::PUT, &path, &[("authorization", &chat.authorization())], bytes.to_vec()).await
 }
 
 /// Starts a chat with one attachment and uploads it.
-async fn send(app: &TestApp, kind: &str, bytes: &[u8]) -> (Chat, Answer) {
-    let request = with("", &[kind]);
-    let chat = app.started(&request).await;
-    let answer = put(app, &chat, &request["files"][0], bytes).await;
-    (chat, answer)
+async fn start_and_upload(app: &TestApp, kind: &str, bytes: &[u8]) -> (Chat, TestResponse) {
+    let request = message_with_files("", &[kind]);
+    let chat = app.start_chat(&request).await;
+    let response = upload(app, &chat, &request["files"][0], bytes).await;
+    (chat, response)
 }
 
-fn path_of(file: &Value) -> &str {
+fn download_path(file: &Value) -> &str {
     let url = file["url"].as_str().unwrap();
     &url[url.find("/files/").unwrap()..]
 }
 
-on_each_database!(the_same_message_has_the_same_files);
+on_each_database!(retried_message_must_have_same_files);
 
-async fn the_same_message_has_the_same_files(app: TestApp) {
-    let mut first = with("", &["photo"]);
+async fn retried_message_must_have_same_files(app: TestApp) {
+    let mut first = message_with_files("", &["photo"]);
     first["visitor_token"] = token('a').into();
-    let (chat, further) = (app.started(&first).await, with("", &["voice", "photo"]));
-    assert_eq!((app.start(&first).await.status, app.send(&chat, &further).await.status), (200, 201));
-    assert_eq!(app.send(&chat, &further).await.json()["files"][1]["state"], "coming");
-    first["files"] = further["files"].clone();
+    let (chat, second) = (app.start_chat(&first).await, message_with_files("", &["voice", "photo"]));
+    assert_eq!((app.start(&first).await.status, app.send(&chat, &second).await.status), (200, 201));
+    assert_eq!(app.send(&chat, &second).await.json()["files"][1]["state"], "coming");
+    first["files"] = second["files"].clone();
     app.start(&first).await.assert_problem(409, "client_message_id_conflict");
-    let mut other = with("", &["photo"]);
-    other["client_message_id"] = further["client_message_id"].clone();
+    let mut other = message_with_files("", &["photo"]);
+    other["client_message_id"] = second["client_message_id"].clone();
     app.send(&chat, &other).await.assert_problem(409, "client_message_id_conflict");
-    for wrong in [with(" ", &[]), with("Many", &["photo"; 11]), with("A film", &["video"])] {
-        app.send(&chat, &wrong).await.assert_problem(422, "invalid_body");
-        app.start(&wrong).await.assert_problem(422, "invalid_body");
+    for invalid in [
+        message_with_files(" ", &[]),
+        message_with_files("Many", &["photo"; 11]),
+        message_with_files("A film", &["video"]),
+    ] {
+        app.send(&chat, &invalid).await.assert_problem(422, "invalid_body");
+        app.start(&invalid).await.assert_problem(422, "invalid_body");
     }
 }
 
 #[tokio::test]
-async fn a_photo_needs_an_answer_whatever_its_words() {
+async fn photo_needs_reply_regardless_of_text() {
     let app = TestApp::on_sqlite().await;
-    let chat = app.started(&message("Hello")).await;
+    let chat = app.start_chat(&message("Hello")).await;
     for (kinds, waits) in [(&[][..], false), (&["photo"], true)] {
         app.execute("UPDATE conversations SET waiting_since = NULL, status = 'open'").await;
-        app.send(&chat, &with("Thank you", kinds)).await;
+        app.send(&chat, &message_with_files("Thank you", kinds)).await;
         let conversation = app.store.conversation(chat.id.parse().unwrap()).await.unwrap().unwrap();
         assert_eq!(conversation.waiting_since.is_some(), waits);
     }
 }
 
 #[tokio::test]
-async fn only_what_was_announced_is_taken_and_only_from_its_sender() {
+async fn upload_must_match_declared_file_and_sender() {
     let app = TestApp::on_sqlite().await;
     for (kind, bytes) in [
         ("photo", &b"<html>"[..]),
@@ -77,26 +81,26 @@ async fn only_what_was_announced_is_taken_and_only_from_its_sender() {
         ("voice", PDF),
         ("photo", b""),
     ] {
-        send(&app, kind, bytes).await.1.assert_problem(415, "unreadable_file");
+        start_and_upload(&app, kind, bytes).await.1.assert_problem(415, "unreadable_file");
     }
     assert_eq!(app.store.file_usage(None).await.unwrap().files, 0);
-    let request = with("", &["document"]);
+    let request = message_with_files("", &["document"]);
     let (chat, other, file) =
-        (app.started(&request).await, app.started(&message("Hi")).await, &request["files"][0]);
+        (app.start_chat(&request).await, app.start_chat(&message("Hi")).await, &request["files"][0]);
     // Large enough that the upload is still in progress when the server responds.
-    put(&app, &other, file, &PDF.repeat(500_000)).await.assert_problem(404, "file_not_found");
-    put(&app, &Chat { token: other.token, ..chat.clone() }, file, PDF)
+    upload(&app, &other, file, &PDF.repeat(500_000)).await.assert_problem(404, "file_not_found");
+    upload(&app, &Chat { token: other.token, ..chat.clone() }, file, PDF)
         .await
         .assert_problem(404, "conversation_not_found");
-    assert_eq!(put(&app, &chat, file, PDF).await.status, 201);
+    assert_eq!(upload(&app, &chat, file, PDF).await.status, 201);
 }
 
 #[tokio::test]
-async fn an_address_is_served_in_a_sandbox_in_ranges_and_runs_out() {
+async fn file_url_is_sandboxed_supports_ranges_and_expires() {
     let app = TestApp::on_sqlite().await;
-    let (chat, answer) = send(&app, "document", PDF).await;
-    let file = answer.json();
-    let whole = app.get(path_of(&file)).await;
+    let (chat, response) = start_and_upload(&app, "document", PDF).await;
+    let file = response.json();
+    let whole = app.get(download_path(&file)).await;
     assert_eq!((whole.text.as_bytes(), &file["bytes"]), (PDF, &PDF.len().into()));
     for (name, part) in [
         ("content-type", "application/pdf"),
@@ -113,65 +117,73 @@ async fn an_address_is_served_in_a_sandbox_in_ranges_and_runs_out() {
         ("bytes=-1", 206, "9"),
         ("bytes=18-99", 206, "9"),
     ] {
-        let part = app.call(Method::GET, path_of(&file), &[("range", range)], Vec::new()).await;
+        let part = app.call(Method::GET, download_path(&file), &[("range", range)], Vec::new()).await;
         assert_eq!((part.status, &*part.text), (status, text));
     }
     assert_eq!(
-        app.call(Method::GET, path_of(&file), &[("range", "bytes=19-")], Vec::new()).await.status,
+        app.call(Method::GET, download_path(&file), &[("range", "bytes=19-")], Vec::new()).await.status,
         416
     );
-    app.get(&path_of(&file).replace("full", "small")).await.assert_problem(404, "file_not_found");
+    app.get(&download_path(&file).replace("full", "small")).await.assert_problem(404, "file_not_found");
 
     app.clock.advance(Duration::from_hours(2));
-    let late = app.get(path_of(&file)).await;
-    late.assert_problem(410, "address_expired");
+    let expired = app.get(download_path(&file)).await;
+    expired.assert_problem(410, "address_expired");
     assert_eq!(
-        late.headers["access-control-allow-origin"], "*",
+        expired.headers["access-control-allow-origin"], "*",
         "the widget must be able to read the expiration error"
     );
-    assert_eq!(app.get(path_of(&app.messages(&chat).await[0]["files"][0])).await.status, 200);
+    assert_eq!(app.get(download_path(&app.messages(&chat).await[0]["files"][0])).await.status, 200);
 }
 
 #[tokio::test]
-async fn where_files_are_refused_words_go_on() {
+async fn file_limits_do_not_block_text_messages() {
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__FILES__MAX_TOTAL_MB", "1")]).await;
-    assert_eq!(send(&app, "document", &PDF.repeat(60_000)).await.1.status, 201);
-    send(&app, "document", PDF).await.1.assert_problem(503, "files_full");
+    assert_eq!(start_and_upload(&app, "document", &PDF.repeat(60_000)).await.1.status, 201);
+    start_and_upload(&app, "document", PDF).await.1.assert_problem(503, "files_full");
 
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "3")]).await;
-    assert_eq!(send(&app, "document", &PDF.repeat(220_000)).await.1.status, 201, "a large file counts twice");
-    let (chat, _) = send(&app, "document", PDF).await;
-    send(&app, "document", PDF).await.1.assert_problem(429, "too_many_requests");
+    assert_eq!(
+        start_and_upload(&app, "document", &PDF.repeat(220_000)).await.1.status,
+        201,
+        "a large file counts twice"
+    );
+    let (chat, _) = start_and_upload(&app, "document", PDF).await;
+    start_and_upload(&app, "document", PDF).await.1.assert_problem(429, "too_many_requests");
     assert_eq!(app.send(&chat, &message("Still here")).await.status, 201);
 
     let app = TestApp::on_sqlite().await;
-    let ((chat, _), more) = (send(&app, "document", PDF).await, with("", &["document"]));
+    let ((chat, _), more) =
+        (start_and_upload(&app, "document", PDF).await, message_with_files("", &["document"]));
     app.execute("UPDATE files SET bytes = 100000000").await;
     app.send(&chat, &more).await;
-    put(&app, &chat, &more["files"][0], PDF).await.assert_problem(409, "chat_files_full");
-    assert_eq!(send(&app, "document", PDF).await.1.status, 201, "another chat has room");
+    upload(&app, &chat, &more["files"][0], PDF).await.assert_problem(409, "chat_files_full");
+    assert_eq!(start_and_upload(&app, "document", PDF).await.1.status, 201, "another chat has room");
 }
 
 #[tokio::test]
-async fn without_a_place_for_files_the_window_offers_none() {
+async fn files_are_disabled_without_storage() {
     for (app, is_allowed) in [(TestApp::on_sqlite().await, true), (TestApp::on_postgres().await, false)] {
         assert_eq!(app.get("/api/v1/widget").await.json()["files_allowed"], is_allowed);
-        assert_eq!(send(&app, "document", PDF).await.1.code(), if is_allowed { "" } else { "files_off" });
+        assert_eq!(
+            start_and_upload(&app, "document", PDF).await.1.code(),
+            if is_allowed { "" } else { "files_off" }
+        );
     }
 }
 
 #[tokio::test]
-async fn the_daily_quota_spans_chats_and_grows_after_a_reply() {
+async fn daily_quota_spans_chats_and_grows_after_reply() {
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "1")]).await;
     let pdf = PDF.repeat(12_000);
-    assert_eq!(send(&app, "document", &pdf).await.1.status, 201);
-    let request = with("", &["document"; 4]);
-    let chat = app.started(&request).await;
-    put(&app, &chat, &request["files"][0], &pdf).await.assert_problem(409, "chat_files_full");
+    assert_eq!(start_and_upload(&app, "document", &pdf).await.1.status, 201);
+    let request = message_with_files("", &["document"; 4]);
+    let chat = app.start_chat(&request).await;
+    upload(&app, &chat, &request["files"][0], &pdf).await.assert_problem(409, "chat_files_full");
 
     app.execute("UPDATE conversations SET first_reply_at = created_at").await;
     for (index, status) in [201, 201, 201, 409].into_iter().enumerate() {
-        assert_eq!(put(&app, &chat, &request["files"][index], &pdf).await.status, status);
+        assert_eq!(upload(&app, &chat, &request["files"][index], &pdf).await.status, status);
     }
 }
 
@@ -195,7 +207,7 @@ fn webm_with_many_tags() -> Vec<u8> {
 }
 
 #[tokio::test]
-async fn a_file_that_exhausts_the_decoder_fails_alone() {
+async fn decoder_exhaustion_does_not_affect_other_uploads() {
     let app = TestApp::on_sqlite().await;
     // The pixels fit in memory, but a progressive JPEG's coefficients double the requirement.
     let (mut progressive, ordinary, webm) = (photo(8, 8), photo(64, 48), webm_with_many_tags());
@@ -204,9 +216,9 @@ async fn a_file_that_exhausts_the_decoder_fails_alone() {
     let last_coefficient = position(&progressive, &[0xff, 0xda]) + 12;
     progressive[last_coefficient] = 0;
     let (tags, coefficients, other) = tokio::join!(
-        send(&app, "voice", &webm),
-        send(&app, "photo", &progressive),
-        send(&app, "photo", &ordinary)
+        start_and_upload(&app, "voice", &webm),
+        start_and_upload(&app, "photo", &progressive),
+        start_and_upload(&app, "photo", &ordinary)
     );
     tags.1.assert_problem(415, "unreadable_file");
     coefficients.1.assert_problem(413, "too_many_pixels");
@@ -214,14 +226,14 @@ async fn a_file_that_exhausts_the_decoder_fails_alone() {
 }
 
 #[tokio::test]
-async fn a_missing_or_wrong_file_store_is_not_reported_as_a_deletion() {
+async fn missing_or_wrong_file_store_is_not_reported_as_deletion() {
     let (database, folder) = (Database::postgres().await, tempfile::tempdir().unwrap());
     let start =
         async |store: &str| TestApp::with(database.clone(), &[("DESKBELL__FILES__STORE", store)]).await;
     let folder = folder.path().to_str().unwrap();
-    let file = send(&start(folder).await, "document", PDF).await.1.json();
+    let file = start_and_upload(&start(folder).await, "document", PDF).await.1.json();
     for store in ["", &format!("{folder}/other")] {
-        let text = start(store).await.get(path_of(&file)).await.text;
+        let text = start(store).await.get(download_path(&file)).await.text;
         assert!(text.contains("DESKBELL__FILES__STORE") && !text.contains("deleted"), "{text}");
     }
 }

@@ -1,30 +1,30 @@
-mod anything;
-mod conversing;
-mod greeting;
-mod instances;
+mod disconnects;
+mod fuzz;
+mod handshake;
+mod messaging;
+mod multi_instance;
 mod presence;
-mod refusing;
-mod resuming;
+mod reconnect;
 
 use deskbell_domain::{ClientMessageId, Clock as _, MessageId, UserId};
-use deskbell_store::model::conversation::{Message, NewReply, Replied};
+use deskbell_store::model::conversation::{Message, NewReply, ReplyOutcome};
 use deskbell_testkit::WebSocket;
 use serde_json::{Value, json};
 
-use crate::app::{Chat, TestApp};
+use crate::harness::{Chat, TestApp};
 
 impl TestApp {
     /// Connects without sending `hello`.
-    pub(crate) async fn connected(&self, chat: &Chat) -> WebSocket {
+    pub(crate) async fn connect_socket(&self, chat: &Chat) -> WebSocket {
         WebSocket::connect(&self.live_url(&chat.id), &[]).await.unwrap()
     }
 
     /// Connects, sends `hello` and skips the welcome.
-    pub(crate) async fn open(&self, chat: &Chat, after_seq: i64) -> WebSocket {
-        let mut window = self.connected(chat).await;
-        window.say(&hello(chat, after_seq)).await;
-        window.frame_of("status").await;
-        window
+    pub(crate) async fn connect_widget(&self, chat: &Chat, after_seq: i64) -> WebSocket {
+        let mut widget = self.connect_socket(chat).await;
+        widget.send_json(&hello(chat, after_seq)).await;
+        widget.frame_of_type("status").await;
+        widget
     }
 
     pub(crate) fn live_url(&self, id: &str) -> String {
@@ -44,8 +44,8 @@ impl TestApp {
             last_seen_seq: None,
             now: self.clock.now(),
         };
-        match self.store.reply(&reply).await.unwrap() {
-            Replied::Created(message) => message,
+        match self.store.create_reply(&reply).await.unwrap() {
+            ReplyOutcome::Created(message) => message,
             other => panic!("{other:?}"),
         }
     }
@@ -55,15 +55,15 @@ pub(crate) fn hello(chat: &Chat, after_seq: i64) -> Value {
     json!({ "type": "hello", "token": chat.token, "after_seq": after_seq, "epoch": null })
 }
 
-pub(crate) fn send(client_message_id: &str, body: &str) -> Value {
+pub(crate) fn send_frame(client_message_id: &str, body: &str) -> Value {
     json!({ "type": "send", "client_message_id": client_message_id, "body": body })
 }
 
 /// Collects message sequence numbers through `up_to`, skipping other frames.
-pub(crate) async fn numbers(window: &mut WebSocket, up_to: i64) -> Vec<i64> {
-    let mut numbers = Vec::new();
-    while numbers.last().is_none_or(|last| *last < up_to) {
-        numbers.push(window.frame_of("message").await["seq"].as_i64().unwrap());
+pub(crate) async fn collect_seqs(widget: &mut WebSocket, up_to: i64) -> Vec<i64> {
+    let mut seqs = Vec::new();
+    while seqs.last().is_none_or(|last| *last < up_to) {
+        seqs.push(widget.frame_of_type("message").await["seq"].as_i64().unwrap());
     }
-    numbers
+    seqs
 }

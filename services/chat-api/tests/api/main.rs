@@ -4,36 +4,36 @@
 
 /// Runs each function as a test against an app on each database.
 macro_rules! on_each_database {
-    ($($behaviour:ident),+ $(,)?) => {
+    ($($test:ident),+ $(,)?) => {
         mod on_sqlite {
             $(#[tokio::test]
-            async fn $behaviour() {
-                super::$behaviour(crate::app::TestApp::on_sqlite().await).await;
+            async fn $test() {
+                super::$test(crate::harness::TestApp::on_sqlite().await).await;
             })+
         }
         mod on_postgres {
             $(#[tokio::test]
-            async fn $behaviour() {
-                super::$behaviour(crate::app::TestApp::on_postgres().await).await;
+            async fn $test() {
+                super::$test(crate::harness::TestApp::on_postgres().await).await;
             })+
         }
     };
 }
 
-mod app;
-mod bad_input;
-mod documents;
-mod emergencies;
+mod api_contract;
+mod cors;
+mod database_outage;
+mod emergency_limits;
 mod events;
 mod files;
-mod limits;
+mod harness;
+mod idempotency;
+mod invalid_requests;
+mod list_messages;
 mod live;
-mod origins;
-mod outage;
-mod reading;
-mod repeating;
+mod rate_limits;
+mod reminders;
 mod shutdown;
-mod site;
-mod starting;
-mod waiting;
-mod web;
+mod start_conversation;
+mod static_files;
+mod widget_settings;

@@ -1,12 +1,12 @@
 use clap::Subcommand;
-use deskbell_admin_api::{create_admin, generated_password, reset_link};
+use deskbell_admin_api::{create_admin, generate_password, reset_link};
 use deskbell_domain::SystemClock;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use secrecy::ExposeSecret as _;
 use tokio_util::sync::CancellationToken;
 
-use super::{database, say};
+use super::{database, print_line};
 
 /// Manage admin panel users.
 #[derive(Debug, Subcommand)]
@@ -33,7 +33,7 @@ pub(super) async fn execute(
         AdminCommand::Create { email } => create(settings, &store, &email).await,
         AdminCommand::Reset { email } => {
             let link = reset_link(settings, &store, &SystemClock, &email).await?;
-            say(format_args!(
+            print_line(format_args!(
                 "{link}\n\nThis link works once and expires in 24 hours. Using it resets the password for \
                  {email} and removes their authenticator app and passkeys."
             ))
@@ -42,11 +42,11 @@ pub(super) async fn execute(
 }
 
 async fn create(settings: &Settings, store: &Store, email: &str) -> anyhow::Result<()> {
-    let given = settings.admin.password.clone();
-    let password = given.clone().unwrap_or_else(|| generated_password().into());
+    let configured = settings.admin.password.clone();
+    let password = configured.clone().unwrap_or_else(|| generate_password().into());
     create_admin(store, &SystemClock, email, password.clone()).await?;
-    if given.is_some() {
-        return say(format_args!("Added {email} with the password in ADMIN_PASSWORD."));
+    if configured.is_some() {
+        return print_line(format_args!("Added {email} with the password in ADMIN_PASSWORD."));
     }
-    say(format_args!("Added {email}. Password (shown only once): {}", password.expose_secret()))
+    print_line(format_args!("Added {email}. Password (shown only once): {}", password.expose_secret()))
 }

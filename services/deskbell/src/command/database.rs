@@ -14,7 +14,7 @@ pub(super) async fn open(settings: &Settings, shutdown: &CancellationToken) -> a
 /// Returns `None` for PostgreSQL. Fails if the file is missing, so running in the wrong folder can't create a
 /// database.
 pub(super) fn existing_file(settings: &Settings) -> anyhow::Result<Option<SqliteFile>> {
-    let Some(file) = settings.database.file().map(SqliteFile::at) else { return Ok(None) };
+    let Some(file) = settings.database.file().map(SqliteFile::new) else { return Ok(None) };
     ensure!(
         file.exists(),
         "no database found at {}. Run this command from the Deskbell folder with the same settings, or \

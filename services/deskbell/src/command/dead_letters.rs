@@ -8,10 +8,10 @@ use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use tokio_util::sync::CancellationToken;
 
-use super::{database, say};
+use super::{database, print_line};
 
 /// Maximum dead letters listed or replayed per run.
-const PAGE: i64 = 1_000;
+const PAGE_SIZE: i64 = 1_000;
 
 /// List and replay failed events.
 #[derive(Debug, Subcommand)]
@@ -31,10 +31,10 @@ pub(super) async fn execute(
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
     let store = database::open(settings, shutdown).await?;
-    let letters = store.dead_letters(PAGE).await?;
+    let letters = store.dead_letters(PAGE_SIZE).await?;
     match command {
-        DeadLettersCommand::List if letters.is_empty() => say("No failed events."),
-        DeadLettersCommand::List => letters.iter().try_for_each(show),
+        DeadLettersCommand::List if letters.is_empty() => print_line("No failed events."),
+        DeadLettersCommand::List => letters.iter().try_for_each(print_letter),
         DeadLettersCommand::Replay { id: Some(id) } => match letters.iter().find(|letter| letter.id == id) {
             Some(letter) => replay(&store, letter).await.map(|_| ()),
             None => bail!("failed event {id} wasn't found or was already replayed"),
@@ -44,21 +44,21 @@ pub(super) async fn execute(
             for letter in &letters {
                 replayed += usize::from(replay(&store, letter).await?);
             }
-            say(format_args!("Replayed {replayed} of {} failed events.", letters.len()))
+            print_line(format_args!("Replayed {replayed} of {} failed events.", letters.len()))
         }
     }
 }
 
-fn show(letter: &DeadLetter) -> anyhow::Result<()> {
+fn print_letter(letter: &DeadLetter) -> anyhow::Result<()> {
     let DeadLetter { id, received_at, name, reason, payload, .. } = letter;
-    say(format_args!("{id}  {received_at}  {name}  {} bytes  {reason}", payload.len()))
+    print_line(format_args!("{id}  {received_at}  {name}  {} bytes  {reason}", payload.len()))
 }
 
 /// Returns whether the letter was replayed. Reuses the event ID, if any, so a notice isn't sent twice.
 async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     // The name is the routing key; an unknown one would reach no queue.
     if let Err(error) = letter.name.parse::<EventName>() {
-        say(format_args!("{} skipped: unknown event type {:?}: {error}", letter.id, letter.name))?;
+        print_line(format_args!("{} skipped: unknown event type {:?}: {error}", letter.id, letter.name))?;
         return Ok(false);
     }
     let event = OutboxEvent {
@@ -69,8 +69,8 @@ async fn replay(store: &Store, letter: &DeadLetter) -> anyhow::Result<bool> {
     let target = format!("dead_letter:{}", letter.id);
     let entry =
         AuditEntry { target, ..AuditEntry::new(&SystemClock, "the command line", "dead_letter.replay") };
-    let replayed = store.replay(letter, &event, &entry).await?;
-    let word = if replayed { "replayed" } else { "already replayed" };
-    say(format_args!("{} {word}", letter.id))?;
+    let replayed = store.replay_dead_letter(letter, &event, &entry).await?;
+    let outcome = if replayed { "replayed" } else { "already replayed" };
+    print_line(format_args!("{} {outcome}", letter.id))?;
     Ok(replayed)
 }

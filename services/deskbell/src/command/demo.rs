@@ -4,15 +4,15 @@
 //! Seeding uses only the public APIs. The clock starts in the past and catches up as the sample chats are
 //! replayed.
 
+mod client;
 mod clock;
-mod company;
-mod desk;
-mod story;
+mod sample_business;
+mod seed;
 
 use std::sync::Arc;
 
 use anyhow::{Context as _, ensure};
-use deskbell::{open_own_store, run_services};
+use deskbell::{open_owned_store, run_services};
 use deskbell_domain::SystemClock;
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::SmsProviderSettings;
@@ -20,36 +20,36 @@ use deskbell_store::Store;
 use deskbell_store::model::conversation::ConversationFilter;
 use tokio_util::sync::CancellationToken;
 
-use clock::StoryClock;
-use desk::DemoClient;
+use client::DemoClient;
+use clock::DemoClock;
 
 pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) -> anyhow::Result<()> {
     ensure!(
-        nobody_is_texted(settings)?,
+        is_sms_simulated(settings)?,
         "the demo can't use a real Twilio account; set TWILIO_API_BASE_URL to the simulator's URL"
     );
-    let clock = Arc::new(StoryClock::beginning_before(story::BEGINS_BEFORE, SystemClock));
-    let store = open_own_store(settings, &*clock, &shutdown).await?;
+    let clock = Arc::new(DemoClock::starting_behind(seed::START_OFFSET, SystemClock));
+    let store = open_owned_store(settings, &*clock, &shutdown).await?;
     ensure!(is_empty(&store).await?, "the demo needs an empty database: set DATABASE_URL to a new one");
     let services = run_services(settings, store, clock.clone(), shutdown.clone());
-    let telling = async {
-        let told = tell(settings, &clock).await;
+    let seeding = async {
+        let seed_result = seed_demo(settings, &clock).await;
         // On success the services keep running.
-        if told.is_err() {
+        if seed_result.is_err() {
             shutdown.cancel();
         }
-        told
+        seed_result
     };
-    let (ran, told) = tokio::join!(services, telling);
+    let (run_result, seed_result) = tokio::join!(services, seeding);
     // Prefer the service error, which is more informative than the seeding error.
-    ran.and(told)
+    run_result.and(seed_result)
 }
 
-async fn tell(settings: &Settings, clock: &StoryClock) -> anyhow::Result<()> {
-    let mut desk = DemoClient::open(settings).await?;
-    story::tell(&mut desk, clock).await.context("couldn't load the demo data")?;
+async fn seed_demo(settings: &Settings, clock: &DemoClock) -> anyhow::Result<()> {
+    let mut client = DemoClient::connect(settings).await?;
+    seed::run(&mut client, clock).await.context("couldn't load the demo data")?;
     tracing::info!(
-        mail = desk.email(),
+        mail = client.email(),
         "the demo is ready: admin panel {}, simulated phones {}",
         settings.public.admin_url,
         settings.twilio.api_base_url,
@@ -58,7 +58,7 @@ async fn tell(settings: &Settings, clock: &StoryClock) -> anyhow::Result<()> {
 }
 
 /// The demo's numbers may belong to real people.
-fn nobody_is_texted(settings: &Settings) -> anyhow::Result<bool> {
+fn is_sms_simulated(settings: &Settings) -> anyhow::Result<bool> {
     Ok(match settings.sms_provider()? {
         SmsProviderSettings::DryRun { .. } => true,
         SmsProviderSettings::Twilio(account) => account

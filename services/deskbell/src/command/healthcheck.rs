@@ -12,28 +12,28 @@ const TIMEOUT: Duration = Duration::from_secs(2);
 /// assumed to run elsewhere.
 pub(super) async fn execute(settings: &Settings) -> anyhow::Result<()> {
     let client = reqwest::Client::builder().timeout(TIMEOUT).no_proxy().build()?;
-    let mut alive = 0;
+    let mut healthy = 0;
     for (service, bind) in [
         ("chat-api", settings.chat_api.bind),
         ("admin-api", settings.admin_api.bind),
         ("sms-notifier", settings.sms_notifier.bind),
     ] {
-        match client.get(format!("http://{}/healthz", reachable(bind))).send().await {
+        match client.get(format!("http://{}/healthz", connect_address(bind))).send().await {
             Err(error) if error.is_connect() => {}
-            answer => {
-                answer
+            response => {
+                response
                     .and_then(reqwest::Response::error_for_status)
                     .with_context(|| format!("{service} on {bind} is unhealthy"))?;
-                alive += 1;
+                healthy += 1;
             }
         }
     }
-    ensure!(alive > 0, "no Deskbell services are listening on this host");
+    ensure!(healthy > 0, "no Deskbell services are listening on this host");
     Ok(())
 }
 
 /// Maps a wildcard address to IPv4 loopback, which `[::]` also covers and every container has.
-fn reachable(bind: SocketAddr) -> SocketAddr {
+fn connect_address(bind: SocketAddr) -> SocketAddr {
     let ip = if bind.ip().is_unspecified() { Ipv4Addr::LOCALHOST.into() } else { bind.ip() };
     SocketAddr::new(ip, bind.port())
 }

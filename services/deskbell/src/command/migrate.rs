@@ -3,19 +3,19 @@ use deskbell_relay::open_store_unchecked;
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;
 
-use super::say;
+use super::print_line;
 
 pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
     if let Some(file) = settings.database.file() {
-        SqliteFile::at(file).check_before_opening()?;
+        SqliteFile::new(file).check_before_opening()?;
     }
     let store = open_store_unchecked(settings, shutdown).await?;
     let applied = store.migrate().await?;
     if applied.is_empty() {
-        return say("The database is up to date.");
+        return print_line("The database is up to date.");
     }
     for version in applied {
-        say(format_args!("applied {version}"))?;
+        print_line(format_args!("applied {version}"))?;
     }
     Ok(())
 }

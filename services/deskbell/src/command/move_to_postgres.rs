@@ -1,15 +1,15 @@
 use anyhow::{Context as _, ensure};
-use deskbell_backup::InUse;
+use deskbell_backup::InUseError;
 use deskbell_runtime::Settings;
 use deskbell_store::{CopiedTable, Store, StoreError, StoreOptions};
 use tokio_util::sync::CancellationToken;
 
-use super::{database, say};
+use super::{database, print_line};
 
 const STILL_RUNNING: &str =
     "This was a trial run. Deskbell is still running on SQLite, so new data won't be in PostgreSQL.
 To finish the move, stop Deskbell and run this command again.";
-const NEXT: &str = "All data was copied to PostgreSQL. Next steps:
+const NEXT_STEPS: &str = "All data was copied to PostgreSQL. Next steps:
 1. Set DATABASE_URL to the --to URL and start Deskbell. A single-process setup needs no other changes.
 2. Set up backups with pg_dump. The built-in nightly backups only cover SQLite.
 3. After each upgrade, run `deskbell migrate` before starting Deskbell.
@@ -27,7 +27,7 @@ pub(super) async fn execute(
     let file = database::existing_file(settings)?
         .context("DATABASE_URL already points to PostgreSQL; set it to the SQLite file you want to move")?;
     let lock = match file.lock() {
-        Err(error) if error.is::<InUse>() => None,
+        Err(error) if error.is::<InUseError>() => None,
         lock => Some(lock?),
     };
     let source = deskbell_relay::open_store(settings, shutdown).await?;
@@ -41,16 +41,16 @@ pub(super) async fn execute(
     }
     let copied = shutdown.run_until_cancelled(target.replace_with(file.path())).await;
     let copied = copied.context("interrupted; nothing was moved")?.context("nothing was moved")?;
-    say(format_args!("{:<20} {:>10} {:>10}", "Rows", "SQLite", "PostgreSQL"))?;
+    print_line(format_args!("{:<20} {:>10} {:>10}", "Rows", "SQLite", "PostgreSQL"))?;
     for CopiedTable { name, in_sqlite, in_postgres } in copied.iter().filter(|table| table.in_sqlite > 0) {
-        say(format_args!("{name:<20} {in_sqlite:>10} {in_postgres:>10}"))?;
+        print_line(format_args!("{name:<20} {in_sqlite:>10} {in_postgres:>10}"))?;
     }
     if lock.is_none() {
-        return say(format_args!("\n{STILL_RUNNING}"));
+        return print_line(format_args!("\n{STILL_RUNNING}"));
     }
-    say(format_args!("\n{NEXT}"))?;
+    print_line(format_args!("\n{NEXT_STEPS}"))?;
     settings.file_folder().map_or(Ok(()), |folder| {
-        say(format_args!(
+        print_line(format_args!(
             "Attachments weren't moved. Keep their folder, back it up, and set DESKBELL__FILES__STORE={}",
             folder.display()
         ))

@@ -7,15 +7,15 @@ use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{CALL, Delivery, DeliveryPolicy, ProviderStatus};
 use deskbell_domain::notices::bundling::FloodRules;
 
-use super::{Engine, EngineOptions, Report, StepError};
+use super::{AttemptReport, Engine, EngineOptions, StepError};
 use crate::providers::Provider;
 
 /// A call that can't be placed within this time is left to the next escalation round.
-const TRIED_FOR: Duration = Duration::from_secs(5 * 60);
+const RETRY_WINDOW: Duration = Duration::from_secs(5 * 60);
 /// Twilio places one call per second per account.
 const CALL_TIME_MAX: Duration = Duration::from_secs(1);
 /// Long enough for the phone to ring and the message to play twice.
-const ASK_AFTER: Duration = Duration::from_secs(90);
+const STATUS_POLL_DELAY: Duration = Duration::from_secs(90);
 
 impl Engine {
     /// Returns an engine that places the calls this engine plans.
@@ -23,8 +23,8 @@ impl Engine {
     pub fn for_calls(&self, provider: Arc<dyn Provider>) -> Self {
         let options = EngineOptions {
             policy: DeliveryPolicy {
-                expire_after: TRIED_FOR,
-                ask_after: self.policy().ask_after.min(ASK_AFTER),
+                expire_after: RETRY_WINDOW,
+                poll_after: self.policy().poll_after.min(STATUS_POLL_DELAY),
                 ..*self.policy()
             },
             segment_time: self.options.segment_time.min(CALL_TIME_MAX),
@@ -36,20 +36,22 @@ impl Engine {
     }
 
     /// Stores which call features are available, for the admin panel.
-    pub(crate) async fn announce_calling(&self) -> Result<(), StepError> {
-        Ok(self.store.announce_calling(self.provider.calling()).await?)
+    pub(crate) async fn register_call_capability(&self) -> Result<(), StepError> {
+        Ok(self.store.announce_calling(self.provider.call_capability()).await?)
     }
 
     /// Records that the recipient pressed 1 during the call. Idempotent.
-    pub async fn take_by_key(
+    pub async fn claim_by_keypress(
         &self,
         attempt_id: AttemptId,
         sid: String,
         call: &Delivery,
     ) -> Result<(), StepError> {
-        self.store.keep_key(attempt_id, call, self.clock().now()).await?;
+        self.store.record_keypress(attempt_id, call, self.clock().now()).await?;
         let report = ProviderStatus::Delivered.into();
-        self.report(Report { attempt_id, sid, status_text: "pressed 1".to_owned(), report }).await.map(drop)
+        self.apply_report(AttemptReport { attempt_id, sid, status_text: "pressed 1".to_owned(), report })
+            .await
+            .map(drop)
     }
 
     pub(super) fn makes_calls(&self) -> bool {

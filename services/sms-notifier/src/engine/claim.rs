@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use deskbell_domain::AttemptId;
 use deskbell_domain::delivery::{Delivery, NewAttempt};
-use deskbell_domain::notices::bundling::Summary;
+use deskbell_domain::notices::bundling::BundleSummary;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::wording::{CallText, ComposeInput, MailText, PushText, SmsText};
-use deskbell_domain::people::token::LinkToken;
+use deskbell_domain::notices::templates::{CallScript, ComposeInput, EmailText, PushText, SmsText};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::token::LinkToken;
 use deskbell_store::Claim;
 
-use super::hints::of_claimed;
+use super::hints::hint_for_claimed;
 use super::{Engine, StepError};
 
 /// Builds the store's claim request. Its closures borrow the engine, so it's only valid for one call.
@@ -38,24 +38,24 @@ macro_rules! claim_request {
 pub(super) use claim_request;
 
 /// A message body and its cost against the daily limit.
-pub(super) struct Worded {
+pub(super) struct RenderedBody {
     body: String,
     segments: u32,
 }
 
-impl From<SmsText> for Worded {
+impl From<SmsText> for RenderedBody {
     fn from(text: SmsText) -> Self {
         Self { segments: text.segments(), body: text.into_body() }
     }
 }
 
-impl From<MailText> for Worded {
-    fn from(mail: MailText) -> Self {
-        Self { segments: 1, body: mail.to_string() }
+impl From<EmailText> for RenderedBody {
+    fn from(email: EmailText) -> Self {
+        Self { segments: 1, body: email.to_string() }
     }
 }
 
-impl From<PushText> for Worded {
+impl From<PushText> for RenderedBody {
     fn from(alert: PushText) -> Self {
         Self { segments: 0, body: alert.to_string() }
     }
@@ -66,9 +66,9 @@ impl Engine {
     /// nothing was claimed or the leases will expire.
     pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
         let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
-        self.send_hints(claim.attempts.iter().map(of_claimed));
+        self.send_hints(claim.attempts.iter().map(hint_for_claimed));
         if !self.sends_pushes() {
-            log(&claim);
+            log_unsent(&claim);
         }
         Ok(claim)
     }
@@ -77,15 +77,15 @@ impl Engine {
     /// count.
     pub async fn reschedule(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
-        let (postponed, next) = (self.store.reschedule(now).await?, self.store.next_in_line(now).await?);
-        Ok(postponed + if next.is_empty() { 0 } else { self.store.tell_next_in_line(&next, now).await? })
+        let (postponed, next) = (self.store.reschedule(now).await?, self.store.fail_over(now).await?);
+        Ok(postponed + if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? })
     }
 
     /// Composes the text. Each attempt has its own link, which identifies its text at the provider.
     pub(super) fn prepare(
         &self,
         delivery: &Delivery,
-        summary: Option<&Summary>,
+        summary: Option<&BundleSummary>,
         settings: &NotificationSettings,
     ) -> NewAttempt {
         let token = self.with_rng(LinkToken::generate);
@@ -94,46 +94,49 @@ impl Engine {
         }
         let opens_chat = delivery.conversation_id.is_some()
             && delivery.recipient_id.is_some()
-            && (delivery.is_text() || delivery.is_mail());
-        let link = format!("{}/{}", self.options.admin_url, self.place(delivery, summary, &token));
-        let held_back = self.clock().now().since(delivery.created_at);
-        let about_one =
-            ComposeInput::new((delivery.kind, &delivery.facts), held_back, &link, settings.other_scripts);
-        let worded = |input: &ComposeInput<'_>| {
-            if self.sends_mail() {
-                Worded::from(MailText::notice(input, opens_chat))
+            && (delivery.is_text() || delivery.is_email());
+        let link = format!("{}/{}", self.options.admin_url, self.link_path(delivery, summary, &token));
+        let delay = self.clock().now().since(delivery.created_at);
+        let single_input =
+            ComposeInput::new((delivery.kind, &delivery.facts), delay, &link, settings.other_scripts);
+        let render = |input: &ComposeInput<'_>| {
+            if self.sends_email() {
+                RenderedBody::from(EmailText::notice(input, opens_chat))
             } else if self.sends_pushes() {
                 PushText::notice(input).into()
             } else if self.makes_calls() {
-                Worded { segments: 1, body: CallText::notice(input, self.provider.calling()).to_string() }
+                RenderedBody {
+                    segments: 1,
+                    body: CallScript::notice(input, self.provider.call_capability()).to_string(),
+                }
             } else {
                 SmsText::compose(input).into()
             }
         };
         let text = match summary {
-            None => worded(&about_one),
-            Some(Summary { names, latest, .. }) => {
+            None => render(&single_input),
+            Some(BundleSummary { names, latest, .. }) => {
                 let (is_urgent, names) = (delivery.kind.is_urgent(), names.join(", "));
                 // Quote the latest urgent message: earlier ones may be spam meant to hide it.
                 let (customer_name, preview) =
                     if is_urgent { (latest.0.as_deref(), &latest.1) } else { (None, &names) };
-                worded(&ComposeInput {
+                render(&ComposeInput {
                     kind: delivery.kind,
                     bundle: summary,
                     customer_name,
                     preview,
-                    ..about_one
+                    ..single_input
                 })
             }
         };
-        self.attempt(text, &token, opens_chat, self.options.link_ttl)
+        self.new_attempt(text, &token, opens_chat, self.options.link_ttl)
     }
 
     /// The admin panel path that a notice links to. Push devices are logged in, so their links need no token.
-    fn place(&self, delivery: &Delivery, summary: Option<&Summary>, token: &LinkToken) -> String {
+    fn link_path(&self, delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
         let secret = token.reveal();
         let (is_test, chat) = (delivery.kind == NoticeKind::Test, delivery.conversation_id);
-        match (self.sends_pushes(), delivery.kind.rules().panel_page, chat) {
+        match (self.sends_pushes(), delivery.kind.rules().admin_page, chat) {
             (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
             (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),
             (true, None, _) => if is_test { "phone" } else { "inbox" }.to_owned(),
@@ -143,9 +146,9 @@ impl Engine {
         }
     }
 
-    pub(super) fn attempt(
+    pub(super) fn new_attempt(
         &self,
-        Worded { body, segments }: Worded,
+        RenderedBody { body, segments }: RenderedBody,
         token: &LinkToken,
         opens_chat: bool,
         link_ttl: Duration,
@@ -153,7 +156,7 @@ impl Engine {
         NewAttempt {
             id: AttemptId::mint(self.clock()),
             segments,
-            stored_body: token.hide_in(&body),
+            stored_body: token.redact(&body),
             body,
             reference: token.reference(),
             link_hash: opens_chat.then(|| *token.hash().as_bytes()),
@@ -163,16 +166,16 @@ impl Engine {
     }
 }
 
-pub(super) fn log(claim: &Claim) {
-    if claim.given_up > 0 {
+pub(super) fn log_unsent(claim: &Claim) {
+    if claim.abandoned > 0 {
         tracing::error!(
-            notices = claim.given_up,
+            notices = claim.abandoned,
             "notifications not sent: expired or too long for the daily limit; see the delivery log"
         );
     }
-    if claim.held_back > 0 {
+    if claim.deferred > 0 {
         tracing::info!(
-            notices = claim.held_back,
+            notices = claim.deferred,
             "notifications delayed by other texts to the same phone, quiet hours, or the daily limit; see \
              the delivery log"
         );

@@ -23,7 +23,7 @@ pub(super) struct HintSender {
 #[derive(Debug, Default)]
 struct Budget {
     since: Timestamp,
-    told: u32,
+    sent: u32,
 }
 
 impl HintSender {
@@ -33,37 +33,37 @@ impl HintSender {
 
     /// Skips duplicates and drops hints over the limit.
     pub(super) fn send_hints(&self, notices: impl IntoIterator<Item = NoticeHint>, now: Timestamp) {
-        let mut told = HashSet::new();
+        let mut sent = HashSet::new();
         for notice in notices {
-            if told.contains(&notice) {
+            if sent.contains(&notice) {
                 continue;
             }
-            if !self.budget.lock().unwrap_or_else(PoisonError::into_inner).take(now) {
+            if !self.budget.lock().unwrap_or_else(PoisonError::into_inner).try_acquire(now) {
                 return;
             }
             hint::publish_notice(&self.bus, notice);
-            told.insert(notice);
+            sent.insert(notice);
         }
     }
 }
 
 impl Budget {
-    fn take(&mut self, now: Timestamp) -> bool {
+    fn try_acquire(&mut self, now: Timestamp) -> bool {
         if now.since(self.since) >= SECOND {
-            *self = Self { since: now, told: 0 };
+            *self = Self { since: now, sent: 0 };
         }
-        self.told += 1;
-        self.told <= HINTS_PER_SECOND_MAX
+        self.sent += 1;
+        self.sent <= HINTS_PER_SECOND_MAX
     }
 }
 
-pub(super) fn of_claimed(claimed: &ClaimedAttempt) -> NoticeHint {
+pub(super) fn hint_for_claimed(claimed: &ClaimedAttempt) -> NoticeHint {
     let delivery = &claimed.delivery;
     NoticeHint { conversation_id: delivery.conversation_id, event_id: delivery.event_id }
 }
 
-pub(super) fn of_applied(applied: &[Option<AppliedChange>]) -> impl Iterator<Item = NoticeHint> {
-    let moved = applied.iter().flatten().filter(|applied| applied.moved);
+pub(super) fn hints_for_applied(applied: &[Option<AppliedChange>]) -> impl Iterator<Item = NoticeHint> {
+    let moved = applied.iter().flatten().filter(|applied| applied.transitioned);
     moved.map(|applied| NoticeHint { conversation_id: applied.conversation_id, event_id: applied.event_id })
 }
 
@@ -75,20 +75,20 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn each_is_told_once_and_no_more_than_so_many_in_a_second() {
+    async fn hints_are_deduplicated_and_rate_limited() {
         let bus = Bus::open(&BusSettings::new("memory:", "test")).unwrap();
         let mut received = bus.hints();
         let clock = ManualClock::new(Timestamp::from_micros(1_780_000_000_000_000));
         let hints = HintSender::new(bus);
         let notice = || NoticeHint { conversation_id: None, event_id: EventId::mint(&clock) };
-        let mut heard = || std::iter::from_fn(|| received.try_recv().ok()).count();
-        let twice = notice();
-        hints.send_hints([twice, twice], clock.now());
-        assert_eq!(heard(), 1);
+        let mut received_count = || std::iter::from_fn(|| received.try_recv().ok()).count();
+        let duplicate = notice();
+        hints.send_hints([duplicate, duplicate], clock.now());
+        assert_eq!(received_count(), 1);
         hints.send_hints(std::iter::repeat_with(notice).take(200), clock.now());
-        assert_eq!(heard(), 49);
+        assert_eq!(received_count(), 49);
         clock.advance(SECOND);
-        hints.send_hints([twice], clock.now());
-        assert_eq!(heard(), 1);
+        hints.send_hints([duplicate], clock.now());
+        assert_eq!(received_count(), 1);
     }
 }

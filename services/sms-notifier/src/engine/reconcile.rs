@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use deskbell_domain::delivery::Update;
+use deskbell_domain::delivery::AttemptEvent;
 use deskbell_store::model::delivery::Attempt;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
@@ -12,7 +12,7 @@ use super::{Engine, StepError};
 use crate::providers::LookupQuery;
 
 /// Maximum attempts processed per step.
-pub(super) const STEP_MAX: i64 = 50;
+pub(super) const BATCH_MAX: i64 = 50;
 /// How long a lookup may take before another process may retry it.
 const LOOKUP_LEASE: Duration = Duration::from_secs(60);
 
@@ -22,7 +22,7 @@ impl Engine {
     pub async fn reconcile(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
         let lease_until = now.plus(LOOKUP_LEASE);
-        let due = self.store.take_ambiguous(self.provider.claims_for(), now, lease_until, STEP_MAX).await?;
+        let due = self.store.claim_ambiguous(self.provider.claims_for(), now, lease_until, BATCH_MAX).await?;
         let mut by_phone: BTreeMap<&str, Vec<&Attempt>> = BTreeMap::new();
         for (delivery, attempt) in &due {
             by_phone.entry(&delivery.phone).or_default().push(attempt);
@@ -41,10 +41,10 @@ impl Engine {
         let found = self.provider.look_up(phone, &queries).await;
         let changes = attempts.iter().zip(found).map(|(attempt, found)| {
             let end = AttemptEnd { outcome: None, sid: found.sid, status: found.status, code: found.code };
-            self.change(
+            self.delivery_change(
                 attempt.id,
                 end,
-                Update::LookedUp { lookup: found.lookup, started_at: attempt.started_at },
+                AttemptEvent::LookedUp { lookup: found.lookup, started_at: attempt.started_at },
             )
         });
         changes.collect()

@@ -3,30 +3,30 @@
 use std::task::Poll;
 
 use deskbell_domain::delivery::SendOutcome;
-use deskbell_domain::reaching::TEXT_VALIDITY;
+use deskbell_domain::offline_replies::TEXT_VALIDITY;
 use deskbell_store::ClaimedAttempt;
 
 use super::Engine;
-use crate::faults::{Crash, FaultPoint};
-use crate::providers::{Outgoing, Sent};
+use crate::fault_injection::{Crash, FaultPoint};
+use crate::providers::{SendRequest, SendResult};
 
 #[derive(Clone, Debug)]
-pub struct Ended {
+pub struct CompletedAttempt {
     pub attempt_id: deskbell_domain::AttemptId,
-    pub sent: Sent,
+    pub result: SendResult,
 }
 
 impl Engine {
     /// Sends a claimed attempt. Returns `Err` only at a fault point; other failures are reported in the
     /// outcome.
-    pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<Ended, Crash> {
-        self.faults.pass(FaultPoint::AttemptCommitted)?;
+    pub async fn send(&self, claimed: &ClaimedAttempt) -> Result<CompletedAttempt, Crash> {
+        self.faults.check(FaultPoint::AttemptCommitted)?;
         if self.clock().now().plus(self.policy().request_timeout) >= claimed.lease_until {
             // This process stalled: the lease could expire before the request ends.
-            let sent = Sent { outcome: SendOutcome::NotSent, status: None, code: None };
-            return Ok(Ended { attempt_id: claimed.attempt_id, sent });
+            let result = SendResult { outcome: SendOutcome::NotSent, status: None, code: None };
+            return Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result });
         }
-        let text = Outgoing {
+        let message = SendRequest {
             attempt_id: claimed.attempt_id,
             delivery: &claimed.delivery,
             to: &claimed.delivery.phone,
@@ -34,15 +34,15 @@ impl Engine {
             body: &claimed.body,
             validity: claimed.delivery.is_to_customer().then_some(TEXT_VALIDITY),
         };
-        let mut request = self.provider.send(&text);
-        let sent = match futures_util::poll!(&mut request) {
-            Poll::Ready(sent) => sent,
+        let mut request = self.provider.send(&message);
+        let result = match futures_util::poll!(&mut request) {
+            Poll::Ready(result) => result,
             Poll::Pending => {
-                self.faults.pass(FaultPoint::MidPost)?;
+                self.faults.check(FaultPoint::MidPost)?;
                 request.await
             }
         };
-        self.faults.pass(FaultPoint::ResponseRead)?;
-        Ok(Ended { attempt_id: claimed.attempt_id, sent })
+        self.faults.check(FaultPoint::ResponseRead)?;
+        Ok(CompletedAttempt { attempt_id: claimed.attempt_id, result })
     }
 }

@@ -1,32 +1,36 @@
 //! Records the outcomes of provider requests.
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{AttemptOutcome, CALL, MAIL, PUSH, SendOutcome, Update};
+use deskbell_domain::delivery::{AttemptEvent, AttemptOutcome, CALL, EMAIL, PUSH, SendOutcome};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 
-use super::hints::of_applied;
-use super::{Ended, Engine, StepError};
+use super::hints::hints_for_applied;
+use super::{CompletedAttempt, Engine, StepError};
 
 impl Engine {
     /// Records outcomes. Retry on error; if the process dies first, the leases expire and the attempts count as
     /// interrupted.
-    pub async fn settle(&self, ended: &[Ended]) -> Result<(), StepError> {
-        let changes: Vec<DeliveryChange> = ended.iter().map(|ended| self.end_of(ended)).collect();
+    pub async fn settle(&self, completed: &[CompletedAttempt]) -> Result<(), StepError> {
+        let changes: Vec<DeliveryChange> =
+            completed.iter().map(|completed| self.change_for_completed(completed)).collect();
         self.apply(&changes).await?;
         let counter = match self.provider.name() {
-            MAIL => "mail_attempts_total",
+            EMAIL => "mail_attempts_total",
             CALL => "call_attempts_total",
             PUSH => "push_attempts_total",
             _ => "sms_attempts_total",
         };
-        for ended in ended {
-            metrics::counter!(counter, "outcome" => AttemptOutcome::from(&ended.sent.outcome).as_str())
+        for completed in completed {
+            metrics::counter!(counter, "outcome" => AttemptOutcome::from(&completed.result.outcome).as_str())
                 .increment(1);
         }
         Ok(())
     }
 
-    fn end_of(&self, Ended { attempt_id, sent }: &Ended) -> DeliveryChange {
+    fn change_for_completed(
+        &self,
+        CompletedAttempt { attempt_id, result: sent }: &CompletedAttempt,
+    ) -> DeliveryChange {
         let sid = match &sent.outcome {
             SendOutcome::Accepted { sid, .. } => Some(sid.clone()),
             _ => None,
@@ -37,17 +41,22 @@ impl Engine {
             status: sent.status.clone(),
             code: sent.code,
         };
-        self.change(*attempt_id, end, Update::Ended(sent.outcome.clone(), self.jitter()))
+        self.delivery_change(*attempt_id, end, AttemptEvent::Ended(sent.outcome.clone(), self.jitter()))
     }
 
-    pub(super) fn change(&self, attempt_id: AttemptId, end: AttemptEnd, update: Update) -> DeliveryChange {
+    pub(super) fn delivery_change(
+        &self,
+        attempt_id: AttemptId,
+        end: AttemptEnd,
+        update: AttemptEvent,
+    ) -> DeliveryChange {
         DeliveryChange { attempt_id, end, update, policy: *self.policy(), now: self.clock().now() }
     }
 
     /// Updates delivery states and sends hints. Returns whether all the attempts exist.
     pub(super) async fn apply(&self, changes: &[DeliveryChange]) -> Result<bool, StepError> {
-        let applied = self.store.apply(self.provider.sender(), changes).await?;
-        self.send_hints(of_applied(&applied));
+        let applied = self.store.apply_delivery_changes(self.provider.sender(), changes).await?;
+        self.send_hints(hints_for_applied(&applied));
         Ok(applied.iter().all(Option::is_some))
     }
 }

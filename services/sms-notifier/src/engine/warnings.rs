@@ -6,49 +6,49 @@ use deskbell_domain::notices::budget::CapWarning;
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::people::recipient::{DisabledReason, Recipient, RecipientRole};
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::{DisabledReason, Recipient, RecipientRole};
 
 use super::{Engine, StepError};
 use crate::events::Notification;
 
 impl Engine {
     /// Warns the other recipients when one becomes unreachable. Returns the number of texts planned.
-    pub async fn tell_of_unreachable(&self) -> Result<usize, StepError> {
-        let (now, provider) = (self.clock().now(), self.planned_for().await?);
-        let plan = |lost: &Recipient, settings: &NotificationSettings, people: &[Recipient]| {
+    pub async fn warn_about_unreachable(&self) -> Result<usize, StepError> {
+        let (now, provider) = (self.clock().now(), self.planning_provider().await?);
+        let plan = |unreachable: &Recipient, settings: &NotificationSettings, people: &[Recipient]| {
             tracing::warn!(
-                recipient.id = %lost.id,
-                reason = lost.disabled_reason.map(DisabledReason::as_str),
+                recipient.id = %unreachable.id,
+                reason = unreachable.disabled_reason.map(DisabledReason::as_str),
                 "recipient is no longer reachable by text; see the delivery log"
             );
-            self.plan_unreachable(provider, lost, settings, people)
+            self.plan_unreachable(provider, unreachable, settings, people)
         };
-        Ok(self.store.tell_of_unreachable(now, &plan).await?)
+        Ok(self.store.plan_unreachable_notices(now, &plan).await?)
     }
 
     fn plan_unreachable(
         &self,
         provider: &'static str,
-        lost: &Recipient,
+        unreachable: &Recipient,
         settings: &NotificationSettings,
         recipients: &[Recipient],
     ) -> Vec<NewDelivery> {
         // The link is appended to this text.
-        let preview = match lost.disabled_reason {
+        let preview = match unreachable.disabled_reason {
             Some(DisabledReason::OptedOut) => "opted out. They can text START to resume.",
             Some(DisabledReason::BadNumber) => "bad number. Update it:",
             None => "delivery failed. For details:",
         };
-        let mut told = texted(recipients);
-        told.retain(|person| person.id != lost.id);
+        let mut to_notify = sms_recipients(recipients);
+        to_notify.retain(|person| person.id != unreachable.id);
         self.plan_warning(
             provider,
             NoticeKind::RecipientUnreachable,
-            Some(&lost.name),
+            Some(&unreachable.name),
             preview,
             settings,
-            &told,
+            &to_notify,
         )
     }
 
@@ -65,12 +65,13 @@ impl Engine {
             CapWarning::CustomersNear => "80% used for texts to customers. To raise it:",
             CapWarning::Reached => "reached. Texts resume tomorrow. To raise it:",
         };
-        let mut told = texted(recipients);
-        let is_reached = |person: &Recipient| person.role == RecipientRole::Owner && !person.is_lost();
-        if told.iter().any(is_reached) {
-            told.retain(is_reached);
+        let mut to_notify = sms_recipients(recipients);
+        let is_reachable_owner =
+            |person: &Recipient| person.role == RecipientRole::Owner && !person.is_sms_unreachable();
+        if to_notify.iter().any(is_reachable_owner) {
+            to_notify.retain(is_reachable_owner);
         }
-        self.plan_warning(self.provider.name(), NoticeKind::DailyLimit, None, preview, settings, &told)
+        self.plan_warning(self.provider.name(), NoticeKind::DailyLimit, None, preview, settings, &to_notify)
     }
 
     fn plan_warning(
@@ -80,13 +81,13 @@ impl Engine {
         name: Option<&str>,
         preview: &str,
         settings: &NotificationSettings,
-        told: &[Recipient],
+        to_notify: &[Recipient],
     ) -> Vec<NewDelivery> {
-        if told.is_empty() {
+        if to_notify.is_empty() {
             return Vec::new();
         }
         let notification = Notification {
-            notice: Notice::of(kind),
+            notice: Notice::new(kind),
             conversation_id: None,
             facts: NoticeFacts {
                 customer_name: name.map(str::to_owned),
@@ -95,10 +96,10 @@ impl Engine {
             },
         };
         let now = self.clock().now();
-        self.plan((EventId::mint(self.clock()), provider), &notification, settings, told, (now, now))
+        self.plan((EventId::mint(self.clock()), provider), &notification, settings, to_notify, (now, now))
     }
 }
 
-fn texted(recipients: &[Recipient]) -> Vec<Recipient> {
-    recipients.iter().filter(|person| person.is_texted()).cloned().collect()
+fn sms_recipients(recipients: &[Recipient]) -> Vec<Recipient> {
+    recipients.iter().filter(|person| person.is_textable()).cloned().collect()
 }

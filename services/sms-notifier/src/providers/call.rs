@@ -6,28 +6,28 @@ use async_trait::async_trait;
 use deskbell_domain::delivery::{
     CALL, Delivery, DeliveryReason, Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport,
 };
-use deskbell_domain::notices::calls::Calling;
-use deskbell_domain::notices::wording::CallText;
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::templates::CallScript;
+use deskbell_domain::offline_replies::SenderKind;
 use deskbell_twilio::twiml::{Speech, announce};
 use deskbell_twilio::{Call, CallStatus, Client, NewCall, SendError};
 use url::Url;
 
-use super::{LookupQuery, LookupResult, Outgoing, Provider, Sent};
+use super::{LookupQuery, LookupResult, Provider, SendRequest, SendResult};
 
 /// Calls have no searchable body, so they're matched by time. Must be less than the gap between two calls to
 /// a phone.
 const CLOCK_SKEW: Duration = Duration::from_secs(60);
 
 #[derive(Debug, Default)]
-pub struct Calls {
+pub struct CallProvider {
     /// The Twilio client and caller number. If `None`, every call fails with `NoCaller`.
-    pub(super) line: Option<(Client, String)>,
+    pub(super) caller: Option<(Client, String)>,
     pub(super) callback_base: Option<Url>,
 }
 
 #[async_trait]
-impl Provider for Calls {
+impl Provider for CallProvider {
     fn name(&self) -> &'static str {
         CALL
     }
@@ -44,30 +44,39 @@ impl Provider for Calls {
         &[CALL]
     }
 
-    fn calling(&self) -> Option<Calling> {
-        self.line
-            .as_ref()
-            .map(|_| if self.callback_base.is_some() { Calling::WithKeys } else { Calling::WithoutKeys })
+    fn call_capability(&self) -> Option<CallCapability> {
+        self.caller.as_ref().map(|_| {
+            if self.callback_base.is_some() {
+                CallCapability::WithKeypad
+            } else {
+                CallCapability::WithoutKeypad
+            }
+        })
     }
 
-    async fn send(&self, call: &Outgoing<'_>) -> Sent {
-        let refused = |code, reason| SendOutcome::Rejected { code, rejection: Rejection::Call(reason) };
-        let Some((client, from)) = &self.line else {
-            return Sent { outcome: refused(None, DeliveryReason::NoCaller), status: None, code: None };
+    async fn send(&self, call: &SendRequest<'_>) -> SendResult {
+        let rejected = |code, reason| SendOutcome::Rejected { code, rejection: Rejection::Call(reason) };
+        let Some((client, from)) = &self.caller else {
+            return SendResult {
+                outcome: rejected(None, DeliveryReason::NoCaller),
+                status: None,
+                code: None,
+            };
         };
-        let address =
-            |rest| self.callback_base.as_ref()?.join(&format!("twilio/call/{}{rest}", call.attempt_id)).ok();
-        let twiml = script(call.delivery, call.body, address("").as_ref());
+        let callback_url = |suffix| {
+            self.callback_base.as_ref()?.join(&format!("twilio/call/{}{suffix}", call.attempt_id)).ok()
+        };
+        let twiml = call_twiml(call.delivery, call.body, callback_url("").as_ref());
         let request = NewCall {
             to: call.to.to_owned(),
             from: from.clone(),
             twiml,
-            status_callback: address("/status"),
+            status_callback: callback_url("/status"),
         };
         let error = match client.create_call(&request).await {
             Ok(Call { sid, status, .. }) => {
-                let outcome = SendOutcome::Accepted { sid, report: report_of_call(&status) };
-                return Sent { outcome, status: Some(status.as_str().to_owned()), code: None };
+                let outcome = SendOutcome::Accepted { sid, report: call_status_report(&status) };
+                return SendResult { outcome, status: Some(status.as_str().to_owned()), code: None };
             }
             Err(error) => error,
         };
@@ -77,42 +86,42 @@ impl Provider for Calls {
             SendError::NotSent { .. } => SendOutcome::NotSent,
             SendError::Ambiguous { .. } => SendOutcome::Ambiguous,
             SendError::RateLimited { retry_after, .. } => SendOutcome::RateLimited { retry_after },
-            SendError::Rejected { .. } => refused(code, DeliveryReason::CallRefused),
+            SendError::Rejected { .. } => rejected(code, DeliveryReason::CallRefused),
         };
-        Sent { outcome, status: None, code }
+        SendResult { outcome, status: None, code }
     }
 
-    async fn ask(&self, sid: &str) -> Option<LookupResult> {
-        self.line.as_ref()?.0.fetch_call(sid).await.ok().as_ref().map(found)
+    async fn fetch_status(&self, sid: &str) -> Option<LookupResult> {
+        self.caller.as_ref()?.0.fetch_call(sid).await.ok().as_ref().map(to_lookup_result)
     }
 
     async fn look_up(&self, to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
-        let calls = match &self.line {
+        let calls = match &self.caller {
             Some((client, from)) => client.list_calls(from, to).await,
             None => Ok(Vec::new()),
         };
-        let pick = |query: &LookupQuery<'_>| {
-            let Ok(calls) = &calls else { return LookupResult::nothing(Lookup::NoAnswer) };
-            let then =
+        let find_call = |query: &LookupQuery<'_>| {
+            let Ok(calls) = &calls else { return LookupResult::empty(Lookup::Failed) };
+            let window =
                 query.started_at.minus(CLOCK_SKEW).as_micros()..query.started_at.plus(CLOCK_SKEW).as_micros();
-            let own = calls
+            let matching = calls
                 .iter()
-                .find(|call| call.date_created.is_some_and(|at| then.contains(&at.as_microsecond())));
-            own.map_or_else(|| LookupResult::nothing(Lookup::Missing), found)
+                .find(|call| call.date_created.is_some_and(|at| window.contains(&at.as_microsecond())));
+            matching.map_or_else(|| LookupResult::empty(Lookup::Missing), to_lookup_result)
         };
-        attempts.iter().map(pick).collect()
+        attempts.iter().map(find_call).collect()
     }
 }
 
 /// Builds TwiML that reads `body` aloud. Twilio posts keypresses to `action`.
-pub(crate) fn script(call: &Delivery, body: &str, action: Option<&Url>) -> String {
-    let CallText { opening, words, ending } = CallText::parse(body);
+pub(crate) fn call_twiml(call: &Delivery, body: &str, action: Option<&Url>) -> String {
+    let CallScript { opening, message: words, closing: ending } = CallScript::parse(body);
     let parts = [(&opening, None), (&words, call.facts.locale.as_deref()), (&ending, None)];
-    announce(&parts.map(|(words, locale)| Speech { words, locale }), action)
+    announce(&parts.map(|(words, locale)| Speech { text: words, locale }), action)
 }
 
 /// Voicemail also picks up, so only a keypress counts as delivered.
-pub(crate) fn report_of_call(status: &CallStatus) -> StatusReport {
+pub(crate) fn call_status_report(status: &CallStatus) -> StatusReport {
     let reason = match status {
         CallStatus::Queued | CallStatus::Ringing | CallStatus::Other(_) => {
             return ProviderStatus::Accepted.into();
@@ -126,9 +135,9 @@ pub(crate) fn report_of_call(status: &CallStatus) -> StatusReport {
     StatusReport { rejection: Some(Rejection::Call(reason)), ..ProviderStatus::Undelivered.into() }
 }
 
-fn found(call: &Call) -> LookupResult {
+fn to_lookup_result(call: &Call) -> LookupResult {
     LookupResult {
-        lookup: Lookup::Found(report_of_call(&call.status)),
+        lookup: Lookup::Found(call_status_report(&call.status)),
         sid: Some(call.sid.clone()),
         status: Some(call.status.as_str().to_owned()),
         code: None,

@@ -2,15 +2,15 @@
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{DRY_RUN, SendOutcome};
+use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::reaching::SenderKind;
 
-use super::{Outgoing, Provider, Sent};
+use super::{Provider, SendRequest, SendResult};
 
 /// Used when there's no provider account or SMS is turned off.
 #[derive(Clone, Copy, Debug)]
 pub struct DryRun {
-    pub leaves_to: Option<&'static str>,
+    pub defers_to: Option<&'static str>,
 }
 
 #[async_trait]
@@ -27,12 +27,12 @@ impl Provider for DryRun {
         SenderKind::Simulated
     }
 
-    async fn send(&self, text: &Outgoing<'_>) -> Sent {
+    async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         // The only place that logs chat text; that is this provider's purpose.
         let body = text.body;
         let masked = PhoneNumber::from_e164_stored(text.to).map(|number| number.masked()).unwrap_or_default();
         tracing::info!(attempt.id = %text.attempt_id, to = %masked, "SMS (dry run, not sent): {body}");
-        Sent { outcome: SendOutcome::Simulated, status: None, code: None }
+        SendResult { outcome: SendOutcome::Simulated, status: None, code: None }
     }
 
     /// A notifier without credentials must not consume notices that others can really send.
@@ -40,7 +40,7 @@ impl Provider for DryRun {
         &[DRY_RUN]
     }
 
-    fn leaves_to(&self) -> Option<&'static str> {
-        self.leaves_to
+    fn defers_to(&self) -> Option<&'static str> {
+        self.defers_to
     }
 }

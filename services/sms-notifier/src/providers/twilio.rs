@@ -8,17 +8,17 @@ use async_trait::async_trait;
 use deskbell_domain::delivery::{
     DRY_RUN, Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport, TWILIO,
 };
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::settings::{SmsSender, TwilioAccount};
 use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, Message, MessageStatus, NewMessage,
-    SendError, Sender, explain, http_client, repeat_after,
+    SendError, Sender, explain, http_client, resend_delay,
 };
 use url::Url;
 
-use super::{Calls, LookupQuery, LookupResult, Outgoing, Provider, ReceivedSms, Sent};
-pub(crate) use inbound::received_by_webhook;
+use super::{CallProvider, LookupQuery, LookupResult, Provider, ReceivedSms, SendRequest, SendResult};
+pub(crate) use inbound::sms_from_webhook;
 
 /// Twilio's own 24-hour allowance is used up.
 const DAILY_LIMIT: u32 = 63_038;
@@ -76,14 +76,14 @@ impl Twilio {
     }
 
     /// Twilio's list can be filtered by one number, not by several.
-    fn only_number(&self) -> Option<String> {
+    fn sole_number(&self) -> Option<String> {
         match &self.sender {
             Sender::From(number) if self.chat_numbers.is_empty() => Some(number.clone()),
             _ => None,
         }
     }
 
-    fn callback(&self, attempt_id: AttemptId) -> Option<Url> {
+    fn callback_url(&self, attempt_id: AttemptId) -> Option<Url> {
         self.callback_base.as_ref()?.join(&format!("twilio/status/{attempt_id}")).ok()
     }
 }
@@ -102,9 +102,9 @@ impl Provider for Twilio {
         &self.chat_numbers
     }
 
-    fn calls(&self) -> Calls {
+    fn call_provider(&self) -> CallProvider {
         let line = self.call_number.clone().map(|number| (self.client.clone(), number));
-        Calls { line, callback_base: self.callback_base.clone() }
+        CallProvider { caller: line, callback_base: self.callback_base.clone() }
     }
 
     fn media_client(&self) -> Option<Client> {
@@ -118,14 +118,14 @@ impl Provider for Twilio {
         }
     }
 
-    async fn send(&self, text: &Outgoing<'_>) -> Sent {
+    async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         let mut message = NewMessage {
             to: text.to.to_owned(),
             sender: text
                 .chat_number
                 .map_or_else(|| self.sender.clone(), |number| Sender::From(number.to_owned())),
             body: text.body.to_owned(),
-            status_callback: self.callback(text.attempt_id),
+            status_callback: self.callback_url(text.attempt_id),
             validity_period_s: text.validity.and_then(|validity| validity.as_secs().try_into().ok()),
         };
         let mut result = self.client.create_message(&message).await;
@@ -137,16 +137,16 @@ impl Provider for Twilio {
             message.status_callback = None;
             result = self.client.create_message(&message).await;
         }
-        sent(result, self.clock.now())
+        to_send_result(result, self.clock.now())
     }
 
     fn claims_for(&self) -> &'static [&'static str] {
         &[TWILIO, DRY_RUN]
     }
 
-    async fn ask(&self, sid: &str) -> Option<LookupResult> {
+    async fn fetch_status(&self, sid: &str) -> Option<LookupResult> {
         match self.client.fetch_message(sid).await {
-            Ok(message) => Some(found(&message, self.clock.now())),
+            Ok(message) => Some(to_lookup_result(&message, self.clock.now())),
             Err(error) => {
                 tracing::warn!(
                     error = %error,
@@ -158,13 +158,15 @@ impl Provider for Twilio {
     }
 
     async fn look_up(&self, to: &str, attempts: &[LookupQuery<'_>]) -> Vec<LookupResult> {
-        let from = self.only_number();
+        let from = self.sole_number();
         let filter = ListFilter { to: Some(to.to_owned()), from, ..ListFilter::default() };
         match self.client.list_messages(&filter, PAGES_MAX).await {
-            Ok(messages) => attempts.iter().map(|query| pick(&messages, query, self.clock.now())).collect(),
+            Ok(messages) => {
+                attempts.iter().map(|query| find_message(&messages, query, self.clock.now())).collect()
+            }
             Err(error) => {
                 tracing::warn!(error = %error, "failed to list messages from Twilio; will check again later");
-                vec![LookupResult::nothing(Lookup::NoAnswer); attempts.len()]
+                vec![LookupResult::empty(Lookup::Failed); attempts.len()]
             }
         }
     }
@@ -174,13 +176,13 @@ impl Provider for Twilio {
     }
 }
 
-fn sent(result: Result<Message, SendError>, now: Timestamp) -> Sent {
+fn to_send_result(result: Result<Message, SendError>, now: Timestamp) -> SendResult {
     let error = match result {
         Ok(message) => {
             let status = Some(message.status.as_str().to_owned());
-            let report = report_of(&message.status, message.error_code, now);
+            let report = message_status_report(&message.status, message.error_code, now);
             let outcome = SendOutcome::Accepted { sid: message.sid, report };
-            return Sent { outcome, status, code: message.error_code };
+            return SendResult { outcome, status, code: message.error_code };
         }
         Err(error) => error,
     };
@@ -199,17 +201,21 @@ fn sent(result: Result<Message, SendError>, now: Timestamp) -> Sent {
         }
         SendError::Rejected { class, .. } => SendOutcome::Rejected { code, rejection: rejection(class) },
     };
-    Sent { outcome, status: None, code }
+    SendResult { outcome, status: None, code }
 }
 
-pub(crate) fn report_of(status: &MessageStatus, code: Option<u32>, now: Timestamp) -> StatusReport {
-    let report = status_of(status).into();
+pub(crate) fn message_status_report(
+    status: &MessageStatus,
+    code: Option<u32>,
+    now: Timestamp,
+) -> StatusReport {
+    let report = provider_status(status).into();
     let now = jiff::Timestamp::from_microsecond(now.as_micros()).unwrap_or_default();
     let Some(class) = code.map(|code| explain(code).class) else { return report };
     StatusReport {
         code,
         rejection: Some(rejection(class)),
-        repeat_after: code.and_then(|code| repeat_after(code, now)),
+        retry_after: code.and_then(|code| resend_delay(code, now)),
         ..report
     }
 }
@@ -227,7 +233,7 @@ const fn rejection(class: ErrorClass) -> Rejection {
     }
 }
 
-const fn status_of(status: &MessageStatus) -> ProviderStatus {
+const fn provider_status(status: &MessageStatus) -> ProviderStatus {
     match status {
         MessageStatus::Sent => ProviderStatus::Sent,
         MessageStatus::Delivered | MessageStatus::Read | MessageStatus::PartiallyDelivered => {
@@ -246,21 +252,21 @@ const fn status_of(status: &MessageStatus) -> ProviderStatus {
 }
 
 /// Finds the message that contains the attempt's reference and is not older than the attempt.
-fn pick(messages: &[Message], query: &LookupQuery<'_>, now: Timestamp) -> LookupResult {
+fn find_message(messages: &[Message], query: &LookupQuery<'_>, now: Timestamp) -> LookupResult {
     let since = query.started_at.minus(CLOCK_SKEW).as_micros();
-    let own = |message: &&Message| {
+    let is_match = |message: &&Message| {
         message.body.as_deref().is_some_and(|body| body.contains(query.reference))
             && message.date_created.is_none_or(|at| at.as_microsecond() >= since)
     };
     messages
         .iter()
-        .find(own)
-        .map_or_else(|| LookupResult::nothing(Lookup::Missing), |message| found(message, now))
+        .find(is_match)
+        .map_or_else(|| LookupResult::empty(Lookup::Missing), |message| to_lookup_result(message, now))
 }
 
-fn found(message: &Message, now: Timestamp) -> LookupResult {
+fn to_lookup_result(message: &Message, now: Timestamp) -> LookupResult {
     LookupResult {
-        lookup: Lookup::Found(report_of(&message.status, message.error_code, now)),
+        lookup: Lookup::Found(message_status_report(&message.status, message.error_code, now)),
         sid: Some(message.sid.clone()),
         status: Some(message.status.as_str().to_owned()),
         code: message.error_code,

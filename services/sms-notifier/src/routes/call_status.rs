@@ -5,9 +5,9 @@ use deskbell_http::{BoundedBody, Problem};
 use deskbell_twilio::callback::CallCallback;
 use uuid::Uuid;
 
-use super::{AppState, signed, storage_unavailable};
-use crate::engine::Report;
-use crate::providers::report_of_call;
+use super::{AppState, auth, storage_unavailable};
+use crate::engine::AttemptReport;
+use crate::providers::call_status_report;
 
 /// Record a call's final status
 #[utoipa::path(
@@ -28,12 +28,12 @@ pub(crate) async fn handle(
     path: Path<Uuid>,
     body: BoundedBody,
 ) -> Result<HttpResponse, Problem> {
-    let params = signed::verified(&state, &request, &body.0)?;
+    let params = auth::verify_signature(&state, &request, &body.0)?;
     let callback = CallCallback::parse(&params)
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
     let attempt_id = AttemptId::from_uuid(*path);
-    let (report, status_text) = (report_of_call(&callback.status), callback.status.as_str().to_owned());
-    let report = Report { attempt_id, sid: callback.call_sid, status_text, report };
-    state.engine.report(report).await.map_err(storage_unavailable)?;
+    let (report, status_text) = (call_status_report(&callback.status), callback.status.as_str().to_owned());
+    let report = AttemptReport { attempt_id, sid: callback.call_sid, status_text, report };
+    state.engine.apply_report(report).await.map_err(storage_unavailable)?;
     Ok(HttpResponse::NoContent().finish())
 }

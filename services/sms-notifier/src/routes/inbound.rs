@@ -8,9 +8,9 @@ use actix_web::{HttpRequest, HttpResponse};
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_twilio::callback::InboundMessage;
 
-use super::{AppState, signed};
+use super::{AppState, auth};
 use crate::engine::StepError;
-use crate::providers::{ReceivedSms, received_by_webhook};
+use crate::providers::{ReceivedSms, sms_from_webhook};
 
 /// Receive an inbound message
 #[utoipa::path(
@@ -32,27 +32,28 @@ pub(crate) async fn handle(
     body: BoundedBody,
 ) -> Result<HttpResponse, Problem> {
     let received_at = state.engine.clock().now();
-    let params = signed::verified(&state, &request, &body.0)?;
+    let params = auth::verify_signature(&state, &request, &body.0)?;
     let message = InboundMessage::parse(&params)
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
-    let is_ours_to_reply = opt_out_reply::is_ours(&message);
-    let sms = received_by_webhook(message, received_at);
-    let reply = state.reception.persist(async || take_in(&state, &sms, is_ours_to_reply).await).await;
+    let should_reply = opt_out_reply::is_required(&message);
+    let sms = sms_from_webhook(message, received_at);
+    let reply = state.inbound_sms.persist(async || process(&state, &sms, should_reply).await).await;
     let reply = reply.map_err(super::storage_unavailable)?;
     Ok(HttpResponse::Ok().content_type("text/xml").body(opt_out_reply::twiml(reply.as_deref())))
 }
 
 /// Returns the reply to send, if any.
-async fn take_in(
+async fn process(
     state: &AppState,
     sms: &ReceivedSms,
-    is_ours_to_reply: bool,
+    should_reply: bool,
 ) -> Result<Option<String>, StepError> {
-    let Some(wish) = sms.wish.filter(|_| is_ours_to_reply) else {
-        state.reception.catch_up(&state.engine).await;
-        return state.engine.take_in(sms).await.map(|_| None);
+    let Some(keyword) = sms.keyword.filter(|_| should_reply) else {
+        state.inbound_sms.catch_up(&state.engine).await;
+        return state.engine.process_inbound(sms).await.map(|_| None);
     };
-    let company = state.engine.store().settings().await?.settings.business_name;
-    let taken_in = state.engine.take_in(sms).await?;
-    Ok(opt_out_reply::words(wish, taken_in).map(|words| opt_out_reply::text(&company, words)))
+    let business_name = state.engine.store().settings().await?.settings.business_name;
+    let outcome = state.engine.process_inbound(sms).await?;
+    Ok(opt_out_reply::for_keyword(keyword, outcome)
+        .map(|text| opt_out_reply::with_business_name(&business_name, text)))
 }

@@ -7,9 +7,9 @@ use deskbell_http::{BoundedBody, Problem};
 use deskbell_twilio::callback::StatusCallback;
 use uuid::Uuid;
 
-use super::{AppState, signed};
-use crate::engine::Report;
-use crate::providers::report_of;
+use super::{AppState, auth};
+use crate::engine::AttemptReport;
+use crate::providers::message_status_report;
 
 /// Record a message status
 ///
@@ -32,14 +32,14 @@ pub(crate) async fn handle(
     path: Path<Uuid>,
     body: BoundedBody,
 ) -> Result<HttpResponse, Problem> {
-    let params = signed::verified(&state, &request, &body.0)?;
+    let params = auth::verify_signature(&state, &request, &body.0)?;
     let callback = StatusCallback::parse(&params)
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
     let known = state
         .engine
-        .report(Report {
+        .apply_report(AttemptReport {
             attempt_id: AttemptId::from_uuid(*path),
-            report: report_of(&callback.status, callback.error_code, state.engine.clock().now()),
+            report: message_status_report(&callback.status, callback.error_code, state.engine.clock().now()),
             status_text: callback.status.as_str().to_owned(),
             sid: callback.message_sid,
         })

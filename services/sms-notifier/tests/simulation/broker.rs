@@ -3,7 +3,7 @@
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use deskbell_bus::{Bus, BusSettings, ConfirmOutcome, Event, EventConsumer, PublishError, verdict};
+use deskbell_bus::{Bus, BusSettings, ConfirmOutcome, Event, EventConsumer, PublishError, check_confirm};
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 
@@ -15,7 +15,7 @@ pub struct Broker {
     pub faulty: bool,
 }
 
-fn empty() -> Bus {
+fn empty_bus() -> Bus {
     let mut settings = BusSettings::new("memory:", "simulation");
     settings.retry_delay_min = Duration::ZERO;
     settings.retry_delay_max = Duration::ZERO;
@@ -24,12 +24,12 @@ fn empty() -> Bus {
 
 impl Broker {
     pub fn new(rng: Arc<Mutex<StdRng>>) -> Self {
-        let bus = empty();
+        let bus = empty_bus();
         Self { events: bus.events(), bus, rng, faulty: true }
     }
 
     pub fn lose_disk(&mut self) {
-        self.bus = empty();
+        self.bus = empty_bus();
         self.events = self.bus.events();
     }
 
@@ -39,22 +39,22 @@ impl Broker {
     ) -> impl Fn(Event) -> futures_util::future::BoxFuture<'static, Result<(), PublishError>> + use<> {
         let (bus, rng, faulty) = (self.bus.clone(), Arc::clone(&self.rng), self.faulty);
         move |event| {
-            let draw: u32 = if faulty { rng.lock().unwrap().random_range(0..100) } else { 100 };
+            let roll: u32 = if faulty { rng.lock().unwrap().random_range(0..100) } else { 100 };
             let bus = bus.clone();
             Box::pin(async move {
-                match draw {
+                match roll {
                     0..10 => Err(PublishError::NotConnected),
                     // Accepted, but the confirm is lost.
                     10..20 => bus.publish(&event).await.and(Err(PublishError::Timeout)),
                     20..25 => Err(PublishError::ConnectionLost),
                     // No queue: the broker acknowledges and returns the message.
-                    25..35 => verdict(ConfirmOutcome { acked: true, returned: true })
+                    25..35 => check_confirm(ConfirmOutcome { acked: true, returned: true })
                         .inspect(|()| panic!("returned event was treated as published")),
-                    35..40 => verdict(ConfirmOutcome { acked: false, returned: false }),
+                    35..40 => check_confirm(ConfirmOutcome { acked: false, returned: false }),
                     _ => bus
                         .publish(&event)
                         .await
-                        .and(verdict(ConfirmOutcome { acked: true, returned: false })),
+                        .and(check_confirm(ConfirmOutcome { acked: true, returned: false })),
                 }
             })
         }

@@ -26,11 +26,11 @@ macro_rules! shards {
 }
 
 mod broker;
-mod check;
-mod provider;
-mod push_service;
-mod rehearsal;
-mod replies;
+mod flaky_provider;
+mod flaky_push_service;
+mod invariants;
+mod reply_routing;
+mod routing_preview;
 mod totals;
 mod world;
 
@@ -40,32 +40,32 @@ use world::World;
 /// Seeds in each of the ten parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
 const SEEDS_PER_SHARD: u64 = 50;
 /// Seeds outside the default range that once found a bug.
-const ONCE_RED: [u64; 1] = [1577];
+const REGRESSION_SEEDS: [u64; 1] = [1577];
 /// A simulation waits for its database thread half the time, so two share a shard.
 const THREADS_PER_SHARD: usize = 2;
 const SEEDS_PER_DATABASE: usize = 100;
 
-fn number(variable: &str) -> Option<u64> {
+fn env_u64(variable: &str) -> Option<u64> {
     std::env::var(variable).ok().map(|value| value.parse().expect("environment variable is a number"))
 }
 
 fn run_shard(shard: u64) {
-    let count = number("DESKBELL_SIM_SEEDS").unwrap_or(SEEDS_PER_SHARD);
-    let first = number("DESKBELL_SIM_FIRST").unwrap_or(0) + shard * count;
-    let seeds: Vec<u64> = match number("DESKBELL_SIM_SEED") {
+    let count = env_u64("DESKBELL_SIM_SEEDS").unwrap_or(SEEDS_PER_SHARD);
+    let first = env_u64("DESKBELL_SIM_FIRST").unwrap_or(0) + shard * count;
+    let seeds: Vec<u64> = match env_u64("DESKBELL_SIM_SEED") {
         Some(seed) => vec![seed],
         None => (first..first + count).collect(),
     };
-    let totals = run_beside_each_other(&seeds);
+    let totals = run_in_parallel(&seeds);
     println!("{} seeds from {}: {totals:?}", seeds.len(), seeds[0]);
     assert!(seeds.len() == 1 || totals.all_faults_happened(), "some faults never occurred: {totals:?}");
 }
 
-fn run_beside_each_other(seeds: &[u64]) -> Totals {
+fn run_in_parallel(seeds: &[u64]) -> Totals {
     let mut totals = Totals::default();
     std::thread::scope(|scope| {
         let parts = seeds.chunks(seeds.len().div_ceil(THREADS_PER_SHARD).max(1));
-        let running: Vec<_> = parts.map(|part| scope.spawn(|| run_alone(part))).collect();
+        let running: Vec<_> = parts.map(|part| scope.spawn(|| run_blocking(part))).collect();
         for part in running {
             totals += part.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
         }
@@ -73,7 +73,7 @@ fn run_beside_each_other(seeds: &[u64]) -> Totals {
     totals
 }
 
-fn run_alone(seeds: &[u64]) -> Totals {
+fn run_blocking(seeds: &[u64]) -> Totals {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(run(seeds))
 }
@@ -93,6 +93,6 @@ async fn run(seeds: &[u64]) -> Totals {
 shards!(run_shard);
 
 #[test]
-fn seeds_that_once_found_a_defect() {
-    run_beside_each_other(&ONCE_RED);
+fn regression_seeds_pass() {
+    run_in_parallel(&REGRESSION_SEEDS);
 }

@@ -2,47 +2,47 @@
 
 use std::ops::AddAssign;
 
-use deskbell_sms_notifier::faults::FaultPoint;
+use deskbell_sms_notifier::fault_injection::FaultPoint;
 
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Totals {
     pub notices: usize,
     pub texts: usize,
     pub ambiguous: usize,
-    pub limited: usize,
-    pub silent: usize,
-    pub early: usize,
+    pub rate_limited: usize,
+    pub failed_lookups: usize,
+    pub early_receipts: usize,
     pub crashes: [usize; FaultPoint::ALL.len()],
     pub lost_disks: usize,
-    pub strangers: usize,
+    pub external_events: usize,
     pub capped: usize,
-    pub told_together: usize,
+    pub bundled: usize,
     pub flagged: usize,
-    pub days_waited: usize,
-    pub followed: usize,
-    pub mailed: usize,
-    pub failed_alerts: usize,
+    pub day_long_waits: usize,
+    pub customer_texts: usize,
+    pub emailed: usize,
+    pub failed_pushes: usize,
     /// Texts canceled because the recipient viewed the chat.
-    pub taken_back: usize,
+    pub canceled: usize,
 }
 
 impl Totals {
     pub fn all_faults_happened(&self) -> bool {
         let counts = [
             self.ambiguous,
-            self.limited,
-            self.silent,
-            self.early,
+            self.rate_limited,
+            self.failed_lookups,
+            self.early_receipts,
             self.lost_disks,
-            self.strangers,
+            self.external_events,
             self.capped,
-            self.told_together,
+            self.bundled,
             self.flagged,
-            self.days_waited,
-            self.followed,
-            self.mailed,
-            self.failed_alerts,
-            self.taken_back,
+            self.day_long_waits,
+            self.customer_texts,
+            self.emailed,
+            self.failed_pushes,
+            self.canceled,
         ];
         counts.iter().chain(&self.crashes).all(|count| *count > 0)
     }
@@ -53,19 +53,19 @@ impl AddAssign for Totals {
         self.notices += other.notices;
         self.texts += other.texts;
         self.ambiguous += other.ambiguous;
-        self.limited += other.limited;
-        self.silent += other.silent;
-        self.early += other.early;
+        self.rate_limited += other.rate_limited;
+        self.failed_lookups += other.failed_lookups;
+        self.early_receipts += other.early_receipts;
         self.lost_disks += other.lost_disks;
-        self.strangers += other.strangers;
+        self.external_events += other.external_events;
         self.capped += other.capped;
-        self.told_together += other.told_together;
+        self.bundled += other.bundled;
         self.flagged += other.flagged;
-        self.days_waited += other.days_waited;
-        self.mailed += other.mailed;
-        self.failed_alerts += other.failed_alerts;
-        self.taken_back += other.taken_back;
-        self.followed += other.followed;
+        self.day_long_waits += other.day_long_waits;
+        self.emailed += other.emailed;
+        self.failed_pushes += other.failed_pushes;
+        self.canceled += other.canceled;
+        self.customer_texts += other.customer_texts;
         for (sum, more) in self.crashes.iter_mut().zip(other.crashes) {
             *sum += more;
         }

@@ -14,25 +14,25 @@ fn files(kinds: &[FileKind]) -> Attachments {
 }
 
 #[test]
-fn the_mark_stands_before_the_words() {
-    assert_eq!(files(&[]).marked("Leak"), "Leak");
-    assert_eq!(files(&[Photo]).marked("Leak"), "(photo) Leak");
-    assert_eq!(files(&[Voice]).marked(""), "(voice 0:42)");
-    assert_eq!(files(&[Document, Photo, Photo, Photo]).marked(""), "(3 photos, PDF)");
-    assert_eq!(files(&[Photo]).marked_in("ES-mx", "¿Este?"), "(foto) ¿Este?");
+fn label_precedes_message_text() {
+    assert_eq!(files(&[]).with_label("Leak"), "Leak");
+    assert_eq!(files(&[Photo]).with_label("Leak"), "(photo) Leak");
+    assert_eq!(files(&[Voice]).with_label(""), "(voice 0:42)");
+    assert_eq!(files(&[Document, Photo, Photo, Photo]).with_label(""), "(3 photos, PDF)");
+    assert_eq!(files(&[Photo]).with_localized_label("ES-mx", "¿Este?"), "(foto) ¿Este?");
 }
 
 #[test]
-fn a_message_needs_words_or_files_and_has_ten_at_most() {
-    assert_eq!(MessageBody::beside(" ", &files(&[])), Err(BodyError::Empty));
-    assert_eq!(MessageBody::beside(" ", &files(&[Photo; 10])).unwrap().as_str(), "");
+fn message_requires_text_or_up_to_ten_files() {
+    assert_eq!(MessageBody::parse_with_files(" ", &files(&[])), Err(BodyError::Empty));
+    assert_eq!(MessageBody::parse_with_files(" ", &files(&[Photo; 10])).unwrap().as_str(), "");
     assert_eq!(Attachments::parse([Photo; 11].map(file).into()), Err(TooManyFiles));
     assert_eq!(Attachments::parse(vec![file(Photo); 2]).unwrap().len(), 1);
 }
 
 #[test]
-fn a_name_is_one_harmless_line_that_ends_in_pdf() {
-    for (typed, kept) in [
+fn file_name_is_sanitized_and_ends_in_pdf() {
+    for (input, expected) in [
         ("Quote 7.PDF", Some("Quote 7.pdf")),
         ("C:\\Users\\ada\\عرض.pdf", Some("عرض.pdf")),
         ("../../bill\r\nSet-Cookie: x\0", Some("bill Set-Cookie: x.pdf")),
@@ -41,14 +41,14 @@ fn a_name_is_one_harmless_line_that_ends_in_pdf() {
         (&"ü".repeat(300), Some(&*format!("{}.pdf", "ü".repeat(96)))),
     ] {
         let files =
-            Attachments::parse(vec![Attachment { name: Some(typed.to_owned()), ..file(Document) }]).unwrap();
-        assert_eq!(files[0].name.as_deref(), kept);
+            Attachments::parse(vec![Attachment { name: Some(input.to_owned()), ..file(Document) }]).unwrap();
+        assert_eq!(files[0].name.as_deref(), expected);
         assert_eq!(Attachments::try_from(files.to_json()).unwrap(), files);
     }
 }
 
 #[test]
-fn an_address_opens_one_size_of_one_file_until_the_end_of_the_next_hour() {
+fn signed_url_is_scoped_to_file_and_variant_and_expires() {
     let clock = Arc::new(ManualClock::new(Timestamp::from_micros(1_800_000_000_000_000)));
     let stored = StoredFile {
         key: FileId::mint(&*clock),
@@ -60,19 +60,19 @@ fn an_address_opens_one_size_of_one_file_until_the_end_of_the_next_hour() {
         height: None,
         duration_ms: None,
     };
-    let photo = Attachment { content: Content::Here(stored.clone()), ..file(Photo) };
-    let addresses = FileAddresses { chat_url: "https://chat.example".into(), clock: clock.clone() };
-    let small = addresses.view(&photo).small_url.unwrap();
+    let photo = Attachment { content: UploadState::Stored(stored.clone()), ..file(Photo) };
+    let signer = FileUrlSigner { chat_url: "https://chat.example".into(), clock: clock.clone() };
+    let small = signer.view(&photo).small_url.unwrap();
     let grant = small.rsplit('/').next().unwrap();
     clock.advance(Duration::from_secs(3_599));
-    assert_eq!(addresses.view(&photo).small_url.unwrap(), small);
+    assert_eq!(signer.view(&photo).small_url.unwrap(), small);
     clock.advance(Duration::from_secs(3_600));
-    assert_eq!(Grant(grant).check(&stored, clock.now()), Ok(Size::Small));
+    assert_eq!(Grant(grant).verify(&stored, clock.now()), Ok(FileVariant::Thumbnail));
     for forged in [grant.replace("small", "full"), grant.replace("-18", "-19"), "small".to_owned()] {
-        assert_eq!(Grant(&forged).check(&stored, clock.now()), Err(GrantError::Forged));
+        assert_eq!(Grant(&forged).verify(&stored, clock.now()), Err(GrantError::InvalidSignature));
     }
     let other = StoredFile { secret: vec![8; 32], ..stored.clone() };
-    assert_eq!(Grant(grant).check(&other, clock.now()), Err(GrantError::Forged));
+    assert_eq!(Grant(grant).verify(&other, clock.now()), Err(GrantError::InvalidSignature));
     clock.advance(Duration::from_secs(1));
-    assert_eq!(Grant(grant).check(&stored, clock.now()), Err(GrantError::Expired));
+    assert_eq!(Grant(grant).verify(&stored, clock.now()), Err(GrantError::Expired));
 }

@@ -1,7 +1,7 @@
 //! Arabic stemming: words inflect at the start and in the middle, and spelling varies by country.
 
 /// The part shared by all spellings of "water" and "electricity", which occur in most emergencies.
-pub(super) fn common_part(word: &str) -> Option<&'static str> {
+pub(super) fn shared_stem(word: &str) -> Option<&'static str> {
     match word.strip_prefix("ال").unwrap_or(word) {
         "ماء" | "مياه" | "مي" | "ميه" | "مية" | "موية" | "مويه" => Some("م"),
         "كهرباء" | "كهربا" => Some("كهربا"),

@@ -187,7 +187,7 @@ const AR: &[&str] = &[
     "الباب ما يفتح", "الباب مقفول", "ضاعت المفاتيح", "القفل معلق", "كسروا باب", "ما تقدر تفتح",
 ];
 
-pub(super) fn of(language: &str) -> &'static [&'static str] {
+pub(super) fn for_language(language: &str) -> &'static [&'static str] {
     match language {
         "ar" => AR,
         "de" => DE,
@@ -203,7 +203,7 @@ pub(super) fn by_language() -> BTreeMap<String, Vec<String>> {
     let phrases = |language| {
         let situations =
             super::situations::SITUATIONS.iter().filter(|_| language == "en").map(|(example, _)| example);
-        of(language).iter().chain(situations).map(|&phrase| phrase.to_owned()).collect()
+        for_language(language).iter().chain(situations).map(|&phrase| phrase.to_owned()).collect()
     };
     ["ar", "de", "en", "es", "fr", "pt"].map(|language| (language.to_owned(), phrases(language))).into()
 }

@@ -11,34 +11,34 @@ pub(super) struct Language {
     pub(super) tag: &'static str,
     algorithm: Algorithm,
     /// Very common words that occur in none of the other languages.
-    small_words: &'static [&'static str],
+    stop_words: &'static [&'static str],
 }
 
 #[rustfmt::skip]
 pub(super) static LANGUAGES: [Language; 6] = [
     Language {
         tag: "en", algorithm: Algorithm::English,
-        small_words: &["the", "and", "is", "are", "it", "i", "you", "your", "my", "we", "our", "have", "with", "for", "of", "which", "what", "how", "can", "there"],
+        stop_words: &["the", "and", "is", "are", "it", "i", "you", "your", "my", "we", "our", "have", "with", "for", "of", "which", "what", "how", "can", "there"],
     },
     Language {
         tag: "es", algorithm: Algorithm::Spanish,
-        small_words: &["el", "los", "las", "y", "una", "con", "del", "al", "mi", "tengo", "hay", "quiero", "muy", "se", "ya", "cuanto", "estoy"],
+        stop_words: &["el", "los", "las", "y", "una", "con", "del", "al", "mi", "tengo", "hay", "quiero", "muy", "se", "ya", "cuanto", "estoy"],
     },
     Language {
         tag: "fr", algorithm: Algorithm::French,
-        small_words: &["le", "les", "des", "et", "est", "une", "je", "nous", "vous", "avec", "pour", "dans", "mon", "ma", "du", "au", "ce", "votre", "il"],
+        stop_words: &["le", "les", "des", "et", "est", "une", "je", "nous", "vous", "avec", "pour", "dans", "mon", "ma", "du", "au", "ce", "votre", "il"],
     },
     Language {
         tag: "de", algorithm: Algorithm::German,
-        small_words: &["der", "das", "und", "ist", "ich", "wir", "sie", "ihr", "mit", "ein", "eine", "einen", "im", "bei", "uns", "nicht", "auf", "mein", "meine", "bitte", "den", "dem", "es"],
+        stop_words: &["der", "das", "und", "ist", "ich", "wir", "sie", "ihr", "mit", "ein", "eine", "einen", "im", "bei", "uns", "nicht", "auf", "mein", "meine", "bitte", "den", "dem", "es"],
     },
     Language {
         tag: "pt", algorithm: Algorithm::Portuguese,
-        small_words: &["um", "uma", "com", "meu", "minha", "nao", "eu", "os", "voces", "vcs", "tenho", "na", "ta", "em", "ao"],
+        stop_words: &["um", "uma", "com", "meu", "minha", "nao", "eu", "os", "voces", "vcs", "tenho", "na", "ta", "em", "ao"],
     },
     Language {
         tag: "ar", algorithm: Algorithm::Arabic,
-        small_words: &[],
+        stop_words: &[],
     },
 ];
 
@@ -67,40 +67,41 @@ const FILLERS: &[&str] = &[
 ];
 
 /// Words after "emergency" that make it a service or a fixture.
-const OF_A_SERVICE: &[&str] = &[
+const SERVICE_NOUNS: &[&str] = &[
     "callout", "callouts", "service", "services", "fee", "fees", "line", "number", "repairs", "work",
     "light", "lighting", "lights", "exit", "contact", "fund", "heat", "release",
 ];
 
 /// Words before "urgent" that make it a question.
-const ASKED: [(&str, &str); 3] = [("is", "it"), ("est", "ce"), ("ist", "es")];
+const QUESTION_PREFIXES: [(&str, &str); 3] = [("is", "it"), ("est", "ce"), ("ist", "es")];
 
 /// Whether the context negates a phrase; `from` starts at its first word. Uses the lists of all languages,
 /// since "urgent" is a word in several.
-pub(super) fn deny(before: &[String], from: &[String]) -> bool {
+pub(super) fn is_negated(before: &[String], from: &[String]) -> bool {
     // The "no" in "no sparks or smoke" covers both.
-    let is_listed = matches!(before, [.., no, _, or] if or == "or" && matches!(no.as_str(), "no" | "not"));
-    let mut said = before.iter().rev().map(String::as_str).skip_while(|word| FILLERS.contains(word));
-    let is_denied = said.next().is_some_and(|word| NEGATIONS.contains(&word));
-    let is_cry = said.next().is_some_and(|word| matches!(word, "oh" | "ay" | "ah"));
+    let in_negated_list =
+        matches!(before, [.., no, _, or] if or == "or" && matches!(no.as_str(), "no" | "not"));
+    let mut preceding = before.iter().rev().map(String::as_str).skip_while(|word| FILLERS.contains(word));
+    let has_negation = preceding.next().is_some_and(|word| NEGATIONS.contains(&word));
+    let is_exclamation = preceding.next().is_some_and(|word| matches!(word, "oh" | "ay" | "ah"));
     let is_service =
-        matches!(from, [first, next, ..] if first == "emergency" && OF_A_SERVICE.contains(&next.as_str()));
-    let is_asked = matches!(before, [.., verb, it] if ASKED.contains(&(verb.as_str(), it.as_str())))
+        matches!(from, [first, next, ..] if first == "emergency" && SERVICE_NOUNS.contains(&next.as_str()));
+    let is_question = matches!(before, [.., verb, it] if QUESTION_PREFIXES.contains(&(verb.as_str(), it.as_str())))
         && matches!(from, [first, ..] if matches!(first.as_str(), "urgent" | "dringend"));
     let is_clinic = matches!(from, [first, next, ..] if first == "urgent" && next == "care");
-    is_listed || is_clinic || is_service || is_asked || (is_denied && !is_cry)
+    in_negated_list || is_clinic || is_service || is_question || (has_negation && !is_exclamation)
 }
 
 /// Splits a simplified text into words; "cannot", "can't" and "cant" all become "can", "not".
 pub(super) fn words(simplified: &str) -> Vec<String> {
-    let apart = |word| match word {
+    let split_contraction = |word| match word {
         "cant" | "cannot" => ["can", "not"],
         "wont" => ["won", "not"],
         "isnt" => ["isn", "not"],
         "t" => ["not", ""],
         _ => [word, ""],
     };
-    let words = simplified.split_whitespace().flat_map(apart);
+    let words = simplified.split_whitespace().flat_map(split_contraction);
     words.filter(|word| !word.is_empty()).map(str::to_owned).collect()
 }
 
@@ -112,13 +113,13 @@ impl Language {
     }
 
     /// The index into [`LANGUAGES`].
-    pub(super) fn place(&self) -> usize {
+    pub(super) fn index(&self) -> usize {
         LANGUAGES.iter().take_while(|language| language.tag != self.tag).count()
     }
 
     pub(super) fn stem(&self, word: &str) -> String {
         let word = match self.tag {
-            "de" => without_digraphs(word),
+            "de" => fold_digraphs(word),
             // The stem "t" shares no prefix with "not", so its needle is empty and "cant" passes the
             // prefilter.
             "en" if word == "not" => "t".into(),
@@ -126,7 +127,7 @@ impl Language {
             "ar" => word.strip_prefix('و').filter(|rest| rest.starts_with("ال")).unwrap_or(word).into(),
             _ => word.into(),
         };
-        if let Some(common) = arabic::common_part(&word) {
+        if let Some(common) = arabic::shared_stem(&word) {
             return common.to_owned();
         }
         let stemmer = Stemmer::create(self.algorithm);
@@ -141,19 +142,19 @@ impl Language {
     }
 
     /// False only if the words are clearly in another language.
-    pub(super) fn may_have(&self, words: &[String]) -> bool {
+    pub(super) fn could_match(&self, words: &[String]) -> bool {
         let count = |language: &Self| {
-            words.iter().filter(|word| language.small_words.contains(&word.as_str())).count()
+            words.iter().filter(|word| language.stop_words.contains(&word.as_str())).count()
         };
-        count(self) > 0 || LANGUAGES.iter().all(|other| count(other) < SURE)
+        count(self) > 0 || LANGUAGES.iter().all(|other| count(other) < MIN_STOP_WORDS)
     }
 }
 
 /// The number of stop words needed to identify a language.
-const SURE: usize = 2;
+const MIN_STOP_WORDS: usize = 2;
 
 /// Folds German typed without umlauts, so that "ueber" matches "über".
-pub(super) fn without_digraphs(word: &str) -> Cow<'_, str> {
+pub(super) fn fold_digraphs(word: &str) -> Cow<'_, str> {
     if ["ae", "oe", "ue"].iter().any(|digraph| word.contains(digraph)) {
         word.replace("ae", "a").replace("oe", "o").replace("ue", "u").into()
     } else {

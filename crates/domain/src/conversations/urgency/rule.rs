@@ -3,15 +3,15 @@
 use std::cell::OnceCell;
 use std::iter;
 
-use super::calm::{is_calm, is_routine};
-use super::language::{LANGUAGES, Language, deny, words};
+use super::false_positives::{is_false_positive, is_routine};
+use super::language::{LANGUAGES, Language, is_negated, words};
 use super::situations::SITUATIONS;
 use super::{defaults, synonyms};
 use crate::text::simplify::{simplify, simplify_phrase};
 
 /// Maximum words between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
-const BETWEEN_MAX: usize = 3;
-const SIGN_CHARS: usize = 5;
+const MAX_WORD_GAP: usize = 3;
+const NEEDLE_CHARS: usize = 5;
 
 pub(super) enum Rule {
     /// A literal match on simplified text: for unsupported languages, unspaced scripts and phrases with punctuation.
@@ -34,33 +34,33 @@ pub(super) struct Word {
     pub(super) stem: String,
     /// A prefix of every inflection (one letter in Arabic). Prefiltering on it is cheaper than stemming the
     /// text.
-    sign: String,
+    needle: String,
 }
 
 /// A text split into clauses.
-pub(super) struct Parts(Vec<Part>);
+pub(super) struct Clauses(Vec<Clause>);
 
-struct Part {
+struct Clause {
     words: Vec<String>,
     /// The stems in each language, computed on first use.
     stems: [OnceCell<Vec<String>>; LANGUAGES.len()],
 }
 
-const fn is_break(c: char) -> bool {
+const fn is_clause_break(c: char) -> bool {
     matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '\n' | '(' | ')' | '…' | '،' | '؛' | '؟')
 }
 
-impl Parts {
-    pub(super) fn of(text: &str) -> Self {
-        let part = |part| Part { words: words(&simplify(part)), stems: Default::default() };
-        Self(text.split(is_break).map(part).collect())
+impl Clauses {
+    pub(super) fn parse(text: &str) -> Self {
+        let clause = |clause| Clause { words: words(&simplify(clause)), stems: Default::default() };
+        Self(text.split(is_clause_break).map(clause).collect())
     }
 }
 
-impl Part {
+impl Clause {
     fn stems(&self, language: &Language) -> &[String] {
         let stems = || self.words.iter().map(|word| language.stem(word)).collect();
-        self.stems[language.place()].get_or_init(stems)
+        self.stems[language.index()].get_or_init(stems)
     }
 }
 
@@ -71,9 +71,9 @@ impl Rule {
             return Some(Self::Situation(rows));
         }
         let simplified = simplify_phrase(phrase)?;
-        let is_row_of_words = simplified.starts_with(' ') && !phrase.contains(is_break);
+        let is_word_sequence = simplified.starts_with(' ') && !phrase.contains(is_clause_break);
         Some(match Language::find(language) {
-            Some(language) if is_row_of_words => {
+            Some(language) if is_word_sequence => {
                 Self::Words(Phrase::new(language, phrase, &words(&simplified)))
             }
             _ => Self::Exact(simplified),
@@ -81,7 +81,7 @@ impl Rule {
     }
 
     /// Substrings for the prefilter: a simplified text can match only if it contains one from each row.
-    pub(super) fn signs(&self) -> Vec<Vec<String>> {
+    pub(super) fn needles(&self) -> Vec<Vec<String>> {
         match self {
             Self::Exact(simplified) => vec![vec![simplified.clone()]],
             Self::Situation(rows) => {
@@ -89,10 +89,11 @@ impl Rule {
             }
             Self::Words(phrase) => {
                 let before = if phrase.language.has_prefixes() { "" } else { " " };
-                let sign = |word: &Word| format!("{before}{}", word.sign);
-                let signs =
-                    |(word, others): &(Word, &[Word])| iter::once(word).chain(*others).map(sign).collect();
-                phrase.words.iter().map(signs).collect()
+                let needle = |word: &Word| format!("{before}{}", word.needle);
+                let needles = |(word, alternatives): &(Word, &[Word])| {
+                    iter::once(word).chain(*alternatives).map(needle).collect()
+                };
+                phrase.words.iter().map(needles).collect()
             }
         }
     }
@@ -102,7 +103,7 @@ impl Rule {
     }
 
     /// Assumes that the text has passed the prefilter.
-    pub(super) fn is_in(&self, Parts(parts): &Parts, simplified: &str) -> bool {
+    pub(super) fn matches(&self, Clauses(clauses): &Clauses, simplified: &str) -> bool {
         let phrase = match self {
             Self::Exact(_) => return true,
             Self::Situation(_) => {
@@ -111,55 +112,57 @@ impl Rule {
             Self::Words(phrase) => phrase,
         };
         // One word alone may mean something else in another language: "brand" is a fire in German.
-        let may_be_in = |part: &Part| phrase.words.len() > 1 || phrase.language.may_have(&part.words);
-        parts.iter().any(|part| phrase.is_said(part) && may_be_in(part))
+        let language_fits =
+            |clause: &Clause| phrase.words.len() > 1 || phrase.language.could_match(&clause.words);
+        clauses.iter().any(|clause| phrase.occurs_in(clause) && language_fits(clause))
     }
 }
 
 impl Phrase {
     fn new(language: &'static Language, phrase: &str, words: &[String]) -> Self {
-        let is_built_in = defaults::of(language.tag).contains(&phrase);
-        let says_more = is_built_in && words.len() > 1;
-        let meant = |word: &String| {
+        let is_built_in = defaults::for_language(language.tag).contains(&phrase);
+        let use_synonyms = is_built_in && words.len() > 1;
+        let with_synonyms = |word: &String| {
             let word = Word::new(language, word);
-            let others = if says_more { synonyms::of(language, &word.stem) } else { &[] };
-            (word, others)
+            let alternatives = if use_synonyms { synonyms::lookup(language, &word.stem) } else { &[] };
+            (word, alternatives)
         };
-        Self { language, words: words.iter().map(meant).collect(), is_built_in }
+        Self { language, words: words.iter().map(with_synonyms).collect(), is_built_in }
     }
 
     /// Whether the clause contains the phrase, not negated and not about another time.
-    fn is_said(&self, part: &Part) -> bool {
+    fn occurs_in(&self, clause: &Clause) -> bool {
         let Some((first, rest)) = self.words.split_first() else { return false };
-        let (words, stems) = (&part.words, part.stems(self.language));
-        (0..words.len()).any(|place| {
-            is_one(first, &stems[place])
-                && goes_on(rest, &stems[place + 1..])
-                && !deny(&words[..place], &words[place..])
-                && !(self.is_built_in && is_calm(words, place, rest.is_empty()))
+        let (words, stems) = (&clause.words, clause.stems(self.language));
+        (0..words.len()).any(|index| {
+            matches_stem(first, &stems[index])
+                && matches_rest(rest, &stems[index + 1..])
+                && !is_negated(&words[..index], &words[index..])
+                && !(self.is_built_in && is_false_positive(words, index, rest.is_empty()))
         })
     }
 }
 
-fn goes_on(phrase: &[(Word, &[Word])], stems: &[String]) -> bool {
+fn matches_rest(phrase: &[(Word, &[Word])], stems: &[String]) -> bool {
     let Some((next, rest)) = phrase.split_first() else { return true };
-    let near = stems.iter().enumerate().take(BETWEEN_MAX + 1);
-    near.filter(|(_, stem)| is_one(next, stem)).any(|(place, _)| goes_on(rest, &stems[place + 1..]))
+    let near = stems.iter().enumerate().take(MAX_WORD_GAP + 1);
+    near.filter(|(_, stem)| matches_stem(next, stem))
+        .any(|(index, _)| matches_rest(rest, &stems[index + 1..]))
 }
 
-fn is_one((word, others): &(Word, &[Word]), stem: &str) -> bool {
-    word.stem == stem || others.iter().any(|other| other.stem == stem)
+fn matches_stem((word, alternatives): &(Word, &[Word]), stem: &str) -> bool {
+    word.stem == stem || alternatives.iter().any(|other| other.stem == stem)
 }
 
 impl Word {
     pub(super) fn new(language: &Language, word: &str) -> Self {
         let stem = language.stem(word);
         let common = stem.chars().zip(word.chars()).take_while(|(one, other)| one == other);
-        let sign = if language.has_prefixes() {
+        let needle = if language.has_prefixes() {
             stem.chars().take(1).collect()
         } else {
-            common.map(|(c, _)| c).take(SIGN_CHARS).collect()
+            common.map(|(c, _)| c).take(NEEDLE_CHARS).collect()
         };
-        Self { stem, sign }
+        Self { stem, needle }
     }
 }

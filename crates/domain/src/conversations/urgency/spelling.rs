@@ -10,7 +10,7 @@ const KEYWORDS: &str = "alarm arcing backing basement boiler breaker broke broke
     smoking sparking sparks spraying storm toilet trapped urgent water";
 /// Typos that are too short or too distant for the edit-distance rule.
 #[rustfmt::skip]
-const KNOWN: &[(&str, &str)] = &[
+const KNOWN_TYPOS: &[(&str, &str)] = &[
     ("gss", "gas"), ("gass", "gas"), ("gsa", "gas"), ("fier", "fire"), ("frie", "fire"), ("firr", "fire"), ("haet", "heat"),
     ("heet", "heat"), ("leek", "leak"), ("laek", "leak"), ("pipr", "pipe"), ("piep", "pipe"), ("rood", "roof"), ("uo", "up"),
     ("otu", "out"), ("oit", "out"), ("thru", "through"), ("propain", "propane"), ("babby", "baby"), ("bsby", "baby"),
@@ -26,7 +26,7 @@ const NOT_TYPOS: &str = "baking balking banking barking basking bucking boiled b
     arching arming conditioned harry lighting lightening raising riding rinsing risking store story stormy";
 
 /// `None` if there is nothing to correct.
-pub(super) fn corrected(text: &str) -> Option<String> {
+pub(super) fn correct_typos(text: &str) -> Option<String> {
     let (text, mut has_typo) = (text.to_ascii_lowercase(), false);
     let mut corrected = String::with_capacity(text.len());
     for piece in text.split_inclusive(|c: char| !c.is_alphabetic()) {
@@ -46,7 +46,7 @@ fn correction(word: &str) -> Option<&'static str> {
             && strsim::osa_distance(word, keyword) == 1
     };
     let is_real = || WORDS.contains(&word) || NOT_TYPOS.split(' ').any(|real| real == word);
-    let known = KNOWN.iter().find(|(typo, _)| *typo == word).map(|(_, keyword)| *keyword);
+    let known = KNOWN_TYPOS.iter().find(|(typo, _)| *typo == word).map(|(_, keyword)| *keyword);
     // A trailing "s" or "d" is an inflection, not a typo.
     known.or_else(|| {
         WORDS.iter().copied().find(is_near).filter(|keyword| {

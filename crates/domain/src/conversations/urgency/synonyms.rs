@@ -127,14 +127,14 @@ const AR: &[&str] = &[
 static ROWS: LazyLock<HashMap<(&str, String), Vec<Word>>> = LazyLock::new(|| {
     let rows = [("ar", AR), ("de", DE), ("en", EN), ("es", ES), ("fr", FR), ("pt", PT)];
     let rows = rows.into_iter().filter_map(|(tag, rows)| Some((Language::find(tag)?, rows)));
-    rows.flat_map(|(language, rows)| rows.iter().map(move |row| ready(language, row))).collect()
+    rows.flat_map(|(language, rows)| rows.iter().map(move |row| parse_row(language, row))).collect()
 });
 
-fn ready(language: &'static Language, row: &str) -> ((&'static str, String), Vec<Word>) {
+fn parse_row(language: &'static Language, row: &str) -> ((&'static str, String), Vec<Word>) {
     let words: Vec<_> = simplify(row).split_whitespace().map(|word| Word::new(language, word)).collect();
     ((language.tag, words[0].stem.clone()), words)
 }
 
-pub(super) fn of(language: &Language, stem: &str) -> &'static [Word] {
+pub(super) fn lookup(language: &Language, stem: &str) -> &'static [Word] {
     ROWS.get(&(language.tag, stem.to_owned())).map_or(&[], Vec::as_slice)
 }

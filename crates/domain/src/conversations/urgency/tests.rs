@@ -3,13 +3,14 @@ use serde_json::json;
 
 use super::*;
 
-fn words(words: &[&str]) -> UrgentWords {
-    UrgentWords::new([("en".to_owned(), words.iter().map(|&word| word.to_owned()).collect())].into()).unwrap()
+fn words(words: &[&str]) -> UrgentKeywords {
+    UrgentKeywords::new([("en".to_owned(), words.iter().map(|&word| word.to_owned()).collect())].into())
+        .unwrap()
 }
 
 #[test]
-fn the_defaults_find_emergencies_in_five_languages() {
-    let defaults = UrgentWords::default();
+fn defaults_detect_emergencies_in_five_languages() {
+    let defaults = UrgentKeywords::default();
     for (text, found) in [
         ("Help, we have a GAS LEAK!!!", "gas leak"),
         ("A burst\n  pipe in the cellar", "burst"),
@@ -45,8 +46,8 @@ fn the_defaults_find_emergencies_in_five_languages() {
 const SENTENCES: &str = include_str!("tests/sentences.tsv");
 
 #[test]
-fn the_defaults_tell_emergencies_from_everyday_questions() {
-    let defaults = UrgentWords::default();
+fn defaults_distinguish_emergencies_from_routine_questions() {
+    let defaults = UrgentKeywords::default();
     let halves: Vec<_> = SENTENCES.split("\n\n").collect();
     assert_eq!(halves.len(), 2);
     for (half, expected) in halves.iter().flat_map(|half| [(half, "u"), (half, "n")]) {
@@ -70,21 +71,21 @@ fn the_defaults_tell_emergencies_from_everyday_questions() {
 
 /// Returns the misclassified messages with this label. A model wrote and labeled both files without seeing
 /// the rules.
-fn misjudged<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
+fn misclassified<'a>(messages: &'a str, label: &str) -> Vec<&'a str> {
     let texts = messages.lines().filter_map(|line| line.strip_prefix(label));
-    texts.filter(|text| UrgentWords::default().matches(text).is_some() != (label == "urgent")).collect()
+    texts.filter(|text| UrgentKeywords::default().matches(text).is_some() != (label == "urgent")).collect()
 }
 
 #[test]
-fn accuracy_is_as_documented() {
+fn accuracy_matches_docs() {
     let sets = [include_str!("tests/tuning.tsv"), include_str!("tests/held_out.tsv")];
-    let wrong = sets.map(|messages| ["urgent", "calm"].map(|label| misjudged(messages, label).len()));
+    let wrong = sets.map(|messages| ["urgent", "calm"].map(|label| misclassified(messages, label).len()));
     assert_eq!(wrong, [[17, 19], [10, 6]], "misses and false alarms; update docs/benchmarks.md");
 }
 
 #[test]
-fn what_happens_now_is_urgent_whatever_else_is_said() {
-    let defaults = UrgentWords::default();
+fn ongoing_emergency_is_urgent_despite_routine_cues() {
+    let defaults = UrgentKeywords::default();
     for text in [
         "the radiator just fell off the wall and water is shooting out",
         "el radiador se cayó de la pared y sale agua a chorros",
@@ -122,8 +123,8 @@ fn what_happens_now_is_urgent_whatever_else_is_said() {
 }
 
 #[test]
-fn what_is_over_or_to_come_or_only_asked_is_calm() {
-    let defaults = UrgentWords::default();
+fn past_future_and_hypothetical_events_are_not_urgent() {
+    let defaults = UrgentKeywords::default();
     for text in [
         "The flood last year damaged my fence, can you quote a new one?",
         "La inundación del año pasado dañó mi valla, ¿me dan presupuesto?",
@@ -150,7 +151,7 @@ fn what_is_over_or_to_come_or_only_asked_is_calm() {
 }
 
 #[test]
-fn an_owners_own_phrase_is_found_in_its_own_words_at_any_time() {
+fn custom_phrase_ignores_synonyms_and_time_cues() {
     let words = words(&["quote", "water shooting", "flood"]);
     assert_eq!(words.matches("Could I have a quote next year?"), Some("quote"));
     assert_eq!(words.matches("Last year water was shooting out"), Some("water shooting"));
@@ -163,7 +164,7 @@ fn an_owners_own_phrase_is_found_in_its_own_words_at_any_time() {
 }
 
 #[test]
-fn a_phrase_is_found_as_people_say_it() {
+fn phrase_matches_inflections_and_word_gaps() {
     let words = words(&["pipe burst", "leak"]);
     for text in ["The pipe has just now burst", "bursting pipes, pipe bursts", "it is leaking", "two leaks"] {
         assert!(words.matches(text).is_some(), "{text}");
@@ -183,8 +184,8 @@ fn a_phrase_is_found_as_people_say_it() {
 }
 
 #[test]
-fn a_word_of_one_language_is_not_found_in_a_sentence_of_another() {
-    let words = UrgentWords::new([("de".to_owned(), vec!["Brand".to_owned()])].into()).unwrap();
+fn keyword_does_not_match_in_another_language() {
+    let words = UrgentKeywords::new([("de".to_owned(), vec!["Brand".to_owned()])].into()).unwrap();
     assert_eq!(words.matches("Which brand do you recommend?"), None);
     for text in ["Brand!", "brand im keller", "Hilfe, ein Brand"] {
         assert!(words.matches(text).is_some(), "{text}");
@@ -192,24 +193,24 @@ fn a_word_of_one_language_is_not_found_in_a_sentence_of_another() {
 }
 
 #[test]
-fn no_phrase_of_the_defaults_is_found_by_another_one() {
+fn defaults_have_no_redundant_phrases() {
     for (language, words) in defaults::by_language() {
         let matcher = Matcher::new(&[(language.clone(), words.clone())].into());
-        let mut superfluous = Vec::new();
+        let mut redundant = Vec::new();
         for word in &words {
-            assert!(UrgentWords::default().matches(word).is_some(), "{word}");
+            assert!(UrgentKeywords::default().matches(word).is_some(), "{word}");
             // A situation is broad, and an owner who removes it keeps the narrower phrases.
             let is_situation = |other: &str| situations::SITUATIONS.iter().any(|(name, _)| *name == other);
             let found =
                 matcher.find(word, |other| other != word && !is_situation(other) && !is_situation(word));
-            superfluous.extend(found.map(|other| format!("{word} ({other})")));
+            redundant.extend(found.map(|other| format!("{word} ({other})")));
         }
-        assert_eq!(superfluous, <[String; 0]>::default(), "{language}");
+        assert_eq!(redundant, <[String; 0]>::default(), "{language}");
     }
 }
 
 #[test]
-fn words_match_whole_only() {
+fn keywords_match_whole_words_only() {
     let words = words(&["gas leak", "fire", "24h"]);
     for text in
         ["fire", "(fire)", "fire!", "\u{feff}fire", "x\u{200b} fire", "on-fire", "¿fire?", "my 24h service"]
@@ -246,9 +247,9 @@ fn sharp_s_and_dotted_i_fold() {
 }
 
 #[test]
-fn lists_are_bounded_and_errors_name_the_place() {
+fn invalid_lists_are_rejected_with_specific_errors() {
     let error =
-        |json: serde_json::Value| serde_json::from_value::<UrgentWords>(json).unwrap_err().to_string();
+        |json: serde_json::Value| serde_json::from_value::<UrgentKeywords>(json).unwrap_err().to_string();
     assert!(error(json!({"en": ["ok", "  "]})).starts_with("urgent_words: \"  \" (en) must be a word"));
     assert!(error(json!({"en": ["!?"]})).starts_with("urgent_words: \"!?\" (en) must be a word"));
     assert!(error(json!({"en": ["a".repeat(61)]})).contains("1 to 60 characters"));
@@ -256,34 +257,34 @@ fn lists_are_bounded_and_errors_name_the_place() {
     assert!(error(json!({"not a tag": []})).contains("language tags"));
     let many: BTreeMap<String, Vec<String>> = (0..33).map(|n| (format!("en-x-{n}"), vec![])).collect();
     assert!(error(json!(many)).contains("more than 32"));
-    assert_eq!(UrgentWords::new(BTreeMap::new()).unwrap().matches("fire"), None);
+    assert_eq!(UrgentKeywords::new(BTreeMap::new()).unwrap().matches("fire"), None);
 }
 
 #[test]
 fn json_round_trips() {
-    let defaults = UrgentWords::default();
+    let defaults = UrgentKeywords::default();
     let json = serde_json::to_value(&defaults).unwrap();
     assert_eq!(json["de"][0], "Notfall");
-    assert_eq!(serde_json::from_value::<UrgentWords>(json).unwrap(), defaults);
+    assert_eq!(serde_json::from_value::<UrgentKeywords>(json).unwrap(), defaults);
 }
 
 proptest! {
     #[test]
-    fn a_word_is_found_among_other_text_in_any_case(
+    fn keyword_matches_in_any_case_and_context(
         before in "(\\PC{0,30}[ .,!?])?",
-        behind in "([ .,!?]\\PC{0,30})?",
+        after in "([ .,!?]\\PC{0,30})?",
         upper in any::<bool>(),
     ) {
         // Uses a language without grammar support, where a random "no" cannot negate the word.
-        let words = UrgentWords::new([("sv".to_owned(), vec!["Überflutung".to_owned()])].into()).unwrap();
+        let words = UrgentKeywords::new([("sv".to_owned(), vec!["Überflutung".to_owned()])].into()).unwrap();
         let word = if upper { "ÜBERFLUTUNG" } else { "uberflutung" };
-        let text = format!("{before}{word}{behind}");
+        let text = format!("{before}{word}{after}");
         prop_assert_eq!(words.matches(&text), Some("Überflutung"));
     }
 
     #[test]
-    fn any_list_that_is_taken_finds_its_own_words(list in proptest::collection::vec("\\PC{1,20}", 1..5)) {
-        if let Ok(words) = UrgentWords::new([("en".to_owned(), list.clone())].into()) {
+    fn valid_list_matches_its_own_keywords(list in proptest::collection::vec("\\PC{1,20}", 1..5)) {
+        if let Ok(words) = UrgentKeywords::new([("en".to_owned(), list.clone())].into()) {
             for word in &list {
                 prop_assert!(words.matches(word).is_some(), "{word:?}");
             }
@@ -292,12 +293,12 @@ proptest! {
 
     #[test]
     fn searching_never_panics(text in any::<String>()) {
-        let _ = UrgentWords::default().matches(&text);
+        let _ = UrgentKeywords::default().matches(&text);
     }
 }
 
 #[test]
-fn a_hazard_shows_the_customers_language() {
+fn hazard_identifies_customer_language() {
     for (text, usual, language) in [
         ("Huele a gas en la cocina", "en", Some("es")),
         ("I smell gas", "es", Some("en")),

@@ -5,7 +5,7 @@ use std::collections::HashSet;
 use super::ClaimRequest;
 use crate::delivery::Delivery;
 use crate::notices::budget::Reserve;
-use crate::notices::bundling::{Summary, is_shared};
+use crate::notices::bundling::{BundleSummary, should_bundle};
 use crate::settings::NotificationSettings;
 
 /// One text, sent as `delivery`, that also covers `others`.
@@ -18,13 +18,13 @@ pub struct Bundle {
 impl Bundle {
     /// Adds a delivery to a matching bundle, or starts a new text.
     pub(super) fn add(texts: &mut Vec<Self>, mut delivery: Delivery) {
-        let is_same = |text: &&mut Self| {
+        let is_compatible = |text: &&mut Self| {
             text.delivery.recipient_id == delivery.recipient_id
                 && text.delivery.kind.is_urgent() == delivery.kind.is_urgent()
                 && can_be_bundled(&text.delivery)
         };
-        let shared = if can_be_bundled(&delivery) { texts.iter_mut().find(is_same) } else { None };
-        match shared {
+        let existing = if can_be_bundled(&delivery) { texts.iter_mut().find(is_compatible) } else { None };
+        match existing {
             Some(text) => {
                 // Send as the delivery with the most attempts, to preserve the attempt count.
                 if delivery.attempts > text.delivery.attempts {
@@ -41,15 +41,15 @@ impl Bundle {
         &self,
         settings: &NotificationSettings,
         request: &ClaimRequest<'_>,
-    ) -> Option<Summary> {
+    ) -> Option<BundleSummary> {
         // A resent bundle may hold both a notice and its reminder; count each chat once.
         let mut chats = HashSet::new();
         let mut is_first = |id| chats.insert(id);
-        let one_a_chat =
+        let one_per_chat =
             self.deliveries().filter(|delivery| delivery.conversation_id.is_none_or(&mut is_first));
-        let told: Vec<_> = one_a_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
+        let notices: Vec<_> = one_per_chat.map(|delivery| (&delivery.facts, delivery.created_at)).collect();
         let clock = settings.clock(request.default_country, request.now);
-        (told.len() > 1).then(|| Summary::of(&told, &clock))
+        (notices.len() > 1).then(|| BundleSummary::from_notices(&notices, &clock))
     }
 
     /// How much of the emergency reserve the bundle may use.
@@ -69,5 +69,6 @@ impl Bundle {
 
 /// Whether a notice was delayed, however briefly, and can therefore be bundled.
 pub fn can_be_bundled(delivery: &Delivery) -> bool {
-    !delivery.is_call() && is_shared(delivery.kind, delivery.due_without_push().since(delivery.created_at))
+    !delivery.is_call()
+        && should_bundle(delivery.kind, delivery.due_without_push().since(delivery.created_at))
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::{Bundle, can_be_bundled};
 use crate::delivery::{Delivery, DeliveryState};
 use crate::ids::{ConversationId, DeliveryId, RecipientId};
-use crate::notices::bundling::{FloodLane, FloodMark, FloodRules};
+use crate::notices::bundling::{FloodFingerprint, FloodLane, FloodRules};
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
@@ -14,28 +14,28 @@ use crate::time::Timestamp;
 pub struct RecentTexts {
     rules: FloodRules,
     /// Recent notices, whether sent or held back.
-    notices: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodMark>>,
+    notices: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodFingerprint>>,
     /// When a phone last got a held-back text, keyed by urgency.
-    shared_at: HashMap<(RecipientId, bool), Timestamp>,
+    last_bundle_at: HashMap<(RecipientId, bool), Timestamp>,
     /// The texts that are assumed to have arrived: whether each was urgent, and when it was sent.
     arrived: HashMap<DeliveryId, (bool, Timestamp)>,
     /// When a recipient was last notified of a conversation, keyed by urgency.
-    told: HashMap<(RecipientId, ConversationId, bool), Timestamp>,
+    notified_at: HashMap<(RecipientId, ConversationId, bool), Timestamp>,
 }
 
 impl RecentTexts {
     /// `notices` are the recent notices, `texts` the recent attempts with their start times, oldest first.
     pub fn new(rules: FloodRules, notices: &[Delivery], texts: &[(Delivery, Timestamp)]) -> Self {
         use DeliveryState::{Failed, Ready, Undelivered, Unknown};
-        let (shared_at, arrived, told) = Default::default();
-        let mut recent = Self { rules, notices: HashMap::new(), shared_at, arrived, told };
+        let (last_bundle_at, arrived, notified_at) = Default::default();
+        let mut recent = Self { rules, notices: HashMap::new(), last_bundle_at, arrived, notified_at };
         for delivery in notices {
-            recent.count(delivery);
+            recent.track(delivery);
         }
         for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
             let is_urgent = text.kind.is_urgent();
             if let Some(recipient) = text.recipient_id.filter(|_| can_be_bundled(text)) {
-                recent.shared_at.insert((recipient, is_urgent), *at);
+                recent.last_bundle_at.insert((recipient, is_urgent), *at);
             }
             if !matches!(text.state, Ready | Failed | Undelivered | Unknown) {
                 recent.arrived.insert(text.id, (is_urgent, *at));
@@ -50,9 +50,9 @@ impl RecentTexts {
     }
 
     /// Records that `text` notified a recipient of a conversation, alone or in a bundle.
-    pub fn note_told(&mut self, text: DeliveryId, recipient: RecipientId, chat: ConversationId) {
+    pub fn record_notified(&mut self, text: DeliveryId, recipient: RecipientId, chat: ConversationId) {
         if let Some(&(is_urgent, at)) = self.arrived.get(&text) {
-            let latest = self.told.entry((recipient, chat, is_urgent)).or_insert(at);
+            let latest = self.notified_at.entry((recipient, chat, is_urgent)).or_insert(at);
             *latest = at.max(*latest);
         }
     }
@@ -71,9 +71,11 @@ impl RecentTexts {
         // Texts before this time were about an earlier wait.
         let waits_since = delivery.created_at.minus(Duration::from_secs(facts.waiting_s));
         let is_urgent = delivery.kind.is_urgent();
-        let told_at =
-            *self.told.get(&(recipient, chat, is_urgent)).filter(|told_at| **told_at >= waits_since)?;
-        settings.reminder_waits_until(told_at, is_urgent, now)
+        let last_notified_at = *self
+            .notified_at
+            .get(&(recipient, chat, is_urgent))
+            .filter(|last_notified_at| **last_notified_at >= waits_since)?;
+        settings.reminder_waits_until(last_notified_at, is_urgent, now)
     }
 
     /// When a held-back text can be sent; `None` unless all its notices must wait. Also counts the text
@@ -82,7 +84,7 @@ impl RecentTexts {
         let own: HashSet<DeliveryId> = text.deliveries().map(|delivery| delivery.id).collect();
         let waits = text.deliveries().map(|delivery| self.waits_until(delivery, &own, now));
         let until = waits.min().flatten();
-        text.deliveries().for_each(|delivery| self.count(delivery));
+        text.deliveries().for_each(|delivery| self.track(delivery));
         until
     }
 
@@ -93,18 +95,19 @@ impl RecentTexts {
         own: &HashSet<DeliveryId>,
         now: Timestamp,
     ) -> Option<Timestamp> {
-        let mark = FloodMark::of(delivery.kind, &delivery.facts).filter(|_| delivery.attempts == 0)?;
+        let fingerprint = FloodFingerprint::for_notice(delivery.kind, &delivery.facts)
+            .filter(|_| delivery.attempts == 0)?;
         let recipient = delivery.recipient_id?;
-        let notices = self.notices.get(&(recipient, mark.lane())).into_iter().flatten();
-        let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, mark)| mark);
-        let shared_at = self.shared_at.get(&(recipient, delivery.kind.is_urgent())).copied();
-        self.rules.held_until(&mark, earlier, (shared_at, can_be_bundled(delivery)), now)
+        let notices = self.notices.get(&(recipient, fingerprint.lane())).into_iter().flatten();
+        let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, fingerprint)| fingerprint);
+        let last_bundle_at = self.last_bundle_at.get(&(recipient, delivery.kind.is_urgent())).copied();
+        self.rules.held_until(&fingerprint, earlier, (last_bundle_at, can_be_bundled(delivery)), now)
     }
 
-    fn count(&mut self, delivery: &Delivery) {
-        let mark = FloodMark::of(delivery.kind, &delivery.facts);
-        if let (Some(recipient), Some(mark)) = (delivery.recipient_id, mark) {
-            self.notices.entry((recipient, mark.lane())).or_default().insert(delivery.id, mark);
+    fn track(&mut self, delivery: &Delivery) {
+        let fingerprint = FloodFingerprint::for_notice(delivery.kind, &delivery.facts);
+        if let (Some(recipient), Some(fingerprint)) = (delivery.recipient_id, fingerprint) {
+            self.notices.entry((recipient, fingerprint.lane())).or_default().insert(delivery.id, fingerprint);
         }
     }
 }

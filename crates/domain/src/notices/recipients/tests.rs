@@ -1,8 +1,8 @@
 use super::*;
-use crate::company::opening_hours::QuietHours;
+use crate::business::business_hours::QuietHours;
 use crate::ids::RecipientId;
-use crate::people::recipient::{DisabledReason, MailWhen, RecipientRole};
 use crate::phone::{Country, PhoneNumber};
+use crate::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
 use crate::time::{Clock, ManualClock};
 
 pub(crate) const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
@@ -20,11 +20,11 @@ pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
         verified_at: Some(clock.now()),
         disabled_reason: None,
         email: None,
-        email_when: MailWhen::Never,
+        email_when: EmailPolicy::Never,
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        absences: Vec::new(),
+        time_off: Vec::new(),
         user_id: None,
         created_at: clock.now(),
     }
@@ -38,7 +38,7 @@ pub(crate) fn hours(from: &str, to: &str) -> QuietHours {
 }
 
 fn chat(kind: NoticeType) -> Notice {
-    Notice::of(NoticeKind::Chat(kind))
+    Notice::new(NoticeKind::Chat(kind))
 }
 
 fn dispositions(notice: &Notice, settings: &NotificationSettings, people: &[Recipient]) -> Vec<Disposition> {
@@ -50,7 +50,7 @@ fn send(kind: NoticeType) -> Disposition {
 }
 
 #[test]
-fn the_owner_comes_first_and_a_shared_number_is_texted_once() {
+fn owner_is_first_and_shared_number_is_texted_once() {
     let manager = recipient("+14155552671", RecipientRole::Manager);
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let people = [manager, owner];
@@ -61,7 +61,7 @@ fn the_owner_comes_first_and_a_shared_number_is_texted_once() {
 }
 
 #[test]
-fn nobody_to_tell_is_itself_accounted_for() {
+fn empty_recipient_list_is_recorded() {
     let settings = NotificationSettings::default();
     assert_eq!(
         dispositions(&chat(NoticeType::NewChat), &settings, &[]),
@@ -70,7 +70,7 @@ fn nobody_to_tell_is_itself_accounted_for() {
 }
 
 #[test]
-fn each_reason_not_to_send_is_named() {
+fn suppression_reports_specific_reason() {
     let settings = NotificationSettings::default();
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let one = |change: fn(&mut Recipient), settings: &NotificationSettings| {
@@ -95,7 +95,7 @@ fn each_reason_not_to_send_is_named() {
 }
 
 #[test]
-fn own_quiet_hours_take_the_place_of_the_companys() {
+fn recipient_quiet_hours_override_business_quiet_hours() {
     // `NOW` is 20:26:40 UTC.
     let settings = NotificationSettings { quiet_hours: Some(hours("20:00", "22:00")), ..Default::default() };
     let mut people =
@@ -119,45 +119,45 @@ fn own_quiet_hours_take_the_place_of_the_companys() {
 }
 
 #[test]
-fn who_does_not_want_urgency_still_hears_of_what_it_is_besides() {
+fn recipient_with_urgent_off_gets_fallback_type() {
     // `NOW` is a Thursday evening.
     let hours = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "08:00", "to": "18:00"}]}}"#;
     let open = NotificationSettings::default();
     let closed =
         NotificationSettings { opening_hours: Some(serde_json::from_str(hours).unwrap()), ..open.clone() };
-    let told = |wanted, in_place_of, settings: &NotificationSettings| {
+    let notified = |wanted, fallback_type, settings: &NotificationSettings| {
         let mut owner = recipient("+14155552671", RecipientRole::Owner);
         owner.types = Some([wanted].into());
-        let notice = Notice { in_place_of, ..chat(NoticeType::UrgentChat) };
+        let notice = Notice { fallback_type, ..chat(NoticeType::UrgentChat) };
         dispositions(&notice, settings, &[owner])[0]
     };
     let type_off = Disposition::Suppress(DeliveryReason::TypeOff);
     for kind in [NoticeType::NewChat, NoticeType::CustomerReply, NoticeType::UnassignedChat] {
-        assert_eq!(told(kind, Some(kind), &open), send(kind));
-        assert_eq!(told(kind, None, &open), type_off);
+        assert_eq!(notified(kind, Some(kind), &open), send(kind));
+        assert_eq!(notified(kind, None, &open), type_off);
     }
     let began = Some(NoticeType::NewChat);
-    assert_eq!(told(NoticeType::OfflineHours, began, &closed), send(NoticeType::UrgentChat));
+    assert_eq!(notified(NoticeType::OfflineHours, began, &closed), send(NoticeType::UrgentChat));
     let every_evening = r#"{"time_zone": "UTC", "weekly": {"thursday": [{"from": "20:00", "to": "24:00"}]}}"#;
     let quiet =
         NotificationSettings { quiet_hours: Some(serde_json::from_str(every_evening).unwrap()), ..closed };
     assert_eq!(
-        told(NoticeType::OfflineHours, began, &quiet),
+        notified(NoticeType::OfflineHours, began, &quiet),
         send(NoticeType::UrgentChat),
         "bypasses quiet hours"
     );
     let no_urgency =
         NotificationSettings { types: [NoticeType::OfflineHours].into(), quiet_hours: None, ..quiet.clone() };
-    assert_eq!(told(NoticeType::OfflineHours, began, &no_urgency), send(NoticeType::OfflineHours));
-    assert_eq!(told(NoticeType::OfflineHours, began, &open), type_off);
-    assert_eq!(told(NoticeType::OfflineHours, Some(NoticeType::CustomerReply), &quiet), type_off);
+    assert_eq!(notified(NoticeType::OfflineHours, began, &no_urgency), send(NoticeType::OfflineHours));
+    assert_eq!(notified(NoticeType::OfflineHours, began, &open), type_off);
+    assert_eq!(notified(NoticeType::OfflineHours, Some(NoticeType::CustomerReply), &quiet), type_off);
 }
 
 #[test]
-fn an_unverified_number_gets_nothing_about_a_chat() {
-    let gone = [Recipient { verified_at: None, ..recipient("+14155552671", RecipientRole::Manager) }];
+fn unverified_number_gets_no_chat_notices() {
+    let unverified = [Recipient { verified_at: None, ..recipient("+14155552671", RecipientRole::Manager) }];
     let is_sent = |kind: &NoticeKind| {
-        dispositions(&Notice::of(*kind), &NotificationSettings::default(), &gone)
+        dispositions(&Notice::new(*kind), &NotificationSettings::default(), &unverified)
             != [Disposition::Suppress(DeliveryReason::Unverified)]
     };
     let sent: Vec<_> = NoticeKind::ALL.into_iter().filter(is_sent).collect();
@@ -165,12 +165,12 @@ fn an_unverified_number_gets_nothing_about_a_chat() {
 }
 
 #[test]
-fn a_test_reaches_one_unverified_recipient_even_when_notices_are_off() {
+fn test_notice_reaches_unverified_recipient_with_notifications_off() {
     let settings = NotificationSettings { enabled: false, ..NotificationSettings::default() };
     let mut owner = recipient("+14155552671", RecipientRole::Owner);
     owner.verified_at = None;
     let manager = recipient("+14155552672", RecipientRole::Manager);
-    let notice = Notice { only: Some(owner.id), ..Notice::of(NoticeKind::Test) };
+    let notice = Notice { only: Some(owner.id), ..Notice::new(NoticeKind::Test) };
     let people = [owner, manager];
     assert_eq!(
         dispositions(&notice, &settings, &people),
@@ -179,33 +179,33 @@ fn a_test_reaches_one_unverified_recipient_even_when_notices_are_off() {
 }
 
 #[test]
-fn what_had_to_wait_is_looked_at_again() {
+fn delayed_notice_is_rechecked() {
     let settings = NotificationSettings::default();
     let owner = recipient("+14155552671", RecipientRole::Owner);
     let kind = NoticeKind::Chat(NoticeType::NewChat);
-    let again = |kind, settings: &NotificationSettings, owner, chat| {
+    let run_recheck = |kind, settings: &NotificationSettings, owner, chat| {
         recheck((kind, &NoticeFacts::default()), settings, (owner, &[]), chat, NOW)
             .map(|(to, _)| to.phone.as_e164().to_owned())
     };
-    let waits = ChatSince::default();
-    let (settled, overtaken) =
-        (ChatSince { is_settled: true, ..waits }, ChatSince { is_overtaken: true, ..waits });
+    let waits = ChatChanges::default();
+    let (settled, superseded) =
+        (ChatChanges { is_settled: true, ..waits }, ChatChanges { is_superseded: true, ..waits });
     let to_owner = Ok("+14155552671".to_owned());
-    assert_eq!(again(kind, &settings, Some(&owner), waits), to_owner);
-    assert_eq!(again(kind, &settings, None, waits), Err(DeliveryReason::RecipientRemoved));
-    assert_eq!(again(kind, &settings, Some(&owner), settled), Err(DeliveryReason::Answered));
-    assert_eq!(again(kind, &settings, Some(&owner), overtaken), Err(DeliveryReason::Overtaken));
+    assert_eq!(run_recheck(kind, &settings, Some(&owner), waits), to_owner);
+    assert_eq!(run_recheck(kind, &settings, None, waits), Err(DeliveryReason::RecipientRemoved));
+    assert_eq!(run_recheck(kind, &settings, Some(&owner), settled), Err(DeliveryReason::Answered));
+    assert_eq!(run_recheck(kind, &settings, Some(&owner), superseded), Err(DeliveryReason::Overtaken));
     let urgent = NoticeKind::Chat(NoticeType::UrgentChat);
     let at_night = Recipient { types: Some([NoticeType::OfflineHours].into()), ..owner.clone() };
-    assert_eq!(again(urgent, &settings, Some(&at_night), waits), to_owner);
+    assert_eq!(run_recheck(urgent, &settings, Some(&at_night), waits), to_owner);
     // A requested link is still useful after the chat has a reply.
-    assert_eq!(again(NoticeKind::NewLink, &settings, Some(&owner), settled), to_owner);
+    assert_eq!(run_recheck(NoticeKind::NewLink, &settings, Some(&owner), settled), to_owner);
     let off = NotificationSettings { enabled: false, ..settings };
-    assert_eq!(again(kind, &off, Some(&owner), waits), Err(DeliveryReason::SwitchedOff));
+    assert_eq!(run_recheck(kind, &off, Some(&owner), waits), Err(DeliveryReason::SwitchedOff));
 }
 
 #[test]
-fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
+fn delayed_notice_respects_quiet_hours_unless_urgent_or_in_conversation() {
     let quiet = serde_json::json!({ "time_zone": "UTC", "weekly": { "thursday": [{ "from": "20:00", "to": "24:00" }] } });
     let quiet_hours = serde_json::from_value(quiet).unwrap();
     let settings = NotificationSettings { quiet_hours, ..NotificationSettings::default() };
@@ -213,7 +213,7 @@ fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
     let not_before = |kind, is_in_conversation| {
         let facts = NoticeFacts { is_in_conversation, ..NoticeFacts::default() };
         let notice = (NoticeKind::Chat(kind), &facts);
-        recheck(notice, &settings, (Some(&owner), &[]), ChatSince::default(), NOW).unwrap().1
+        recheck(notice, &settings, (Some(&owner), &[]), ChatChanges::default(), NOW).unwrap().1
     };
     assert_eq!(not_before(NoticeType::CustomerReply, false).to_string(), "2026-05-29T00:00:00Z");
     assert_eq!(not_before(NoticeType::CustomerReply, true), NOW);
@@ -221,57 +221,57 @@ fn what_is_late_wakes_nobody_but_who_is_in_the_conversation() {
 }
 
 #[test]
-fn everybody_hears_of_a_customer_whose_partner_cannot_be_told() {
+fn everyone_is_notified_if_target_recipient_is_unavailable() {
     let settings = NotificationSettings::default();
     let partner = recipient("+14155552671", RecipientRole::Owner);
     let manager = recipient("+14155552672", RecipientRole::Manager);
-    let reply = Notice { only: Some(partner.id), ..Notice::of(NoticeKind::Chat(NoticeType::CustomerReply)) };
-    let told = |people: &[Recipient]| {
+    let reply = Notice { only: Some(partner.id), ..Notice::new(NoticeKind::Chat(NoticeType::CustomerReply)) };
+    let notified = |people: &[Recipient]| {
         let plans = plan(&reply, &settings, people, NOW).into_iter();
         let sent = plans.filter(|plan| plan.disposition == send(NoticeType::CustomerReply));
         sent.map(|plan| plan.recipient.unwrap().phone.as_e164().to_owned()).collect::<Vec<_>>()
     };
-    assert_eq!(told(&[partner.clone(), manager.clone()]), ["+14155552671"]);
+    assert_eq!(notified(&[partner.clone(), manager.clone()]), ["+14155552671"]);
     let unwilling = Recipient { types: Some([NoticeType::NewChat].into()), ..partner.clone() };
     let opted_out = Recipient { disabled_reason: Some(DisabledReason::OptedOut), ..partner };
     for people in [vec![manager.clone()], vec![unwilling, manager.clone()], vec![opted_out, manager]] {
-        assert_eq!(told(&people), ["+14155552672"]);
+        assert_eq!(notified(&people), ["+14155552672"]);
     }
 }
 
 #[test]
-fn an_absence_rests_ordinary_notices_while_a_colleague_is_told() {
+fn time_off_delays_non_urgent_notices_if_teammate_covers() {
     let back = NOW.plus(std::time::Duration::from_secs(7_200));
     let sam =
-        Recipient { absences: vec![away(NOW, back)], ..recipient("+14155552671", RecipientRole::Owner) };
+        Recipient { time_off: vec![time_off(NOW, back)], ..recipient("+14155552671", RecipientRole::Owner) };
     let mia = recipient("+14155552672", RecipientRole::Manager);
-    let told_at = |kind, colleague: Recipient| {
-        let notice = Notice::of(NoticeKind::Chat(kind));
-        let people = [sam.clone(), colleague];
+    let notified_at = |kind, teammate: Recipient| {
+        let notice = Notice::new(NoticeKind::Chat(kind));
+        let people = [sam.clone(), teammate];
         match plan(&notice, &NotificationSettings::default(), &people, NOW)[0].disposition {
             Disposition::Send { not_before, .. } => not_before,
             Disposition::Suppress(reason) => panic!("{reason:?}"),
         }
     };
-    assert_eq!(told_at(NoticeType::NewChat, mia.clone()), back);
-    assert_eq!(told_at(NoticeType::UrgentChat, mia.clone()), NOW);
-    for nobody in [
-        Recipient { absences: vec![away(NOW, back)], ..mia.clone() },
+    assert_eq!(notified_at(NoticeType::NewChat, mia.clone()), back);
+    assert_eq!(notified_at(NoticeType::UrgentChat, mia.clone()), NOW);
+    for unavailable in [
+        Recipient { time_off: vec![time_off(NOW, back)], ..mia.clone() },
         Recipient { texts_fail: true, ..mia.clone() },
         Recipient { verified_at: None, ..mia.clone() },
         Recipient { types: Some([NoticeType::UrgentChat].into()), ..mia },
     ] {
-        assert_eq!(told_at(NoticeType::NewChat, nobody), NOW);
+        assert_eq!(notified_at(NoticeType::NewChat, unavailable), NOW);
     }
 }
 
-pub(crate) fn away(from: Timestamp, until: Timestamp) -> crate::people::absence::Absence {
-    let id = crate::AbsenceId::mint(&ManualClock::new(NOW));
-    crate::people::absence::Absence { id, instead: None, from, until, created_by: None }
+pub(crate) fn time_off(from: Timestamp, until: Timestamp) -> crate::team::time_off::TimeOff {
+    let id = crate::TimeOffId::mint(&ManualClock::new(NOW));
+    crate::team::time_off::TimeOff { id, substitute: None, from, until, created_by: None }
 }
 
 #[test]
-fn an_untextable_number_is_still_called_unless_it_opted_out() {
+fn untextable_number_is_called_unless_opted_out() {
     let mut settings = NotificationSettings::default();
     settings.routing.urgent.call_after_min = Some(0);
     for (reason, is_called) in [(DisabledReason::BadNumber, true), (DisabledReason::OptedOut, false)] {
@@ -282,8 +282,8 @@ fn an_untextable_number_is_still_called_unless_it_opted_out() {
 }
 
 #[test]
-fn teammates_get_a_recap_and_the_assignee_does_not() {
-    use crate::notices::wording::{CallText, ComposeInput, OtherScripts, SmsText};
+fn recap_goes_to_teammates_but_not_assignee() {
+    use crate::notices::templates::{CallScript, ComposeInput, OtherScripts, SmsText};
 
     let sam = Recipient { name: "Sam".to_owned(), ..recipient("+14155552671", RecipientRole::Manager) };
     let people = [sam, recipient("+14155552672", RecipientRole::Owner)];
@@ -296,7 +296,7 @@ fn teammates_get_a_recap_and_the_assignee_does_not() {
         };
         facts.recap_for(to, &notice, &people);
         let input = ComposeInput::new((notice.kind, &facts), Duration::ZERO, "LINK", OtherScripts::AsWritten);
-        for text in [SmsText::compose(&input).into_body(), CallText::notice(&input, None).to_string()] {
+        for text in [SmsText::compose(&input).into_body(), CallScript::notice(&input, None).to_string()] {
             assert_eq!(
                 ["Sam", "Burst pipe", "Side door"].map(|words| text.contains(words)),
                 [has_recap, has_recap, true],

@@ -1,105 +1,108 @@
-use super::added::{ADDED_LOOK_MAX, AddedLook, AddedWords};
+use super::extra_messages::{ExtraMessages, ExtraMessagesCheck, MAX_EXTRA_CHECK_INTERVAL};
 use super::*;
 use crate::time::ManualClock;
 
-const BEGINNING: Timestamp = Timestamp::from_micros(0);
+const START: Timestamp = Timestamp::from_micros(0);
 
 /// A conversation's first wait, which no one has acted on.
 const FIRST: Wait = Wait {
-    since: BEGINNING,
-    began_chat: true,
+    since: START,
+    is_first: true,
     urgent_since: None,
-    is_taken: false,
-    taken_by_phone: None,
+    is_claimed: false,
+    claimed_by_phone: None,
     is_read: false,
-    answered_by_phone: None,
-    last_word_at: BEGINNING,
-    told: 0,
+    replied_by_phone: None,
+    last_message_at: START,
+    notice_count: 0,
 };
 /// A wait that follows a staff reply.
-const LATER: Wait = Wait { began_chat: false, ..FIRST };
+const LATER: Wait = Wait { is_first: false, ..FIRST };
 
 const REMINDER: WaitNotice = WaitNotice { kind: NoticeType::UnassignedChat, only: None, is_urgent: false };
 const REPLY: WaitNotice = WaitNotice { kind: NoticeType::CustomerReply, only: None, is_urgent: false };
 
 fn after(seconds: u64) -> Timestamp {
-    BEGINNING.plus(Duration::from_secs(seconds))
+    START.plus(Duration::from_secs(seconds))
 }
 
-fn anybody() -> RecipientId {
-    RecipientId::mint(&ManualClock::new(BEGINNING))
+fn new_recipient_id() -> RecipientId {
+    RecipientId::mint(&ManualClock::new(START))
 }
 
 /// The notices of a wait that never ends, each with its time in seconds.
-fn told(wait: Wait, settings: &NotificationSettings, first_look: u64) -> Vec<(u64, WaitNotice)> {
-    let (mut wait, mut due_at, mut told) = (wait, Some(after(first_look)), Vec::new());
+fn notices(wait: Wait, settings: &NotificationSettings, first_check: u64) -> Vec<(u64, WaitNotice)> {
+    let (mut wait, mut due_at, mut notices) = (wait, Some(after(first_check)), Vec::new());
     while let Some(now) = due_at {
-        let look = wait.look(settings, now);
-        if let Some(notice) = look.notice {
-            told.push((now.since(BEGINNING).as_secs(), notice));
-            wait.told += 1;
+        let check = wait.check(settings, now);
+        if let Some(notice) = check.notice {
+            notices.push((now.since(START).as_secs(), notice));
+            wait.notice_count += 1;
         }
-        assert!(look.again_at.is_none_or(|next| next > now), "next check must be in the future: {wait:?}");
-        let until_then = look.again_at.map_or(0, |next| next.since(now).as_secs()) / 60;
+        assert!(
+            check.next_check_at.is_none_or(|next| next > now),
+            "next check must be in the future: {wait:?}"
+        );
+        let until_then = check.next_check_at.map_or(0, |next| next.since(now).as_secs()) / 60;
         for minute in 0..until_then {
-            let latest = settings.latest_look_at(now.plus(minutes(minute)));
-            assert!(look.again_at <= Some(latest), "next check exceeds its upper bound: {wait:?}");
+            let latest = settings.latest_check_at(now.plus(minutes(minute)));
+            assert!(check.next_check_at <= Some(latest), "next check exceeds its upper bound: {wait:?}");
         }
-        due_at = look.again_at;
+        due_at = check.next_check_at;
     }
-    told
+    notices
 }
 
 #[test]
-fn a_chat_that_nobody_answers_is_brought_up_with_growing_gaps_eight_times() {
+fn unanswered_chat_gets_eight_reminders_with_backoff() {
     let reminders = |wait| {
-        let minutes = told(wait, &NotificationSettings::default(), 300).into_iter().map(|(at, notice)| {
+        let minutes = notices(wait, &NotificationSettings::default(), 300).into_iter().map(|(at, notice)| {
             assert_eq!(notice, REMINDER);
             at / 60
         });
         minutes.collect::<Vec<_>>()
     };
     assert_eq!(reminders(FIRST), [5, 15, 35, 75, 135, 195, 255, 315]);
-    assert_eq!(reminders(Wait { is_taken: true, ..FIRST }), [5, 35, 65, 105, 165, 225, 285, 345]);
+    assert_eq!(reminders(Wait { is_claimed: true, ..FIRST }), [5, 35, 65, 105, 165, 225, 285, 345]);
 }
 
 #[test]
-fn of_a_customer_who_writes_again_everybody_hears_after_a_moment_and_once_more() {
+fn customer_reply_notifies_everyone_after_delay_then_reminds_once() {
     let settings = NotificationSettings::default();
-    assert_eq!(told(LATER, &settings, 0), [(30, REPLY), (300, REMINDER)]);
+    assert_eq!(notices(LATER, &settings, 0), [(30, REPLY), (300, REMINDER)]);
     for (seconds, expected) in [(0, 0), (90, 90)] {
         let settings = NotificationSettings { customer_reply_after_s: seconds, ..settings.clone() };
-        assert_eq!(told(LATER, &settings, 0)[0], (expected, REPLY));
+        assert_eq!(notices(LATER, &settings, 0)[0], (expected, REPLY));
     }
     let settings = NotificationSettings { customer_reply_after_s: 600, ..settings };
-    assert_eq!(told(LATER, &settings, 0), [(300, REMINDER)], "the reminder would come first");
+    assert_eq!(notices(LATER, &settings, 0), [(300, REMINDER)], "the reminder would come first");
 }
 
 #[test]
-fn whoever_answered_from_the_phone_a_moment_ago_hears_at_once_and_alone() {
-    let (partner, settings) = (anybody(), NotificationSettings::default());
+fn only_recent_phone_replier_is_notified_immediately() {
+    let (partner, settings) = (new_recipient_id(), NotificationSettings::default());
     let since = |minutes: u64| {
-        let answered_at = BEGINNING.minus(Duration::from_secs(minutes * 60));
-        told(Wait { answered_by_phone: Some((partner, answered_at)), ..LATER }, &settings, 0)
+        let replied_at = START.minus(Duration::from_secs(minutes * 60));
+        notices(Wait { replied_by_phone: Some((partner, replied_at)), ..LATER }, &settings, 0)
     };
-    let at_once = (0, WaitNotice { only: Some(partner), ..REPLY });
-    assert_eq!(since(30), [at_once, (300, REMINDER)]);
+    let immediate = (0, WaitNotice { only: Some(partner), ..REPLY });
+    assert_eq!(since(30), [immediate, (300, REMINDER)]);
     assert_eq!(since(31)[0], (30, REPLY));
 }
 
 #[test]
-fn what_has_been_read_or_rang_as_urgent_is_not_told_again_but_still_reminded_of() {
+fn read_or_urgent_message_gets_only_reminders() {
     let settings = NotificationSettings::default();
     let reminder = [(300, REMINDER)];
-    assert_eq!(told(Wait { is_read: true, ..LATER }, &settings, 0), reminder);
-    let rang = told(Wait { urgent_since: Some(after(10)), ..LATER }, &settings, 10);
-    assert_eq!(rang[0], (180, WaitNotice { is_urgent: true, ..REMINDER }));
+    assert_eq!(notices(Wait { is_read: true, ..LATER }, &settings, 0), reminder);
+    let raised = notices(Wait { urgent_since: Some(after(10)), ..LATER }, &settings, 10);
+    assert_eq!(raised[0], (180, WaitNotice { is_urgent: true, ..REMINDER }));
 }
 
 #[test]
-fn reminders_of_the_same_minute_come_together() {
+fn reminders_in_same_minute_are_aligned() {
     let first = |seconds, settings: &NotificationSettings| {
-        settings.unassigned_reminder_at(after(seconds)).unwrap().since(BEGINNING).as_secs()
+        settings.unassigned_reminder_at(after(seconds)).unwrap().since(START).as_secs()
     };
     let settings = NotificationSettings::default();
     assert_eq!([0, 1, 59, 60].map(|began| first(began, &settings)), [300, 300, 300, 360]);
@@ -108,26 +111,26 @@ fn reminders_of_the_same_minute_come_together() {
 }
 
 #[test]
-fn nobody_is_reminded_of_what_they_have_just_been_told() {
+fn reminder_is_delayed_after_recent_notice() {
     let settings = NotificationSettings::default();
-    let until = |told_at, is_urgent| {
-        let until = settings.reminder_waits_until(after(told_at), is_urgent, after(600));
-        until.map(|until| until.since(BEGINNING).as_secs())
+    let until = |notified_at, is_urgent| {
+        let until = settings.reminder_waits_until(after(notified_at), is_urgent, after(600));
+        until.map(|until| until.since(START).as_secs())
     };
-    assert_eq!([300, 359, 360].map(|told_at| until(told_at, false)), [None, None, Some(660)]);
-    assert_eq!([479, 480, 599].map(|told_at| until(told_at, true)), [None, Some(660), Some(720)]);
+    assert_eq!([300, 359, 360].map(|notified_at| until(notified_at, false)), [None, None, Some(660)]);
+    assert_eq!([479, 480, 599].map(|notified_at| until(notified_at, true)), [None, Some(660), Some(720)]);
 }
 
 #[test]
-fn a_type_that_is_off_tells_nobody() {
+fn disabled_type_notifies_no_one() {
     let mut settings = NotificationSettings::default();
     settings.types.remove(&NoticeType::CustomerReply);
-    assert_eq!(told(LATER, &settings, 0), [(300, REMINDER)]);
+    assert_eq!(notices(LATER, &settings, 0), [(300, REMINDER)]);
     settings.types.remove(&NoticeType::UnassignedChat);
-    assert_eq!(settings.unassigned_reminder_at(BEGINNING), None);
+    assert_eq!(settings.unassigned_reminder_at(START), None);
     for wait in [FIRST, LATER] {
-        let look = WaitLook { notice: None, again_at: Some(after(600)) };
-        assert_eq!(wait.look(&settings, after(300)), look, "keeps checking in case the type is re-enabled");
+        let check = WaitCheck { notice: None, next_check_at: Some(after(600)) };
+        assert_eq!(wait.check(&settings, after(300)), check, "keeps checking in case the type is re-enabled");
     }
 }
 
@@ -148,14 +151,14 @@ fn with_hours() -> NotificationSettings {
 }
 
 /// The notice times of a wait that begins at a time of day: `22:03 urgent`, or `+1 08:05` for the next day.
-fn evening(begins: &str, wait: Wait) -> Vec<String> {
+fn notice_times(begins: &str, wait: Wait) -> Vec<String> {
     let begins: Timestamp = format!("2026-02-03T{begins}:00Z").parse().unwrap();
     let urgent_since = wait.urgent_since.map(|_| begins);
-    let wait = Wait { since: begins, last_word_at: begins, urgent_since, ..wait };
+    let wait = Wait { since: begins, last_message_at: begins, urgent_since, ..wait };
     let settings = with_hours();
     let first = settings.new_chat_reminder_at(wait.urgent_since.is_some(), begins).unwrap();
-    let first = if wait.began_chat { first } else { begins };
-    told(wait, &settings, first.since(BEGINNING).as_secs())
+    let first = if wait.is_first { first } else { begins };
+    notices(wait, &settings, first.since(START).as_secs())
         .into_iter()
         .map(|(at, notice)| {
             let at = after(at);
@@ -168,175 +171,191 @@ fn evening(begins: &str, wait: Wait) -> Vec<String> {
 }
 
 #[test]
-fn reminders_rest_while_the_company_is_closed_and_lose_none_of_their_number() {
-    let told = evening("22:00", FIRST);
-    assert_eq!(told[..5], ["+1 08:05", "+1 08:15", "+1 08:35", "+1 09:15", "+1 10:15"]);
-    assert_eq!(told.len(), 8);
-    assert_eq!(evening("17:50", FIRST)[..2], ["17:55", "+1 08:05"], "the next would be at 18:05");
-    assert_eq!(evening("22:00", LATER), ["22:00", "+1 08:05"], "a reply, and one reminder");
+fn reminders_pause_after_hours_without_being_dropped() {
+    let notices = notice_times("22:00", FIRST);
+    assert_eq!(notices[..5], ["+1 08:05", "+1 08:15", "+1 08:35", "+1 09:15", "+1 10:15"]);
+    assert_eq!(notices.len(), 8);
+    assert_eq!(notice_times("17:50", FIRST)[..2], ["17:55", "+1 08:05"], "the next would be at 18:05");
+    assert_eq!(notice_times("22:00", LATER), ["22:00", "+1 08:05"], "a reply, and one reminder");
 }
 
 #[test]
-fn hours_that_never_meet_do_not_silence_a_chat_for_ever() {
+fn permanent_pause_does_not_block_reminders() {
     let mut settings = with_hours();
     settings.quiet_hours =
         serde_json::from_value(serde_json::to_value(settings.opening_hours.as_ref().unwrap()).unwrap())
             .unwrap();
-    assert_eq!(told(FIRST, &settings, 300).len(), 8);
+    assert_eq!(notices(FIRST, &settings, 300).len(), 8);
     let settings = NotificationSettings { unassigned_after_s: 12 * 3_600, ..with_hours() };
-    assert!(!told(FIRST, &settings, 43_200).is_empty(), "interval is longer than the business day");
+    assert!(!notices(FIRST, &settings, 43_200).is_empty(), "interval is longer than the business day");
 }
 
 #[test]
-fn an_urgent_chat_rings_again_at_night_until_somebody_has_it() {
-    let urgent = Wait { urgent_since: Some(BEGINNING), ..FIRST };
+fn urgent_chat_repeats_overnight_until_claimed() {
+    let urgent = Wait { urgent_since: Some(START), ..FIRST };
     let at_night = ["23:03 urgent", "23:10 urgent", "23:30 urgent", "+1 08:05 urgent"];
-    assert_eq!(evening("23:00", urgent)[..4], at_night);
+    assert_eq!(notice_times("23:00", urgent)[..4], at_night);
     assert_eq!(
-        evening("12:00", urgent)[..4],
+        notice_times("12:00", urgent)[..4],
         ["12:03 urgent", "12:10 urgent", "12:30 urgent", "13:10 urgent"]
     );
 
-    let taken = Wait { is_taken: true, ..urgent };
+    let claimed = Wait { is_claimed: true, ..urgent };
     let settings = NotificationSettings::default();
-    assert_eq!(told(taken, &settings, 30 * 60)[0], (30 * 60, REMINDER), "claimed for 30 minutes");
-    let sleeper = Some(anybody());
-    let asked = told(Wait { taken_by_phone: sleeper, ..taken }, &settings, 30 * 60);
-    let at_once = WaitNotice { only: sleeper, is_urgent: true, ..REMINDER };
-    assert_eq!(asked[..2], [(30 * 60, at_once), (60 * 60, REMINDER)]);
+    assert_eq!(notices(claimed, &settings, 30 * 60)[0], (30 * 60, REMINDER), "claimed for 30 minutes");
+    let claimant = Some(new_recipient_id());
+    let asked = notices(Wait { claimed_by_phone: claimant, ..claimed }, &settings, 30 * 60);
+    let immediate = WaitNotice { only: claimant, is_urgent: true, ..REMINDER };
+    assert_eq!(asked[..2], [(30 * 60, immediate), (60 * 60, REMINDER)]);
 }
 
 #[test]
-fn whoever_took_an_urgent_chat_in_its_first_minute_is_asked_alone() {
-    let (rang, sleeper, settings) = (after(5), Some(anybody()), NotificationSettings::default());
-    let taken =
-        Wait { since: rang, urgent_since: Some(rang), is_taken: true, taken_by_phone: sleeper, ..FIRST };
-    let look_at = settings.taken_reminder_at(after(40)).unwrap();
-    let notice = taken.look(&settings, look_at).notice.unwrap();
-    assert_eq!((notice.only, notice.is_urgent), (sleeper, true));
+fn urgent_chat_claimed_in_first_minute_reminds_only_claimant() {
+    let (raised, claimant, settings) = (after(5), Some(new_recipient_id()), NotificationSettings::default());
+    let claimed = Wait {
+        since: raised,
+        urgent_since: Some(raised),
+        is_claimed: true,
+        claimed_by_phone: claimant,
+        ..FIRST
+    };
+    let check_at = settings.claimed_reminder_at(after(40)).unwrap();
+    let notice = claimed.check(&settings, check_at).notice.unwrap();
+    assert_eq!((notice.only, notice.is_urgent), (claimant, true));
 }
 
 #[test]
-fn a_customer_who_goes_on_in_an_urgent_chat_is_urgent_too() {
-    let partner = anybody();
-    let before = Some(BEGINNING.minus(minutes(5)));
-    let reply = Wait { urgent_since: before, is_taken: true, ..LATER };
+fn customer_reply_in_urgent_chat_is_urgent() {
+    let partner = new_recipient_id();
+    let before = Some(START.minus(minutes(5)));
+    let reply = Wait { urgent_since: before, is_claimed: true, ..LATER };
     let urgent = |at, notice| (at, WaitNotice { is_urgent: true, ..notice });
     let repeats = [urgent(180, REMINDER), urgent(600, REMINDER)];
     let settings = NotificationSettings::default();
-    let (first, others) = told(reply, &settings, 0).split_first().map(|(a, b)| (*a, b.to_vec())).unwrap();
+    let (first, others) = notices(reply, &settings, 0).split_first().map(|(a, b)| (*a, b.to_vec())).unwrap();
     assert_eq!((first, &others[..2]), (urgent(30, REPLY), &repeats[..]));
-    let by_phone = Wait { answered_by_phone: before.map(|at| (partner, at)), ..reply };
+    let by_phone = Wait { replied_by_phone: before.map(|at| (partner, at)), ..reply };
     let to_partner = urgent(0, WaitNotice { only: Some(partner), ..REPLY });
-    assert_eq!(told(by_phone, &settings, 0)[..3], [to_partner, repeats[0], repeats[1]]);
-    let read = Wait { is_read: true, taken_by_phone: Some(partner), ..reply };
-    assert_eq!(told(read, &settings, 0), [(30 * 60, REMINDER)], "the claimant may be on the way");
+    assert_eq!(notices(by_phone, &settings, 0)[..3], [to_partner, repeats[0], repeats[1]]);
+    let read = Wait { is_read: true, claimed_by_phone: Some(partner), ..reply };
+    assert_eq!(notices(read, &settings, 0), [(30 * 60, REMINDER)], "the claimant may be on the way");
 }
 
 #[test]
-fn urgency_rings_once_in_half_an_hour_and_is_over_after_half_a_day() {
-    assert!(rings_as_urgent(None, after(0)));
-    assert!(!rings_as_urgent(Some(after(0)), after(30 * 60 - 1)));
-    assert!(rings_as_urgent(Some(after(0)), after(30 * 60)));
-    assert!(rings_as_urgent(Some(after(3 * 86_400)), after(0)), "clock was set back");
+fn urgency_is_raised_once_per_30_minutes_and_expires_after_12_hours() {
+    assert!(should_raise_urgent(None, after(0)));
+    assert!(!should_raise_urgent(Some(after(0)), after(30 * 60 - 1)));
+    assert!(should_raise_urgent(Some(after(0)), after(30 * 60)));
+    assert!(should_raise_urgent(Some(after(3 * 86_400)), after(0)), "clock was set back");
     assert!(stays_urgent(after(0), after(12 * 3_600 - 1)) && !stays_urgent(after(0), after(12 * 3_600)));
 }
 
 /// Runs the extra-message checks to completion; returns the elapsed seconds and the last result.
-fn told_of_added(wait: Wait, added: AddedWords, settings: &NotificationSettings) -> (u64, AddedLook) {
-    let mut now = added.since;
+fn run_extra_checks(
+    wait: Wait,
+    extra: ExtraMessages,
+    settings: &NotificationSettings,
+) -> (u64, ExtraMessagesCheck) {
+    let mut now = extra.since;
     loop {
-        let look = wait.look_at_added(added, settings, now);
-        match look.again_at {
+        let check = wait.check_extra_messages(extra, settings, now);
+        match check.next_check_at {
             Some(at) => {
-                assert!(at > now && at <= now.plus(ADDED_LOOK_MAX), "{look:?}");
+                assert!(at > now && at <= now.plus(MAX_EXTRA_CHECK_INTERVAL), "{check:?}");
                 now = at;
             }
-            None => return (now.since(added.since).as_secs(), look),
+            None => return (now.since(extra.since).as_secs(), check),
         }
     }
 }
 
-const ADDED: AddedWords = AddedWords { since: after_minutes(5), told_unread: 0, is_reminder_due: true };
+const EXTRA: ExtraMessages =
+    ExtraMessages { since: after_minutes(5), notified_unread: 0, is_reminder_due: true };
 
 const fn after_minutes(minutes: i64) -> Timestamp {
     Timestamp::from_micros(minutes * 60_000_000)
 }
 
 #[test]
-fn whoever_has_the_chat_hears_each_word_and_everybody_hears_of_an_emergency_that_is_not_read() {
-    let (sleeper, settings) = (Some(anybody()), NotificationSettings::default());
-    let taken = Wait { is_taken: true, taken_by_phone: sleeper, ..FIRST };
-    let emergency = Wait { urgent_since: Some(BEGINNING), ..taken };
-    let to_them = WaitNotice { only: sleeper, ..REPLY };
+fn extra_messages_notify_claimant_then_everyone_if_urgent_and_unread() {
+    let (claimant, settings) = (Some(new_recipient_id()), NotificationSettings::default());
+    let claimed = Wait { is_claimed: true, claimed_by_phone: claimant, ..FIRST };
+    let emergency = Wait { urgent_since: Some(START), ..claimed };
+    let to_claimant = WaitNotice { only: claimant, ..REPLY };
 
-    let (after_s, look) = told_of_added(emergency, ADDED, &settings);
-    assert_eq!((after_s, look.notice), (10, Some(WaitNotice { is_urgent: true, ..to_them })));
-    let remind_at = look.remind_at.unwrap();
+    let (after_s, check) = run_extra_checks(emergency, EXTRA, &settings);
+    assert_eq!((after_s, check.notice), (10, Some(WaitNotice { is_urgent: true, ..to_claimant })));
+    let remind_at = check.remind_at.unwrap();
     assert_eq!(remind_at, after_minutes(8));
-    let goes_on = Wait { last_word_at: ADDED.since, ..emergency };
+    let continued = Wait { last_message_at: EXTRA.since, ..emergency };
     let everybody = WaitNotice { is_urgent: true, ..REMINDER };
-    assert_eq!(goes_on.look(&settings, remind_at).notice, Some(everybody));
-    let read = Wait { is_read: true, ..goes_on };
+    assert_eq!(continued.check(&settings, remind_at).notice, Some(everybody));
+    let read = Wait { is_read: true, ..continued };
     assert_eq!(
-        read.look(&settings, remind_at),
-        WaitLook::later(after_minutes(35)),
+        read.check(&settings, remind_at),
+        WaitCheck::later(after_minutes(35)),
         "the claimant has read the message"
     );
-    assert_eq!(read.look(&settings, after_minutes(35)).notice.unwrap().only, sleeper);
+    assert_eq!(read.check(&settings, after_minutes(35)).notice.unwrap().only, claimant);
 
-    let (after_s, look) = told_of_added(taken, ADDED, &settings);
-    assert_eq!((after_s, look), (10, AddedLook { notice: Some(to_them), ..AddedLook::default() }));
-    assert_eq!(told_of_added(Wait { is_read: true, ..taken }, ADDED, &settings).1, AddedLook::default());
+    let (after_s, check) = run_extra_checks(claimed, EXTRA, &settings);
+    assert_eq!(
+        (after_s, check),
+        (10, ExtraMessagesCheck { notice: Some(to_claimant), ..ExtraMessagesCheck::default() })
+    );
+    assert_eq!(
+        run_extra_checks(Wait { is_read: true, ..claimed }, EXTRA, &settings).1,
+        ExtraMessagesCheck::default()
+    );
 }
 
 #[test]
-fn an_emergency_that_somebody_has_at_a_desk_is_everybodys_if_they_do_not_read_on() {
+fn unread_urgent_chat_claimed_in_admin_notifies_everyone() {
     let settings = NotificationSettings::default();
-    let at_a_desk = Wait { is_taken: true, urgent_since: Some(BEGINNING), ..FIRST };
-    let (after_s, look) = told_of_added(at_a_desk, ADDED, &settings);
-    assert_eq!((after_s, look.notice), (30, Some(WaitNotice { is_urgent: true, ..REPLY })));
-    let nobodys = Wait { is_taken: false, ..at_a_desk };
+    let claimed_in_admin = Wait { is_claimed: true, urgent_since: Some(START), ..FIRST };
+    let (after_s, check) = run_extra_checks(claimed_in_admin, EXTRA, &settings);
+    assert_eq!((after_s, check.notice), (30, Some(WaitNotice { is_urgent: true, ..REPLY })));
+    let unassigned = Wait { is_claimed: false, ..claimed_in_admin };
     assert_eq!(
-        told_of_added(nobodys, ADDED, &settings).1,
-        AddedLook::default(),
+        run_extra_checks(unassigned, EXTRA, &settings).1,
+        ExtraMessagesCheck::default(),
         "urgent repeats already cover it"
     );
 }
 
 #[test]
-fn a_customer_who_comes_back_when_nobody_is_reminded_any_more_is_told_of() {
+fn returning_customer_triggers_notice_when_no_reminder_is_pending() {
     let settings = NotificationSettings::default();
-    let back = AddedWords { since: after_minutes(60), is_reminder_due: false, ..ADDED };
-    let (after_s, look) = told_of_added(LATER, back, &settings);
-    assert_eq!((after_s, look.notice, look.remind_at), (30, Some(REPLY), Some(after_minutes(65))));
-    for added in
-        [AddedWords { is_reminder_due: true, ..back }, AddedWords { since: after_minutes(6), ..back }]
+    let back = ExtraMessages { since: after_minutes(60), is_reminder_due: false, ..EXTRA };
+    let (after_s, check) = run_extra_checks(LATER, back, &settings);
+    assert_eq!((after_s, check.notice, check.remind_at), (30, Some(REPLY), Some(after_minutes(65))));
+    for extra in
+        [ExtraMessages { is_reminder_due: true, ..back }, ExtraMessages { since: after_minutes(6), ..back }]
     {
-        assert_eq!(told_of_added(LATER, added, &settings).1, AddedLook::default());
+        assert_eq!(run_extra_checks(LATER, extra, &settings).1, ExtraMessagesCheck::default());
     }
 }
 
 #[test]
-fn the_more_was_told_and_not_read_the_fewer_texts_tell_of_the_rest() {
+fn batching_delay_grows_with_unread_messages() {
     let settings = NotificationSettings::default();
-    let taken = Wait { is_taken: true, taken_by_phone: Some(anybody()), ..FIRST };
-    let moments = [0, 3, 4, 8, 12, 16, 40, 1_000].map(|told_unread| {
-        let added = AddedWords { told_unread, ..ADDED };
-        told_of_added(taken, added, &settings).0
+    let claimed = Wait { is_claimed: true, claimed_by_phone: Some(new_recipient_id()), ..FIRST };
+    let delays = [0, 3, 4, 8, 12, 16, 40, 1_000].map(|notified_unread| {
+        let extra = ExtraMessages { notified_unread, ..EXTRA };
+        run_extra_checks(claimed, extra, &settings).0
     });
-    assert_eq!(moments, [10, 10, 20, 40, 80, 160, 3_600, 3_600]);
+    assert_eq!(delays, [10, 10, 20, 40, 80, 160, 3_600, 3_600]);
 }
 
 #[test]
-fn an_ordinary_chat_wakes_nobody_who_has_not_just_answered_it() {
-    let partner = anybody();
+fn non_urgent_chat_in_quiet_hours_notifies_only_recent_replier() {
+    let partner = new_recipient_id();
     let night: Timestamp = "2026-02-03T23:00:00Z".parse().unwrap();
-    let taken = Wait { since: night, last_word_at: night, taken_by_phone: Some(partner), ..FIRST };
-    let added = AddedWords { since: night.plus(minutes(1)), ..ADDED };
-    assert_eq!(told_of_added(taken, added, &with_hours()).1, AddedLook::default());
-    let talks = Wait { answered_by_phone: Some((partner, night)), ..taken };
-    assert_eq!(told_of_added(talks, added, &with_hours()).1.notice.unwrap().only, Some(partner));
-    let emergency = Wait { urgent_since: Some(night), is_taken: true, ..taken };
-    assert_eq!(told_of_added(emergency, added, &with_hours()).1.notice.unwrap().only, Some(partner));
+    let claimed = Wait { since: night, last_message_at: night, claimed_by_phone: Some(partner), ..FIRST };
+    let extra = ExtraMessages { since: night.plus(minutes(1)), ..EXTRA };
+    assert_eq!(run_extra_checks(claimed, extra, &with_hours()).1, ExtraMessagesCheck::default());
+    let active = Wait { replied_by_phone: Some((partner, night)), ..claimed };
+    assert_eq!(run_extra_checks(active, extra, &with_hours()).1.notice.unwrap().only, Some(partner));
+    let emergency = Wait { urgent_since: Some(night), is_claimed: true, ..claimed };
+    assert_eq!(run_extra_checks(emergency, extra, &with_hours()).1.notice.unwrap().only, Some(partner));
 }

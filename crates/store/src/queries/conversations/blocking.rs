@@ -7,32 +7,32 @@ use diesel::dsl::exists;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, audit, change};
+use super::{Conn, audit, lifecycle};
 use crate::model::admin::AuditEntry;
 use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
 
-const LISTED_MAX: i64 = 5_000;
+const LIST_LIMIT: i64 = 5_000;
 
-pub(crate) async fn numbers(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
+pub(crate) async fn blocked_numbers(conn: &mut Conn) -> QueryResult<Vec<(String, Timestamp)>> {
     let latest_first = blocked_numbers::table.order(blocked_numbers::blocked_at.desc());
-    latest_first.limit(LISTED_MAX).load(conn).await
+    latest_first.limit(LIST_LIMIT).load(conn).await
 }
 
-pub(crate) async fn is_blocked(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
+pub(crate) async fn is_number_blocked(conn: &mut Conn, phone: &str) -> QueryResult<bool> {
     diesel::select(exists(blocked_numbers::table.find(phone))).get_result(conn).await
 }
 
 pub(crate) async fn block_chat(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    flag(conn, id, true).await?;
-    if let Some(phone) = texter(conn, id).await? {
+    set_blocked(conn, id, true).await?;
+    if let Some(phone) = originating_number(conn, id).await? {
         add(conn, &phone, now).await?;
     }
-    change::close(conn, id, now).await
+    lifecycle::close(conn, id, now).await
 }
 
 pub(crate) async fn unblock_chat(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
-    if flag(conn, id, false).await?
-        && let Some(phone) = texter(conn, id).await?
+    if set_blocked(conn, id, false).await?
+        && let Some(phone) = originating_number(conn, id).await?
     {
         remove(conn, &phone).await?;
     }
@@ -45,7 +45,7 @@ pub(crate) async fn block_number(
     entry: &AuditEntry,
 ) -> QueryResult<Vec<ConversationId>> {
     in_transaction!(conn, async |conn| {
-        let chats = chats_of(conn, phone).await?;
+        let chats = chats_started_by(conn, phone).await?;
         for id in &chats {
             block_chat(conn, *id, entry.at).await?;
         }
@@ -74,28 +74,28 @@ pub(crate) async fn add(conn: &mut Conn, phone: &str, now: Timestamp) -> QueryRe
 }
 
 async fn remove(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
-    let chats = chats_of(conn, phone).await?;
+    let chats = chats_started_by(conn, phone).await?;
     for id in &chats {
-        flag(conn, *id, false).await?;
+        set_blocked(conn, *id, false).await?;
     }
     diesel::delete(blocked_numbers::table.find(phone)).execute(conn).await?;
     Ok(chats)
 }
 
 /// Returns whether the flag changed.
-async fn flag(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
+async fn set_blocked(conn: &mut Conn, id: ConversationId, is_blocked: bool) -> QueryResult<bool> {
     let chat = conversations::table.find(id).filter(conversations::is_blocked.ne(is_blocked));
     Ok(diesel::update(chat).set(conversations::is_blocked.eq(is_blocked)).execute(conn).await? > 0)
 }
 
-async fn texter(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
-    let phone = begun_by_their_number().filter(customer_reach::conversation_id.eq(id));
+async fn originating_number(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<String>> {
+    let phone = started_by_text().filter(customer_reach::conversation_id.eq(id));
     Ok(phone.select(customer_reach::phone).first(conn).await.optional()?.flatten())
 }
 
 /// In id order, the lock order for conversations.
-async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
-    begun_by_their_number()
+async fn chats_started_by(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationId>> {
+    started_by_text()
         .filter(customer_reach::phone.eq(phone))
         .order(customer_reach::conversation_id)
         .select(customer_reach::conversation_id)
@@ -104,7 +104,7 @@ async fn chats_of(conn: &mut Conn, phone: &str) -> QueryResult<Vec<ConversationI
 }
 
 #[diesel::dsl::auto_type(no_type_alias)]
-fn begun_by_their_number() -> _ {
+fn started_by_text() -> _ {
     let first_text = messages::table
         .filter(messages::conversation_id.eq(customer_reach::conversation_id))
         .filter(messages::seq.eq(1i64).and(messages::via.is_not_null()));

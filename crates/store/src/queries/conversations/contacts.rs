@@ -1,37 +1,39 @@
 //! Updates a customer's name, phone number, and email address during a chat.
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::conversations::body::normalize_email;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::people::token::TokenHash;
-use deskbell_domain::phone::dialled;
+use deskbell_domain::phone::extract_number;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::reaching::{reach, unreached, visitor_keys};
+use super::offline_replies::{reachability, undelivered, visitor_keys};
 use super::{Conn, audit};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
-use crate::model::reach::{ContactAuthor, ContactChange, ContactChanged, ReachRow};
+use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow};
 use crate::schema::{conversations, customer_reach, messages};
 
 /// Stops a customer from having each reply sent to a different stranger.
 const CORRECTIONS_MAX: i32 = 3;
 
-pub(crate) async fn change_by_visitor(
+pub(crate) async fn update_contact_as_visitor(
     conn: &mut Conn,
     id: ConversationId,
     change: &ContactChange,
     author: ContactAuthor,
-) -> QueryResult<ContactChanged> {
+) -> QueryResult<ContactChangeOutcome> {
     in_transaction!(conn, async |conn| {
-        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(ContactChanged::NotFound) };
+        let Some((chat, row)) = reachability::lock(conn, id).await? else {
+            return Ok(ContactChangeOutcome::NotFound);
+        };
         let corrections =
             row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
         if corrections > CORRECTIONS_MAX || (replaces_phone(&chat, change) && has_texted(conn, id).await?) {
-            return Ok(ContactChanged::TooOften);
+            return Ok(ContactChangeOutcome::LimitReached);
         }
         let consent = change.phone.clone().flatten().zip(author.consent).map(|(phone, sentence)| {
             (
@@ -40,25 +42,27 @@ pub(crate) async fn change_by_visitor(
                 customer_reach::consent_at.eq(Some(author.now)),
             )
         });
-        diesel::update(reach::row(id))
+        diesel::update(reachability::row(id))
             .set((customer_reach::corrections.eq(corrections), consent))
             .execute(conn)
             .await?;
-        Ok(ContactChanged::Done(Box::new(write(conn, &chat, &row, change, Some(author.token)).await?)))
+        Ok(ContactChangeOutcome::Done(Box::new(
+            apply_change(conn, &chat, &row, change, Some(author.token)).await?,
+        )))
     })
     .await
 }
 
-pub(crate) async fn change_by_company(
+pub(crate) async fn update_contact_as_staff(
     conn: &mut Conn,
     id: ConversationId,
     change: &ContactChange,
     entry: &AuditEntry,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        let Some((chat, row)) = reach::lock(conn, id).await? else { return Ok(None) };
+        let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
         audit::write_audit(conn, entry).await?;
-        write(conn, &chat, &row, change, None).await.map(Some)
+        apply_change(conn, &chat, &row, change, None).await.map(Some)
     })
     .await
 }
@@ -71,23 +75,23 @@ async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
 
 /// Reformatting the same number doesn't count as replacing it.
 fn replaces_phone(chat: &Conversation, change: &ContactChange) -> bool {
-    let number = |typed: &Option<String>| dialled(typed.as_deref()?, change.country);
+    let number = |typed: &Option<String>| extract_number(typed.as_deref()?, change.country);
     chat.phone.is_some()
         && change.phone.as_ref().is_some_and(|phone| phone.is_none() || number(phone) != number(&chat.phone))
 }
 
 fn replaces_email(chat: &Conversation, change: &ContactChange) -> bool {
     let address = |typed: &Option<String>| {
-        typed.as_deref().map(|typed| mailable(typed).unwrap_or_else(|| typed.to_owned()))
+        typed.as_deref().map(|typed| normalize_email(typed).unwrap_or_else(|| typed.to_owned()))
     };
     chat.email.is_some() && change.email.as_ref().is_some_and(|email| address(email) != address(&chat.email))
 }
 
 /// The chat must be locked. A replaced number or address can no longer open the chat or text into it.
-pub(crate) async fn write(
+pub(crate) async fn apply_change(
     conn: &mut Conn,
     chat: &Conversation,
-    row: &ReachRow,
+    row: &OfflineReplyRow,
     change: &ContactChange,
     kept_key: Option<TokenHash>,
 ) -> QueryResult<Conversation> {
@@ -99,17 +103,21 @@ pub(crate) async fn write(
         && chat.seen_by_visitor < row.told_seq
         && chat.status != ConversationStatus::Closed;
     let sent_to = visitor_keys::last_sent_to(conn, chat.id).await?;
-    let went_astray = |bound: &Option<String>| {
-        chat.is_unreached() || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
+    let was_misdelivered = |bound: &Option<String>| {
+        chat.has_undelivered_reply()
+            || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
     };
-    if (replaces || is_first_number) && went_astray(&row.phone) {
-        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
-    } else if (replaces_email(chat, change) || is_first_address) && went_astray(&row.email) {
-        unreached::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
+    if (replaces || is_first_number) && was_misdelivered(&row.phone) {
+        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongNumber).await?;
+    } else if (replaces_email(chat, change) || is_first_address) && was_misdelivered(&row.email) {
+        undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
     }
     if replaces_email(chat, change) {
         visitor_keys::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
-        diesel::update(reach::row(chat.id)).set(customer_reach::email.eq(None::<&str>)).execute(conn).await?;
+        diesel::update(reachability::row(chat.id))
+            .set(customer_reach::email.eq(None::<&str>))
+            .execute(conn)
+            .await?;
     }
     if replaces {
         visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
@@ -119,7 +127,7 @@ pub(crate) async fn write(
             customer_reach::confirmed_at.eq(None::<Timestamp>),
             customer_reach::delivery_id.eq(None::<DeliveryId>),
         );
-        diesel::update(reach::row(chat.id)).set(unbound).execute(conn).await?;
+        diesel::update(reachability::row(chat.id)).set(unbound).execute(conn).await?;
     }
     let ContactChange { name, phone, email, .. } = change.clone();
     diesel::update(conversations::table.find(chat.id))

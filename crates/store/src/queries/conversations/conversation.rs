@@ -1,19 +1,19 @@
-use deskbell_domain::conversations::thanks::needs_no_answer;
+use deskbell_domain::conversations::courtesy::needs_no_reply;
 use deskbell_domain::conversations::{Author, TextPrivacy};
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::reaching::{privacy, reach, visitor_keys};
-use super::{Conn, blocking, change, files};
-use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, Replied};
+use super::offline_replies::{privacy, reachability, visitor_keys};
+use super::{Conn, blocking, files, lifecycle};
+use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
 use crate::schema::{conversations, messages};
 use crate::sql::Instant;
 
-pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
+pub(crate) async fn conversation(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Conversation>> {
     conversations::table
         .filter(conversations::id.eq(id))
         .select(Conversation::as_select())
@@ -22,9 +22,13 @@ pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<Opt
         .optional()
 }
 
-pub(crate) async fn token_fits(conn: &mut Conn, id: ConversationId, token: TokenHash) -> QueryResult<bool> {
+pub(crate) async fn visitor_may_read(
+    conn: &mut Conn,
+    id: ConversationId,
+    token: TokenHash,
+) -> QueryResult<bool> {
     let is_first = token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
-    Ok(is_first || visitor_keys::opens(conn, id, token).await?)
+    Ok(is_first || visitor_keys::grants_access(conn, id, token).await?)
 }
 
 /// The hash of the conversation's original token.
@@ -54,7 +58,7 @@ pub(crate) async fn messages(
         .await?;
     let has_more = messages.len() > usize::from(limit);
     messages.truncate(usize::from(limit));
-    files::fill(conn, &mut messages).await?;
+    files::load_attachments(conn, &mut messages).await?;
     Ok(MessagePage { messages, has_more })
 }
 
@@ -71,7 +75,7 @@ pub(crate) async fn urgent_message(conn: &mut Conn, chat: &Conversation) -> Quer
         .optional()
 }
 
-pub(crate) async fn topic(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
+pub(crate) async fn topic_message(conn: &mut Conn, chat: &Conversation) -> QueryResult<Option<Message>> {
     match urgent_message(conn, chat).await? {
         None => Ok(messages(conn, chat.id, 0, 1).await?.messages.pop()),
         urgent => Ok(urgent),
@@ -94,60 +98,64 @@ async fn next_seq(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryR
         .optional()
 }
 
-pub(crate) async fn reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Replied> {
+pub(crate) async fn create_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<ReplyOutcome> {
     let result = in_transaction!(conn, async |conn| {
         let Some(seq) = next_seq(conn, reply.conversation_id, reply.now).await? else {
-            return Err(ReplyAbort::Known(Replied::NotFound));
+            return Err(ReplyAbort::Outcome(ReplyOutcome::NotFound));
         };
-        let known: Option<Message> = messages::table
+        let existing: Option<Message> = messages::table
             .filter(messages::conversation_id.eq(reply.conversation_id))
             .filter(messages::client_message_id.eq(reply.client_message_id))
             .select(Message::as_select())
             .first(conn)
             .await
             .optional()?;
-        if let Some(message) = known {
+        if let Some(message) = existing {
             let same = message.author == Author::Agent
                 && message.author_id == reply.author_id
                 && message.body == reply.body
                 && message.files == reply.files;
-            return Err(ReplyAbort::Known(if same { Replied::Repeated(message) } else { Replied::Conflict }));
+            return Err(ReplyAbort::Outcome(if same {
+                ReplyOutcome::Duplicate(message)
+            } else {
+                ReplyOutcome::Conflict
+            }));
         }
         if let Some(seen) = reply.last_seen_seq
-            && is_overtaken(conn, reply, seen).await?
+            && is_stale_reply(conn, reply, seen).await?
         {
-            return Err(ReplyAbort::Known(Replied::Overtaken));
+            return Err(ReplyAbort::Outcome(ReplyOutcome::Stale));
         }
-        Ok(Replied::Created(write_reply(conn, reply, seq).await?))
+        Ok(ReplyOutcome::Created(write_reply(conn, reply, seq).await?))
     })
     .await;
     match result {
-        Ok(replied) | Err(ReplyAbort::Known(replied)) => Ok(replied),
+        Ok(replied) | Err(ReplyAbort::Outcome(replied)) => Ok(replied),
         Err(ReplyAbort::Failed(error)) => Err(error),
     }
 }
 
 /// A queued reply is still sent after this many messages like "Thanks!"
-const COURTESIES_MAX: u8 = 10;
+const COURTESY_MESSAGES_MAX: u8 = 10;
 
-async fn is_overtaken(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResult<bool> {
+async fn is_stale_reply(conn: &mut Conn, reply: &NewReply, seen: i64) -> QueryResult<bool> {
     let closed = conversations::table.find(reply.conversation_id).filter(conversations::status.eq("closed"));
-    let of_others = messages::table
+    let by_others = messages::table
         .filter(messages::conversation_id.eq(reply.conversation_id).and(messages::seq.gt(seen)))
         .filter(messages::auto.is_null())
         .filter(messages::author_id.is_null().or(messages::author_id.ne(reply.author_id)));
     let later: Vec<Message> =
-        of_others.limit(i64::from(COURTESIES_MAX) + 1).select(Message::as_select()).load(conn).await?;
+        by_others.limit(i64::from(COURTESY_MESSAGES_MAX) + 1).select(Message::as_select()).load(conn).await?;
     let is_courtesy = |message: &Message| {
-        message.author == Author::Visitor && message.files.is_empty() && needs_no_answer(&message.body)
+        message.author == Author::Visitor && message.files.is_empty() && needs_no_reply(&message.body)
     };
-    let has_news = later.len() > usize::from(COURTESIES_MAX) || !later.iter().all(is_courtesy);
-    Ok(has_news || closed.count().get_result::<i64>(conn).await? > 0)
+    let has_new_messages = later.len() > usize::from(COURTESY_MESSAGES_MAX) || !later.iter().all(is_courtesy);
+    Ok(has_new_messages || closed.count().get_result::<i64>(conn).await? > 0)
 }
 
 /// Stores a reply in the caller's transaction, with no duplicate check. Returns `None` if the chat doesn't
 /// exist.
-pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
+pub(crate) async fn append_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
     match next_seq(conn, reply.conversation_id, reply.now).await? {
         Some(seq) => write_reply(conn, reply, seq).await.map(Some),
         None => Ok(None),
@@ -155,20 +163,20 @@ pub(crate) async fn add_reply(conn: &mut Conn, reply: &NewReply) -> QueryResult<
 }
 
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
-    reach::ensure(conn, reply.conversation_id, seq - 1).await?;
+    reachability::ensure(conn, reply.conversation_id, seq - 1).await?;
     let message = insert_reply(conn, reply, seq).await?;
     if let (None, Some(recipient)) = (reply.author_id, reply.recipient_id) {
-        change::claim_by_link_if_free(conn, reply.conversation_id, recipient, reply.now).await?;
+        lifecycle::claim_by_link_if_unassigned(conn, reply.conversation_id, recipient, reply.now).await?;
     }
-    end_the_wait(conn, reply, seq).await?;
+    end_wait(conn, reply, seq).await?;
     blocking::unblock_chat(conn, reply.conversation_id).await?;
-    reach::look_at(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
+    reachability::schedule_check(conn, reply.conversation_id, Some(reply.now), reply.now).await?;
     Ok(message)
 }
 
 /// Rolls back the transaction, which releases the sequence number.
 enum ReplyAbort {
-    Known(Replied),
+    Outcome(ReplyOutcome),
     Failed(diesel::result::Error),
 }
 
@@ -179,8 +187,8 @@ impl From<diesel::result::Error> for ReplyAbort {
 }
 
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
-    let rows = reach::rows(conn, vec![reply.conversation_id]).await?;
-    let is_text_only = !privacy::text_only(conn, &rows).await?.is_empty();
+    let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
+    let is_text_only = !privacy::text_only_chats(conn, &rows).await?.is_empty();
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),
@@ -201,7 +209,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
 }
 
 /// Replying also marks all earlier messages as seen.
-async fn end_the_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
+async fn end_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
     let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row)
         .set((

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::sms_answer::label;
+use deskbell_domain::conversations::sms_replies::label;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
@@ -23,9 +23,9 @@ use crate::sql::{SqlJson, substr};
 /// Shorter numbers would match many payloads by chance.
 const PHONE_MIN_DIGITS: usize = 7;
 /// Enough of a message to cover the excerpt in a choice prompt.
-const LABELLED_CHARS: i32 = 60;
+const LABEL_SOURCE_CHARS: i32 = 60;
 /// Excerpt length in legacy choice prompts, which have no names.
-const WORDS_ALONE_CHARS: usize = 14;
+const LEGACY_EXCERPT_CHARS: usize = 14;
 const UNSETTLED: [&str; 3] = ["ready", "sending", "ambiguous"];
 
 /// Email address and phone number, as entered.
@@ -38,7 +38,7 @@ macro_rules! payload_contains {
     }};
 }
 
-pub(crate) async fn erase(
+pub(crate) async fn erase_once(
     conn: &mut Conn,
     ids: &[ConversationId],
     now: Timestamp,
@@ -56,19 +56,19 @@ pub(crate) async fn erase(
         if erased == 0 {
             return Ok(0);
         }
-        let names: Vec<String> = ids.iter().map(ToString::to_string).collect();
+        let id_strings: Vec<String> = ids.iter().map(ToString::to_string).collect();
         // Events first: this waits for one being recorded concurrently, so its notices are visible below.
-        erase_events(conn, names.clone(), now).await?;
-        erase_dead_letters(conn, names, contacts).await?;
+        erase_events(conn, id_strings.clone(), now).await?;
+        erase_dead_letters(conn, id_strings, contacts).await?;
         // Locking also waits for concurrent sends, so the steps below see everything.
-        let of_chats = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
-        let of_chats: Vec<DeliveryId> = of_chats.select(deliveries::id).load(conn).await?;
-        let texts = lock_deliveries(conn, of_chats).await?;
-        erase_questions(conn, keys.clone(), labels).await?;
-        erase_words(conn, keys.clone()).await?;
-        hand_over_texts(conn, texts, keys.clone()).await?;
-        hand_over_links(conn, keys.clone()).await?;
-        retention::forget_what_belongs_to(conn, keys).await?;
+        let chat_deliveries = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
+        let chat_deliveries: Vec<DeliveryId> = chat_deliveries.select(deliveries::id).load(conn).await?;
+        let texts = lock_deliveries(conn, chat_deliveries).await?;
+        erase_choice_prompts(conn, keys.clone(), labels).await?;
+        erase_text_bodies(conn, keys.clone()).await?;
+        reassign_bundles(conn, texts, keys.clone()).await?;
+        reassign_links(conn, keys.clone()).await?;
+        retention::purge_dependent_rows(conn, keys).await?;
         audit::write_audit(conn, entry).await?;
         Ok(erased)
     })
@@ -77,32 +77,32 @@ pub(crate) async fn erase(
 
 /// Returns these customers' labels (name or excerpt) in the prompts that ask staff who a reply is for.
 async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<String>> {
-    let said: Vec<(Option<String>, files::Said)> = messages::table
+    let content: Vec<(Option<String>, files::MessageContent)> = messages::table
         .inner_join(conversations::table)
         .filter(messages::conversation_id.eq_any(keys))
         .filter(messages::author.eq(Author::Visitor.as_str()))
-        .select((conversations::name, (substr(messages::body, 1, LABELLED_CHARS), messages::files)))
+        .select((conversations::name, (substr(messages::body, 1, LABEL_SOURCE_CHARS), messages::files)))
         .load(conn)
         .await?;
-    let labels = said.into_iter().flat_map(|(name, said)| {
-        let words = &files::words_or_mark(said);
-        let alone = words.chars().take(WORDS_ALONE_CHARS).collect::<String>();
+    let labels = content.into_iter().flat_map(|(name, content)| {
+        let text = &files::body_or_file_label(content);
+        let legacy_excerpt = text.chars().take(LEGACY_EXCERPT_CHARS).collect::<String>();
         let [unique, shared] =
-            [false, true].map(|needs_words| label(name.as_deref(), Some(words), needs_words));
-        [unique, shared, format!("\"{alone}\"")]
+            [false, true].map(|needs_excerpt| label(name.as_deref(), Some(text), needs_excerpt));
+        [unique, shared, format!("\"{legacy_excerpt}\"")]
     });
     Ok(labels.collect::<HashSet<_>>().into_iter().collect())
 }
 
 /// Deletes pending events and marks them as recorded, since the broker may still deliver them.
 async fn erase_events(conn: &mut Conn, conversations: Vec<String>, now: Timestamp) -> QueryResult<()> {
-    let mut about = diesel::delete(outbox::table).into_boxed();
+    let mut query = diesel::delete(outbox::table).into_boxed();
     for id in conversations {
-        about = about.or_filter(payload_contains!(id));
+        query = query.or_filter(payload_contains!(id));
     }
-    let is_question = outbox::name.eq(NoticeKind::AnswerReceipt.as_str());
+    let is_question = outbox::name.eq(NoticeKind::ReplyReceipt.as_str());
     let erased: Vec<EventId> =
-        about.filter(diesel::dsl::not(is_question)).returning(outbox::id).get_results(conn).await?;
+        query.filter(diesel::dsl::not(is_question)).returning(outbox::id).get_results(conn).await?;
     events::insert_inbox(conn, NOTIFIER, &erased, now).await?;
     Ok(())
 }
@@ -117,52 +117,57 @@ async fn erase_dead_letters(
     let has_number = |phone: &String| phone.chars().filter(char::is_ascii_digit).count() >= PHONE_MIN_DIGITS;
     let phones = contacts.iter().filter_map(|(_, phone)| phone.clone()).filter(has_number);
     let traces: Vec<String> = conversations.into_iter().chain(emails).chain(phones).collect();
-    let mut suspects = dead_letters::table.select((dead_letters::id, dead_letters::payload)).into_boxed();
+    let mut candidates = dead_letters::table.select((dead_letters::id, dead_letters::payload)).into_boxed();
     for trace in &traces {
-        suspects = suspects.or_filter(payload_contains!(trace.clone()));
+        candidates = candidates.or_filter(payload_contains!(trace.clone()));
     }
-    let suspects: Vec<(DeadLetterId, Vec<u8>)> = suspects.load(conn).await?;
-    let of_them =
-        suspects.into_iter().filter(|(_, payload)| traces.iter().any(|trace| names(payload, trace)));
-    let of_them: Vec<DeadLetterId> = of_them.map(|(id, _)| id).collect();
-    diesel::delete(dead_letters::table.filter(dead_letters::id.eq_any(of_them))).execute(conn).await?;
+    let candidates: Vec<(DeadLetterId, Vec<u8>)> = candidates.load(conn).await?;
+    let matching = candidates
+        .into_iter()
+        .filter(|(_, payload)| traces.iter().any(|trace| payload_mentions(payload, trace)));
+    let matching: Vec<DeadLetterId> = matching.map(|(id, _)| id).collect();
+    diesel::delete(dead_letters::table.filter(dead_letters::id.eq_any(matching))).execute(conn).await?;
     Ok(())
 }
 
 /// Whether a payload contains `text` other than as a suffix: `ann@example.com` is not `joann@example.com`.
-fn names(payload: &[u8], text: &str) -> bool {
+fn payload_mentions(payload: &[u8], text: &str) -> bool {
     let found = payload.windows(text.len()).enumerate().filter(|(_, window)| *window == text.as_bytes());
     found.into_iter().any(|(at, _)| at == 0 || !payload[at - 1].is_ascii_alphanumeric())
 }
 
 /// Deletes prompts that list one of these customers. Unsent prompts stay because replies to other customers
 /// may depend on them.
-async fn erase_questions(conn: &mut Conn, keys: Vec<ConversationId>, labels: Vec<String>) -> QueryResult<()> {
-    let is_question = deliveries::kind.eq(NoticeKind::AnswerReceipt.as_str());
+async fn erase_choice_prompts(
+    conn: &mut Conn,
+    keys: Vec<ConversationId>,
+    labels: Vec<String>,
+) -> QueryResult<()> {
+    let is_question = deliveries::kind.eq(NoticeKind::ReplyReceipt.as_str());
     diesel::update(deliveries::table.filter(is_question))
         .filter(deliveries::conversation_id.eq_any(keys))
         .filter(deliveries::state.eq_any(UNSETTLED))
         .set(deliveries::conversation_id.eq(None::<ConversationId>))
         .execute(conn)
         .await?;
-    let asked: Vec<(DeliveryId, SqlJson)> = deliveries::table
+    let prompts: Vec<(DeliveryId, SqlJson)> = deliveries::table
         .filter(is_question)
         .filter(deliveries::state.ne_all(UNSETTLED))
         .select((deliveries::id, deliveries::facts))
         .load(conn)
         .await?;
-    let offers_them = |facts: &SqlJson| {
+    let lists_customer = |facts: &SqlJson| {
         let question = facts.0["preview"].as_str().unwrap_or_default();
-        labels.iter().any(|label| offers(question, label))
+        labels.iter().any(|label| lists_choice(question, label))
     };
-    let asked: Vec<DeliveryId> =
-        asked.into_iter().filter(|(_, facts)| offers_them(facts)).map(|(id, _)| id).collect();
-    diesel::delete(deliveries::table.filter(deliveries::id.eq_any(asked))).execute(conn).await?;
+    let prompts: Vec<DeliveryId> =
+        prompts.into_iter().filter(|(_, facts)| lists_customer(facts)).map(|(id, _)| id).collect();
+    diesel::delete(deliveries::table.filter(deliveries::id.eq_any(prompts))).execute(conn).await?;
     Ok(())
 }
 
 /// Blanks the body of every text that mentioned these chats, bundles included.
-async fn erase_words(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
+async fn erase_text_bodies(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
     let shared: Vec<Vec<u8>> = link_chats::table
         .filter(link_chats::conversation_id.eq_any(keys.clone()))
         .select(link_chats::token_hash)
@@ -174,15 +179,15 @@ async fn erase_words(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<
         .load(conn)
         .await?;
     // Links are deleted long before texts, so also follow `told_with`.
-    let carriers: Vec<Option<DeliveryId>> = deliveries::table
+    let bundle_ids: Vec<Option<DeliveryId>> = deliveries::table
         .filter(deliveries::conversation_id.eq_any(keys.clone()))
         .select(deliveries::told_with)
         .load(conn)
         .await?;
-    let carriers: Vec<DeliveryId> = carriers.into_iter().flatten().collect();
+    let bundle_ids: Vec<DeliveryId> = bundle_ids.into_iter().flatten().collect();
     let own = deliveries::table.filter(deliveries::conversation_id.eq_any(keys)).select(deliveries::id);
-    let told = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(carriers));
-    diesel::update(attempts::table.filter(told.or(attempts::delivery_id.eq_any(own))))
+    let mentions_chat = attempts::id.eq_any(linked).or(attempts::delivery_id.eq_any(bundle_ids));
+    diesel::update(attempts::table.filter(mentions_chat.or(attempts::delivery_id.eq_any(own))))
         .set(attempts::body.eq(""))
         .execute(conn)
         .await?;
@@ -190,30 +195,31 @@ async fn erase_words(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<
 }
 
 /// Moves each bundle that also covers other customers to one of them, so that its status and retries survive.
-async fn hand_over_texts(
+async fn reassign_bundles(
     conn: &mut Conn,
     texts: Vec<Delivery>,
     keys: Vec<ConversationId>,
 ) -> QueryResult<()> {
     for text in texts {
-        let companions: Vec<DeliveryId> = deliveries::table
+        let bundled: Vec<DeliveryId> = deliveries::table
             .filter(deliveries::told_with.eq(text.id))
             .filter(deliveries::conversation_id.ne_all(keys.clone()))
             .select(deliveries::id)
             .load(conn)
             .await?;
         // Prefer the successor with the fewest attempts, since those are deleted with it.
-        let heir = lock_deliveries(conn, companions).await?.into_iter().min_by_key(|heir| heir.attempts);
-        if let Some(heir) = heir {
-            hand_over(conn, text.id, heir.id).await?;
+        let successor =
+            lock_deliveries(conn, bundled).await?.into_iter().min_by_key(|successor| successor.attempts);
+        if let Some(successor) = successor {
+            reassign_delivery(conn, text.id, successor.id).await?;
         }
     }
     Ok(())
 }
 
 /// Moves the notice from `successor` onto the delivery `text`, then deletes `successor`.
-async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> QueryResult<()> {
-    let about = (
+async fn reassign_delivery(conn: &mut Conn, text: DeliveryId, successor: DeliveryId) -> QueryResult<()> {
+    let columns = (
         deliveries::event_id,
         deliveries::conversation_id,
         deliveries::kind,
@@ -222,11 +228,11 @@ async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> Query
         deliveries::created_at,
         deliveries::due_at,
     );
-    type About = (EventId, Option<ConversationId>, String, i32, SqlJson, Timestamp, Timestamp);
-    let heir = deliveries::table.find(heir);
-    let (event_id, conversation_id, kind, priority, facts, created_at, due_at): About =
-        heir.select(about).first(conn).await?;
-    diesel::delete(heir).execute(conn).await?;
+    type NoticeColumns = (EventId, Option<ConversationId>, String, i32, SqlJson, Timestamp, Timestamp);
+    let successor = deliveries::table.find(successor);
+    let (event_id, conversation_id, kind, priority, facts, created_at, due_at): NoticeColumns =
+        successor.select(columns).first(conn).await?;
+    diesel::delete(successor).execute(conn).await?;
     diesel::update(deliveries::table.find(text))
         .set((
             deliveries::event_id.eq(event_id),
@@ -243,7 +249,7 @@ async fn hand_over(conn: &mut Conn, text: DeliveryId, heir: DeliveryId) -> Query
 }
 
 /// Keeps links working for the other chats that they open.
-async fn hand_over_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
+async fn reassign_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<()> {
     let others: Vec<(Vec<u8>, ConversationId)> = link_chats::table
         .inner_join(links::table.on(links::token_hash.eq(link_chats::token_hash)))
         .filter(links::conversation_id.eq_any(keys.clone()))
@@ -261,17 +267,17 @@ async fn hand_over_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryRes
 }
 
 /// Whether a prompt lists this customer among its numbered choices: `1 Ada, 2 Ben`.
-fn offers(question: &str, label: &str) -> bool {
+fn lists_choice(question: &str, label: &str) -> bool {
     question.match_indices(label).any(|(at, _)| {
-        let (before, behind) = (&question[..at], &question[at + label.len()..]);
-        let behind = behind.strip_prefix(" (URGENT)").unwrap_or(behind);
+        let (before, after) = (&question[..at], &question[at + label.len()..]);
+        let after = after.strip_prefix(" (URGENT)").unwrap_or(after);
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
         // The label must be followed by the next choice, another sentence or a time.
         is_numbered
-            && (behind.is_empty()
-                || behind.starts_with([',', '.'])
-                || behind.strip_prefix(' ').is_some_and(starts_with_time))
+            && (after.is_empty()
+                || after.starts_with([',', '.'])
+                || after.strip_prefix(' ').is_some_and(starts_with_time))
     })
 }
 

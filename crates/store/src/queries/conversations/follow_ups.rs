@@ -1,27 +1,27 @@
 //! Personal follow-up reminders ("Remind me") and their notifications.
 
-use deskbell_domain::notices::hand_over::Occasion;
+use deskbell_domain::notices::assignment::AssignmentNotice;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, EventId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::hand_over::{Told, tell};
-use super::people::users;
-use super::{Conn, change, conversation};
+use super::assignment::{DirectNotice, notify};
+use super::team::users;
+use super::{Conn, conversation, lifecycle};
 use crate::model::conversation::{Assignee, FollowUp};
 use crate::schema::follow_ups::{dsl, table};
 use crate::schema::recipients;
 
-pub(crate) async fn of_user(conn: &mut Conn, user: UserId, limit: i64) -> QueryResult<Vec<FollowUp>> {
+pub(crate) async fn follow_ups(conn: &mut Conn, user: UserId, limit: i64) -> QueryResult<Vec<FollowUp>> {
     let own = table.filter(dsl::user_id.eq(user)).order((dsl::due_at, dsl::conversation_id));
     own.limit(limit).select(FollowUp::as_select()).load(conn).await
 }
 
-pub(crate) async fn set(conn: &mut Conn, follow_up: FollowUp) -> QueryResult<bool> {
+pub(crate) async fn set_follow_up(conn: &mut Conn, follow_up: FollowUp) -> QueryResult<bool> {
     in_transaction!(conn, async |conn| {
-        if !change::lock(conn, follow_up.conversation_id).await? {
+        if !lifecycle::lock(conn, follow_up.conversation_id).await? {
             return Ok(false);
         }
         diesel::insert_into(table)
@@ -36,11 +36,15 @@ pub(crate) async fn set(conn: &mut Conn, follow_up: FollowUp) -> QueryResult<boo
     .await
 }
 
-pub(crate) async fn remove(conn: &mut Conn, id: ConversationId, user: UserId) -> QueryResult<usize> {
+pub(crate) async fn remove_follow_up(
+    conn: &mut Conn,
+    id: ConversationId,
+    user: UserId,
+) -> QueryResult<usize> {
     diesel::delete(table.find((id, user))).execute(conn).await
 }
 
-pub(crate) async fn settle(
+pub(crate) async fn settle_follow_up(
     conn: &mut Conn,
     id: ConversationId,
     by: Assignee,
@@ -57,12 +61,16 @@ pub(crate) async fn settle(
     diesel::delete(table.find((id, user)).filter(dsl::due_at.le(now))).execute(conn).await
 }
 
-pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<FollowUp>> {
-    let untold = table.filter(dsl::notice_id.is_null()).filter(dsl::due_at.le(now));
-    untold.order(dsl::due_at).limit(limit).select(FollowUp::as_select()).load(conn).await
+pub(crate) async fn follow_ups_due(
+    conn: &mut Conn,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<FollowUp>> {
+    let unnotified = table.filter(dsl::notice_id.is_null()).filter(dsl::due_at.le(now));
+    unnotified.order(dsl::due_at).limit(limit).select(FollowUp::as_select()).load(conn).await
 }
 
-pub(crate) async fn remind(
+pub(crate) async fn plan_follow_up_reminder(
     conn: &mut Conn,
     follow_up: FollowUp,
     is_at_desk: bool,
@@ -72,17 +80,22 @@ pub(crate) async fn remind(
     let FollowUp { conversation_id: id, user_id, due_at } = follow_up;
     in_transaction!(conn, async |conn| {
         // Without the lock, a concurrent erasure could miss the notice, which contains the customer's name.
-        change::lock(conn, id).await?;
+        lifecycle::lock(conn, id).await?;
         let event_id = EventId::mint(clock);
-        let untold =
+        let unnotified =
             table.find((id, user_id)).filter(dsl::notice_id.is_null()).filter(dsl::due_at.eq(due_at));
-        let is_ours = diesel::update(untold).set(dsl::notice_id.eq(event_id)).execute(conn).await? > 0;
-        if !is_ours || users::is_disabled(conn, user_id).await? {
+        let is_claimed = diesel::update(unnotified).set(dsl::notice_id.eq(event_id)).execute(conn).await? > 0;
+        if !is_claimed || users::is_disabled(conn, user_id).await? {
             return Ok(());
         }
-        let Some(chat) = conversation::find(conn, id).await? else { return Ok(()) };
-        let told = Told { to: Assignee::User(user_id), is_at_desk, occasion: Occasion::FollowUp, event_id };
-        tell(conn, &chat, told, clock, default_country).await
+        let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(()) };
+        let notice = DirectNotice {
+            to: Assignee::User(user_id),
+            is_at_desk,
+            occasion: AssignmentNotice::FollowUp,
+            event_id,
+        };
+        notify(conn, &chat, notice, clock, default_country).await
     })
     .await
 }

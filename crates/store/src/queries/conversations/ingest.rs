@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -12,28 +12,28 @@ use super::{
     Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
 use crate::ingest::{
-    Append, Batch, Committed, ConversationState, IngestError, Ingested, Outcome, StartConversation,
-    decide_appends,
+    Append, Batch, CommittedBatch, ConversationState, IngestError, IngestedMessage, Outcome,
+    StartConversation, plan_appends,
 };
 use crate::model::conversation::Message;
 use crate::schema::{conversations, messages};
 
 /// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a
 /// lone append waits for the lock instead.
-pub(crate) async fn commit(conn: &mut Conn, batch: Batch) -> QueryResult<Committed> {
+pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<CommittedBatch> {
     let Batch { starts, appends, lease_until } = batch;
     if appends.is_empty() && STARTS_ARE_ONE_STATEMENT {
-        let mut committed = Committed::default();
+        let mut committed = CommittedBatch::default();
         start(conn, &starts, lease_until, &mut committed).await?;
         return Ok(committed);
     }
-    if let ([], [lone]) = (&starts[..], &appends[..])
-        && let Some(committed) = append_optimistically(conn, lone, lease_until).await?
+    if let ([], [single]) = (&starts[..], &appends[..])
+        && let Some(committed) = append_optimistically(conn, single, lease_until).await?
     {
         return Ok(committed);
     }
     in_transaction!(conn, async |conn| {
-        let mut committed = Committed::default();
+        let mut committed = CommittedBatch::default();
         if !starts.is_empty() {
             start(conn, &starts, lease_until, &mut committed).await?;
         }
@@ -50,42 +50,42 @@ async fn start(
     conn: &mut Conn,
     starts: &[(usize, StartConversation)],
     lease_until: deskbell_domain::Timestamp,
-    committed: &mut Committed,
+    committed: &mut CommittedBatch,
 ) -> QueryResult<()> {
     // If a client id occurs twice in a batch, the second is a repeat of the first.
     let mut first = HashMap::new();
-    for (place, (_, start)) in starts.iter().enumerate() {
-        first.entry(start.client_message_id).or_insert(place);
+    for (position, (_, start)) in starts.iter().enumerate() {
+        first.entry(start.client_message_id).or_insert(position);
     }
     let mut chosen: Vec<&StartConversation> = starts
         .iter()
         .enumerate()
-        .filter(|(place, (_, start))| first[&start.client_message_id] == *place)
+        .filter(|(position, (_, start))| first[&start.client_message_id] == *position)
         .map(|(_, (_, start))| start)
         .collect();
     // A fixed order keeps two writers with the same starts from deadlocking.
     chosen.sort_unstable_by_key(|start| start.client_message_id);
-    let (fresh, events) = insert_starts(conn, &chosen, lease_until).await?;
+    let (inserted, events) = insert_starts(conn, &chosen, lease_until).await?;
     let mut repeated = Vec::new();
-    for (place, (index, start)) in starts.iter().enumerate() {
-        if fresh.contains(&start.conversation_id) && first[&start.client_message_id] == place {
-            committed.outcomes.push((*index, Ok(Ingested::Created(start.first_message()))));
+    for (position, (index, start)) in starts.iter().enumerate() {
+        if inserted.contains(&start.conversation_id) && first[&start.client_message_id] == position {
+            committed.outcomes.push((*index, Ok(IngestedMessage::Created(start.first_message()))));
         } else {
             repeated.push((*index, start));
         }
     }
     committed.events.extend(events);
     if !repeated.is_empty() {
-        recognise(conn, &repeated, committed).await?;
+        resolve_duplicates(conn, &repeated, committed).await?;
     }
     Ok(())
 }
 
 /// A repeat must match in client id, token and text. Anything else is a conflict that reveals nothing.
-async fn recognise(
+async fn resolve_duplicates(
     conn: &mut Conn,
     repeated: &[(usize, &StartConversation)],
-    committed: &mut Committed,
+    committed: &mut CommittedBatch,
 ) -> QueryResult<()> {
     let ids: Vec<ClientMessageId> = repeated.iter().map(|(_, start)| start.client_message_id).collect();
     let rows: Vec<(ClientMessageId, Vec<u8>, Message)> = conversations::table
@@ -98,17 +98,17 @@ async fn recognise(
     let known: HashMap<ClientMessageId, (Vec<u8>, Message)> =
         rows.into_iter().map(|(id, hash, message)| (id, (hash, message))).collect();
     for (index, start) in repeated {
-        committed.outcomes.push((*index, same_start(start, known.get(&start.client_message_id))));
+        committed.outcomes.push((*index, duplicate_outcome(start, known.get(&start.client_message_id))));
     }
     Ok(())
 }
 
-fn same_start(start: &StartConversation, known: Option<&(Vec<u8>, Message)>) -> Outcome {
+fn duplicate_outcome(start: &StartConversation, known: Option<&(Vec<u8>, Message)>) -> Outcome {
     let Some((hash, message)) = known else { return Err(IngestError::Conflict) };
-    let own = <[u8; 32]>::try_from(hash.as_slice())
+    let token_matches = <[u8; 32]>::try_from(hash.as_slice())
         .is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&start.token_hash));
-    if own && message.body == start.body && message.files == start.files {
-        Ok(Ingested::Repeated(message.clone()))
+    if token_matches && message.body == start.body && message.files == start.files {
+        Ok(IngestedMessage::Duplicate(message.clone()))
     } else {
         Err(IngestError::Conflict)
     }
@@ -117,9 +117,9 @@ fn same_start(start: &StartConversation, known: Option<&(Vec<u8>, Message)>) -> 
 async fn append(
     conn: &mut Conn,
     mut appends: Vec<Append>,
-    waits: bool,
+    wait_for_lock: bool,
     lease_until: deskbell_domain::Timestamp,
-    committed: &mut Committed,
+    committed: &mut CommittedBatch,
 ) -> QueryResult<()> {
     let mut ids: Vec<ConversationId> = appends.iter().map(|append| append.command.conversation_id).collect();
     ids.sort_unstable();
@@ -132,15 +132,15 @@ async fn append(
         .select(Message::as_select());
     // Lock first, so that the read sees what a concurrent writer has committed.
     let (locked, existing): (Vec<ConversationState>, Vec<Message>) =
-        run_all!(conn, lock_conversations(conn, &ids, waits), repeated.load(conn))?;
-    if !waits && locked.len() < ids.len() {
+        run_all!(conn, lock_conversations(conn, &ids, wait_for_lock), repeated.load(conn))?;
+    if !wait_for_lock && locked.len() < ids.len() {
         let locked: HashSet<ConversationId> = locked.iter().map(|state| state.id).collect();
         ids.retain(|id| !locked.contains(id));
-        let held = conversations::table.filter(conversations::id.eq_any(ids)).select(conversations::id);
-        let held: HashSet<ConversationId> = held.load(conn).await?.into_iter().collect();
-        appends.retain(|append| !held.contains(&append.command.conversation_id));
+        let skipped = conversations::table.filter(conversations::id.eq_any(ids)).select(conversations::id);
+        let skipped: HashSet<ConversationId> = skipped.load(conn).await?.into_iter().collect();
+        appends.retain(|append| !skipped.contains(&append.command.conversation_id));
     }
-    let plan = decide_appends(appends, locked, existing);
+    let plan = plan_appends(appends, locked, existing);
     if !plan.messages.is_empty() {
         write_appends(conn, &plan, lease_until).await?;
     }

@@ -8,22 +8,22 @@ use crate::model::note::{Note, NoteOutcome};
 use crate::schema::notes;
 
 /// Idempotent on the client id.
-pub(crate) async fn add(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome> {
+pub(crate) async fn add_note(conn: &mut Conn, note: &Note) -> QueryResult<NoteOutcome> {
     in_transaction!(conn, async |conn| {
-        if conversation::find(conn, note.conversation_id).await?.is_none() {
+        if conversation::conversation(conn, note.conversation_id).await?.is_none() {
             return Ok(NoteOutcome::NotFound);
         }
         if insert(conn, note).await? > 0 {
             return Ok(NoteOutcome::Created(note.clone()));
         }
-        let known: Note = notes::table
+        let existing: Note = notes::table
             .filter(notes::conversation_id.eq(note.conversation_id))
             .filter(notes::client_note_id.eq(note.client_note_id))
             .select(Note::as_select())
             .first(conn)
             .await?;
-        let same = known.author_id == note.author_id && known.body == note.body;
-        Ok(if same { NoteOutcome::Repeated(known) } else { NoteOutcome::Conflict })
+        let same = existing.author_id == note.author_id && existing.body == note.body;
+        Ok(if same { NoteOutcome::Duplicate(existing) } else { NoteOutcome::Conflict })
     })
     .await
 }
@@ -45,7 +45,7 @@ pub(crate) async fn insert(conn: &mut Conn, note: &Note) -> QueryResult<usize> {
 }
 
 /// Returns the latest notes, oldest first.
-pub(crate) async fn latest(conn: &mut Conn, id: ConversationId, limit: i64) -> QueryResult<Vec<Note>> {
+pub(crate) async fn notes(conn: &mut Conn, id: ConversationId, limit: i64) -> QueryResult<Vec<Note>> {
     let mut notes: Vec<Note> = notes::table
         .filter(notes::conversation_id.eq(id))
         .order(notes::id.desc())

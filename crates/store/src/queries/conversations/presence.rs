@@ -8,25 +8,25 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use crate::model::rows::PresenceInsert;
+use crate::model::bulk_rows::PresenceInsert;
 use crate::schema::visitor_presence as table;
 
-pub(crate) async fn set_online_until(
+pub(crate) async fn set_online_chunk(
     conn: &mut Conn,
     ids: Vec<ConversationId>,
     until: Timestamp,
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
-        let known: Vec<ConversationId> =
+        let existing: Vec<ConversationId> =
             diesel::update(table::table.filter(table::conversation_id.eq_any(ids.clone())))
                 .set(table::online_until.eq(until))
                 .returning(table::conversation_id)
                 .get_results(conn)
                 .await?;
-        let known: HashSet<ConversationId> = known.into_iter().collect();
+        let existing: HashSet<ConversationId> = existing.into_iter().collect();
         let new: Vec<_> = ids
             .into_iter()
-            .filter(|id| !known.contains(id))
+            .filter(|id| !existing.contains(id))
             .map(|conversation_id| PresenceInsert { conversation_id, online_until: until })
             .collect();
         if !new.is_empty() {
@@ -37,20 +37,20 @@ pub(crate) async fn set_online_until(
     .await
 }
 
-pub(crate) async fn note_left(
+pub(crate) async fn record_left_chunk(
     conn: &mut Conn,
     ids: Vec<ConversationId>,
     left_at: Timestamp,
-    noted_until: Timestamp,
+    recorded_until: Timestamp,
 ) -> QueryResult<usize> {
     diesel::update(table::table.filter(table::conversation_id.eq_any(ids)))
-        .filter(table::online_until.le(noted_until))
+        .filter(table::online_until.le(recorded_until))
         .set(table::online_until.eq(left_at))
         .execute(conn)
         .await
 }
 
-pub(crate) async fn online_until(
+pub(crate) async fn visitors_online_until(
     conn: &mut Conn,
     ids: &[ConversationId],
 ) -> QueryResult<HashMap<ConversationId, Timestamp>> {
@@ -62,6 +62,6 @@ pub(crate) async fn online_until(
     Ok(rows.into_iter().collect())
 }
 
-pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
-    forget_some!(conn, table::conversation_id as ConversationId, table::online_until.lt(before))
+pub(crate) async fn purge_presence(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, table::conversation_id as ConversationId, table::online_until.lt(before))
 }

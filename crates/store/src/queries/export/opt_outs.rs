@@ -1,6 +1,6 @@
 //! Exports and imports opt-outs and blocked numbers.
 
-use deskbell_domain::people::recipient::DisabledReason;
+use deskbell_domain::team::recipient::DisabledReason;
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -8,36 +8,44 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 pub(crate) use super::conversations::blocking::add as import_blocked;
-use crate::model::reach::Silence;
+use crate::model::offline_reply::OptOutReason;
 use crate::schema::{blocked_numbers, recipients, silenced};
 
-const PAGE: i64 = 1_000;
+const PAGE_SIZE: i64 = 1_000;
 
-pub(crate) async fn page(
+pub(crate) async fn opt_outs_after(
     conn: &mut Conn,
     after: &str,
 ) -> QueryResult<Vec<(String, Option<String>, Timestamp)>> {
-    silenced::table.filter(silenced::address.gt(after)).order(silenced::address).limit(PAGE).load(conn).await
+    silenced::table
+        .filter(silenced::address.gt(after))
+        .order(silenced::address)
+        .limit(PAGE_SIZE)
+        .load(conn)
+        .await
 }
 
-pub(crate) async fn blocked_page(conn: &mut Conn, after: &str) -> QueryResult<Vec<(String, Timestamp)>> {
+pub(crate) async fn blocked_numbers_after(
+    conn: &mut Conn,
+    after: &str,
+) -> QueryResult<Vec<(String, Timestamp)>> {
     blocked_numbers::table
         .filter(blocked_numbers::phone.gt(after))
         .order(blocked_numbers::phone)
-        .limit(PAGE)
+        .limit(PAGE_SIZE)
         .load(conn)
         .await
 }
 
 /// Unlike `suppressions::set`, doesn't treat a much later stored time as a clock error, because exports can
 /// be old.
-pub(crate) async fn import(
+pub(crate) async fn import_opt_out(
     conn: &mut Conn,
     address: &str,
-    reason: Option<Silence>,
+    reason: Option<OptOutReason>,
     at: Timestamp,
 ) -> QueryResult<usize> {
-    let values = (silenced::reason.eq(reason.map(Silence::as_str)), silenced::since.eq(at));
+    let values = (silenced::reason.eq(reason.map(OptOutReason::as_str)), silenced::since.eq(at));
     let new = diesel::insert_into(silenced::table).values((silenced::address.eq(address), values));
     new.on_conflict_do_nothing().execute(conn).await?;
     diesel::update(silenced::table.find(address).filter(silenced::since.lt(at)))
@@ -46,7 +54,11 @@ pub(crate) async fn import(
         .await
 }
 
-pub(crate) async fn import_recipient(conn: &mut Conn, id: RecipientId, at: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn import_recipient_opt_out(
+    conn: &mut Conn,
+    id: RecipientId,
+    at: Timestamp,
+) -> QueryResult<usize> {
     diesel::update(
         recipients::table.find(id).filter(recipients::opted_at.is_null().or(recipients::opted_at.lt(at))),
     )

@@ -1,18 +1,18 @@
 use std::collections::HashMap;
 
 use deskbell_domain::ConversationId;
-use deskbell_domain::delivery::{AttemptOutcome, BESIDE_TEXTS};
-use deskbell_domain::numbers::Step;
+use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
+use deskbell_domain::reports::FunnelStep;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 use serde_json::Value;
 
-use super::connections::extras;
-use super::{Conn, numbers};
+use super::integrations::chat_extras;
+use super::{Conn, reports};
 use crate::model::conversation::{Conversation, FollowUp, Message};
-use crate::model::export::{ChatNumber, ContactRecord, WhichChats, WholeChat};
+use crate::model::export::{ChatNumber, ChatSelection, ContactRecord, FullConversation};
 use crate::model::note::Note;
 use crate::schema::{
     attempts, chat_numbers, conversations, customer_reach, deliveries, follow_ups, messages, notes, settings,
@@ -23,41 +23,41 @@ const CHATS_MAX: i64 = 500;
 /// A page ends with the chat that reaches this message count.
 const MESSAGES_MAX: i64 = 2_000;
 
-pub(crate) async fn chats(
+pub(crate) async fn export_chats(
     conn: &mut Conn,
-    which: WhichChats<'_>,
+    which: ChatSelection<'_>,
     messages_max: i64,
-) -> QueryResult<Vec<WholeChat>> {
+) -> QueryResult<Vec<FullConversation>> {
     let mut found = page(conn, which).await?;
-    let mut held = 0;
+    let mut message_count = 0;
     found.retain(|(chat, _)| {
-        let has_room = held < MESSAGES_MAX;
-        held += chat.last_seq.min(messages_max);
+        let has_room = message_count < MESSAGES_MAX;
+        message_count += chat.last_seq.min(messages_max);
         has_room
     });
     let ids: Vec<ConversationId> = found.iter().map(|(chat, _)| chat.id).collect();
-    let mut extras = extras::of(conn, &ids).await?;
-    let said: Vec<Message> = messages::table
+    let mut extras = chat_extras::extras_by_conversation(conn, &ids).await?;
+    let chat_messages: Vec<Message> = messages::table
         .filter(messages::conversation_id.eq_any(ids.clone()).and(messages::seq.le(messages_max)))
         .order((messages::conversation_id, messages::seq))
         .select(Message::as_select())
         .load(conn)
         .await?;
-    let noted = notes::table.filter(notes::conversation_id.eq_any(ids.clone())).order(notes::id);
-    let noted: Vec<Note> = noted.select(Note::as_select()).load(conn).await?;
-    let mut said = by_chat(said, |message| Some(message.conversation_id));
-    let mut noted = by_chat(noted, |note| Some(note.conversation_id));
+    let chat_notes = notes::table.filter(notes::conversation_id.eq_any(ids.clone())).order(notes::id);
+    let chat_notes: Vec<Note> = chat_notes.select(Note::as_select()).load(conn).await?;
+    let mut chat_messages = group_by_chat(chat_messages, |message| Some(message.conversation_id));
+    let mut chat_notes = group_by_chat(chat_notes, |note| Some(note.conversation_id));
     let reminders =
         follow_ups::table.filter(follow_ups::conversation_id.eq_any(ids.clone())).order(follow_ups::user_id);
     let reminders: Vec<FollowUp> = reminders.select(FollowUp::as_select()).load(conn).await?;
-    let mut reminders = by_chat(reminders, |follow_up| Some(follow_up.conversation_id));
+    let mut reminders = group_by_chat(reminders, |follow_up| Some(follow_up.conversation_id));
     let mut contacts = contacts(conn, ids.clone()).await?;
-    let mut numbers = by_chat(chat_numbers(conn, ids.clone()).await?, |(chat, _)| *chat);
-    let texts = by_chat(texts(conn, ids).await?, |(chat, _)| *chat);
-    let whole = found.into_iter().map(|(conversation, step)| WholeChat {
+    let mut numbers = group_by_chat(chat_numbers(conn, ids.clone()).await?, |(chat, _)| *chat);
+    let texts = group_by_chat(texts(conn, ids).await?, |(chat, _)| *chat);
+    let exported = found.into_iter().map(|(conversation, step)| FullConversation {
         extras: extras.remove(&conversation.id).unwrap_or_default(),
-        messages: said.remove(&conversation.id).unwrap_or_default(),
-        notes: noted.remove(&conversation.id).unwrap_or_default(),
+        messages: chat_messages.remove(&conversation.id).unwrap_or_default(),
+        notes: chat_notes.remove(&conversation.id).unwrap_or_default(),
         follow_ups: reminders.remove(&conversation.id).unwrap_or_default(),
         contact: contacts.remove(&conversation.id),
         chat_numbers: numbers
@@ -66,7 +66,7 @@ pub(crate) async fn chats(
             .flatten()
             .map(|(_, number)| number)
             .collect(),
-        step: Step::ALL[step.unsigned_abs() as usize],
+        step: FunnelStep::ALL[step.unsigned_abs() as usize],
         segments: texts
             .get(&conversation.id)
             .into_iter()
@@ -75,20 +75,21 @@ pub(crate) async fn chats(
             .sum(),
         conversation,
     });
-    Ok(whole.collect())
+    Ok(exported.collect())
 }
 
-async fn page(conn: &mut Conn, which: WhichChats<'_>) -> QueryResult<Vec<(Conversation, i32)>> {
-    let mut query =
-        conversations::table.select((Conversation::as_select(), sql::<Integer>(numbers::STEP))).into_boxed();
+async fn page(conn: &mut Conn, which: ChatSelection<'_>) -> QueryResult<Vec<(Conversation, i32)>> {
+    let mut query = conversations::table
+        .select((Conversation::as_select(), sql::<Integer>(reports::FUNNEL_STEP_SQL)))
+        .into_boxed();
     match which {
-        WhichChats::One(id) => query = query.filter(conversations::id.eq(id)),
-        WhichChats::After(after, counted) => {
+        ChatSelection::One(id) => query = query.filter(conversations::id.eq(id)),
+        ChatSelection::After(after, counted) => {
             if let Some(after) = after {
                 query = query.filter(conversations::id.gt(after));
             }
             if let Some(counted) = counted {
-                query = query.filter(numbers::condition(counted));
+                query = query.filter(reports::condition(counted));
             }
         }
     }
@@ -124,24 +125,27 @@ async fn texts(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<(Op
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     attempts::table
         .inner_join(deliveries::table)
-        .filter(deliveries::conversation_id.eq_any(ids).and(deliveries::provider.ne_all(BESIDE_TEXTS)))
+        .filter(deliveries::conversation_id.eq_any(ids).and(deliveries::provider.ne_all(NON_SMS_PROVIDERS)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .select((deliveries::conversation_id, attempts::segments))
         .load(conn)
         .await
 }
 
-fn by_chat<T>(rows: Vec<T>, chat: impl Fn(&T) -> Option<ConversationId>) -> HashMap<ConversationId, Vec<T>> {
-    let mut sorted: HashMap<_, Vec<T>> = HashMap::new();
+fn group_by_chat<T>(
+    rows: Vec<T>,
+    chat: impl Fn(&T) -> Option<ConversationId>,
+) -> HashMap<ConversationId, Vec<T>> {
+    let mut grouped: HashMap<_, Vec<T>> = HashMap::new();
     for row in rows {
         if let Some(id) = chat(&row) {
-            sorted.entry(id).or_default().push(row);
+            grouped.entry(id).or_default().push(row);
         }
     }
-    sorted
+    grouped
 }
 
-pub(crate) async fn sections(conn: &mut Conn, names: &[&str]) -> QueryResult<Vec<(String, Value)>> {
+pub(crate) async fn export_sections(conn: &mut Conn, names: &[&str]) -> QueryResult<Vec<(String, Value)>> {
     let stored = settings::table.filter(settings::section.eq_any(names)).order(settings::section);
     let stored: Vec<(String, SqlJson)> =
         stored.select((settings::section, settings::value)).load(conn).await?;

@@ -2,9 +2,9 @@
 //! token opens them.
 
 use deskbell_domain::conversations::TextPrivacy;
-use deskbell_domain::conversations::auto_answer::AutoKind;
+use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::people::absence::Absence;
+use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{ClientMessageId, EventId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -13,16 +13,20 @@ use serde_json::Value;
 
 use super::Conn;
 use super::conversations::notes;
-use super::people::{absences, recipients};
+use super::team::{recipients, time_off};
 use crate::model::conversation::{Conversation, Message};
-use crate::model::export::WholeChat;
+use crate::model::export::FullConversation;
 use crate::schema::{
     chat_numbers, conversation_extras as extras, conversations, customer_reach, follow_ups, messages,
     settings,
 };
 use crate::sql::SqlJson;
 
-pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn import_chats(
+    conn: &mut Conn,
+    chats: &[FullConversation],
+    now: Timestamp,
+) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
         let mut new = 0;
         for chat in chats {
@@ -45,7 +49,7 @@ pub(crate) async fn chats(conn: &mut Conn, chats: &[WholeChat], now: Timestamp) 
     .await
 }
 
-pub(crate) async fn missing_messages(conn: &mut Conn, messages: &[Message]) -> QueryResult<()> {
+pub(crate) async fn import_messages(conn: &mut Conn, messages: &[Message]) -> QueryResult<()> {
     let Some(first) = messages.first() else { return Ok(()) };
     in_transaction!(conn, async |conn| {
         let chat = conversations::table.find(first.conversation_id).select(conversations::last_seq);
@@ -86,7 +90,7 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
     diesel::insert_into(conversations::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
-async fn insert_extras(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> QueryResult<usize> {
+async fn insert_extras(conn: &mut Conn, chat: &FullConversation, now: Timestamp) -> QueryResult<usize> {
     let row = (
         extras::conversation_id.eq(chat.conversation.id),
         extras::rating.eq(chat.extras.rating.map(Rating::as_str)),
@@ -98,7 +102,7 @@ async fn insert_extras(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> Que
     diesel::insert_into(extras::table).values(row).execute(conn).await
 }
 
-async fn insert_contact(conn: &mut Conn, chat: &WholeChat) -> QueryResult<()> {
+async fn insert_contact(conn: &mut Conn, chat: &FullConversation) -> QueryResult<()> {
     let Conversation { id, last_seq, .. } = chat.conversation;
     if let Some(contact) = &chat.contact {
         // Mark imported replies as sent so they aren't sent again.
@@ -113,7 +117,7 @@ async fn insert_contact(conn: &mut Conn, chat: &WholeChat) -> QueryResult<()> {
 }
 
 /// Overdue follow-ups are listed, but count as notified.
-async fn insert_follow_ups(conn: &mut Conn, chat: &WholeChat, now: Timestamp) -> QueryResult<()> {
+async fn insert_follow_ups(conn: &mut Conn, chat: &FullConversation, now: Timestamp) -> QueryResult<()> {
     for follow_up in &chat.follow_ups {
         let notice = (follow_up.due_at <= now).then(|| EventId::mint(&ManualClock::new(now)));
         let row = (follow_up, follow_ups::notice_id.eq(notice));
@@ -133,13 +137,13 @@ async fn insert_message(conn: &mut Conn, message: &Message) -> QueryResult<usize
         messages::client_message_id.eq(message.client_message_id),
         messages::body.eq(&message.body),
         messages::via.eq(message.by_text.map(TextPrivacy::as_str)),
-        messages::auto.eq(message.auto.map(AutoKind::as_str)),
+        messages::auto.eq(message.auto.map(AutoReplyKind::as_str)),
         messages::created_at.eq(message.created_at),
     );
     diesel::insert_into(messages::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
-pub(crate) async fn section(
+pub(crate) async fn import_section(
     conn: &mut Conn,
     name: &str,
     value: &Value,
@@ -155,20 +159,20 @@ pub(crate) async fn section(
         .await
 }
 
-pub(crate) async fn time_off(
+pub(crate) async fn import_time_off(
     conn: &mut Conn,
     recipient: RecipientId,
-    time_off: &Absence,
+    time_off: &TimeOff,
     now: Timestamp,
 ) -> QueryResult<()> {
-    let people = recipients::list(conn).await?;
+    let people = recipients::recipients(conn).await?;
     let exists = |id: &RecipientId| people.iter().any(|person| person.id == *id);
-    let is_new = people.iter().flat_map(|person| &person.absences).all(|known| known.id != time_off.id);
+    let is_new = people.iter().flat_map(|person| &person.time_off).all(|existing| existing.id != time_off.id);
     if is_new && exists(&recipient) {
-        absences::insert(
+        time_off::insert(
             conn,
             recipient,
-            &Absence { instead: time_off.instead.filter(exists), ..*time_off },
+            &TimeOff { substitute: time_off.substitute.filter(exists), ..*time_off },
             now,
         )
         .await?;

@@ -10,26 +10,30 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, attach_all, new_row};
 use crate::model::conversation::Message;
-use crate::model::file::{FileFacts, MmsFile};
-use crate::model::sms_answer::InboundSms;
+use crate::model::file::{FileMetadata, MmsFile};
+use crate::model::sms_reply::InboundSms;
 use crate::schema::files;
 
 /// How long files are kept before they're attached to a chat.
-const HELD_FOR: Duration = Duration::from_secs(48 * 3_600);
+const UNATTACHED_TTL: Duration = Duration::from_secs(48 * 3_600);
 
 /// For MMS, the attachment ID is also the storage key.
-pub(crate) fn announce(sms: &InboundSms<'_>) -> Attachments {
+pub(crate) fn attachments_for(sms: &InboundSms<'_>) -> Attachments {
     let clock = ManualClock::new(sms.received_at);
     let kinds = sms.media.iter().flatten().take(FILES_PER_MESSAGE);
     Attachments::parse(kinds.map(|kind| Attachment::new(FileId::mint(&clock), *kind)).collect())
         .unwrap_or_default()
 }
 
-pub(crate) async fn hold(conn: &mut Conn, sms: &InboundSms<'_>, announced: &Attachments) -> QueryResult<()> {
-    for (position, file) in (0..).zip(announced.iter()) {
+pub(crate) async fn insert_pending(
+    conn: &mut Conn,
+    sms: &InboundSms<'_>,
+    attachments: &Attachments,
+) -> QueryResult<()> {
+    for (position, file) in (0..).zip(attachments.iter()) {
         let row = (
             new_row(file.id, position, file.kind),
-            files::keep_until.eq(sms.received_at.plus(HELD_FOR)),
+            files::keep_until.eq(sms.received_at.plus(UNATTACHED_TTL)),
             files::sms_sid.eq(sms.sid),
             files::fetch_at.eq(sms.received_at),
         );
@@ -38,8 +42,8 @@ pub(crate) async fn hold(conn: &mut Conn, sms: &InboundSms<'_>, announced: &Atta
     Ok(())
 }
 
-pub(crate) fn keys(announced: &Attachments) -> Vec<FileId> {
-    announced.iter().map(|file| file.id).collect()
+pub(crate) fn keys(attachments: &Attachments) -> Vec<FileId> {
+    attachments.iter().map(|file| file.id).collect()
 }
 
 /// Attaches the files to the message created from their MMS.
@@ -50,14 +54,14 @@ pub(crate) async fn attach(conn: &mut Conn, message: &Message, now: Timestamp) -
     Ok(())
 }
 
-pub(crate) async fn due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<String>> {
+pub(crate) async fn mms_due(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<String>> {
     let due = files::table.filter(files::fetch_at.le(now)).order(files::fetch_at).limit(limit);
     let mut sids: Vec<String> = due.select(files::sms_sid.assume_not_null()).load(conn).await?;
     sids.dedup();
     Ok(sids)
 }
 
-pub(crate) async fn lease(
+pub(crate) async fn lease_mms(
     conn: &mut Conn,
     sid: &str,
     now: Timestamp,
@@ -73,12 +77,12 @@ pub(crate) async fn lease(
     Ok(leased)
 }
 
-pub(crate) async fn fetch_at(conn: &mut Conn, sid: &str, at: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn schedule_mms_fetch(conn: &mut Conn, sid: &str, at: Timestamp) -> QueryResult<usize> {
     let rows = files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid));
     diesel::update(rows).set(files::fetch_at.eq(at)).execute(conn).await
 }
 
-pub(crate) async fn end(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn finish_mms(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResult<usize> {
     let rows = || files::table.filter(files::fetch_at.is_not_null()).filter(files::sms_sid.eq(sid));
     let done = files::fetch_at.eq(None::<Timestamp>);
     let missing = diesel::update(rows().filter(files::media_type.is_null()));
@@ -86,7 +90,7 @@ pub(crate) async fn end(conn: &mut Conn, sid: &str, now: Timestamp) -> QueryResu
     diesel::update(rows()).set((done, files::sms_sid.eq(None::<String>))).execute(conn).await
 }
 
-pub(crate) async fn next_missed(conn: &mut Conn) -> QueryResult<Option<(FileId, ConversationId, i64)>> {
+pub(crate) async fn next_missed_mms(conn: &mut Conn) -> QueryResult<Option<(FileId, ConversationId, i64)>> {
     files::table
         .filter(files::sms_sid.is_not_null().and(files::fetch_at.is_null()))
         .filter(files::conversation_id.is_not_null())
@@ -97,18 +101,18 @@ pub(crate) async fn next_missed(conn: &mut Conn) -> QueryResult<Option<(FileId, 
         .optional()
 }
 
-pub(crate) async fn settle_missed(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
-    let of_message = files::table.filter(files::conversation_id.eq(id).and(files::seq.eq(seq)));
-    diesel::update(of_message.filter(files::fetch_at.is_null()))
+pub(crate) async fn settle_missed_mms(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
+    let message_files = files::table.filter(files::conversation_id.eq(id).and(files::seq.eq(seq)));
+    diesel::update(message_files.filter(files::fetch_at.is_null()))
         .set(files::sms_sid.eq(None::<String>))
         .execute(conn)
         .await
 }
 
-pub(crate) async fn fetched(
+pub(crate) async fn record_mms_fetched(
     conn: &mut Conn,
     key: FileId,
-    facts: &FileFacts,
+    facts: &FileMetadata,
 ) -> QueryResult<Option<(Option<ConversationId>, Option<i64>)>> {
     let update = diesel::update(files::table.find(key)).set(facts);
     update.returning((files::conversation_id, files::seq)).get_result(conn).await.optional()

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use deskbell_domain::conversations::sms_answer::{Activity, ActivityKind};
-use deskbell_domain::delivery::{BESIDE_TEXTS, CALL, DeliveryState, MAIL};
+use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind};
+use deskbell_domain::delivery::{CALL, DeliveryState, EMAIL, NON_SMS_PROVIDERS};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -18,7 +18,7 @@ const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
 const ROWS_MAX: i64 = 200;
 
 #[derive(Queryable)]
-struct Sent {
+struct SentNotice {
     id: DeliveryId,
     chat: Option<ConversationId>,
     provider: String,
@@ -28,12 +28,12 @@ struct Sent {
     chat_number: Option<String>,
 }
 
-impl Sent {
+impl SentNotice {
     fn activity(&self, chat: Option<ConversationId>) -> Activity {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
         let is_in_thread =
-            !is_uncertain && self.chat_number.is_none() && !BESIDE_TEXTS.contains(&&*self.provider);
-        let kind = match (self.kind == NoticeKind::AnswerReceipt.as_str(), is_in_thread) {
+            !is_uncertain && self.chat_number.is_none() && !NON_SMS_PROVIDERS.contains(&&*self.provider);
+        let kind = match (self.kind == NoticeKind::ReplyReceipt.as_str(), is_in_thread) {
             (false, true) => ActivityKind::Text,
             (false, false) => ActivityKind::Other,
             (true, true) => ActivityKind::Receipt,
@@ -43,13 +43,17 @@ impl Sent {
     }
 }
 
-pub(super) async fn until(conn: &mut Conn, person: &Recipient, at: Timestamp) -> QueryResult<Vec<Activity>> {
+pub(super) async fn history_until(
+    conn: &mut Conn,
+    person: &Recipient,
+    at: Timestamp,
+) -> QueryResult<Vec<Activity>> {
     // A call counts as undelivered unless they pressed 1, but they may have heard it.
     let may_have_arrived = deliveries::state.ne("undelivered").or(deliveries::provider.eq(CALL));
-    let sent: Vec<Sent> = attempts::table
+    let sent: Vec<SentNotice> = attempts::table
         .inner_join(deliveries::table)
         .filter(deliveries::recipient_id.eq(person.id))
-        .filter(deliveries::phone.eq(person.phone.as_e164()).or(deliveries::provider.eq(MAIL)))
+        .filter(deliveries::phone.eq(person.phone.as_e164()).or(deliveries::provider.eq(EMAIL)))
         .filter(deliveries::state.ne_all(["ready", "failed", "suppressed"]).and(may_have_arrived))
         .filter(attempts::number.eq(deliveries::attempts))
         .filter(attempts::started_at.between(at.minus(LOOK_BACK), at))

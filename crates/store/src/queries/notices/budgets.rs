@@ -3,9 +3,9 @@
 use std::str::FromStr;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::delivery::{CALL, MAIL, PUSH};
+use deskbell_domain::delivery::{CALL, EMAIL, PUSH};
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::offline_replies::SenderKind;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -18,7 +18,7 @@ type BudgetRow = (Timestamp, i64, i32, i32, Option<Timestamp>);
 
 /// Reads and locks the budget. This must be the first lock taken, or two senders could deadlock, so the same
 /// statement inserts a missing row.
-pub(crate) async fn lock(conn: &mut impl PipelinedConn, sender: &str) -> QueryResult<SenderBudget> {
+pub(crate) async fn budget(conn: &mut impl PipelinedConn, sender: &str) -> QueryResult<SenderBudget> {
     let unused = SenderBudget::unused();
     let locked = diesel::insert_into(dsl::sender_budgets)
         .values((
@@ -31,13 +31,13 @@ pub(crate) async fn lock(conn: &mut impl PipelinedConn, sender: &str) -> QueryRe
         .do_update()
         .set(dsl::sender.eq(sender))
         .returning((dsl::next_free_at, dsl::day, dsl::segments, dsl::told_segments, dsl::circuit_until));
-    let (next_free_at, day, segments, told_segments, circuit_until): BudgetRow =
+    let (next_free_at, day, segments, notified_segments, circuit_until): BudgetRow =
         Prepared(locked).get_result(conn).await?;
     Ok(SenderBudget {
         next_free_at,
         day,
         segments: u32::try_from(segments).unwrap_or(0),
-        told_segments: u32::try_from(told_segments).unwrap_or(0),
+        warned_segments: u32::try_from(notified_segments).unwrap_or(0),
         circuit_until,
     })
 }
@@ -52,19 +52,23 @@ pub(crate) async fn save(
         dsl::next_free_at.eq(budget.next_free_at),
         dsl::day.eq(budget.day),
         dsl::segments.eq(i32::try_from(budget.segments).unwrap_or(i32::MAX)),
-        dsl::told_segments.eq(i32::try_from(budget.told_segments).unwrap_or(i32::MAX)),
+        dsl::told_segments.eq(i32::try_from(budget.warned_segments).unwrap_or(i32::MAX)),
         dsl::circuit_until.eq(budget.circuit_until),
     ));
     Prepared(change).execute(conn).await.map(drop)
 }
 
-pub(crate) async fn has_sender_besides(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
-    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH, CALL]));
+pub(crate) async fn has_other_sender(conn: &mut Conn, sender: &str) -> QueryResult<bool> {
+    let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, EMAIL, PUSH, CALL]));
     diesel::select(diesel::dsl::exists(others)).get_result(conn).await
 }
 
 /// Records the provider's error that opened the circuit.
-pub(crate) async fn note_code(conn: &mut Conn, sender: &str, code: Option<u32>) -> QueryResult<usize> {
+pub(crate) async fn record_circuit_code(
+    conn: &mut Conn,
+    sender: &str,
+    code: Option<u32>,
+) -> QueryResult<usize> {
     diesel::update(dsl::sender_budgets.filter(dsl::sender.eq(sender)))
         .set(dsl::circuit_code.eq(code.and_then(|code| i32::try_from(code).ok())))
         .execute(conn)
@@ -86,19 +90,19 @@ pub(crate) async fn open_circuit(
         .optional()
 }
 
-pub(crate) async fn announce(
+pub(crate) async fn announce_sender(
     conn: &mut Conn,
     sender: &str,
     kind: Option<SenderKind>,
     is_alone: bool,
 ) -> QueryResult<()> {
-    lock(conn, sender).await?;
+    budget(conn, sender).await?;
     diesel::update(dsl::sender_budgets.find(sender))
         .set(dsl::kind.eq(kind.map(SenderKind::as_str)))
         .execute(conn)
         .await?;
     if is_alone {
-        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, MAIL, PUSH, CALL]));
+        let others = dsl::sender_budgets.filter(dsl::sender.ne_all([sender, EMAIL, PUSH, CALL]));
         diesel::update(others).set(dsl::kind.eq(None::<&str>)).execute(conn).await?;
     }
     Ok(())
@@ -112,7 +116,7 @@ pub(crate) async fn announced<Kind: FromStr + Ord>(
     Ok(kinds.iter().flatten().flat_map(|kind| kind.parse()).max())
 }
 
-pub(crate) async fn company_number(conn: &mut Conn) -> QueryResult<Option<String>> {
+pub(crate) async fn business_number(conn: &mut Conn) -> QueryResult<Option<String>> {
     let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay.as_str()));
     let sender: Option<String> = in_use.select(dsl::sender).first(conn).await.optional()?;
     Ok(sender.filter(|sender| sender.starts_with('+')))

@@ -1,7 +1,7 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
-use deskbell_domain::notices::calls::{COUNTED_FOR, Calling, RecentCalls};
+use deskbell_domain::notices::calls::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{AttemptId, Timestamp};
 use diesel::QueryResult;
@@ -12,11 +12,11 @@ use super::{Conn, budgets};
 use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, deliveries, recipients, sender_budgets, sms_answers};
 
-pub(crate) async fn announce(conn: &mut Conn, calling: Option<Calling>) -> QueryResult<()> {
+pub(crate) async fn announce_calling(conn: &mut Conn, calling: Option<CallCapability>) -> QueryResult<()> {
     if calling.is_some() {
-        budgets::lock(conn, CALL).await?;
+        budgets::budget(conn, CALL).await?;
     }
-    let kind = sender_budgets::kind.eq(calling.map(Calling::as_str));
+    let kind = sender_budgets::kind.eq(calling.map(CallCapability::as_str));
     diesel::update(sender_budgets::table.find(CALL)).set(kind).execute(conn).await.map(drop)
 }
 
@@ -25,7 +25,7 @@ pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<Recen
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     let calls = attempts::table
         .inner_join(deliveries::table)
-        .filter(attempts::started_at.gt(now.minus(COUNTED_FOR)))
+        .filter(attempts::started_at.gt(now.minus(CALL_LIMIT_WINDOW)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(not_made)))
         .filter(deliveries::provider.eq(CALL).and(deliveries::kind.ne(NoticeKind::Test.as_str())))
         .filter(deliveries::recipient_id.is_not_null())
@@ -37,7 +37,7 @@ pub(crate) async fn recent(conn: &mut Conn, now: Timestamp) -> QueryResult<Recen
     calls.load(conn).await.map(RecentCalls)
 }
 
-pub(crate) async fn find(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {
+pub(crate) async fn call(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(Delivery, String)>> {
     let call = attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::id.eq(id))
@@ -46,7 +46,7 @@ pub(crate) async fn find(conn: &mut Conn, id: AttemptId) -> QueryResult<Option<(
 }
 
 /// Stores the keypress as an SMS reply of "1", because the notifier can't write to conversations.
-pub(crate) async fn keep_key(
+pub(crate) async fn record_keypress(
     conn: &mut Conn,
     id: AttemptId,
     call: &Delivery,

@@ -14,7 +14,7 @@ use crate::schema::chat_numbers::dsl::{chat_numbers, conversation_id, number, re
 use crate::schema::{attempts, deliveries};
 
 /// Old threads stay on phones, so a number is reused for another customer only after this idle time.
-const REST: Duration = Duration::from_secs(14 * 86_400);
+const REUSE_COOLDOWN: Duration = Duration::from_secs(14 * 86_400);
 const FAILURES_MAX: i64 = 100;
 
 /// Picks the sending number for a granted text; `None` for the main one. Runs under the sender's lock.
@@ -28,8 +28,8 @@ pub(crate) async fn assign(
         return Ok(None);
     };
     let is_about_others = text.others.iter().any(|other| other.conversation_id != Some(chat));
-    let answers_main_number = delivery.kind == NoticeKind::AnswerReceipt && !delivery.facts.is_in_thread;
-    if request.chat_numbers.is_empty() || is_about_others || answers_main_number || delivery.attempts > 1 {
+    let is_main_number_receipt = delivery.kind == NoticeKind::ReplyReceipt && !delivery.facts.is_in_thread;
+    if request.chat_numbers.is_empty() || is_about_others || is_main_number_receipt || delivery.attempts > 1 {
         return Ok(None);
     }
 
@@ -40,11 +40,14 @@ pub(crate) async fn assign(
         .select((number, conversation_id, used_at))
         .load(conn)
         .await?;
-    let own = used.iter().rfind(|(_, its_chat, _)| Some(chat) == *its_chat).map(|(own, ..)| own);
+    let own = used.iter().rfind(|(_, assigned_chat, _)| Some(chat) == *assigned_chat).map(|(own, ..)| own);
     let unused = request.chat_numbers.iter().find(|listed| used.iter().all(|(used, ..)| used != *listed));
-    let rested =
-        used.as_slice().first().filter(|(.., at)| request.now.since(*at) >= REST).map(|(rested, ..)| rested);
-    let free = unused.or(rested).filter(|_| delivery.kind.rules().opens_thread);
+    let reusable = used
+        .as_slice()
+        .first()
+        .filter(|(.., at)| request.now.since(*at) >= REUSE_COOLDOWN)
+        .map(|(reusable, ..)| reusable);
+    let free = unused.or(reusable).filter(|_| delivery.kind.rules().opens_thread);
     let Some(chosen) = own.or(free) else { return Ok(None) };
 
     let in_use = (conversation_id.eq(chat), used_at.eq(request.now));
@@ -64,7 +67,7 @@ pub(crate) async fn touch(conn: &mut Conn, phone: RecipientId, to: &str, at: Tim
     Ok(diesel::update(row).set(used_at.eq(at)).execute(conn).await? > 0)
 }
 
-pub(crate) async fn chat_of(
+pub(crate) async fn find_chat(
     conn: &mut Conn,
     phone: RecipientId,
     to: &str,
@@ -81,14 +84,17 @@ pub(crate) async fn revoke(conn: &mut Conn, chat: ConversationId) -> QueryResult
         .await
 }
 
-pub(crate) async fn revoke_of_recipient(conn: &mut Conn, phone: RecipientId) -> QueryResult<usize> {
+pub(crate) async fn revoke_for_recipient(conn: &mut Conn, phone: RecipientId) -> QueryResult<usize> {
     diesel::update(chat_numbers.filter(recipient_id.eq(phone)))
         .set(conversation_id.eq(None::<ConversationId>))
         .execute(conn)
         .await
 }
 
-pub(crate) async fn failures(conn: &mut Conn, since: Timestamp) -> QueryResult<Vec<(String, i32)>> {
+pub(crate) async fn chat_number_failures(
+    conn: &mut Conn,
+    since: Timestamp,
+) -> QueryResult<Vec<(String, i32)>> {
     attempts::table
         .inner_join(deliveries::table)
         .filter(attempts::started_at.gt(since))

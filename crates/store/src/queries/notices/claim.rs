@@ -4,19 +4,19 @@ use std::collections::HashSet;
 
 use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::dispatch::{Bundle, ClaimRequest, Company, Dispatch, choose};
+use deskbell_domain::notices::dispatch::{Bundle, BusinessSnapshot, ClaimRequest, Dispatch, merge_due};
 use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 
-use super::company::settings;
-use super::connections::{hooks, raise};
+use super::business::settings;
 use super::events::{insert_deliveries, insert_inbox};
-use super::people::recipients;
-use super::reaching::{checks, reach, visitor_keys};
+use super::integrations::{enqueue, webhooks};
+use super::offline_replies::{reachability, send_checks, visitor_keys};
+use super::team::recipients;
 use super::transitions::write_deliveries;
-use super::{Conn, PipelinedConn, budgets, chat_numbers, dispatch_rows, due};
+use super::{Conn, PipelinedConn, budgets, chat_numbers, dispatch_context, due};
+use crate::model::bulk_rows::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::model::claim::{Claim, PlanEvent, RecordedEvent, plan_events};
-use crate::model::rows::{AttemptInsert, LinkChatInsert, LinkInsert};
 use crate::schema::{attempts, link_chats, links};
 
 /// Commits attempts for the due deliveries that fit the budget, highest priority first.
@@ -24,16 +24,16 @@ pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryR
     in_transaction!(conn, async |conn| {
         let (budget, due, stored, people) = run_all!(
             conn,
-            budgets::lock(conn, request.sender),
+            budgets::budget(conn, request.sender),
             due::notices(conn, request),
             settings::settings(conn),
-            recipients::list(conn),
+            recipients::recipients(conn),
         )?;
         grant(
             conn,
             request,
             budget,
-            Company { settings: stored.settings, recipients: people },
+            BusinessSnapshot { settings: stored.settings, recipients: people },
             due,
             Vec::new(),
         )
@@ -51,19 +51,19 @@ pub(crate) async fn record_and_claim(
     request: &ClaimRequest<'_>,
 ) -> QueryResult<(Vec<RecordedEvent>, Claim)> {
     in_transaction!(conn, async |conn| {
-        let (budget, fresh, due, stored, people, listeners) = run_all!(
+        let (budget, new_events, due, stored, people, listeners) = run_all!(
             conn,
-            budgets::lock(conn, request.sender),
+            budgets::budget(conn, request.sender),
             insert_inbox(conn, consumer, events, request.now),
             due::notices(conn, request),
             settings::settings(conn),
-            recipients::list(conn),
-            hooks::listeners(conn),
+            recipients::recipients(conn),
+            webhooks::listeners(conn),
         )?;
-        let company = Company { settings: stored.settings, recipients: people };
-        let (recorded, planned) = plan_events(&company, fresh, plan, request.now);
-        raise::with_notices(conn, &listeners, &planned, request.now).await?;
-        Ok((recorded, grant(conn, request, budget, company, due, planned).await?))
+        let business = BusinessSnapshot { settings: stored.settings, recipients: people };
+        let (recorded, planned) = plan_events(&business, new_events, plan, request.now);
+        enqueue::for_notices(conn, &listeners, &planned, request.now).await?;
+        Ok((recorded, grant(conn, request, budget, business, due, planned).await?))
     })
     .await
 }
@@ -73,51 +73,53 @@ async fn grant(
     conn: &mut Conn,
     request: &ClaimRequest<'_>,
     budget: SenderBudget,
-    company: Company,
+    business: BusinessSnapshot,
     mut due: Vec<Delivery>,
     planned: Vec<Delivery>,
 ) -> QueryResult<Claim> {
     let new: HashSet<_> = planned.iter().map(|delivery| delivery.id).collect();
-    let later = choose(&mut due, planned.clone(), request);
+    let later = merge_due(&mut due, planned.clone(), request);
     if due.is_empty() {
         insert_deliveries(conn, &later).await?;
         return Ok(Claim::default());
     }
-    let (answers, mut alerts): (Vec<_>, Vec<_>) = due.into_iter().partition(Delivery::is_to_customer);
-    dispatch_rows::add_companions(conn, &mut alerts, request).await?;
-    let conversations = dispatch_rows::conversations_now(conn, &alerts, &planned, request).await?;
-    let recent = dispatch_rows::recent_texts(conn, &alerts, request).await?;
-    let mut dispatch = Dispatch::new(request, &company, budget, &new);
-    dispatch.alerts(alerts, &conversations, recent);
+    let (customer_replies, mut staff_notices): (Vec<_>, Vec<_>) =
+        due.into_iter().partition(Delivery::is_to_customer);
+    dispatch_context::add_bundle_members(conn, &mut staff_notices, request).await?;
+    let conversations =
+        dispatch_context::conversation_states(conn, &staff_notices, &planned, request).await?;
+    let recent = dispatch_context::recent_texts(conn, &staff_notices, request).await?;
+    let mut dispatch = Dispatch::new(request, &business, budget, &new);
+    dispatch.dispatch_to_staff(staff_notices, &conversations, recent);
     for (text, attempt) in &mut dispatch.granted {
         attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
     }
-    if !answers.is_empty() {
-        let setup = reach::setup(conn, request.default_country).await?;
-        let checks = checks::read(conn, &answers, setup.rules(), request).await?;
-        dispatch.answers(answers, checks);
+    if !customer_replies.is_empty() {
+        let setup = reachability::setup(conn, request.default_country).await?;
+        let checks = send_checks::load(conn, &customer_replies, setup.rules(), request).await?;
+        dispatch.dispatch_to_customers(customer_replies, checks);
         for (text, attempt) in dispatch.granted.iter().filter(|(text, _)| text.delivery.is_to_customer()) {
             visitor_keys::add_link(conn, &text.delivery, attempt, request.now).await?;
         }
     }
     let warning = dispatch.cap_warning();
-    let (inserted, moved): (Vec<_>, Vec<_>) =
+    let (inserted, updated): (Vec<_>, Vec<_>) =
         dispatch.decided().partition(|delivery| new.contains(&delivery.id));
     run_all!(
         conn,
         insert_deliveries(conn, inserted.into_iter().chain(&later)),
-        write_deliveries(conn, &moved),
+        write_deliveries(conn, &updated),
         insert_attempts(conn, &dispatch.granted, request.now),
         insert_links(conn, &dispatch.granted),
         budgets::save(conn, request.sender, &dispatch.budget),
     )?;
     if let Some(warning) = warning {
-        let planned = (request.plan_cap_warning)(warning, &company.settings, &company.recipients);
+        let planned = (request.plan_cap_warning)(warning, &business.settings, &business.recipients);
         let planned: Vec<_> =
             planned.into_iter().map(|notice| Delivery::planned(notice, request.now)).collect();
         insert_deliveries(conn, &planned).await?;
     }
-    Ok(Claim::of(dispatch, request.now.plus(request.policy.lease)))
+    Ok(Claim::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
 }
 
 async fn insert_attempts(

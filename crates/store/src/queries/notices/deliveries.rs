@@ -1,18 +1,18 @@
 use std::collections::HashMap;
 
 use deskbell_domain::delivery::{
-    BESIDE_TEXTS, CALL, DRY_RUN, Delivery, DeliveryReason, MAIL, PUSH, URGENT_BELOW,
+    CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NON_SMS_PROVIDERS, PUSH, URGENT_PRIORITY_LIMIT,
 };
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::people::recipient::Recipient;
+use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::company::settings;
+use super::business::settings;
 use super::conversations::search;
-use super::people::recipients;
+use super::team::recipients;
 use super::{Conn, audit, budgets};
 use crate::model::admin::AuditEntry;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
@@ -43,9 +43,12 @@ pub(crate) async fn next_due_at(
     now: Timestamp,
     urgent_only: bool,
 ) -> QueryResult<Option<Timestamp>> {
-    let least = if urgent_only { URGENT_BELOW } else { i32::MAX };
-    let ready =
-        || deliveries::table.filter(deliveries::state.eq("ready")).filter(deliveries::priority.lt(least));
+    let priority_limit = if urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
+    let ready = || {
+        deliveries::table
+            .filter(deliveries::state.eq("ready"))
+            .filter(deliveries::priority.lt(priority_limit))
+    };
     // Thousands may be due, and any one of them will do.
     let due: Option<Option<Timestamp>> = ready()
         .filter(deliveries::next_at.le(now))
@@ -70,9 +73,9 @@ pub(crate) async fn attempt(conn: &mut Conn, id: AttemptId) -> QueryResult<Optio
 }
 
 /// Ordered by delivery, then by attempt number.
-pub(crate) async fn attempts_of(conn: &mut Conn, of: &[Delivery]) -> QueryResult<Vec<Attempt>> {
+pub(crate) async fn delivery_attempts(conn: &mut Conn, batch: &[Delivery]) -> QueryResult<Vec<Attempt>> {
     attempts::table
-        .filter(attempts::delivery_id.eq_any(of.iter().map(|delivery| delivery.id).collect::<Vec<_>>()))
+        .filter(attempts::delivery_id.eq_any(batch.iter().map(|delivery| delivery.id).collect::<Vec<_>>()))
         .order((attempts::delivery_id, attempts::number))
         .select(Attempt::as_select())
         .load(conn)
@@ -80,14 +83,18 @@ pub(crate) async fn attempts_of(conn: &mut Conn, of: &[Delivery]) -> QueryResult
 }
 
 /// Filters out kinds written by a newer release that is running alongside this one.
-pub(crate) fn of_known_kinds() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]>
+pub(crate) fn has_known_kind() -> diesel::dsl::EqAny<deliveries::kind, [&'static str; NoticeKind::ALL.len()]>
 {
     deliveries::kind.eq_any(NoticeKind::ALL.map(NoticeKind::as_str))
 }
 
 /// Newest first; ids sort by time.
-pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -> QueryResult<Vec<Delivery>> {
-    let known = deliveries::table.filter(of_known_kinds());
+pub(crate) async fn deliveries(
+    conn: &mut Conn,
+    filter: &DeliveryFilter,
+    limit: i64,
+) -> QueryResult<Vec<Delivery>> {
+    let known = deliveries::table.filter(has_known_kind());
     let mut query = known.select(delivery_columns()).into_boxed();
     if let Some(conversation) = filter.conversation_id {
         query = query.filter(deliveries::conversation_id.eq(conversation));
@@ -103,7 +110,7 @@ pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -
         query = query.filter(deliveries::state.eq_any(states));
     }
     if let Some(text) = &filter.text {
-        query = query.filter(search::in_deliveries(text));
+        query = query.filter(search::delivery_condition(text));
     }
     if let Some(from) = filter.from {
         query = query.filter(deliveries::created_at.ge(from));
@@ -118,14 +125,14 @@ pub(crate) async fn list(conn: &mut Conn, filter: &DeliveryFilter, limit: i64) -
 }
 
 /// Oldest first.
-pub(crate) async fn of_conversation(
+pub(crate) async fn conversation_deliveries(
     conn: &mut Conn,
     id: ConversationId,
     limit: i64,
 ) -> QueryResult<Vec<Delivery>> {
     deliveries::table
         .filter(deliveries::conversation_id.eq(id))
-        .filter(of_known_kinds())
+        .filter(has_known_kind())
         .order(deliveries::id)
         .limit(limit)
         .select(delivery_columns())
@@ -133,10 +140,10 @@ pub(crate) async fn of_conversation(
         .await
 }
 
-pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
+pub(crate) async fn event_deliveries(conn: &mut Conn, id: EventId, limit: i64) -> QueryResult<Vec<Delivery>> {
     deliveries::table
         .filter(deliveries::event_id.eq(id))
-        .filter(of_known_kinds())
+        .filter(has_known_kind())
         .order(deliveries::id)
         .limit(limit)
         .select(delivery_columns())
@@ -146,10 +153,11 @@ pub(crate) async fn of_event(conn: &mut Conn, id: EventId, limit: i64) -> QueryR
 
 /// Reasons that require someone to check whether a text arrived. With any other, the text is no longer
 /// needed.
-const TO_SEE_TO: [&str; 2] = [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
+const NEEDS_REVIEW: [&str; 2] =
+    [DeliveryReason::NeverFound.as_str(), DeliveryReason::ProviderSilent.as_str()];
 
-pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
-    let is_text = || deliveries::provider.ne_all(BESIDE_TEXTS);
+pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResult<NoticeHealth> {
+    let is_text = || deliveries::provider.ne_all(NON_SMS_PROVIDERS);
     let due =
         || deliveries::table.filter(deliveries::state.eq_any(UNSETTLED)).filter(deliveries::due_at.le(now));
     let (oldest_due_at, unsettled): (Option<Timestamp>, i64) = due()
@@ -161,9 +169,9 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .filter(is_text().and(deliveries::state.ne("ready")))
         .select(diesel::dsl::min(deliveries::due_at));
     let oldest_started: Option<Timestamp> = started.first(conn).await?;
-    let oldest_mail =
-        due().filter(deliveries::provider.eq(MAIL)).select(diesel::dsl::min(deliveries::due_at));
-    let oldest_mail_due_at: Option<Timestamp> = oldest_mail.first(conn).await?;
+    let oldest_email =
+        due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
+    let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
     let over_cap = deliveries::table
         .filter(deliveries::state.eq("ready").and(deliveries::reason.eq(DeliveryReason::DailyCap.as_str())))
         .count()
@@ -171,7 +179,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await?;
     let unknown = deliveries::table
         .filter(deliveries::state.eq("unknown").and(deliveries::acknowledged_at.is_null()))
-        .filter(deliveries::reason.eq_any(TO_SEE_TO).and(deliveries::provider.ne_all([PUSH, CALL])))
+        .filter(deliveries::reason.eq_any(NEEDS_REVIEW).and(deliveries::provider.ne_all([PUSH, CALL])))
         .count()
         .get_result(conn)
         .await?;
@@ -179,7 +187,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         dead_letters::table.filter(dead_letters::replayed_at.is_null()).count().get_result(conn).await?;
     let unpublished = outbox::table.filter(outbox::published_at.is_null()).count().get_result(conn).await?;
     let circuit = budgets::open_circuit(conn, now).await?;
-    let people = recipients::list(conn).await?;
+    let people = recipients::recipients(conn).await?;
     let is_enabled = settings::settings(conn).await?.settings.enabled;
     let failure_code: Option<Option<i32>> = attempts::table
         .inner_join(deliveries::table)
@@ -192,7 +200,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         .await
         .optional()?;
     Ok(NoticeHealth {
-        oldest_mail_due_at,
+        oldest_email_due_at,
         is_oldest_started: oldest_started.is_some() && oldest_started == oldest_due_at,
         oldest_due_at,
         unsettled,
@@ -203,9 +211,9 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
         circuit_until: circuit.map(|(until, _)| until),
         circuit_code: circuit.and_then(|(_, code)| code),
         failure_code: failure_code.flatten(),
-        unreachable: count(&people, Recipient::is_lost),
+        unreachable: count(&people, Recipient::is_sms_unreachable),
         is_nobody_reachable: is_enabled
-            && count(&people, |person| person.is_texted() && !person.is_lost()) == 0,
+            && count(&people, |person| person.is_textable() && !person.is_sms_unreachable()) == 0,
         is_dry_run: was_dry_run(conn).await?,
     })
 }
@@ -213,7 +221,7 @@ pub(crate) async fn health(conn: &mut Conn, now: Timestamp) -> QueryResult<Notic
 /// Whether the latest text was only logged.
 pub(super) async fn was_dry_run(conn: &mut Conn) -> QueryResult<bool> {
     let texts =
-        deliveries::table.filter(deliveries::provider.ne_all(BESIDE_TEXTS)).order(deliveries::id.desc());
+        deliveries::table.filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS)).order(deliveries::id.desc());
     Ok(texts.select(deliveries::provider.eq(DRY_RUN)).first(conn).await.optional()?.unwrap_or(false))
 }
 
@@ -225,14 +233,14 @@ pub(crate) async fn acknowledge(conn: &mut Conn, id: DeliveryId, now: Timestamp)
     Ok(diesel::update(unknown).set(acknowledged).execute(conn).await? > 0)
 }
 
-fn count(people: &[Recipient], is_meant: impl Fn(&Recipient) -> bool) -> i64 {
-    people.iter().filter(|person| is_meant(person)).fold(0, |count, _| count + 1)
+fn count(people: &[Recipient], predicate: impl Fn(&Recipient) -> bool) -> i64 {
+    people.iter().filter(|person| predicate(person)).fold(0, |count, _| count + 1)
 }
 
 /// States in which the recipient is assumed to have been notified.
-const RUNG: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
+const NOTIFIED_STATES: [&str; 6] = ["sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
 
-pub(crate) async fn rung_by(
+pub(crate) async fn urgent_notice_recipients(
     conn: &mut Conn,
     id: ConversationId,
     since: Timestamp,
@@ -240,22 +248,22 @@ pub(crate) async fn rung_by(
     let notices: Vec<Delivery> = deliveries::table
         .filter(deliveries::conversation_id.eq(id))
         .filter(deliveries::created_at.ge(since))
-        .filter(deliveries::state.eq_any(RUNG))
-        .filter(of_known_kinds())
+        .filter(deliveries::state.eq_any(NOTIFIED_STATES))
+        .filter(has_known_kind())
         .order(deliveries::id)
         .select(delivery_columns())
         .load(conn)
         .await?;
-    let mut rung = HashMap::new();
+    let mut notified = HashMap::new();
     for notice in notices {
         let Some(recipient) = notice.recipient_id else { continue };
         if notice.kind.is_urgent() {
-            rung.insert(recipient, notice.id);
-        } else if notice.kind == NoticeKind::ChatTaken {
-            rung.remove(&recipient);
+            notified.insert(recipient, notice.id);
+        } else if notice.kind == NoticeKind::ChatClaimed {
+            notified.remove(&recipient);
         }
     }
-    Ok(rung.into_iter().collect())
+    Ok(notified.into_iter().collect())
 }
 
 pub(crate) async fn acknowledge_delivery(

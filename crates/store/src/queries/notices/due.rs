@@ -1,16 +1,16 @@
 //! Locks due work without blocking on other workers, by skipping locked rows.
 
-use deskbell_domain::delivery::{Delivery, URGENT_BELOW};
+use deskbell_domain::delivery::{Delivery, URGENT_PRIORITY_LIMIT};
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::reminders::added::ADDED_LOOK_MAX;
+use deskbell_domain::notices::reminders::extra_messages::MAX_EXTRA_CHECK_INTERVAL;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::company::settings;
-use super::deliveries::of_known_kinds;
+use super::business::settings;
+use super::deliveries::has_known_kind;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
@@ -28,23 +28,27 @@ pub(crate) async fn notices(
     conn: &mut impl PipelinedConn,
     request: &ClaimRequest<'_>,
 ) -> QueryResult<Vec<Delivery>> {
-    let least = if request.urgent_only { URGENT_BELOW } else { i32::MAX };
+    let priority_limit = if request.urgent_only { URGENT_PRIORITY_LIMIT } else { i32::MAX };
     let due = deliveries::table
         .filter(deliveries::state.eq("ready"))
         .filter(deliveries::next_at.le(request.now))
-        .filter(deliveries::priority.lt(least))
+        .filter(deliveries::priority.lt(priority_limit))
         .filter(deliveries::provider.eq_any(request.providers))
-        .filter(of_known_kinds())
+        .filter(has_known_kind())
         .order((deliveries::priority, deliveries::next_at))
         .limit(i64::try_from(request.limit).unwrap_or(i64::MAX))
         .select(delivery_columns());
-    locked_if_free!(due).load(conn).await
+    skip_locked!(due).load(conn).await
 }
 
 /// Waits to check: those that are due, postponed further than the current settings allow, or dated in the future
 /// by a wrong clock.
-pub(crate) async fn waits(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryResult<Vec<Conversation>> {
-    let latest = settings::settings(conn).await?.settings.latest_look_at(now);
+pub(crate) async fn waiting_chats(
+    conn: &mut Conn,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<Conversation>> {
+    let latest = settings::settings(conn).await?.settings.latest_check_at(now);
     let (due_at, ahead) = (conversations::unassigned_due_at, now.plus(CLOCK_SKEW_MAX));
     let is_ahead = conversations::waiting_since.gt(ahead).or(conversations::urgent_since.gt(ahead));
     let due = conversations::table
@@ -53,21 +57,21 @@ pub(crate) async fn waits(conn: &mut Conn, now: Timestamp, limit: i64) -> QueryR
         .order(conversations::unassigned_due_at)
         .limit(limit)
         .select(Conversation::as_select());
-    locked_if_free!(due).load(conn).await
+    skip_locked!(due).load(conn).await
 }
 
 /// Conversations with added messages to check, each with its `told_seq` and reminder time. Those scheduled by a
 /// clock that was ahead are due too.
-pub(crate) async fn added(
+pub(crate) async fn chats_with_new_messages(
     conn: &mut Conn,
     now: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<(Conversation, i64, Option<Timestamp>)>> {
-    let (due_at, latest) = (conversations::added_due_at, now.plus(ADDED_LOOK_MAX));
+    let (due_at, latest) = (conversations::added_due_at, now.plus(MAX_EXTRA_CHECK_INTERVAL));
     let due = conversations::table
         .filter(due_at.le(now).or(due_at.gt(latest)))
         .order(conversations::added_due_at)
         .limit(limit)
         .select((Conversation::as_select(), conversations::told_seq, conversations::unassigned_due_at));
-    locked_if_free!(due).load(conn).await
+    skip_locked!(due).load(conn).await
 }

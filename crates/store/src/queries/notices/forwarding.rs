@@ -5,84 +5,95 @@ use std::time::Duration;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::conversations::sms_answer::KnownChat;
-use deskbell_domain::notices::wording::fits_a_text;
-use deskbell_domain::reaching::ReplyOutlook;
+use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::notices::templates::fits_in_text;
+use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::conversations::{conversation, waits};
-use super::reaching::unseen_answers;
+use super::conversations::{conversation, waiting_chats};
+use super::offline_replies::unseen_replies;
 use super::{Conn, files, known_chats};
 use crate::model::conversation::{Message, NewReply};
-use crate::model::sms_answer::{SettleAnswer, SettledAnswer};
+use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
 use crate::schema::messages;
 
 /// Minimum time between receipts saying that a text is held until morning.
-const LATELY: Duration = Duration::from_secs(10 * 60);
+const HELD_RECEIPT_COOLDOWN: Duration = Duration::from_secs(10 * 60);
 
 /// Adds the sender's texts to the chat as replies.
-pub(super) async fn send(
+pub(super) async fn forward(
     conn: &mut Conn,
-    known: &[KnownChat],
+    known: &[NotifiedChat],
     id: ConversationId,
     (sender, texts): (RecipientId, &[(&str, &Attachments)]),
-    how: &SettleAnswer<'_>,
+    options: &SettleSmsReply<'_>,
     is_confirmed: bool,
-) -> QueryResult<SettledAnswer> {
-    let last_answer = last_answer(conn, id).await?;
-    let told_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.told_at);
-    let unknown = match (conversation::find(conn, id).await?, told_at) {
-        (Some(chat), Some(told_at)) => waits::unknown_to_phone(conn, &chat, told_at).await?,
+) -> QueryResult<SmsReplyOutcome> {
+    let last_reply = last_reply(conn, id).await?;
+    let notified_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.notified_at);
+    let unseen = match (conversation::conversation(conn, id).await?, notified_at) {
+        (Some(chat), Some(notified_at)) => {
+            waiting_chats::first_unnotified_message(conn, &chat, notified_at).await?
+        }
         _ => None,
     };
     let mut messages = Vec::with_capacity(texts.len());
-    for (words, files) in texts {
-        let Ok(body) = MessageBody::beside(words, files) else { continue };
+    for (text, files) in texts {
+        let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
         let reply = NewReply {
             conversation_id: id,
-            id: MessageId::mint(how.clock),
-            client_message_id: ClientMessageId::mint(how.clock),
+            id: MessageId::mint(options.clock),
+            client_message_id: ClientMessageId::mint(options.clock),
             author_id: None,
             recipient_id: Some(sender),
             body: body.into_string(),
             files: (*files).clone(),
             last_seen_seq: None,
-            now: how.clock.now(),
+            now: options.clock.now(),
         };
-        if let Some(message) = conversation::add_reply(conn, &reply).await? {
+        if let Some(message) = conversation::append_reply(conn, &reply).await? {
             files::mms::attach(conn, &message, reply.now).await?;
             messages.push(message);
         }
     }
-    files::fill(conn, &mut messages).await?;
-    if let Some(unknown) = &unknown {
-        waits::go_on(conn, unknown, how.clock.now()).await?;
+    files::load_attachments(conn, &mut messages).await?;
+    if let Some(unseen) = &unseen {
+        waiting_chats::resume_wait(conn, unseen, options.clock.now()).await?;
     }
 
     let Some(customer) = known_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SettledAnswer::NoChat);
+        return Ok(SmsReplyOutcome::NoChat);
     };
-    let now = how.clock.now();
-    let goes_on = last_answer
-        .as_ref()
-        .is_some_and(|last| last.recipient_id == Some(sender) && now.since(last.created_at) < LATELY);
-    let (outlook, is_texted) = unseen_answers::outlook(conn, id, how.clock, how.default_country).await?;
-    let is_shortened = is_texted && messages.iter().any(|message| !fits_a_text(&message.marked()));
+    let now = options.clock.now();
+    let is_continuation = last_reply.as_ref().is_some_and(|last| {
+        last.recipient_id == Some(sender) && now.since(last.created_at) < HELD_RECEIPT_COOLDOWN
+    });
+    let (outlook, is_texted) =
+        unseen_replies::outlook(conn, id, options.clock, options.default_country).await?;
+    let is_shortened =
+        is_texted && messages.iter().any(|message| !fits_in_text(&message.body_with_file_labels()));
     let is_confirmed = match outlook {
-        ReplyOutlook::Sent => is_confirmed,
-        ReplyOutlook::Held(_) => is_confirmed || !goes_on,
+        ReplyForecast::Sent => is_confirmed,
+        ReplyForecast::Held(_) => is_confirmed || !is_continuation,
         // The failure gets a notification of its own.
-        ReplyOutlook::Undeliverable => false,
+        ReplyForecast::Undeliverable => false,
     };
-    let before = last_answer.filter(|last| last.recipient_id != Some(sender));
-    Ok(SettledAnswer::Sent { customer, messages, is_confirmed, before, outlook, is_shortened })
+    let before = last_reply.filter(|last| last.recipient_id != Some(sender));
+    Ok(SmsReplyOutcome::Sent {
+        customer,
+        messages,
+        is_confirmed,
+        previous_reply: before,
+        outlook,
+        is_shortened,
+    })
 }
 
 /// Returns the last reply, unless the customer has written since.
-async fn last_answer(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
     let last: Option<Message> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::auto.is_null())

@@ -2,85 +2,96 @@
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::Attachments;
-use deskbell_domain::reaching::{OPTED_OUT_MARK, is_opt_out_request};
+use deskbell_domain::offline_replies::{OPTED_OUT_PREFIX, is_opt_out_request};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::files::mms;
-use super::people::recipients;
-use super::reaching::{customer_texts, silenced};
-use super::{Conn, chat_numbers, missed};
-use crate::model::inbound_sms::{SmsWish, TakenIn};
-use crate::model::reach::Silence;
-use crate::model::sms_answer::InboundSms;
+use super::offline_replies::{customer_texts, suppressions};
+use super::team::recipients;
+use super::{Conn, chat_numbers, missed_notices};
+use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
+use crate::model::offline_reply::OptOutReason;
+use crate::model::sms_reply::InboundSms;
 use crate::schema::{inbound_sms, sms_answers};
 
 /// Key of the row that stores when ID tracking started.
-const BEGINNING: &str = "";
+const TRACKING_START_KEY: &str = "";
 
-pub(crate) async fn keep(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| Ok(note(conn, sms).await? && add_answer(conn, sms).await?)).await
+pub(crate) async fn store_inbound_sms(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| Ok(record_sid(conn, sms).await? && add_reply(conn, sms).await?)).await
 }
 
-pub(crate) async fn heed(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<TakenIn> {
+pub(crate) async fn apply_sms_keyword(
+    conn: &mut Conn,
+    sms: &InboundSms<'_>,
+    keyword: SmsKeyword,
+) -> QueryResult<InboundSmsOutcome> {
     in_transaction!(conn, async |conn| {
-        if !note(conn, sms).await? {
-            return Ok(TakenIn::Nothing);
+        if !record_sid(conn, sms).await? {
+            return Ok(InboundSmsOutcome::Ignored);
         }
-        if recipients::texted_at(conn, sms.from).await?.is_none() && heed_customer(conn, sms, wish).await? {
-            return Ok(TakenIn::Kept);
+        if recipients::id_by_phone(conn, sms.from).await?.is_none()
+            && apply_customer_keyword(conn, sms, keyword).await?
+        {
+            return Ok(InboundSmsOutcome::Stored);
         }
-        let opted_out = match wish {
-            SmsWish::Stop => true,
-            SmsWish::Start | SmsWish::Yes => false,
-            SmsWish::Help => return Ok(TakenIn::Nothing),
+        let opted_out = match keyword {
+            SmsKeyword::Stop => true,
+            SmsKeyword::Start | SmsKeyword::Yes => false,
+            SmsKeyword::Help => return Ok(InboundSmsOutcome::Ignored),
         };
         if recipients::set_opted_out(conn, sms.from, opted_out, sms.received_at).await? {
             if !opted_out {
-                missed::resend(conn, sms.from, sms.received_at).await?;
+                missed_notices::resend(conn, sms.from, sms.received_at).await?;
             }
-            return Ok(TakenIn::Heeded);
+            return Ok(InboundSmsOutcome::KeywordApplied);
         }
-        let is_kept = wish == SmsWish::Yes && add_answer(conn, sms).await?;
-        Ok(if is_kept { TakenIn::Kept } else { TakenIn::Nothing })
+        let is_stored = keyword == SmsKeyword::Yes && add_reply(conn, sms).await?;
+        Ok(if is_stored { InboundSmsOutcome::Stored } else { InboundSmsOutcome::Ignored })
     })
     .await
 }
 
 /// Returns whether the SMS is also queued as a message: a customer's "Yes", "Help", or "Cancel" is probably
 /// about the job.
-async fn heed_customer(conn: &mut Conn, sms: &InboundSms<'_>, wish: SmsWish) -> QueryResult<bool> {
-    let is_stop = wish == SmsWish::Stop;
-    if is_stop || wish == SmsWish::Start {
-        silenced::set(conn, sms.from, is_stop.then_some(Silence::Stopped), sms.received_at).await?;
+async fn apply_customer_keyword(
+    conn: &mut Conn,
+    sms: &InboundSms<'_>,
+    keyword: SmsKeyword,
+) -> QueryResult<bool> {
+    let is_stop = keyword == SmsKeyword::Stop;
+    if is_stop || keyword == SmsKeyword::Start {
+        suppressions::set(conn, sms.from, is_stop.then_some(OptOutReason::Stopped), sms.received_at).await?;
     }
-    let says_more =
-        matches!(wish, SmsWish::Yes | SmsWish::Help) || sms.body.to_lowercase().contains("cancel");
-    let body = if is_stop { &format!("{OPTED_OUT_MARK} {}", sms.body) } else { sms.body };
-    Ok(says_more && customer_texts::keep(conn, &InboundSms { body, ..*sms }).await?)
+    let is_also_message =
+        matches!(keyword, SmsKeyword::Yes | SmsKeyword::Help) || sms.body.to_lowercase().contains("cancel");
+    let body = if is_stop { &format!("{OPTED_OUT_PREFIX} {}", sms.body) } else { sms.body };
+    Ok(is_also_message && customer_texts::enqueue(conn, &InboundSms { body, ..*sms }).await?)
 }
 
 /// Returns whether the SMS is new.
-async fn note(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    let noted = diesel::insert_into(inbound_sms::table)
+async fn record_sid(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    let inserted = diesel::insert_into(inbound_sms::table)
         .values((inbound_sms::sid.eq(sms.sid), inbound_sms::received_at.eq(sms.received_at)))
         .on_conflict_do_nothing()
         .execute(conn)
         .await?;
-    Ok(noted > 0)
+    Ok(inserted > 0)
 }
 
 async fn add_customer_text(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
     if !is_opt_out_request(sms.body) {
-        return customer_texts::keep(conn, sms).await;
+        return customer_texts::enqueue(conn, sms).await;
     }
-    silenced::set(conn, sms.from, Some(Silence::Stopped), sms.received_at).await?;
-    customer_texts::keep(conn, &InboundSms { body: &format!("{OPTED_OUT_MARK} {}", sms.body), ..*sms }).await
+    suppressions::set(conn, sms.from, Some(OptOutReason::Stopped), sms.received_at).await?;
+    customer_texts::enqueue(conn, &InboundSms { body: &format!("{OPTED_OUT_PREFIX} {}", sms.body), ..*sms })
+        .await
 }
 
-async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    let Some(sender) = recipients::texted_at(conn, sms.from).await? else {
+async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    let Some(sender) = recipients::id_by_phone(conn, sms.from).await? else {
         return add_customer_text(conn, sms).await;
     };
     let chat_number = match sms.to {
@@ -88,9 +99,9 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
         _ => None,
     };
     let has_other_media = sms.media.contains(&None);
-    let files = if has_other_media { Attachments::default() } else { mms::announce(sms) };
-    mms::hold(conn, sms, &files).await?;
-    let kept = diesel::insert_into(sms_answers::table)
+    let files = if has_other_media { Attachments::default() } else { mms::attachments_for(sms) };
+    mms::insert_pending(conn, sms, &files).await?;
+    let inserted = diesel::insert_into(sms_answers::table)
         .values((
             sms_answers::sid.eq(sms.sid),
             sms_answers::recipient_id.eq(sender),
@@ -104,15 +115,15 @@ async fn add_answer(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> 
         .on_conflict_do_nothing()
         .execute(conn)
         .await?;
-    Ok(kept > 0)
+    Ok(inserted > 0)
 }
 
-pub(crate) async fn noted_since(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
-    let beginning = inbound_sms::table.find(BEGINNING).select(inbound_sms::received_at);
+pub(crate) async fn inbound_sms_recorded_since(conn: &mut Conn) -> QueryResult<Option<Timestamp>> {
+    let beginning = inbound_sms::table.find(TRACKING_START_KEY).select(inbound_sms::received_at);
     beginning.first(conn).await.optional()
 }
 
-pub(crate) async fn forget(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+pub(crate) async fn purge_inbound_sms(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     let old = inbound_sms::table.filter(inbound_sms::received_at.lt(before));
     diesel::delete(old).execute(conn).await
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use deskbell_domain::delivery::{Delivery, DeliveryPolicy, DeliveryState, ask_again_at};
+use deskbell_domain::delivery::{Delivery, DeliveryPolicy, DeliveryState, next_poll_at};
 use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -14,17 +14,17 @@ use super::transitions::write_deliveries;
 use crate::model::delivery::Attempt;
 use crate::schema::{attempts, deliveries, recipients};
 
-pub(crate) async fn take_ambiguous(
+pub(crate) async fn claim_ambiguous(
     conn: &mut Conn,
     providers: &[&str],
     now: Timestamp,
     lease_until: Timestamp,
     limit: i64,
 ) -> QueryResult<Vec<(Delivery, Attempt)>> {
-    take(conn, &[DeliveryState::Ambiguous], providers, now, &|_| Some(lease_until), limit).await
+    lease_due(conn, &[DeliveryState::Ambiguous], providers, now, &|_| Some(lease_until), limit).await
 }
 
-pub(crate) async fn take_unconfirmed(
+pub(crate) async fn claim_unconfirmed(
     conn: &mut Conn,
     providers: &[&str],
     now: Timestamp,
@@ -32,10 +32,10 @@ pub(crate) async fn take_unconfirmed(
     limit: i64,
 ) -> QueryResult<Vec<Attempt>> {
     let states = [DeliveryState::Accepted, DeliveryState::Sent];
-    let again_at = |started_at| ask_again_at(started_at, policy, now);
-    let taken = take(conn, &states, providers, now, &again_at, limit).await?;
+    let next_check_at = |started_at| next_poll_at(started_at, policy, now);
+    let leased = lease_due(conn, &states, providers, now, &next_check_at, limit).await?;
     // Carriers without delivery receipts leave a text at `sent`. Assume it arrived if it has not failed by now.
-    let arrived = taken.iter().map(|(delivery, _)| delivery);
+    let arrived = leased.iter().map(|(delivery, _)| delivery);
     let arrived = arrived.filter(|delivery| {
         delivery.is_text() && delivery.next_at.is_none() && delivery.state == DeliveryState::Sent
     });
@@ -44,17 +44,17 @@ pub(crate) async fn take_unconfirmed(
         let failing = recipients::table.filter(recipients::id.eq_any(people)).filter(recipients::texts_fail);
         diesel::update(failing).set(recipients::texts_fail.eq(false)).execute(conn).await?;
     }
-    Ok(taken.into_iter().map(|(_, attempt)| attempt).collect())
+    Ok(leased.into_iter().map(|(_, attempt)| attempt).collect())
 }
 
 /// Leases due deliveries in `states`, each with its latest attempt, until
 /// `next_check_at(attempt.started_at)`.
-async fn take(
+async fn lease_due(
     conn: &mut Conn,
     states: &[DeliveryState],
     providers: &[&str],
     now: Timestamp,
-    again_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync),
+    next_check_at: &(dyn Fn(Timestamp) -> Option<Timestamp> + Send + Sync),
     limit: i64,
 ) -> QueryResult<Vec<(Delivery, Attempt)>> {
     in_transaction!(conn, async |conn| {
@@ -85,16 +85,16 @@ async fn take(
             .await?;
         let mut by_delivery: HashMap<_, _> =
             latest.into_iter().map(|attempt| (attempt.delivery_id, attempt)).collect();
-        let taken: Vec<(Delivery, Attempt)> = due
+        let leased: Vec<(Delivery, Attempt)> = due
             .into_iter()
             .filter_map(|delivery| {
                 let attempt = by_delivery.remove(&delivery.id)?;
-                Some((Delivery { next_at: again_at(attempt.started_at), ..delivery }, attempt))
+                Some((Delivery { next_at: next_check_at(attempt.started_at), ..delivery }, attempt))
             })
             .collect();
-        let moved: Vec<&Delivery> = taken.iter().map(|(delivery, _)| delivery).collect();
-        write_deliveries(conn, &moved).await?;
-        Ok(taken)
+        let updated: Vec<&Delivery> = leased.iter().map(|(delivery, _)| delivery).collect();
+        write_deliveries(conn, &updated).await?;
+        Ok(leased)
     })
     .await
 }

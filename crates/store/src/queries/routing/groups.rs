@@ -3,16 +3,16 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::company::settings;
-use super::conversations::{change, waits};
-use super::people::recipients;
-use super::{Conn, audit, events, offers};
+use super::business::settings;
+use super::conversations::{lifecycle, waiting_chats};
+use super::team::recipients;
+use super::{Conn, audit, auto_assignment, events};
 use crate::model::admin::AuditEntry;
-use crate::model::conversation::{Changed, Conversation, ConversationChange};
+use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::event::OutboxEvent;
 use crate::schema::conversations;
 
-pub(crate) async fn pass_on(
+pub(crate) async fn transfer_to_group(
     conn: &mut Conn,
     id: ConversationId,
     group: GroupId,
@@ -21,16 +21,17 @@ pub(crate) async fn pass_on(
     lease_until: Timestamp,
 ) -> QueryResult<Option<Conversation>> {
     in_transaction!(conn, async |conn| {
-        let going_on = conversations::table.find(id).filter(conversations::status.ne("closed"));
-        if diesel::update(going_on).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
+        let open_chat = conversations::table.find(id).filter(conversations::status.ne("closed"));
+        if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }
-        waits::begin_again(conn, id).await?;
-        let Changed::Done(chat) = change::change(conn, id, ConversationChange::Release, entry.at).await?
+        waiting_chats::restart_wait(conn, id).await?;
+        let ChangeOutcome::Done(chat) =
+            lifecycle::change(conn, id, ConversationChange::Release, entry.at).await?
         else {
             return Ok(None);
         };
-        offers::withdraw(conn, id).await?;
+        auto_assignment::revoke_offers(conn, id).await?;
         events::insert_outbox(conn, event, entry.at, lease_until).await?;
         audit::write_audit(conn, entry).await?;
         Ok(Some(*chat))
@@ -39,9 +40,13 @@ pub(crate) async fn pass_on(
 }
 
 /// Call this before deleting the recipient.
-pub(crate) async fn leave_rotations(conn: &mut Conn, id: RecipientId, now: Timestamp) -> QueryResult<()> {
+pub(crate) async fn remove_from_rotations(
+    conn: &mut Conn,
+    id: RecipientId,
+    now: Timestamp,
+) -> QueryResult<()> {
     settings::lock(conn).await?;
-    let (stored, people) = (settings::settings(conn).await?, recipients::list(conn).await?);
+    let (stored, people) = (settings::settings(conn).await?, recipients::recipients(conn).await?);
     let mut changed = stored.settings.clone();
     for group in changed.routing.groups.iter_mut().filter(|group| group.turns.is_some()) {
         group.members.retain(|member| *member != id && people.iter().any(|person| person.id == *member));

@@ -21,9 +21,9 @@ use crate::state::AppState;
 pub(crate) async fn handle(
     state: Data<AppState>,
     user: CurrentUser,
-    typed: Path<String>,
+    input: Path<String>,
 ) -> Result<HttpResponse, Problem> {
-    let phone = super::number(&state, &typed).await?;
+    let phone = super::parse_number(&state, &input).await?;
     if state.store.recipients().await.map_err(store_problem)?.iter().any(|recipient| recipient.phone == phone)
     {
         return Err(Problem::conflict(

@@ -20,9 +20,9 @@ use crate::state::AppState;
 pub(crate) async fn handle(
     state: Data<AppState>,
     user: CurrentUser,
-    typed: Path<String>,
+    input: Path<String>,
 ) -> Result<HttpResponse, Problem> {
-    let phone = super::number(&state, &typed).await?;
+    let phone = super::parse_number(&state, &input).await?;
     let entry = audit::entry(
         &*state.clock,
         &user.actor(),

@@ -54,14 +54,14 @@ pub(crate) async fn handle(
         body: text.into_string(),
         created_at: state.now(),
     };
-    let noted = state.store.add_note(&note).await.map_err(store_problem)?;
+    let outcome = state.store.add_note(&note).await.map_err(store_problem)?;
     let names = Names::read(&state.store).await?;
-    match noted {
+    match outcome {
         NoteOutcome::Created(note) => {
             hint::publish_activity(&state.bus, *id, ConversationActivity::Noted);
             Ok(HttpResponse::Created().json(NoteView::new(note, &names)))
         }
-        NoteOutcome::Repeated(note) => Ok(HttpResponse::Ok().json(NoteView::new(note, &names))),
+        NoteOutcome::Duplicate(note) => Ok(HttpResponse::Ok().json(NoteView::new(note, &names))),
         NoteOutcome::Conflict => Err(Problem::conflict(
             "client_note_id_conflict",
             "this client_note_id was already used for a different note",

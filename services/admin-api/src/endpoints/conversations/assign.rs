@@ -1,13 +1,13 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::conversation::{Assignee, ConversationChange, HandOver};
+use deskbell_store::model::conversation::{Assignee, Assignment, ConversationChange};
 use serde::{Deserialize, Deserializer};
 use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::changed;
+use super::apply_change;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::conversations::change;
@@ -48,19 +48,23 @@ pub(crate) async fn handle(
 ) -> Result<Json<ConversationView>, Problem> {
     let (id, me) = (*id, Assignee::User(user.id));
     let Some((to, name)) = body.assignee(&state).await? else {
-        return changed::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null })).await;
+        return apply_change::apply(&state, &user, id, ConversationChange::Release, json!({ "to": null }))
+            .await;
     };
     let (change, detail) = (ConversationChange::Assign(to), json!({ "to": name }));
     if to == me {
-        return changed::apply(&state, &user, id, change, detail).await;
+        return apply_change::apply(&state, &user, id, change, detail).await;
     }
     let entry = audit::conversation_entry(&*state.clock, &user.actor(), id, change, detail);
-    let is_at_desk = matches!(to, Assignee::User(to) if state.live.is_at_desk(to));
-    let given = HandOver { by: (user.id, &user.name), to, is_at_desk };
-    let handed = state.store.hand_over(id, given, &entry, &*state.clock, state.site.default_country).await;
-    let conversation = handed.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    change::announce(&state, id, change, me).await;
-    ConversationView::one(&state, conversation).await.map(Json)
+    let is_online = matches!(to, Assignee::User(to) if state.live.is_available(to));
+    let assignment = Assignment { by: (user.id, &user.name), to, is_at_desk: is_online };
+    let result = state
+        .store
+        .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)
+        .await;
+    let conversation = result.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    change::broadcast(&state, id, change, me).await;
+    ConversationView::load(&state, conversation).await.map(Json)
 }
 
 impl Assign {
@@ -88,7 +92,7 @@ impl Assign {
             return Ok(Some((Assignee::User(id), user.email)));
         }
         match phone {
-            Some(phone) if phone.is_texted() => Ok(Some((Assignee::Recipient(phone.id), phone.name))),
+            Some(phone) if phone.is_textable() => Ok(Some((Assignee::Recipient(phone.id), phone.name))),
             _ if self.recipient_id.is_some() => {
                 Err(Problem::invalid_field("/recipient_id", "must be a recipient who receives texts"))
             }

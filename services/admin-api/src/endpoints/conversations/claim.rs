@@ -6,7 +6,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::ConversationChange;
 use serde_json::json;
 
-use super::changed;
+use super::apply_change;
 use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -27,5 +27,5 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
-    changed::apply(&state, &user, *id, ConversationChange::Claim(user.id), json!({})).await
+    apply_change::apply(&state, &user, *id, ConversationChange::Claim(user.id), json!({})).await
 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
-use super::changed;
+use super::apply_change;
 use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -36,11 +36,11 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     QueryParams(Close { seen, ask }): QueryParams<Close>,
 ) -> Result<Json<ConversationView>, Problem> {
-    changed::apply(
+    apply_change::apply(
         &state,
         &user,
         *id,
-        ConversationChange::Close { seen, asks: ask != Some(false) },
+        ConversationChange::Close { seen, request_rating: ask != Some(false) },
         json!({}),
     )
     .await

@@ -11,7 +11,7 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::conversations::same_customer::{CONVERSATIONS_MAX, other_conversations};
+use crate::conversations::customer_matching::{CONVERSATIONS_MAX, other_conversations};
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 
@@ -48,7 +48,7 @@ pub(crate) async fn handle(
             &*state.clock,
             &admin.actor(),
             "conversation.delete",
-            audit::of_conversation(*id),
+            audit::conversation_target(*id),
             json!({}),
         );
         erase(&state, &[*id], &entry).await?;
@@ -65,7 +65,7 @@ pub(crate) async fn handle(
             &*state.clock,
             &admin.actor(),
             "customer.delete",
-            audit::of_conversation(*id),
+            audit::conversation_target(*id),
             detail,
         );
         erase(&state, &ids, &entry).await?;

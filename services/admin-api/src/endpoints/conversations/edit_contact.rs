@@ -4,7 +4,7 @@ use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerN
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::reach::ContactChange;
+use deskbell_store::model::offline_reply::ContactChange;
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -44,9 +44,9 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<EditContact>,
 ) -> Result<Json<ConversationView>, Problem> {
     let change = ContactChange {
-        name: body.name.map(|typed| CustomerName::new(&typed).map(CustomerName::into_string)),
-        phone: body.phone.map(|typed| ContactPhone::new(&typed).map(ContactPhone::into_string)),
-        email: body.email.map(|typed| ContactEmail::new(&typed).map(ContactEmail::into_string)),
+        name: body.name.map(|input| CustomerName::new(&input).map(CustomerName::into_string)),
+        phone: body.phone.map(|input| ContactPhone::new(&input).map(ContactPhone::into_string)),
+        email: body.email.map(|input| ContactEmail::new(&input).map(ContactEmail::into_string)),
         country: state.country().await?,
     };
     // No contact details: the audit log is kept after a customer's data is erased.
@@ -54,11 +54,11 @@ pub(crate) async fn handle(
         &*state.clock,
         &user.actor(),
         "conversation.edit_contact",
-        audit::of_conversation(*id),
+        audit::conversation_target(*id),
         json!({}),
     );
-    let changed = state.store.edit_contact(*id, &change, &entry).await.map_err(store_problem)?;
+    let changed = state.store.update_contact_as_staff(*id, &change, &entry).await.map_err(store_problem)?;
     let conversation = changed.ok_or_else(no_such_conversation)?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-    ConversationView::one(&state, conversation).await.map(Json)
+    ConversationView::load(&state, conversation).await.map(Json)
 }

@@ -9,7 +9,7 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
-use super::changed;
+use super::apply_change;
 use crate::access::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -36,5 +36,5 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     QueryParams(EndWait { seen }): QueryParams<EndWait>,
 ) -> Result<Json<ConversationView>, Problem> {
-    changed::apply(&state, &user, *id, ConversationChange::EndWait { seen }, json!({})).await
+    apply_change::apply(&state, &user, *id, ConversationChange::EndWait { seen }, json!({})).await
 }

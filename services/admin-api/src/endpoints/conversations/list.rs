@@ -4,7 +4,7 @@ use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::names::NameError;
-use deskbell_domain::numbers::{CELLS_IN_DAY, Counted, HOURS_IN_CELL, Step};
+use deskbell_domain::reports::{CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, ReportFilter};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};
 use jiff::civil::Date;
@@ -13,8 +13,9 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::paging::{
-    DEFAULT_LIMIT, bad, counted_between, limit_plus_one, place_cursor, read_place, search_text, split_page,
+use crate::pagination::{
+    DEFAULT_LIMIT, date_range_filter, decode_cursor, encode_cursor, invalid_param, limit_plus_one,
+    search_text, split_page,
 };
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -48,7 +49,7 @@ pub(crate) struct ListConversations {
     /// The last day of the date range, inclusive.
     #[param(value_type = Option<String>, format = Date)]
     to: Option<Date>,
-    /// A comma-separated list of response time buckets. See the `Waited` schema for values.
+    /// A comma-separated list of response time buckets. See the `WaitBucket` schema for values.
     #[param(example = "minute,five_minutes")]
     waited: Option<String>,
     /// The day of the week the chat started, where 1 is Monday. Use with `hour`.
@@ -58,9 +59,9 @@ pub(crate) struct ListConversations {
     #[validate(range(max = 23))]
     hour: Option<u8>,
     /// Only return chats that reached this step or a later one.
-    reached: Option<Step>,
+    reached: Option<FunnelStep>,
     /// Only return chats that stopped at this step.
-    stopped_at: Option<Step>,
+    stopped_at: Option<FunnelStep>,
     /// The URL of the page where the chat started, without the query string or fragment.
     #[validate(length(max = 2_048))]
     page: Option<String>,
@@ -107,13 +108,14 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ListConversations>,
 ) -> Result<Json<ConversationPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
-    let filter = ConversationFilter { counted: query.counted(&state).await?, ..query.filter(user.id)? };
+    let filter =
+        ConversationFilter { report_filter: query.report_filter(&state).await?, ..query.filter(user.id)? };
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await.map_err(store_problem)?;
-    let (rows, next_cursor) = split_page(rows, limit, |last| place_cursor(filter.order.place(last)));
+    let (rows, next_cursor) = split_page(rows, limit, |last| encode_cursor(filter.order.sort_key(last)));
     let names = Names::read(&state.store).await?;
     let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
     let mut conversations =
-        ConversationView::all(&state.store, rows, &names, state.now(), state.site.default_country)
+        ConversationView::load_all(&state.store, rows, &names, state.now(), state.site.default_country)
             .await
             .map_err(store_problem)?;
     if let Some(text) = &filter.text {
@@ -125,13 +127,13 @@ pub(crate) async fn handle(
 }
 
 impl ListConversations {
-    async fn counted(&self, state: &AppState) -> Result<Option<Counted>, Problem> {
-        let Some(all) = counted_between(state, self.from, self.to).await? else {
+    async fn report_filter(&self, state: &AppState) -> Result<Option<ReportFilter>, Problem> {
+        let Some(all) = date_range_filter(state, self.from, self.to).await? else {
             let texts = [&self.waited, &self.page, &self.rating].into_iter().any(Option::is_some);
-            let is_narrowed =
+            let has_report_filter =
                 texts || self.weekday.or(self.hour).is_some() || self.reached.or(self.stopped_at).is_some();
-            return if is_narrowed {
-                Err(bad("from", "and to are required with report filters"))
+            return if has_report_filter {
+                Err(invalid_param("from", "and to are required with report filters"))
             } else {
                 Ok(None)
             };
@@ -139,18 +141,18 @@ impl ListConversations {
         let cell = match (self.weekday, self.hour) {
             (Some(weekday), Some(hour)) => Some((weekday - 1) * CELLS_IN_DAY + hour / HOURS_IN_CELL),
             (None, None) => None,
-            _ => return Err(bad("weekday", "and hour must be used together")),
+            _ => return Err(invalid_param("weekday", "and hour must be used together")),
         };
         if self.page.as_ref().is_some_and(|page| page.contains('\0')) {
-            return Err(bad("page", "must not contain NUL characters"));
+            return Err(invalid_param("page", "must not contain NUL characters"));
         }
-        Ok(Some(Counted {
-            waited: names("waited", self.waited.as_deref())?,
+        Ok(Some(ReportFilter {
+            waited: parse_list("waited", self.waited.as_deref())?,
             cell,
-            steps: self.stopped_at.max(self.reached).unwrap_or(Step::Written)
-                ..=self.stopped_at.unwrap_or(Step::Answered),
+            steps: self.stopped_at.max(self.reached).unwrap_or(FunnelStep::Written)
+                ..=self.stopped_at.unwrap_or(FunnelStep::Answered),
             page: self.page.clone(),
-            ratings: names("rating", self.rating.as_deref())?,
+            ratings: parse_list("rating", self.rating.as_deref())?,
             ..all
         }))
     }
@@ -159,33 +161,37 @@ impl ListConversations {
         let order = match self.order.unwrap_or_default() {
             Order::Recent => ConversationOrder::Recent,
             Order::Waiting if self.needs_answer == Some(true) => ConversationOrder::Waiting,
-            Order::Waiting => return Err(bad("order", "can only be waiting when needs_answer=true")),
+            Order::Waiting => {
+                return Err(invalid_param("order", "can only be waiting when needs_answer=true"));
+            }
         };
         let assignee = match self.assignee.as_deref() {
             None => None,
             Some("me") => Some(Some(me)),
             Some("none") => Some(None),
-            Some(id) => {
-                Some(Some(id.parse().map_err(|_| bad("assignee", "must be me, none, or a user ID"))?))
-            }
+            Some(id) => Some(Some(
+                id.parse().map_err(|_| invalid_param("assignee", "must be me, none, or a user ID"))?,
+            )),
         };
         Ok(ConversationFilter {
             status: self.status,
-            needs_answer: self.needs_answer,
+            needs_reply: self.needs_answer,
             assignee,
             urgent: self.urgent.unwrap_or(false),
             text: search_text(self.q.as_deref())?,
-            counted: None,
+            report_filter: None,
             order,
-            after: self.cursor.as_deref().map(read_place).transpose()?,
+            after: self.cursor.as_deref().map(decode_cursor).transpose()?,
         })
     }
 }
 
-fn names<T: FromStr<Err = NameError>>(
+fn parse_list<T: FromStr<Err = NameError>>(
     parameter: &'static str,
-    listed: Option<&str>,
+    list: Option<&str>,
 ) -> Result<Vec<T>, Problem> {
-    let names = listed.into_iter().flat_map(|listed| listed.split(','));
-    names.map(|name| name.parse().map_err(|error| bad(parameter, &format!("is invalid: {error}")))).collect()
+    let names = list.into_iter().flat_map(|list| list.split(','));
+    names
+        .map(|name| name.parse().map_err(|error| invalid_param(parameter, &format!("is invalid: {error}"))))
+        .collect()
 }

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use crate::paging::DEFAULT_LIMIT;
+use crate::pagination::DEFAULT_LIMIT;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::MessageView;

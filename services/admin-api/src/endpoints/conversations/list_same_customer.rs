@@ -8,7 +8,7 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::conversations::same_customer::other_conversations;
+use crate::conversations::customer_matching::other_conversations;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -38,12 +38,12 @@ pub(crate) async fn handle(
     let names = Names::read(&state.store).await?;
     let country = state.site.default_country;
     let ids: Vec<_> = others.iter().map(|other| other.id).collect();
-    let mut first_words =
-        HashMap::<_, _>::from_iter(state.store.first_words(&ids).await.map_err(store_problem)?);
-    let views = ConversationView::all(&state.store, others, &names, state.now(), country).await;
+    let mut first_messages =
+        HashMap::<_, _>::from_iter(state.store.first_message_previews(&ids).await.map_err(store_problem)?);
+    let views = ConversationView::load_all(&state.store, others, &names, state.now(), country).await;
     let mut conversations = views.map_err(store_problem)?;
     for (conversation, id) in conversations.iter_mut().zip(&ids) {
-        conversation.first_words = first_words.remove(id);
+        conversation.first_words = first_messages.remove(id);
     }
     Ok(Json(SameCustomer { conversations }))
 }

@@ -28,6 +28,6 @@ pub(crate) async fn handle(
     let (chat, file) = path.into_inner();
     Ok(state
         .files
-        .put(Upload { chat, file, by: Author::Agent, is_allowed: true, network: None }, body)
+        .put(Upload { chat, file, author: Author::Agent, is_allowed: true, network: None }, body)
         .await?)
 }

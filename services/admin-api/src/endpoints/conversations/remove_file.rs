@@ -2,7 +2,7 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::Content;
+use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::{ConversationId, FileId};
 use deskbell_http::Problem;
 use serde_json::json;
@@ -27,25 +27,29 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let (id, file) = path.into_inner();
     // A customer may have reused the ID of an agent's file, so there can be two matches.
-    let mut places = Vec::new();
+    let mut locations = Vec::new();
     for by in [None, Some(Author::Visitor)] {
-        places.extend(state.store.announced_file(id, file, by).await.map_err(store_problem)?);
+        locations.extend(state.store.announced_file(id, file, by).await.map_err(store_problem)?);
     }
-    places.dedup();
-    if places.is_empty() {
+    locations.dedup();
+    if locations.is_empty() {
         return Err(Problem::new(StatusCode::NOT_FOUND, "file_not_found", "File not found"));
     }
-    for place in places.iter().filter(|place| place.file.content != Content::Removed) {
-        let detail = json!({ "kind": place.file.kind });
+    for location in locations.iter().filter(|location| location.file.content != UploadState::Removed) {
+        let detail = json!({ "kind": location.file.kind });
         let entry = audit::entry(
             &*state.clock,
             &admin.actor(),
             "conversation.remove_file",
-            audit::of_conversation(id),
+            audit::conversation_target(id),
             detail,
         );
-        state.store.remove_file(place, FileId::mint(&*state.clock), &entry).await.map_err(store_problem)?;
-        state.files.tell(id, place.seq);
+        state
+            .store
+            .remove_file(location, FileId::mint(&*state.clock), &entry)
+            .await
+            .map_err(store_problem)?;
+        state.files.publish_update(id, location.seq);
     }
     Ok(HttpResponse::NoContent().finish())
 }

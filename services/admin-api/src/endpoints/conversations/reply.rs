@@ -7,15 +7,15 @@ use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::{ClientMessageId, ConversationId, RecipientId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::StoreResult;
-use deskbell_store::model::conversation::{Assignee, ConversationChange, NewReply, Replied};
+use deskbell_store::model::conversation::{Assignee, ConversationChange, NewReply, ReplyOutcome};
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::conversations::answer::{answer, new_reply};
 use crate::conversations::change::change;
+use crate::conversations::reply::{new_reply, send_reply};
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
@@ -62,44 +62,47 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let files = Attachments::parse(body.files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/files", error.to_string()))?;
-    let text = MessageBody::beside(&body.body, &files)
+    let text = MessageBody::parse_with_files(&body.body, &files)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
     let by = Assignee::User(user.id);
     let reply = NewReply {
-        recipient_id: phone_in_use(&state, &user).await.map_err(store_problem)?,
+        recipient_id: recipient_for_current_phone(&state, &user).await.map_err(store_problem)?,
         last_seen_seq: body.last_seen_seq,
         ..new_reply(&state, *id, by, body.client_message_id, (text, files))
     };
-    let replied = answer(&state, by, &reply).await?;
-    if body.claim && matches!(replied, Replied::Created(_)) {
+    let outcome = send_reply(&state, by, &reply).await?;
+    if body.claim && matches!(outcome, ReplyOutcome::Created(_)) {
         change(&state, *id, ConversationChange::Claim(user.id), (by, &user.actor()), json!({})).await?;
     }
     let names = Names::read(&state.store).await?;
-    match replied {
-        Replied::Created(message) => {
+    match outcome {
+        ReplyOutcome::Created(message) => {
             Ok(HttpResponse::Created().json(MessageView::new(&message, &names, &state.files.addresses)))
         }
-        Replied::Repeated(message) => {
+        ReplyOutcome::Duplicate(message) => {
             Ok(HttpResponse::Ok().json(MessageView::new(&message, &names, &state.files.addresses)))
         }
-        Replied::Conflict => Err(Problem::conflict(
+        ReplyOutcome::Conflict => Err(Problem::conflict(
             "client_message_id_conflict",
             "this client_message_id was already used for a different message",
         )),
-        Replied::Overtaken => Err(Problem::conflict(
+        ReplyOutcome::Stale => Err(Problem::conflict(
             "answered_meanwhile",
             "This chat has a new message or was closed. Review it, then resend without last_seen_seq.",
         )),
-        Replied::NotFound => Err(no_such_conversation()),
+        ReplyOutcome::NotFound => Err(no_such_conversation()),
     }
 }
 
 /// Attributes a reply from the mobile app to that phone, so the customer's next message notifies only that
 /// recipient.
-async fn phone_in_use(state: &AppState, user: &CurrentUser) -> StoreResult<Option<RecipientId>> {
-    let devices = state.store.devices_of(user.id).await?;
-    if !devices.iter().any(|device| user.is_at(device) && device.is_phone()) {
+async fn recipient_for_current_phone(
+    state: &AppState,
+    user: &CurrentUser,
+) -> StoreResult<Option<RecipientId>> {
+    let devices = state.store.user_devices(user.id).await?;
+    if !devices.iter().any(|device| user.is_current_device(device) && device.is_phone()) {
         return Ok(None);
     }
-    Ok(state.store.recipient_of(user.id).await?.map(|recipient| recipient.id))
+    Ok(state.store.recipient_for_user(user.id).await?.map(|recipient| recipient.id))
 }

@@ -32,7 +32,7 @@ pub(crate) async fn handle(
     if state.store.conversation(*id).await.map_err(store_problem)?.is_none() {
         return Err(no_such_conversation());
     }
-    let target = audit::of_conversation(*id);
+    let target = audit::conversation_target(*id);
     let entry = audit::entry(&*state.clock, &user.actor(), "conversation.revoke_links", target, json!({}));
     let revoked = state.store.revoke_links(*id, &entry).await.map_err(store_problem)?;
     Ok(Json(RevokedLinks { revoked }))

@@ -16,5 +16,5 @@ pub(crate) async fn handle(
 ) -> Result<Json<ConversationView>, Problem> {
     let conversation =
         state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    ConversationView::one(&state, conversation).await.map(Json)
+    ConversationView::load(&state, conversation).await.map(Json)
 }

@@ -4,7 +4,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::admin::AuditEntry;
-use deskbell_store::model::connection::OutgoingFilter;
+use deskbell_store::model::integration::OutboundJobFilter;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;
@@ -14,19 +14,19 @@ use crate::audit;
 use crate::problems::{no_such_conversation, store_problem};
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
-use crate::view::delivery::{DeliveryView, Detail, with_attempts};
-use crate::view::hook::OutgoingView;
+use crate::view::delivery::{DeliveryView, DetailLevel, with_attempts};
 use crate::view::note::NoteView;
 use crate::view::user::Names;
+use crate::view::webhook::OutboundJobView;
 
-const SHOWN_MAX: u16 = 500;
+const ENTRIES_PER_KIND_MAX: u16 = 500;
 
 /// A chat's activity history.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Timeline {
     entries: Vec<TimelineEntry>,
     /// Transcripts emailed in the last 30 days, newest first.
-    transcripts: Vec<OutgoingView>,
+    transcripts: Vec<OutboundJobView>,
     /// Whether the timeline omits older messages and notes, or newer notifications and changes.
     truncated: bool,
 }
@@ -73,21 +73,24 @@ pub(crate) async fn handle(
     let conversation =
         store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
     let names = Names::read(store).await?;
-    let earlier = (conversation.last_seq - i64::from(SHOWN_MAX)).max(0);
-    let page = store.messages(*id, earlier, SHOWN_MAX).await.map_err(store_problem)?;
-    let planned = store.deliveries_of_conversation(*id, SHOWN_MAX.into()).await.map_err(store_problem)?;
-    let changes =
-        store.audit_of(&audit::of_conversation(*id), SHOWN_MAX.into()).await.map_err(store_problem)?;
-    let notes = store.notes(*id, SHOWN_MAX.into()).await.map_err(store_problem)?;
-    let is_full = |shown| shown == usize::from(SHOWN_MAX);
+    let earlier = (conversation.last_seq - i64::from(ENTRIES_PER_KIND_MAX)).max(0);
+    let page = store.messages(*id, earlier, ENTRIES_PER_KIND_MAX).await.map_err(store_problem)?;
+    let planned =
+        store.conversation_deliveries(*id, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
+    let changes = store
+        .audit_for_target(&audit::conversation_target(*id), ENTRIES_PER_KIND_MAX.into())
+        .await
+        .map_err(store_problem)?;
+    let notes = store.notes(*id, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
+    let is_full = |count| count == usize::from(ENTRIES_PER_KIND_MAX);
     let truncated = earlier > 0
         || page.has_more
         || is_full(planned.len())
         || is_full(changes.len())
         || is_full(notes.len());
 
-    let mut deliveries = with_attempts(store, planned, Detail::for_admin(user.is_admin())).await?;
-    deliveries.sort_by(|one, next| one.place().cmp(&next.place()));
+    let mut deliveries = with_attempts(store, planned, DetailLevel::for_admin(user.is_admin())).await?;
+    deliveries.sort_by(|one, next| one.sort_key().cmp(&next.sort_key()));
     let mut entries: Vec<TimelineEntry> = page
         .messages
         .iter()
@@ -105,10 +108,11 @@ pub(crate) async fn handle(
     entries.extend(deliveries.into_iter().map(TimelineEntry::from));
     entries.extend(changes.into_iter().map(TimelineEntry::from));
     entries.sort_by_key(|entry| entry.at);
-    let mailed = OutgoingFilter { hook: Some(None), conversation: Some(*id), ..OutgoingFilter::default() };
-    let mailed = store.outgoing(&mailed, SHOWN_MAX.into()).await.map_err(store_problem)?;
+    let emailed =
+        OutboundJobFilter { webhook: Some(None), conversation: Some(*id), ..OutboundJobFilter::default() };
+    let emailed = store.outbound_jobs(&emailed, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
     let transcripts =
-        mailed.into_iter().map(|one| OutgoingView::new(one, conversation.name.clone())).collect();
+        emailed.into_iter().map(|one| OutboundJobView::new(one, conversation.name.clone())).collect();
     Ok(Json(Timeline { entries, transcripts, truncated }))
 }
 

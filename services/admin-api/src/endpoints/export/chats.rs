@@ -9,10 +9,10 @@ use validator::Validate;
 use super::{Separator, separator};
 use crate::access::AdminUser;
 use crate::export::download::start;
-use crate::export::tables;
-use crate::paging::counted_between;
+use crate::export::tabular;
+use crate::pagination::date_range_filter;
 use crate::state::AppState;
-use crate::view::chat_line::ChatLine;
+use crate::view::conversation_summary::ConversationSummary;
 
 #[derive(Deserialize, IntoParams, Validate)]
 #[serde(deny_unknown_fields)]
@@ -46,20 +46,20 @@ enum Format {
     responses((status = 200,
         description = "One record per chat, oldest first. In CSV files, the last row has `end` in the \
                        `end_of_file` column.",
-        content((Vec<ChatLine> = "application/json"), (String = "text/csv"))))
+        content((Vec<ConversationSummary> = "application/json"), (String = "text/csv"))))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
     AdminUser(admin): AdminUser,
     QueryParams(query): QueryParams<ExportChats>,
 ) -> Result<HttpResponse, Problem> {
-    let (counted, separator) =
-        (counted_between(&state, query.from, query.to).await?, separator(query.separator));
+    let (filter, separator) =
+        (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
     match query.format {
-        Some(Format::Json) => start(state, &admin, ("chats.json", counted), tables::chats_as_json).await,
+        Some(Format::Json) => start(state, &admin, ("chats.json", filter), tabular::chats_as_json).await,
         _ => {
-            start(state, &admin, ("chats.csv", counted), async move |to| {
-                tables::chats_as_csv(to, separator).await
+            start(state, &admin, ("chats.csv", filter), async move |to| {
+                tabular::chats_as_csv(to, separator).await
             })
             .await
         }

@@ -9,8 +9,8 @@ use validator::Validate;
 use super::{Separator, separator};
 use crate::access::AdminUser;
 use crate::export::download::start;
-use crate::export::tables;
-use crate::paging::counted_between;
+use crate::export::tabular;
+use crate::pagination::date_range_filter;
 use crate::state::AppState;
 
 #[derive(Deserialize, IntoParams, Validate)]
@@ -41,10 +41,10 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     QueryParams(query): QueryParams<ExportMessages>,
 ) -> Result<HttpResponse, Problem> {
-    let (counted, separator) =
-        (counted_between(&state, query.from, query.to).await?, separator(query.separator));
-    start(state, &admin, ("messages.csv", counted), async move |to| {
-        tables::messages_as_csv(to, separator).await
+    let (filter, separator) =
+        (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
+    start(state, &admin, ("messages.csv", filter), async move |to| {
+        tabular::messages_as_csv(to, separator).await
     })
     .await
 }

@@ -37,14 +37,15 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     if own.is_empty() {
         return Ok(Json(FollowUps { follow_ups: Vec::new() }));
     }
-    let ids: Vec<_> = own.iter().map(|one| one.conversation_id).collect();
-    let chats = store.conversations_of(&ids).await.map_err(store_problem)?;
-    let with_chat = own.iter().filter_map(|one| {
-        Some((one.due_at, chats.iter().find(|chat| chat.id == one.conversation_id)?.clone()))
+    let ids: Vec<_> = own.iter().map(|follow_up| follow_up.conversation_id).collect();
+    let chats = store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+    let with_chat = own.iter().filter_map(|follow_up| {
+        Some((follow_up.due_at, chats.iter().find(|chat| chat.id == follow_up.conversation_id)?.clone()))
     });
     let (times, chats): (Vec<_>, Vec<_>) = with_chat.unzip();
     let names = Names::read(store).await?;
-    let views = ConversationView::all(store, chats, &names, state.now(), state.site.default_country).await;
+    let views =
+        ConversationView::load_all(store, chats, &names, state.now(), state.site.default_country).await;
     let views = times.into_iter().zip(views.map_err(store_problem)?);
     let follow_ups = views.map(|(due_at, conversation)| FollowUpView { due_at, conversation }).collect();
     Ok(Json(FollowUps { follow_ups }))

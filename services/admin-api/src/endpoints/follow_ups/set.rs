@@ -37,10 +37,10 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     JsonBody(body): JsonBody<SetFollowUp>,
 ) -> Result<HttpResponse, Problem> {
-    let own = state.store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await.map_err(store_problem)?;
-    if own.iter().filter(|one| one.conversation_id != *id).count() >= usize::from(FOLLOW_UPS_MAX) {
-        let remedy = format!("You can have up to {FOLLOW_UPS_MAX} reminders. Mark one as done first.");
-        return Err(Problem::conflict("too_many_follow_ups", remedy));
+    let existing = state.store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await.map_err(store_problem)?;
+    if existing.iter().filter(|other| other.conversation_id != *id).count() >= usize::from(FOLLOW_UPS_MAX) {
+        let detail = format!("You can have up to {FOLLOW_UPS_MAX} reminders. Mark one as done first.");
+        return Err(Problem::conflict("too_many_follow_ups", detail));
     }
     let follow_up = FollowUp { conversation_id: *id, user_id: user.id, due_at: body.due_at.max(state.now()) };
     if !state.store.set_follow_up(follow_up).await.map_err(store_problem)? {

@@ -7,7 +7,7 @@ use deskbell_domain::UserId;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_store::model::admin::AuditEntry;
-use deskbell_store::model::invitation::{AcceptInvitation, Accepted, Invitation};
+use deskbell_store::model::invitation::{AcceptInvitation, AcceptInvitationOutcome, Invitation};
 use deskbell_store::model::user::User;
 use serde::Deserialize;
 use serde_json::json;
@@ -20,7 +20,7 @@ use crate::audit::Actor;
 use crate::login::identity::PersonName;
 use crate::login::passwords::NewPassword;
 use crate::login::sessions;
-use crate::login::sessions::Proof;
+use crate::login::sessions::LoginMethod;
 use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 
@@ -63,12 +63,12 @@ pub(crate) async fn handle(
     };
     let describe = |invitation: &Invitation, user: &User| describe(&state, invitation, user);
     match state.store.accept_invitation(&accept, &describe).await.map_err(store_problem)? {
-        Accepted::Done(user) => {
-            hint::publish_people_changed(&state.bus);
-            sessions::begin(&state, &request, client, &user, Proof::Link).await
+        AcceptInvitationOutcome::Done(user) => {
+            hint::publish_team_changed(&state.bus);
+            sessions::begin(&state, &request, client, &user, LoginMethod::Link).await
         }
-        Accepted::Gone => Err(invitation_not_found()),
-        Accepted::EmailTaken => Err(email_taken()),
+        AcceptInvitationOutcome::Gone => Err(invitation_not_found()),
+        AcceptInvitationOutcome::EmailTaken => Err(email_taken()),
     }
 }
 
@@ -77,7 +77,7 @@ fn describe(state: &AppState, invitation: &Invitation, user: &User) -> AuditEntr
     let (action, detail) = if invitation.user_id.is_some() {
         ("user.password", json!({ "by": "reset link" }))
     } else {
-        ("user.create", audit::about_user(user))
+        ("user.create", audit::user_detail(user))
     };
-    audit::entry(&*state.clock, &actor, action, audit::of_user(user.id), detail)
+    audit::entry(&*state.clock, &actor, action, audit::user_target(user.id), detail)
 }

@@ -1,14 +1,14 @@
 //! A new invitation replaces any older one for the same address.
 
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::team::user::UserRole;
 use std::time::Duration;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::InvitationId;
-use deskbell_domain::people::token::InvitationToken;
+use deskbell_domain::team::token::InvitationToken;
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::invitation::{INVITATIONS_MAX, Invitation, Invited};
+use deskbell_store::model::invitation::{INVITATIONS_MAX, Invitation, InviteOutcome};
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -16,19 +16,19 @@ use validator::Validate;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::login::identity::{MailAddress, PersonName};
+use crate::login::identity::{EmailAddress, PersonName};
 use crate::problems::{email_taken, store_problem};
 use crate::state::AppState;
 use crate::view::invitation::InvitationLink;
 
-const GOOD_FOR: Duration = Duration::from_secs(7 * 86_400);
+const INVITATION_TTL: Duration = Duration::from_secs(7 * 86_400);
 
 /// The person to invite.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 pub(crate) struct Invite {
     #[schema(value_type = String, example = "ada@example.com")]
-    email: MailAddress,
+    email: EmailAddress,
     #[schema(value_type = String)]
     name: PersonName,
     role: UserRole,
@@ -43,7 +43,7 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     JsonBody(body): JsonBody<Invite>,
 ) -> Result<HttpResponse, Problem> {
-    admin.must_be_present(state.now())?;
+    admin.require_recent_auth(state.now())?;
     let now = state.now();
     let invitation = Invitation {
         id: InvitationId::mint(&*state.clock),
@@ -52,21 +52,21 @@ pub(crate) async fn handle(
         name: body.name.into_string(),
         role: body.role,
         created_at: now,
-        expires_at: now.plus(GOOD_FOR),
+        expires_at: now.plus(INVITATION_TTL),
         used_at: None,
         created_by: Some(admin.id),
     };
     let token = InvitationToken::generate(&mut rand::rng());
     let detail =
         json!({ "email": invitation.email, "name": invitation.name, "role": invitation.role.as_str() });
-    let target = audit::of_invitation(invitation.id);
+    let target = audit::invitation_target(invitation.id);
     let entry = audit::entry(&*state.clock, &admin.actor(), "user.invite", target, detail);
     match state.store.add_invitation(&invitation, token.hash(), &entry).await.map_err(store_problem)? {
-        Invited::Done => {
+        InviteOutcome::Done => {
             Ok(HttpResponse::Created().json(InvitationLink::new(&state.site, &token, &invitation)))
         }
-        Invited::EmailTaken => Err(email_taken()),
-        Invited::TooMany => Err(Problem::conflict(
+        InviteOutcome::EmailTaken => Err(email_taken()),
+        InviteOutcome::TooMany => Err(Problem::conflict(
             "too_many_invitations",
             format!("You can have up to {INVITATIONS_MAX} pending invitations. Revoke one first."),
         )),

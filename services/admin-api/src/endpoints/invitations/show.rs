@@ -2,7 +2,7 @@
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json};
-use deskbell_domain::people::token::InvitationToken;
+use deskbell_domain::team::token::InvitationToken;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_store::model::invitation::Invitation;
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,8 @@ pub(crate) struct ShowInvitation {
 
 /// Details of an invitation or password reset link.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct InvitationShown {
+#[schema(as = InvitationShown)]
+pub(crate) struct InvitationDetails {
     email: String,
     name: String,
     business_name: String,
@@ -42,19 +43,19 @@ enum InvitationPurpose {
 /// Look up an invitation
 #[utoipa::path(post, path = "/api/v1/invitations/show", operation_id = "show_invitation", tag = "users",
     request_body = ShowInvitation,
-    responses((status = 200, description = "The invitation details.", body = InvitationShown))
+    responses((status = 200, description = "The invitation details.", body = InvitationDetails))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
     client: ClientIp,
     JsonBody(body): JsonBody<ShowInvitation>,
-) -> Result<Json<InvitationShown>, Problem> {
+) -> Result<Json<InvitationDetails>, Problem> {
     state.limits.logins_by_network.check(client.network())?;
     let (_, invitation) = usable_invitation(&state, &body.token).await?;
     let business_name = state.store.settings().await.map_err(store_problem)?.settings.business_name;
     let purpose =
         if invitation.user_id.is_some() { InvitationPurpose::Reset } else { InvitationPurpose::Invitation };
-    Ok(Json(InvitationShown { email: invitation.email, name: invitation.name, business_name, purpose }))
+    Ok(Json(InvitationDetails { email: invitation.email, name: invitation.name, business_name, purpose }))
 }
 
 pub(super) async fn usable_invitation(

@@ -2,7 +2,7 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::{ChallengeId, PasskeyId};
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::credential::{PASSKEYS_MAX, Passkey, PasskeyAdded};
+use deskbell_store::model::credential::{AddPasskeyOutcome, PASSKEYS_MAX, Passkey};
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::ToSchema;
@@ -38,7 +38,7 @@ pub(crate) async fn handle(
     user: CurrentUser,
     JsonBody(body): JsonBody<AddPasskey>,
 ) -> Result<HttpResponse, Problem> {
-    let challenge = state.store.take_challenge(body.challenge_id, Some(user.id), state.now()).await;
+    let challenge = state.store.consume_challenge(body.challenge_id, Some(user.id), state.now()).await;
     let challenge = challenge.map_err(store_problem)?.ok_or_else(challenge_gone)?;
     let added = state.credentials.passkeys.finish_registration(&body.credential, challenge)?;
     let passkey = Passkey {
@@ -51,11 +51,14 @@ pub(crate) async fn handle(
         last_used_at: None,
     };
     let detail = json!({ "passkey": passkey.id, "name": passkey.name });
-    let entry = audit::entry(&*state.clock, &user.actor(), "passkey.add", audit::of_user(user.id), detail);
+    let entry =
+        audit::entry(&*state.clock, &user.actor(), "passkey.add", audit::user_target(user.id), detail);
     match state.store.add_passkey(&passkey, &entry).await.map_err(store_problem)? {
-        PasskeyAdded::Done => Ok(HttpResponse::Created().json(PasskeyView::from(passkey))),
-        PasskeyAdded::Known => Err(Problem::conflict("passkey_known", "this passkey has already been added")),
-        PasskeyAdded::TooMany => Err(Problem::conflict(
+        AddPasskeyOutcome::Done => Ok(HttpResponse::Created().json(PasskeyView::from(passkey))),
+        AddPasskeyOutcome::AlreadyRegistered => {
+            Err(Problem::conflict("passkey_known", "this passkey has already been added"))
+        }
+        AddPasskeyOutcome::TooMany => Err(Problem::conflict(
             "too_many_passkeys",
             format!("You can have up to {PASSKEYS_MAX} passkeys. Remove one first."),
         )),

@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::login::credentials::confirm;
+use crate::login::credentials::confirm_password;
 use crate::login::passwords::Password;
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -32,8 +32,9 @@ pub(crate) async fn handle(
     user: CurrentUser,
     JsonBody(body): JsonBody<BeginPasskey>,
 ) -> Result<Json<PasskeyChallenge>, Problem> {
-    confirm(&state, &user, body.password, "/password").await?;
-    let known = state.store.passkeys_of(user.id).await.map_err(store_problem)?;
-    let question = state.credentials.passkeys.start_registration(user.id, &user.email, &user.name, &known)?;
-    PasskeyChallenge::keep(&state, Some(user.id), question).await.map(Json)
+    confirm_password(&state, &user, body.password, "/password").await?;
+    let existing = state.store.user_passkeys(user.id).await.map_err(store_problem)?;
+    let challenge =
+        state.credentials.passkeys.start_registration(user.id, &user.email, &user.name, &existing)?;
+    PasskeyChallenge::issue(&state, Some(user.id), challenge).await.map(Json)
 }

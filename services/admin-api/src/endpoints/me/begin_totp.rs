@@ -6,7 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::login::second_factor;
+use crate::login::two_factor;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
@@ -25,8 +25,8 @@ pub(crate) struct TotpSecret {
     (status = 200, description = "The secret. Confirm it with a code to finish setup.", body = TotpSecret)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<TotpSecret>, Problem> {
-    user.must_be_present(state.now())?;
-    let secret = second_factor::new_secret();
+    user.require_recent_auth(state.now())?;
+    let secret = two_factor::new_secret();
     if !state.store.begin_totp(user.id, &secret, state.now()).await.map_err(store_problem)? {
         return Err(Problem::conflict(
             "totp_on",
@@ -34,6 +34,6 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
         ));
     }
     let business = state.store.settings().await.map_err(store_problem)?.settings.business_name;
-    let (secret, otpauth_url) = second_factor::secret_and_url(secret, &business, &user.email);
+    let (secret, otpauth_url) = two_factor::secret_and_url(secret, &business, &user.email);
     Ok(Json(TotpSecret { secret, otpauth_url }))
 }

@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
-use deskbell_domain::people::recovery_code::{RECOVERY_CODES, RecoveryCode};
-use deskbell_domain::people::token::TokenHash;
+use deskbell_domain::team::recovery_code::{RECOVERY_CODES, RecoveryCode};
+use deskbell_domain::team::token::TokenHash;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::credential::TotpConfirmation;
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,7 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::login::second_factor;
+use crate::login::two_factor;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
@@ -42,10 +42,10 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<ConfirmTotp>,
 ) -> Result<Json<RecoveryCodes>, Problem> {
     state.limits.confirmations.check(&user.id)?;
-    let begun = state.store.totp(user.id).await.map_err(store_problem)?;
-    let begun = begun.filter(|totp| totp.confirmed_at.is_none()).ok_or_else(nothing_to_confirm)?;
-    let code = second_factor::without_spaces(&body.code);
-    let step = second_factor::step_of(&begun.secret, &code, state.now());
+    let pending = state.store.totp(user.id).await.map_err(store_problem)?;
+    let pending = pending.filter(|totp| totp.confirmed_at.is_none()).ok_or_else(nothing_to_confirm)?;
+    let code = two_factor::without_spaces(&body.code);
+    let step = two_factor::matching_step(&pending.secret, &code, state.now());
     let step = step.ok_or_else(|| {
         Problem::invalid_field("/code", "must be the current code from your authenticator app")
     })?;
@@ -54,12 +54,12 @@ pub(crate) async fn handle(
     let codes: Vec<RecoveryCode> = (0..RECOVERY_CODES).map(|_| RecoveryCode::generate(&mut rng)).collect();
     let hashes: Vec<TokenHash> = codes.iter().map(RecoveryCode::hash).collect();
     let confirmation =
-        TotpConfirmation { user: user.id, secret: &begun.secret, step, recovery_codes: &hashes };
+        TotpConfirmation { user: user.id, secret: &pending.secret, step, recovery_codes: &hashes };
     let entry = audit::entry(
         &*state.clock,
         &user.actor(),
         "user.totp",
-        audit::of_user(user.id),
+        audit::user_target(user.id),
         json!({ "on": true }),
     );
     if !state.store.confirm_totp(&confirmation, &entry).await.map_err(store_problem)? {

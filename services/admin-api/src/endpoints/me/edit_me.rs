@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;
-use deskbell_store::model::person::UserEditOutcome;
+use deskbell_store::model::account::UserEditOutcome;
 use deskbell_store::model::user::User;
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -34,15 +34,15 @@ pub(crate) async fn handle(
 ) -> Result<Json<Me>, Problem> {
     let actor = user.actor();
     let edit = |edited: &mut User| {
-        let before = audit::about_user(edited);
+        let before = audit::user_detail(edited);
         edited.name = body.name.as_str().to_owned();
-        let detail = audit::difference(&before, &audit::about_user(edited));
-        audit::entry(&*state.clock, &actor, "user.update", audit::of_user(edited.id), detail)
+        let detail = audit::diff(&before, &audit::user_detail(edited));
+        audit::entry(&*state.clock, &actor, "user.update", audit::user_target(edited.id), detail)
     };
     match state.store.edit_user(user.id, &edit).await.map_err(store_problem)? {
         UserEditOutcome::Done(edited) => user.name = edited.name,
         UserEditOutcome::NotFound | UserEditOutcome::LastAdmin => return Err(no_such_user()),
     }
-    hint::publish_people_changed(&state.bus);
+    hint::publish_team_changed(&state.bus);
     Me::read(&state.store, user).await.map(Json)
 }

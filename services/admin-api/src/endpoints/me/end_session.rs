@@ -6,7 +6,7 @@ use deskbell_live::hint;
 use serde_json::json;
 use uuid::Uuid;
 
-use super::list_sessions::{SESSIONS_MAX, id_of};
+use super::list_sessions::{SESSIONS_MAX, public_id};
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::problems::store_problem;
@@ -21,14 +21,14 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<Uuid>,
 ) -> Result<HttpResponse, Problem> {
-    let open = state.store.sessions_of(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
-    let session = open.iter().find(|session| id_of(session) == *id).ok_or_else(no_such_session)?;
-    let target = audit::of_user(user.id);
+    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
+    let session = open.iter().find(|session| public_id(session) == *id).ok_or_else(no_such_session)?;
+    let target = audit::user_target(user.id);
     let entry = audit::entry(&*state.clock, &user.actor(), "user.log_out_browser", target, json!({}));
-    if !state.store.end_session_of(user.id, session.token, &entry).await.map_err(store_problem)? {
+    if !state.store.revoke_session(user.id, session.token, &entry).await.map_err(store_problem)? {
         return Err(no_such_session());
     }
-    hint::publish_people_changed(&state.bus);
+    hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().finish())
 }
 

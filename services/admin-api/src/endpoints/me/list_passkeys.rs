@@ -20,6 +20,6 @@ pub(crate) struct PasskeyList {
     (status = 200, description = "Your passkeys.", body = PasskeyList)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<PasskeyList>, Problem> {
-    let passkeys = state.store.passkeys_of(user.id).await.map_err(store_problem)?;
+    let passkeys = state.store.user_passkeys(user.id).await.map_err(store_problem)?;
     Ok(Json(PasskeyList { passkeys: passkeys.into_iter().map(PasskeyView::from).collect() }))
 }

@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::Timestamp;
 use deskbell_http::Problem;
-use deskbell_store::model::person::OpenSession;
+use deskbell_store::model::account::OpenSession;
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
@@ -37,9 +37,9 @@ struct SessionView {
     (status = 200, description = "Your active sessions.", body = Sessions)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Sessions>, Problem> {
-    let open = state.store.sessions_of(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
+    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
     let view = |session: OpenSession| SessionView {
-        id: id_of(&session),
+        id: public_id(&session),
         created_at: session.created_at,
         last_seen_at: state.site.last_seen(session.expires_at).max(session.created_at),
         current: session.token.matches(&user.session),
@@ -48,7 +48,7 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
 }
 
 /// Derives the session's ID from a prefix of its token hash, so the ID doesn't reveal the token.
-pub(super) fn id_of(session: &OpenSession) -> Uuid {
+pub(super) fn public_id(session: &OpenSession) -> Uuid {
     let mut id = [0; 16];
     id.copy_from_slice(&session.token.as_bytes()[..16]);
     uuid::Builder::from_custom_bytes(id).into_uuid()

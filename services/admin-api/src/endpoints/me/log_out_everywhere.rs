@@ -16,8 +16,8 @@ use crate::state::AppState;
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
     let entry =
-        audit::entry(&*state.clock, &user.actor(), "user.log_out", audit::of_user(user.id), json!({}));
-    state.store.end_sessions(user.id, &entry).await.map_err(store_problem)?;
-    hint::publish_people_changed(&state.bus);
+        audit::entry(&*state.clock, &user.actor(), "user.log_out", audit::user_target(user.id), json!({}));
+    state.store.revoke_all_sessions(user.id, &entry).await.map_err(store_problem)?;
+    hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

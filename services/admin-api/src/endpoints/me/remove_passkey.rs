@@ -19,9 +19,10 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<PasskeyId>,
 ) -> Result<HttpResponse, Problem> {
-    user.must_be_present(state.now())?;
+    user.require_recent_auth(state.now())?;
     let detail = json!({ "passkey": *id });
-    let entry = audit::entry(&*state.clock, &user.actor(), "passkey.remove", audit::of_user(user.id), detail);
+    let entry =
+        audit::entry(&*state.clock, &user.actor(), "passkey.remove", audit::user_target(user.id), detail);
     if !state.store.remove_passkey(user.id, *id, &entry).await.map_err(store_problem)? {
         return Err(Problem::new(StatusCode::NOT_FOUND, "passkey_not_found", "Passkey not found"));
     }

@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
-use deskbell_domain::company::opening_hours::QuietHours;
-use deskbell_domain::conversations::body::mailable;
+use deskbell_domain::business::business_hours::QuietHours;
+use deskbell_domain::conversations::body::normalize_email;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
@@ -40,7 +40,7 @@ pub(crate) struct AddRecipient {
     /// The address for email notifications. Emails contain the same chat links as texts.
     email: Option<String>,
     #[serde(default)]
-    email_when: MailWhen,
+    email_when: EmailPolicy,
     role: RecipientRole,
     /// The notification types the recipient receives. If null, they receive all enabled types.
     #[serde(default)]
@@ -65,21 +65,21 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     if body.verified {
         // Verified recipients get links that open chats without a login.
-        admin.must_be_present(state.now())?;
+        admin.require_recent_auth(state.now())?;
     }
     let phone = parse_phone(&state, &body.phone).await?;
-    let known = state.store.recipients().await.map_err(store_problem)?;
-    if known.len() >= RECIPIENTS_MAX {
+    let existing = state.store.recipients().await.map_err(store_problem)?;
+    if existing.len() >= RECIPIENTS_MAX {
         return Err(Problem::conflict(
             "too_many_recipients",
             format!("you can have up to {RECIPIENTS_MAX} recipients"),
         ));
     }
-    let last = known.iter().map(|recipient| recipient.position).max();
+    let last = existing.iter().map(|recipient| recipient.position).max();
     let recipient = Recipient {
         id: RecipientId::mint(&*state.clock),
         name: body.name.trim().to_owned(),
-        user_id: known_user(&state, body.user_id).await?,
+        user_id: require_user(&state, body.user_id).await?,
         phone,
         email: parse_email(body.email.as_deref(), body.email_when)?,
         email_when: body.email_when,
@@ -92,19 +92,24 @@ pub(crate) async fn handle(
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        absences: Vec::new(),
+        time_off: Vec::new(),
         created_at: state.now(),
     };
     let target = format!("recipient:{}", recipient.id);
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "recipient.create", target, audit::about(&recipient));
+    let entry = audit::entry(
+        &*state.clock,
+        &admin.actor(),
+        "recipient.create",
+        target,
+        audit::recipient_detail(&recipient),
+    );
     if !state.store.add_recipient(&recipient, &entry).await.map_err(store_problem)? {
         return Err(number_taken());
     }
     Ok(HttpResponse::Created().json(RecipientView::from(recipient)))
 }
 
-pub(super) async fn known_user(state: &AppState, id: Option<UserId>) -> Result<Option<UserId>, Problem> {
+pub(super) async fn require_user(state: &AppState, id: Option<UserId>) -> Result<Option<UserId>, Problem> {
     let Some(id) = id else { return Ok(None) };
     let user = state.store.user(id).await.map_err(store_problem)?;
     user.map(|user| Some(user.id)).ok_or_else(no_such_user)
@@ -112,19 +117,19 @@ pub(super) async fn known_user(state: &AppState, id: Option<UserId>) -> Result<O
 
 /// Numbers without a leading `+` use the business's country.
 pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumber, Problem> {
-    let chosen = state.store.settings().await.map_err(store_problem)?.settings.country;
-    let country = chosen.unwrap_or(state.site.default_country);
+    let configured = state.store.settings().await.map_err(store_problem)?.settings.country;
+    let country = configured.unwrap_or(state.site.default_country);
     PhoneNumber::parse(raw, country)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))
 }
 
 /// A blank address is allowed only if email notifications are set to `Never`.
-pub(super) fn parse_email(raw: Option<&str>, when: MailWhen) -> Result<Option<String>, Problem> {
+pub(super) fn parse_email(raw: Option<&str>, when: EmailPolicy) -> Result<Option<String>, Problem> {
     let raw = raw.unwrap_or_default().trim();
-    if raw.is_empty() && when == MailWhen::Never {
+    if raw.is_empty() && when == EmailPolicy::Never {
         return Ok(None);
     }
-    let address = mailable(raw).filter(|_| raw.matches('@').count() == 1);
+    let address = normalize_email(raw).filter(|_| raw.matches('@').count() == 1);
     address.map(Some).ok_or_else(|| {
         Problem::invalid_field("/email", "must be a single email address, such as sam@example.com")
     })

@@ -4,10 +4,10 @@
 use std::collections::BTreeSet;
 
 use actix_web::web::{Data, Json, Path};
-use deskbell_domain::company::opening_hours::QuietHours;
+use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::people::recipient::{MailWhen, Recipient, RecipientRole};
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::RecipientEditOutcome;
@@ -15,7 +15,7 @@ use serde::{Deserialize, Deserializer};
 use utoipa::ToSchema;
 use validator::{Validate, ValidationError};
 
-use super::add_recipient::{known_user, one_line, parse_email, parse_phone};
+use super::add_recipient::{one_line, parse_email, parse_phone, require_user};
 use crate::access::AdminUser;
 use crate::audit;
 use crate::problems::{no_such_recipient, number_taken, store_problem};
@@ -36,7 +36,7 @@ pub(crate) struct EditRecipient {
     /// the links sent to this recipient.
     #[serde(default, deserialize_with = "given")]
     email: Option<Option<String>>,
-    email_when: Option<MailWhen>,
+    email_when: Option<EmailPolicy>,
     role: Option<RecipientRole>,
     /// The notification types the recipient receives. If null, they receive all enabled types.
     #[serde(default, deserialize_with = "given")]
@@ -70,18 +70,18 @@ pub(crate) async fn handle(
         Some(raw) => Some(parse_phone(&state, raw).await?),
         None => None,
     };
-    known_user(&state, body.user_id.flatten()).await?;
+    require_user(&state, body.user_id.flatten()).await?;
     let now = state.now();
-    let listed = state.store.recipients().await.map_err(store_problem)?;
-    body.check_email(listed.iter().find(|known| known.id == *id).ok_or_else(no_such_recipient)?)?;
-    let gives_access = |known: &Recipient| {
-        let is_renumbered = phone.as_ref().is_some_and(|phone| *phone != known.phone);
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    body.check_email(recipients.iter().find(|existing| existing.id == *id).ok_or_else(no_such_recipient)?)?;
+    let grants_access = |existing: &Recipient| {
+        let has_new_number = phone.as_ref().is_some_and(|phone| *phone != existing.phone);
         let has_new_address =
-            body.email.as_ref().is_some_and(|email| email.is_some() && *email != known.email);
-        is_renumbered || has_new_address || (body.verified == Some(true) && known.verified_at.is_none())
+            body.email.as_ref().is_some_and(|email| email.is_some() && *email != existing.email);
+        has_new_number || has_new_address || (body.verified == Some(true) && existing.verified_at.is_none())
     };
-    let user_id = |known: &Recipient| body.user_id.unwrap_or(known.user_id);
-    if let Some(user_id) = listed.iter().find(|known| known.id == *id).and_then(user_id)
+    let user_id = |existing: &Recipient| body.user_id.unwrap_or(existing.user_id);
+    if let Some(user_id) = recipients.iter().find(|existing| existing.id == *id).and_then(user_id)
         && body.verified == Some(true)
         && state
             .store
@@ -95,13 +95,13 @@ pub(crate) async fn handle(
         return Err(Problem::conflict("user_disabled", detail));
     }
     // Recipients get links that open chats without a login.
-    if listed.iter().any(|known| known.id == *id && gives_access(known)) {
-        admin.must_be_present(now)?;
+    if recipients.iter().any(|existing| existing.id == *id && grants_access(existing)) {
+        admin.require_recent_auth(now)?;
     }
     let edit = |recipient: &mut Recipient| {
-        let before = audit::about(recipient);
+        let before = audit::recipient_detail(recipient);
         body.apply(recipient, phone.as_ref(), now);
-        let detail = audit::difference(&before, &audit::about(recipient));
+        let detail = audit::diff(&before, &audit::recipient_detail(recipient));
         let target = format!("recipient:{}", recipient.id);
         audit::entry(&*state.clock, &admin.actor(), "recipient.update", target, detail)
     };
@@ -114,13 +114,13 @@ pub(crate) async fn handle(
 
 impl EditRecipient {
     /// Also normalizes the address to its stored form.
-    fn check_email(&mut self, known: &Recipient) -> Result<(), Problem> {
+    fn check_email(&mut self, existing: &Recipient) -> Result<(), Problem> {
         let address = parse_email(
-            self.email.as_ref().unwrap_or(&known.email).as_deref(),
+            self.email.as_ref().unwrap_or(&existing.email).as_deref(),
             self.email_when.unwrap_or_default(),
         )?;
         if address.is_none() {
-            self.email_when = Some(MailWhen::Never);
+            self.email_when = Some(EmailPolicy::Never);
         }
         self.email = self.email.is_some().then_some(address);
         Ok(())

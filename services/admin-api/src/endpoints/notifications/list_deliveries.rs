@@ -9,11 +9,11 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::paging::{DEFAULT_LIMIT, limit_plus_one, read_id, search_text, split_page};
+use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, search_text, split_page};
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::view::customers::customers_of;
-use crate::view::delivery::{DeliveryView, Detail, Step, step, with_attempts};
+use crate::view::customer_names::load_customer_names;
+use crate::view::delivery::{DeliveryView, DetailLevel, Step, step, with_attempts};
 
 /// Filter and pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
@@ -68,8 +68,9 @@ pub(crate) async fn handle(
     let rows =
         state.store.deliveries(&filter, i64::from(limit_plus_one(limit))).await.map_err(store_problem)?;
     let (rows, next_cursor) = split_page(rows, limit, |last: &Delivery| last.id.to_string());
-    let customers = customers_of(&state.store, rows.iter().filter_map(|row| row.conversation_id)).await?;
-    let mut deliveries = with_attempts(&state.store, rows, Detail::for_admin(user.is_admin())).await?;
+    let customers =
+        load_customer_names(&state.store, rows.iter().filter_map(|row| row.conversation_id)).await?;
+    let mut deliveries = with_attempts(&state.store, rows, DetailLevel::for_admin(user.is_admin())).await?;
     for delivery in &mut deliveries {
         delivery.customer = delivery.conversation_id.and_then(|id| customers.get(&id).cloned());
     }
@@ -78,7 +79,7 @@ pub(crate) async fn handle(
 
 impl ListDeliveries {
     fn filter(&self) -> Result<DeliveryFilter, Problem> {
-        let before: Option<DeliveryId> = read_id(self.cursor.as_deref())?;
+        let before: Option<DeliveryId> = parse_id_cursor(self.cursor.as_deref())?;
         let states = match (self.status, self.step) {
             (Some(_), Some(_)) => {
                 return Err(Problem::bad_request("invalid_query", "one or more parameters are invalid")

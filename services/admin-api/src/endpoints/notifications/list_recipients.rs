@@ -1,17 +1,17 @@
 //! Agents see masked numbers.
 
 use actix_web::web::{Data, Json};
-use deskbell_domain::notices::staff_reach::StaffReach;
-use deskbell_domain::people::recipient::Recipient;
-use deskbell_domain::people::user::UserRole;
-use deskbell_domain::reaching::SenderKind;
+use deskbell_domain::notices::staff_reachability::StaffReachability;
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::user::UserRole;
 use deskbell_http::Problem;
 use deskbell_store::StoreResult;
 use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::background::staff_reach;
+use crate::background::staff_reachability;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
@@ -33,7 +33,7 @@ pub(crate) struct Recipients {
     company_number: Option<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
-    staff_reach: Option<StaffReach>,
+    staff_reach: Option<StaffReachability>,
 }
 
 /// List recipients
@@ -55,10 +55,10 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     });
     Ok(Json(Recipients {
         recipients: recipients.collect(),
-        staff_reach: Some(staff_reach::read(&state).await.map_err(store_problem)?),
-        can_mail: Some(state.store.mail_audience().await.map_err(store_problem)?.is_some()),
+        staff_reach: Some(staff_reachability::read(&state).await.map_err(store_problem)?),
+        can_mail: Some(state.store.email_audience().await.map_err(store_problem)?.is_some()),
         can_text: Some(can_text(&state).await.map_err(store_problem)?),
-        company_number: state.store.company_number().await.map_err(store_problem)?,
+        company_number: state.store.business_number().await.map_err(store_problem)?,
     }))
 }
 
@@ -66,9 +66,7 @@ async fn can_text(state: &AppState) -> StoreResult<bool> {
     Ok(match state.store.sender_kind().await? {
         Some(kind) => kind != SenderKind::Simulated,
         // There's no sender for customer texts, but recipients may still be texted.
-        None => {
-            !state.site.doctor.only_shows_texts() && !state.store.notice_health(state.now()).await?.is_dry_run
-        }
+        None => !state.site.doctor.is_dry_run() && !state.store.notice_health(state.now()).await?.is_dry_run,
     })
 }
 

@@ -10,7 +10,8 @@ use crate::state::AppState;
 /// The phone number to parse.
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub(crate) struct TypedPhone {
+#[schema(as = TypedPhone)]
+pub(crate) struct PhoneInput {
     /// The phone number, in any common format. Numbers without a leading `+` use the business's country.
     #[schema(example = "(415) 555-2671")]
     phone: String,
@@ -31,14 +32,14 @@ pub(crate) struct ParsedPhone {
 
 /// Parse a phone number
 #[utoipa::path(post, path = "/api/v1/notifications/recipients/parse-phone", operation_id = "parse_phone",
-    tag = "notifications", request_body = TypedPhone,
+    tag = "notifications", request_body = PhoneInput,
     responses((status = 200, description = "The parsed phone number.", body = ParsedPhone))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
-    JsonBody(typed): JsonBody<TypedPhone>,
+    JsonBody(body): JsonBody<PhoneInput>,
 ) -> Result<Json<ParsedPhone>, Problem> {
-    let phone = parse_phone(&state, &typed.phone).await?;
+    let phone = parse_phone(&state, &body.phone).await?;
     Ok(Json(ParsedPhone {
         e164: phone.as_e164().to_owned(),
         national: phone.national(),

@@ -2,7 +2,7 @@
 
 use actix_web::web::{Data, Json};
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
-use deskbell_domain::notices::wording::{ComposeInput, MaxLength, OtherScripts, SmsText};
+use deskbell_domain::notices::templates::{ComposeInput, MaxLength, OtherScripts, SmsText};
 use deskbell_domain::sms::{Encoding, count};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};
@@ -22,7 +22,7 @@ const EXAMPLE_BODY: &str = "Hello, my sink is leaking. Can you come today?";
 #[derive(Deserialize, Validate, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = NoticeToPreview)]
-pub(crate) struct Preview {
+pub(crate) struct PreviewRequest {
     /// The notification type. Defaults to `new_chat`.
     #[serde(rename = "type")]
     kind: Option<NoticeKind>,
@@ -37,7 +37,8 @@ pub(crate) struct Preview {
 
 /// A preview of a notification text.
 #[derive(Serialize, ToSchema)]
-pub(crate) struct Previewed {
+#[schema(as = Previewed)]
+pub(crate) struct PreviewResponse {
     /// The message text, with a sample link.
     text: String,
     encoding: Encoding,
@@ -53,42 +54,47 @@ pub(crate) struct Previewed {
 
 /// Preview a notification
 #[utoipa::path(post, path = "/api/v1/notifications/preview", operation_id = "preview_notice", tag = "notifications",
-    request_body = Preview, responses((status = 200, description = "The preview.", body = Previewed))
+    request_body = PreviewRequest, responses((status = 200, description = "The preview.", body = PreviewResponse))
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
-    JsonBody(asked): JsonBody<Preview>,
-) -> Result<Json<Previewed>, Problem> {
+    JsonBody(request): JsonBody<PreviewRequest>,
+) -> Result<Json<PreviewResponse>, Problem> {
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    let kind = asked.kind.unwrap_or(NoticeKind::Chat(NoticeType::NewChat));
+    let kind = request.kind.unwrap_or(NoticeKind::Chat(NoticeType::NewChat));
     let waiting_s = u64::from(settings.unassigned_after_s);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };
     let text = SmsText::compose(&ComposeInput {
         claimed_by: None,
-        business_name: asked.business_name.as_deref().unwrap_or(&settings.business_name),
+        business_name: request.business_name.as_deref().unwrap_or(&settings.business_name),
         kind,
         waiting_s,
         bundle: None,
-        customer_name: asked.shown(asked.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
-        preview: asked.shown(asked.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default(),
+        customer_name: request.or_example(request.customer.as_deref(), EXAMPLE_CUSTOMER, kind),
+        preview: request.or_example(request.body.as_deref(), EXAMPLE_BODY, kind).unwrap_or_default(),
         link: &format!("{}/{path}{EXAMPLE_TOKEN}", state.site.url),
         max_length: MaxLength::ONE_SEGMENT,
-        other_scripts: asked.other_scripts.unwrap_or(settings.other_scripts),
+        other_scripts: request.other_scripts.unwrap_or(settings.other_scripts),
     });
-    let counted = count(text.body());
-    Ok(Json(Previewed {
-        encoding: counted.encoding,
-        segments: counted.segments,
-        septets_or_units: counted.units,
-        max_in_segment: counted.encoding.max_in_segment(counted.segments),
-        cost: Cost::of(u64::from(counted.segments), &settings),
+    let size = count(text.body());
+    Ok(Json(PreviewResponse {
+        encoding: size.encoding,
+        segments: size.segments,
+        septets_or_units: size.units,
+        max_in_segment: size.encoding.max_in_segment(size.segments),
+        cost: Cost::for_segments(u64::from(size.segments), &settings),
         text: text.into_body(),
     }))
 }
 
-impl Preview {
+impl PreviewRequest {
     /// Falls back to the example, except for a test, which has no customer.
-    fn shown<'a>(&self, given: Option<&'a str>, example: &'static str, kind: NoticeKind) -> Option<&'a str> {
-        given.or((kind != NoticeKind::Test).then_some(example))
+    fn or_example<'a>(
+        &self,
+        value: Option<&'a str>,
+        example: &'static str,
+        kind: NoticeKind,
+    ) -> Option<&'a str> {
+        value.or((kind != NoticeKind::Test).then_some(example))
     }
 }

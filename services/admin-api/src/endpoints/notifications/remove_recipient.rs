@@ -20,11 +20,16 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<RecipientId>,
 ) -> Result<HttpResponse, Problem> {
-    let known = state.store.recipients().await.map_err(store_problem)?;
-    let recipient = known.iter().find(|recipient| recipient.id == *id).ok_or_else(no_such_recipient)?;
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipient = recipients.iter().find(|recipient| recipient.id == *id).ok_or_else(no_such_recipient)?;
     let target = format!("recipient:{id}");
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "recipient.delete", target, audit::about(recipient));
+    let entry = audit::entry(
+        &*state.clock,
+        &admin.actor(),
+        "recipient.delete",
+        target,
+        audit::recipient_detail(recipient),
+    );
     if !state.store.remove_recipient(*id, &entry).await.map_err(store_problem)? {
         return Err(no_such_recipient());
     }

@@ -43,21 +43,21 @@ pub(crate) async fn change_settings(
     (settings, version): (&NotificationSettings, i64),
 ) -> Result<i64, Problem> {
     if before.version != version {
-        return Err(changed_meanwhile(before.version));
+        return Err(version_conflict(before.version));
     }
-    let detail = audit::difference(&as_json(&before.settings), &as_json(settings));
+    let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
     let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:notifications", detail);
     let event = events::settings_changed(&*state.clock, trace);
     let (now, lease_until) = (state.now(), state.lease_until());
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
-    let saved = state.store.change_settings(&change).await.map_err(store_problem)?;
-    let version = saved.ok_or_else(|| changed_meanwhile(version.saturating_add(1)))?;
+    let saved = state.store.update_settings(&change).await.map_err(store_problem)?;
+    let version = saved.ok_or_else(|| version_conflict(version.saturating_add(1)))?;
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     Ok(version)
 }
 
-fn changed_meanwhile(version: i64) -> Problem {
+fn version_conflict(version: i64) -> Problem {
     Problem::conflict(
         "settings_changed",
         format!("Someone else changed these settings (version {version}). Reload and try again."),

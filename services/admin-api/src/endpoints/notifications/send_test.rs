@@ -39,9 +39,9 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(body): JsonBody<SendTest>,
 ) -> Result<HttpResponse, Problem> {
-    let known = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
     if let Some(id) = body.recipient_id
-        && !known.iter().any(|recipient| recipient.id == id)
+        && !recipients.iter().any(|recipient| recipient.id == id)
     {
         return Err(Problem::invalid_field("/recipient_id", "must be an existing recipient"));
     }

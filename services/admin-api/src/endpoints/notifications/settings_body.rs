@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use deskbell_domain::company::money::{Amount, AmountError, Currency, CurrencyError};
-use deskbell_domain::company::opening_hours::{OpeningHours, QuietHours};
-use deskbell_domain::company::time_zone::NamedTimeZone;
-use deskbell_domain::conversations::urgency::UrgentWords;
+use deskbell_domain::business::business_hours::{BusinessHours, QuietHours};
+use deskbell_domain::business::money::{Amount, AmountError, Currency, CurrencyError};
+use deskbell_domain::business::time_zone::NamedTimeZone;
+use deskbell_domain::conversations::urgency::UrgentKeywords;
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::wording::OtherScripts;
+use deskbell_domain::notices::templates::OtherScripts;
+use deskbell_domain::offline_replies::CustomerTexts;
 use deskbell_domain::phone::Country;
-use deskbell_domain::reaching::CustomerTexts;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_http::Problem;
 use serde::{Deserialize, Serialize};
@@ -56,7 +56,7 @@ pub(crate) struct SettingsBody {
     /// Keywords that mark a message as urgent, by language. As long as they match `default-urgent-words`,
     /// they're updated automatically with each release.
     #[schema(value_type = std::collections::HashMap<String, Vec<String>>, example = json!({"en": ["burst pipe"], "es": ["fuga de gas"]}))]
-    urgent_words: UrgentWords,
+    urgent_words: UrgentKeywords,
     /// How texts show messages in non-Latin scripts. `as_written` (the default) quotes the message, which can
     /// take two segments. `named` uses a description such as "New chat in Arabic", which takes one.
     #[serde(default)]
@@ -68,7 +68,7 @@ pub(crate) struct SettingsBody {
     quiet_hours: Option<QuietHours>,
     /// The business hours. If omitted, the business is always open.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    opening_hours: Option<OpeningHours>,
+    opening_hours: Option<BusinessHours>,
     /// The daily limit on SMS segments sent to recipients, up to 100,000. Resets at midnight in the
     /// business's time zone.
     daily_cap_segments: u32,
@@ -127,7 +127,7 @@ impl SettingsBody {
             customer_texts: Some(settings.customer_texts),
             mail_customers: Some(settings.mail_customers),
             acknowledge_texts: Some(settings.acknowledge_texts),
-            needs_text_terms: CustomerTexts::need_terms_in(settings.country.unwrap_or(default_country)),
+            needs_text_terms: CustomerTexts::requires_terms_in(settings.country.unwrap_or(default_country)),
             price_per_segment: settings.price_per_segment.map(String::from),
             currency: settings.currency.into(),
         }

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::view::delivery::{DeliveryView, Detail, with_attempts};
+use crate::view::delivery::{DeliveryView, DetailLevel, with_attempts};
 
 const DELIVERIES_MAX: i64 = 200;
 
@@ -31,8 +31,7 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     event_id: Path<EventId>,
 ) -> Result<Json<TestStatus>, Problem> {
-    let mut planned =
-        state.store.deliveries_of_event(*event_id, DELIVERIES_MAX).await.map_err(store_problem)?;
+    let mut planned = state.store.event_deliveries(*event_id, DELIVERIES_MAX).await.map_err(store_problem)?;
     planned.retain(|delivery| delivery.kind == NoticeKind::Test);
     if planned.is_empty() {
         let name = state.store.event_name(*event_id).await.map_err(store_problem)?;
@@ -40,7 +39,7 @@ pub(crate) async fn handle(
             return Err(Problem::not_found("test notification not found"));
         }
     }
-    let deliveries = with_attempts(&state.store, planned, Detail::Full).await?;
+    let deliveries = with_attempts(&state.store, planned, DetailLevel::Full).await?;
     let done = !deliveries.is_empty() && deliveries.iter().all(DeliveryView::is_done);
     Ok(Json(TestStatus { event_id: *event_id, done, deliveries }))
 }

@@ -4,7 +4,7 @@ use deskbell_domain::DeadLetterId;
 use deskbell_http::Problem;
 use serde_json::json;
 
-use super::replay_dead_letter::{no_such_dead_letter, of_dead_letter};
+use super::replay_dead_letter::{audit_target, no_such_dead_letter};
 use crate::access::AdminUser;
 use crate::audit;
 use crate::problems::store_problem;
@@ -22,9 +22,9 @@ pub(crate) async fn handle(
     let letter =
         state.store.dead_letter(*id).await.map_err(store_problem)?.ok_or_else(no_such_dead_letter)?;
     let detail = json!({ "event_id": letter.event_id, "name": letter.name, "reason": letter.reason });
-    let (actor, target) = (admin.actor(), of_dead_letter(*id));
+    let (actor, target) = (admin.actor(), audit_target(*id));
     let entry = audit::entry(&*state.clock, &actor, "dead_letter.dismiss", target, detail);
-    if !state.store.dismiss(*id, &entry).await.map_err(store_problem)? {
+    if !state.store.dismiss_dead_letter(*id, &entry).await.map_err(store_problem)? {
         return Err(no_such_dead_letter());
     }
     Ok(HttpResponse::NoContent().finish())

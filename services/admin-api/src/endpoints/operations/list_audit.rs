@@ -8,10 +8,10 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::audit;
-use crate::paging::{DEFAULT_LIMIT, limit_plus_one, read_id, split_page};
+use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, split_page};
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::view::customers::customers_of;
+use crate::view::customer_names::load_customer_names;
 
 /// Pagination parameters.
 #[derive(Deserialize, IntoParams, Validate)]
@@ -28,14 +28,15 @@ pub(crate) struct ListAudit {
 /// A page of the audit log.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct AuditPage {
-    entries: Vec<AuditLine>,
+    entries: Vec<AuditEntryView>,
     /// Pass this as `cursor` to get the next page. Null on the last page.
     next_cursor: Option<String>,
 }
 
 /// An audit log entry.
 #[derive(Serialize, ToSchema)]
-struct AuditLine {
+#[schema(as = AuditLine)]
+struct AuditEntryView {
     id: AuditId,
     at: Timestamp,
     actor_id: Option<UserId>,
@@ -64,20 +65,21 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ListAudit>,
 ) -> Result<Json<AuditPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
-    let before = read_id(query.cursor.as_deref())?;
+    let before = parse_id_cursor(query.cursor.as_deref())?;
     let rows =
         state.store.audit_log(before, i64::from(limit_plus_one(limit))).await.map_err(store_problem)?;
     let (rows, next_cursor) = split_page(rows, limit, |last: &AuditEntry| last.id.to_string());
-    let customers = customers_of(&state.store, rows.iter().filter_map(audit::conversation_of)).await?;
-    let line = |entry| {
-        let customer = audit::conversation_of(&entry).and_then(|id| customers.get(&id).cloned());
-        AuditLine::new(entry, customer)
+    let customers =
+        load_customer_names(&state.store, rows.iter().filter_map(audit::target_conversation_id)).await?;
+    let view = |entry| {
+        let customer = audit::target_conversation_id(&entry).and_then(|id| customers.get(&id).cloned());
+        AuditEntryView::new(entry, customer)
     };
-    let entries = rows.into_iter().map(line).collect();
+    let entries = rows.into_iter().map(view).collect();
     Ok(Json(AuditPage { entries, next_cursor }))
 }
 
-impl AuditLine {
+impl AuditEntryView {
     fn new(entry: AuditEntry, customer: Option<String>) -> Self {
         Self {
             id: entry.id,

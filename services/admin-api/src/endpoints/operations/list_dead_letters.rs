@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use crate::problems::store_problem;
 use crate::state::AppState;
 
-const SHOWN_MAX: i64 = 200;
+const RESULTS_MAX: i64 = 200;
 
 /// The most recent failed events.
 #[derive(Serialize, ToSchema)]
@@ -36,7 +36,7 @@ struct DeadLetter {
         body = DeadLetters))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<DeadLetters>, Problem> {
-    let letters = state.store.dead_letters(SHOWN_MAX).await.map_err(store_problem)?;
+    let letters = state.store.dead_letters(RESULTS_MAX).await.map_err(store_problem)?;
     Ok(Json(DeadLetters { dead_letters: letters.into_iter().map(DeadLetter::from).collect() }))
 }
 

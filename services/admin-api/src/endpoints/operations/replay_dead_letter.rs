@@ -32,16 +32,15 @@ pub(crate) async fn handle(
         payload: letter.payload.clone(),
     };
     let detail = json!({ "event_id": event.id, "name": event.name });
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "dead_letter.replay", of_dead_letter(*id), detail);
-    if !state.store.replay(&letter, &event, &entry).await.map_err(store_problem)? {
+    let entry = audit::entry(&*state.clock, &admin.actor(), "dead_letter.replay", audit_target(*id), detail);
+    if !state.store.replay_dead_letter(&letter, &event, &entry).await.map_err(store_problem)? {
         return Err(Problem::conflict("already_replayed", "this event has already been retried"));
     }
     state.publish(event);
     Ok(HttpResponse::Accepted().finish())
 }
 
-pub(super) fn of_dead_letter(id: DeadLetterId) -> String {
+pub(super) fn audit_target(id: DeadLetterId) -> String {
     format!("dead_letter:{id}")
 }
 

@@ -49,7 +49,7 @@ enum CheckStatus {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Diagnosis>, Problem> {
     state.limits.doctor.check(&())?;
-    let checks = state.site.doctor.examine(&state.store, &state.bus, state.now()).await;
+    let checks = state.site.doctor.run_all(&state.store, &state.bus, state.now()).await;
     Ok(Json(Diagnosis { checks: checks.into_iter().map(CheckView::from).collect() }))
 }
 

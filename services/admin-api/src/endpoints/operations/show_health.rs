@@ -3,18 +3,18 @@ use std::time::Duration;
 use actix_web::web::{Data, Json};
 use deskbell_doctor::Status;
 use deskbell_domain::Timestamp;
-use deskbell_domain::notices::staff_reach::StaffReach;
+use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::background::staff_reach;
+use crate::background::staff_reachability;
 use crate::problems::store_problem;
 use crate::state::AppState;
-use crate::view::health::{HealthFacts, HealthItem};
+use crate::view::health::{HealthItem, HealthSnapshot};
 
 /// Under heavy load, sms-notifier may take this long to pick up an event.
-const TAKEN_UP_WITHIN: Duration = Duration::from_secs(30);
+const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
 
 /// The health of notification delivery and the services it depends on.
 #[derive(Serialize, ToSchema)]
@@ -42,7 +42,7 @@ pub(crate) struct Health {
     /// Whether the message broker is accepting events.
     broker_ready: bool,
     #[schema(required = false)]
-    staff_reach: StaffReach,
+    staff_reach: StaffReachability,
     /// File storage usage. Omitted if file storage isn't configured.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -69,34 +69,35 @@ struct FileStorage {
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let now = state.now();
     let mut notices = state.store.notice_health(now).await.map_err(store_problem)?;
-    let staff_reach = staff_reach::read(&state).await.map_err(store_problem)?;
-    notices.is_dry_run =
-        staff_reach.by_text == 0 && (notices.is_dry_run || state.site.doctor.only_shows_texts());
+    let staff_reach = staff_reachability::read(&state).await.map_err(store_problem)?;
+    notices.is_dry_run = staff_reach.by_text == 0 && (notices.is_dry_run || state.site.doctor.is_dry_run());
     let age = notices.oldest_due_at.map(|due| now.since(due));
     let broker = state.bus.health();
     let broker_ready = broker.is_ready();
-    let late = age.filter(|age| *age > state.site.due_alarm);
+    let late = age.filter(|age| *age > state.site.overdue_threshold);
     let unrecorded =
-        state.store.oldest_unrecorded(now.minus(TAKEN_UP_WITHIN)).await.map_err(store_problem)?;
+        state.store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await.map_err(store_problem)?;
     let unrecorded = unrecorded.filter(|_| broker_ready).map(|written_at| now.since(written_at));
-    let is_held_back = notices.circuit_until.is_some() || notices.over_cap > 0 || notices.is_nobody_reachable;
-    let takes_writes = state.store.check_writes().is_ok();
-    let services = state.site.doctor.services(&state.store, now).await;
+    let is_on_hold = notices.circuit_until.is_some() || notices.over_cap > 0 || notices.is_nobody_reachable;
+    let is_writable = state.store.check_writes().is_ok();
+    let services = state.site.doctor.check_services(&state.store, now).await;
     let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
-    let mails = deskbell_doctor::mails(&state.store, &notices, now).await.map_err(store_problem)?;
-    let chat_numbers = deskbell_doctor::chat_numbers(&state.store, now).await.map_err(store_problem)?;
+    let emails =
+        deskbell_doctor::check_email_queue(&state.store, &notices, now).await.map_err(store_problem)?;
+    let chat_numbers = deskbell_doctor::check_chat_numbers(&state.store, now).await.map_err(store_problem)?;
     let is_late = late.is_some()
         || unrecorded.is_some()
-        || mails.as_ref().is_some_and(|mails| mails.status == Status::Failed);
-    let trouble = state.site.doctor.trouble_with_settings();
-    let is_misset = trouble.as_ref().is_some_and(|check| check.status == Status::Failed);
-    let alarm = is_late || is_held_back || !broker_ready || !takes_writes || is_missing || is_misset;
+        || emails.as_ref().is_some_and(|emails| emails.status == Status::Failed);
+    let config_check = state.site.doctor.first_settings_issue();
+    let is_misconfigured = config_check.as_ref().is_some_and(|check| check.status == Status::Failed);
+    let alarm = is_late || is_on_hold || !broker_ready || !is_writable || is_missing || is_misconfigured;
     let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    let connections = deskbell_doctor::connections(&state.store, now).await.map_err(store_problem)?;
+    let integrations = deskbell_doctor::check_integrations(&state.store, now).await.map_err(store_problem)?;
     let used = state.store.file_usage(None).await.map_err(store_problem)?;
-    let files = state.file_trouble.borrow().clone().unwrap_or_else(|| state.site.doctor.room_for_files(used));
-    let alerts =
-        Some(state.site.doctor.alerts(&state.store).await).filter(|check| check.status != Status::Ok);
+    let files =
+        state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
+    let push =
+        Some(state.site.doctor.check_push(&state.store).await).filter(|check| check.status != Status::Ok);
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -109,30 +110,30 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         circuit_open_until: notices.circuit_until,
         broker_ready,
         staff_reach,
-        files: state.files.has_place().then(|| FileStorage {
+        files: state.files.has_storage().then(|| FileStorage {
             used_bytes: used.bytes,
             max_bytes: state.files.max_total_bytes,
             backup_days: state.site.backup_days,
-            reads_heic: deskbell_files::READS_HEIC,
+            reads_heic: deskbell_files::SUPPORTS_HEIC,
         }),
-        words: HealthFacts {
+        words: HealthSnapshot {
             notices: &notices,
             broker: &broker,
             late,
             unrecorded,
-            settings: trouble.as_ref(),
-            is_switched_off: !settings.enabled || settings.types.is_empty(),
-            takes_writes,
-            missing: services.as_ref().filter(|_| takes_writes && is_missing),
+            settings: config_check.as_ref(),
+            notifications_disabled: !settings.enabled || settings.types.is_empty(),
+            is_writable,
+            missing_services: services.as_ref().filter(|_| is_writable && is_missing),
         }
-        .in_words()
+        .into_items()
         .into_iter()
-        .chain(mails.as_ref().map(HealthItem::of_mail))
-        .chain(alerts.as_ref().map(HealthItem::of_alerts))
-        .chain(chat_numbers.as_ref().map(HealthItem::of_chat_numbers))
-        .chain(state.site.doctor.backup(&state.store, now).as_ref().map(HealthItem::of_backup))
-        .chain(connections.as_ref().map(HealthItem::of_connection))
-        .chain([HealthItem::of_files(&files)])
+        .chain(emails.as_ref().map(HealthItem::for_email))
+        .chain(push.as_ref().map(HealthItem::for_push))
+        .chain(chat_numbers.as_ref().map(HealthItem::for_chat_numbers))
+        .chain(state.site.doctor.check_backup(&state.store, now).as_ref().map(HealthItem::for_backup))
+        .chain(integrations.as_ref().map(HealthItem::for_integrations))
+        .chain([HealthItem::for_files(&files)])
         .collect(),
     }))
 }

@@ -4,7 +4,7 @@ use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::admin::VersionedReplies;
 use serde_json::json;
 
-use super::replies_body::RepliesBody;
+use super::body::RepliesBody;
 use crate::access::AdminUser;
 use crate::audit;
 use crate::problems::store_problem;
@@ -31,7 +31,7 @@ pub(crate) async fn handle(
         "settings:quick_replies",
         json!({ "titles": titles }),
     );
-    let saved = state.store.change_quick_replies(&replies, version, &entry).await.map_err(store_problem)?;
+    let saved = state.store.update_quick_replies(&replies, version, &entry).await.map_err(store_problem)?;
     let version = saved.ok_or_else(|| {
         Problem::conflict(
             "quick_replies_changed",

@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
-use super::replies_body::RepliesBody;
+use super::body::RepliesBody;
 use crate::problems::store_problem;
 use crate::state::AppState;
 

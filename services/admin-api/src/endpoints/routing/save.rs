@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::AdminUser;
-use crate::background::duty;
+use crate::background::shift_notifications;
 use crate::endpoints::notifications::save_settings::change_settings;
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -37,7 +37,7 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(body): JsonBody<SaveRouting>,
 ) -> Result<Json<StoredRouting>, Problem> {
-    let mut routing = body.routing.checked(&state, "/routing").await?;
+    let mut routing = body.routing.into_validated(&state, "/routing").await?;
     let before = state.store.settings().await.map_err(store_problem)?;
     if body.keep_current_shift != Some(false) {
         let recipients = state.store.recipients().await.map_err(store_problem)?;
@@ -45,7 +45,7 @@ pub(crate) async fn handle(
     }
     let settings = NotificationSettings { routing, ..before.settings.clone() };
     change_settings(&state, (&admin, trace), "routing.update", &before, (&settings, body.version)).await?;
-    hint::publish_people_changed(&state.bus);
-    duty::look_now(&state).await;
+    hint::publish_team_changed(&state.bus);
+    shift_notifications::check_now(&state).await;
     StoredRouting::read(&state).await.map(Json).map_err(store_problem)
 }

@@ -54,6 +54,6 @@ pub(crate) async fn handle(
     let entry =
         audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);
     store.write_audit(&entry).await.map_err(store_problem)?;
-    store.plan_test(&Delivery::planned(call, now)).await.map_err(store_problem)?;
+    store.plan_test_delivery(&Delivery::planned(call, now)).await.map_err(store_problem)?;
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }

@@ -14,6 +14,6 @@ pub(crate) async fn handle(
     client: ClientIp,
 ) -> Result<Json<PasskeyChallenge>, Problem> {
     state.limits.challenges_by_network.check(client.network())?;
-    let question = state.credentials.passkeys.start_authentication()?;
-    PasskeyChallenge::keep(&state, None, question).await.map(Json)
+    let challenge = state.credentials.passkeys.start_authentication()?;
+    PasskeyChallenge::issue(&state, None, challenge).await.map(Json)
 }

@@ -12,7 +12,7 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::cookies::SessionCookie;
-use crate::login::credentials::confirm;
+use crate::login::credentials::confirm_password;
 use crate::login::passwords::{NewPassword, Password};
 use crate::problems::store_problem;
 use crate::state::AppState;
@@ -38,11 +38,11 @@ pub(crate) async fn handle(
     user: CurrentUser,
     JsonBody(body): JsonBody<ChangePassword>,
 ) -> Result<HttpResponse, Problem> {
-    let known = confirm(&state, &user, body.current, "/current").await?;
+    let account = confirm_password(&state, &user, body.current, "/current").await?;
     let hash = state.credentials.passwords.hash(body.new, "/new").await?;
     let entry =
-        audit::entry(&*state.clock, &user.actor(), "user.password", audit::of_user(user.id), json!({}));
-    state.store.change_password(&known, &hash, &entry).await.map_err(store_problem)?;
-    hint::publish_people_changed(&state.bus);
+        audit::entry(&*state.clock, &user.actor(), "user.password", audit::user_target(user.id), json!({}));
+    state.store.change_password(&account, &hash, &entry).await.map_err(store_problem)?;
+    hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

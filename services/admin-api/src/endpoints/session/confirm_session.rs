@@ -8,9 +8,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use super::log_in_with_passkey::{LogInWithPasskey, user_of_passkey};
+use super::log_in_with_passkey::{LogInWithPasskey, authenticate_passkey};
 use crate::access::CurrentUser;
-use crate::login::credentials::confirm;
+use crate::login::credentials::confirm_password;
 use crate::login::passkeys::wrong_passkey;
 use crate::login::passwords::Password;
 use crate::problems::store_problem;
@@ -38,10 +38,10 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<ConfirmSession>,
 ) -> Result<HttpResponse, Problem> {
     match (body.password, body.passkey) {
-        (Some(password), None) => drop(confirm(&state, &user, password, "/password").await?),
+        (Some(password), None) => drop(confirm_password(&state, &user, password, "/password").await?),
         (None, Some(passkey)) => {
             state.limits.confirmations.check(&user.id)?;
-            if user_of_passkey(&state, passkey).await?.id != user.id {
+            if authenticate_passkey(&state, passkey).await?.id != user.id {
                 return Err(wrong_passkey());
             }
         }

@@ -11,10 +11,10 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::login::identity::MailAddress;
-use crate::login::passwords::{Asker, Password};
-use crate::login::sessions::Proof;
-use crate::login::{known_browser, second_factor, sessions};
+use crate::login::identity::EmailAddress;
+use crate::login::passwords::{Caller, Password};
+use crate::login::sessions::LoginMethod;
+use crate::login::{known_browser, sessions, two_factor};
 use crate::problems::store_problem;
 use crate::state::AppState;
 
@@ -43,38 +43,39 @@ pub(crate) async fn handle(
     request: HttpRequest,
     JsonBody(body): JsonBody<LogIn>,
 ) -> Result<HttpResponse, Problem> {
-    let email = MailAddress::parse(&body.email).ok();
-    let user = user_with(&state, email.as_ref()).await?;
+    let email = EmailAddress::parse(&body.email).ok();
+    let user = find_active_user(&state, email.as_ref()).await?;
     let browser = match &user {
-        Some(user) => known_browser::recognise(&state, &request, user.id).await?,
+        Some(user) => known_browser::recognize(&state, &request, user.id).await?,
         None => None,
     };
-    let asker = match browser {
+    let caller = match browser {
         Some(browser) => {
             state.limits.logins_by_known_browser.check(&browser)?;
-            Asker::Known
+            Caller::Known
         }
         None => {
-            state
-                .limits
-                .count_stranger(client.network(), email.as_ref().map_or(&*body.email, MailAddress::as_str))?;
-            Asker::Stranger
+            state.limits.check_anonymous_login(
+                client.network(),
+                email.as_ref().map_or(&*body.email, EmailAddress::as_str),
+            )?;
+            Caller::Anonymous
         }
     };
     let hash = user.as_ref().map(|user| user.password_hash.as_str());
-    let fits = state.credentials.passwords.fits(body.password, hash, asker).await?;
+    let is_valid = state.credentials.passwords.verify(body.password, hash, caller).await?;
     let Some(user) = user else { return Err(wrong_credentials()) };
-    if !fits {
-        sessions::note_refusal(&state, client, &user, "password");
+    if !is_valid {
+        sessions::record_failed_login(&state, client, &user, "password");
         return Err(wrong_credentials());
     }
-    second_factor::check(&state, client, &user, body.code.as_deref()).await?;
-    sessions::begin(&state, &request, client, &user, Proof::Password).await
+    two_factor::check(&state, client, &user, body.code.as_deref()).await?;
+    sessions::begin(&state, &request, client, &user, LoginMethod::Password).await
 }
 
 /// Matches both the Unicode and the Punycode form of the host. `None` for a disabled user.
-async fn user_with(state: &AppState, email: Option<&MailAddress>) -> Result<Option<User>, Problem> {
-    let spellings = email.into_iter().flat_map(MailAddress::spellings);
+async fn find_active_user(state: &AppState, email: Option<&EmailAddress>) -> Result<Option<User>, Problem> {
+    let spellings = email.into_iter().flat_map(EmailAddress::stored_forms);
     for spelling in spellings {
         if let Some(user) = state.store.user_by_email(&spelling).await.map_err(store_problem)? {
             return Ok(Some(user).filter(|user| user.disabled_at.is_none()));

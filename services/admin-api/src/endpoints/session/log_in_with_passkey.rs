@@ -12,7 +12,7 @@ use webauthn_rs::prelude::PublicKeyCredential;
 
 use crate::login::passkeys::wrong_passkey;
 use crate::login::sessions;
-use crate::login::sessions::Proof;
+use crate::login::sessions::LoginMethod;
 use crate::problems::{challenge_gone, store_problem};
 use crate::state::AppState;
 
@@ -38,23 +38,23 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<LogInWithPasskey>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.logins_by_network.check(client.network())?;
-    let user = user_of_passkey(&state, body).await?;
-    sessions::begin(&state, &request, client, &user, Proof::Passkey).await
+    let user = authenticate_passkey(&state, body).await?;
+    sessions::begin(&state, &request, client, &user, LoginMethod::Passkey).await
 }
 
-pub(super) async fn user_of_passkey(
+pub(super) async fn authenticate_passkey(
     state: &AppState,
-    LogInWithPasskey { challenge_id, credential: answer }: LogInWithPasskey,
+    LogInWithPasskey { challenge_id, credential: response }: LogInWithPasskey,
 ) -> Result<User, Problem> {
-    let challenge = state.store.take_challenge(challenge_id, None, state.now()).await;
+    let challenge = state.store.consume_challenge(challenge_id, None, state.now()).await;
     let challenge = challenge.map_err(store_problem)?.ok_or_else(challenge_gone)?;
     let passkeys = &state.credentials.passkeys;
-    let claim = passkeys.claim(&answer)?;
+    let claim = passkeys.identify(&response)?;
     let stored = state.store.passkey(claim.credential_id).await.map_err(store_problem)?;
     let stored = stored.filter(|stored| stored.user_id == claim.user).ok_or_else(wrong_passkey)?;
-    let credential = passkeys.check(&answer, challenge, &stored)?;
+    let credential = passkeys.verify(&response, challenge, &stored)?;
     let user = state.store.user(stored.user_id).await.map_err(store_problem)?;
     let user = user.filter(|user| user.disabled_at.is_none()).ok_or_else(wrong_passkey)?;
-    state.store.note_passkey_use(stored.id, &credential, state.now()).await.map_err(store_problem)?;
+    state.store.record_passkey_use(stored.id, &credential, state.now()).await.map_err(store_problem)?;
     Ok(user)
 }

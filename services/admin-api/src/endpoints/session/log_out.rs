@@ -14,6 +14,6 @@ use crate::state::AppState;
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
     state.store.end_session(user.session).await.map_err(store_problem)?;
-    hint::publish_people_changed(&state.bus);
+    hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

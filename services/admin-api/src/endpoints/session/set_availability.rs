@@ -7,7 +7,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::background::duty;
+use crate::background::shift_notifications;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::me::Me;
@@ -37,7 +37,7 @@ pub(crate) async fn handle(
     let until = body.away_until.filter(|until| *until > state.now());
     let before = state.store.recipients().await.map_err(store_problem)?;
     state.store.set_away(user.id, until, &*state.clock).await.map_err(store_problem)?;
-    hint::publish_people_changed(&state.bus);
-    duty::tell_of_absence(&state, &before, user.id).await;
+    hint::publish_team_changed(&state.bus);
+    shift_notifications::notify_time_off_change(&state, &before, user.id).await;
     Me::read(&state.store, user).await.map(Json)
 }

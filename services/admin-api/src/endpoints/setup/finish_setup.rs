@@ -4,15 +4,15 @@ use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::UserId;
-use deskbell_domain::company::time_zone::NamedTimeZone;
-use deskbell_domain::people::token::SetupCode;
-use deskbell_domain::people::user::UserRole;
+use deskbell_domain::business::time_zone::NamedTimeZone;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::token::SetupCode;
+use deskbell_domain::team::user::UserRole;
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
 use deskbell_store::SettingsChange;
-use deskbell_store::model::person::{Setup, SetupOutcome};
+use deskbell_store::model::account::{Setup, SetupOutcome};
 use deskbell_store::model::user::User;
 use serde::Deserialize;
 use serde_json::json;
@@ -20,10 +20,10 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit::Actor;
-use crate::login::identity::{MailAddress, PersonName};
+use crate::login::identity::{EmailAddress, PersonName};
 use crate::login::passwords::NewPassword;
 use crate::login::sessions;
-use crate::login::sessions::Proof;
+use crate::login::sessions::LoginMethod;
 use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, bootstrap, events};
@@ -46,7 +46,7 @@ pub(crate) struct FinishSetup {
     #[schema(value_type = String)]
     name: PersonName,
     #[schema(value_type = String, example = "owner@example.com")]
-    email: MailAddress,
+    email: EmailAddress,
     /// The new password. Must be at least 8 characters and at most 256 bytes. Common passwords are rejected.
     #[schema(value_type = String, format = Password)]
     password: NewPassword,
@@ -67,10 +67,10 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     state.limits.logins_by_network.check(client.network())?;
     if state.store.count_users().await.map_err(store_problem)? > 0 {
-        return Err(done_already());
+        return Err(already_set_up());
     }
     let code = SetupCode::parse(body.code.trim()).map_err(|_| wrong_code())?;
-    if !state.store.knows_setup_code(code.hash()).await.map_err(store_problem)? {
+    if !state.store.is_valid_setup_code(code.hash()).await.map_err(store_problem)? {
         return Err(wrong_code());
     }
     let before = state.store.settings().await.map_err(store_problem)?;
@@ -86,8 +86,13 @@ pub(crate) async fn handle(
     let user = first_user(&state, body.email, body.name, body.password).await?;
 
     let actor = Actor::user(user.id, &user.email);
-    let entry =
-        audit::entry(&*state.clock, &actor, "user.create", audit::of_user(user.id), audit::about_user(&user));
+    let entry = audit::entry(
+        &*state.clock,
+        &actor,
+        "user.create",
+        audit::user_target(user.id),
+        audit::user_detail(&user),
+    );
     let renamed =
         json!({ "business_name": { "from": before.settings.business_name, "to": settings.business_name } });
     let settings_entry =
@@ -104,7 +109,7 @@ pub(crate) async fn handle(
     let setup = Setup { code: code.hash(), user: &user, entry: &entry, settings: change };
     match state.store.set_up(&setup).await.map_err(store_problem)? {
         SetupOutcome::Done => {}
-        SetupOutcome::Refused => return Err(wrong_code()),
+        SetupOutcome::Rejected => return Err(wrong_code()),
         SetupOutcome::SettingsChanged => {
             return Err(Problem::conflict(
                 "settings_changed",
@@ -116,12 +121,12 @@ pub(crate) async fn handle(
     hint::publish_settings_changed(&state.bus);
     tracing::info!("created the first user");
     bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await.map_err(store_problem)?;
-    sessions::begin(&state, &request, client, &user, Proof::Link).await
+    sessions::begin(&state, &request, client, &user, LoginMethod::Link).await
 }
 
 async fn first_user(
     state: &AppState,
-    email: MailAddress,
+    email: EmailAddress,
     name: PersonName,
     password: NewPassword,
 ) -> Result<User, Problem> {
@@ -143,6 +148,6 @@ fn wrong_code() -> Problem {
     )
 }
 
-fn done_already() -> Problem {
+fn already_set_up() -> Problem {
     Problem::conflict("setup_done", "Setup is already complete. Log in instead.")
 }

@@ -4,41 +4,45 @@ use anyhow::{Context as _, ensure};
 use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName, Locale, PageUrl};
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, rating};
-use deskbell_domain::numbers::Step;
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::reports::FunnelStep;
 use deskbell_domain::{
     ClientMessageId, ClientNoteId, ConversationId, ManualClock, MessageId, NoteId, Timestamp,
 };
-use deskbell_store::model::connection::Extras;
 use deskbell_store::model::conversation::{Conversation, FollowUp, Message};
-use deskbell_store::model::export::{ChatNumber, ContactRecord, WholeChat};
+use deskbell_store::model::export::{ChatNumber, ContactRecord, FullConversation};
+use deskbell_store::model::integration::ConversationExtras;
 use deskbell_store::model::note::Note;
 
+use super::business::BusinessImporter;
 use super::check_times;
-use super::company::People;
 use crate::export::format::{Chat, ChatFollowUp, ChatMessage, ChatNote};
 
 /// PostgreSQL can't index much longer values.
 const CUSTOMER_ID_BYTES_MAX: usize = 2_000;
 
-pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::Result<WholeChat> {
-    check(&chat, now)?;
+pub(super) fn to_rows(
+    chat: Chat,
+    importer: &BusinessImporter<'_>,
+    now: Timestamp,
+) -> anyhow::Result<FullConversation> {
+    validate(&chat, now)?;
     let (id, is_closed) = (chat.id, chat.status == ConversationStatus::Closed);
-    let messages = (1..).zip(chat.messages).map(|(seq, said)| message(id, seq, said, people));
+    let messages = (1..).zip(chat.messages).map(|(seq, line)| message(id, seq, line, importer));
     let messages: Vec<Message> = messages.collect::<anyhow::Result<_>>()?;
     let (first, last) =
         messages.first().zip(messages.last()).context("a chat must have at least one message")?;
-    let of_people = || messages.iter().filter(|message| message.auto.is_none());
-    let last_message_at = of_people().map(|message| message.created_at).fold(first.created_at, Ord::max);
-    let answer = of_people().find(|message| message.author == Author::Agent);
+    let human_messages = || messages.iter().filter(|message| message.auto.is_none());
+    let last_message_at = human_messages().map(|message| message.created_at).fold(first.created_at, Ord::max);
+    let reply = human_messages().find(|message| message.author == Author::Agent);
     let waiting_since =
         chat.waiting_since.or((chat.status == ConversationStatus::Waiting).then_some(last_message_at));
     let conversation = Conversation {
         id,
         status: chat.status,
-        name: chat.customer_name.and_then(|typed| CustomerName::new(&typed)).map(CustomerName::into_string),
-        email: chat.customer_email.and_then(|typed| ContactEmail::new(&typed)).map(ContactEmail::into_string),
-        phone: chat.customer_phone.and_then(|typed| ContactPhone::new(&typed)).map(ContactPhone::into_string),
+        name: chat.customer_name.and_then(|raw| CustomerName::new(&raw)).map(CustomerName::into_string),
+        email: chat.customer_email.and_then(|raw| ContactEmail::new(&raw)).map(ContactEmail::into_string),
+        phone: chat.customer_phone.and_then(|raw| ContactPhone::new(&raw)).map(ContactPhone::into_string),
         page_url: chat.page_url.and_then(|url| PageUrl::parse(&url).ok()).map(PageUrl::into_string),
         locale: chat.language.and_then(|tag| Locale::parse(&tag).ok()).map(Locale::into_string),
         created_at: first.created_at,
@@ -48,10 +52,10 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
         urgent_since: chat.urgent_since,
         assignee_id: chat
             .assignee_id
-            .map(|user| people.user(user))
-            .filter(|user| is_closed || people.is_active(*user)),
+            .map(|user| importer.user(user))
+            .filter(|user| is_closed || importer.is_active(*user)),
         taker_id: None,
-        first_reply_at: answer.map(|answer| answer.created_at),
+        first_reply_at: reply.map(|reply| reply.created_at),
         closed_at: is_closed.then(|| chat.closed_at.unwrap_or(last_message_at)),
         unassigned_repeat: 0,
         seen_by_visitor: last.seq,
@@ -62,29 +66,29 @@ pub(super) fn whole(chat: Chat, people: &People<'_>, now: Timestamp) -> anyhow::
         hand_over_id: None,
         handed_over_by: None,
     };
-    let extras = Extras {
+    let extras = ConversationExtras {
         rating: chat.rating,
-        rating_words: chat.rating_words.as_deref().and_then(rating::words),
+        rating_words: chat.rating_words.as_deref().and_then(rating::sanitize_comment),
         rated_at: chat.rating.map(|_| chat.rated_at.unwrap_or(last_message_at)),
         customer_id: chat.customer_id.as_deref().map(without_nul),
-        ..Extras::default()
+        ..ConversationExtras::default()
     };
-    let notes = chat.notes.iter().map(|noted| note(id, noted, people)).collect();
-    Ok(WholeChat {
+    let notes = chat.notes.iter().map(|line| note(id, line, importer)).collect();
+    Ok(FullConversation {
         conversation,
         extras,
         messages,
         notes,
-        follow_ups: chat.follow_ups.iter().filter_map(|line| follow_up(id, line, people)).collect(),
+        follow_ups: chat.follow_ups.iter().filter_map(|line| follow_up(id, line, importer)).collect(),
         contact: chat.contact.map(contact).transpose().context("contact")?,
-        chat_numbers: chat.chat_numbers.iter().map(|line| chat_number(line, people)).collect(),
-        step: Step::Written,
+        chat_numbers: chat.chat_numbers.iter().map(|line| chat_number(line, importer)).collect(),
+        step: FunnelStep::Written,
         segments: 0,
     })
 }
 
 /// Catches values the database would reject, before anything is written.
-fn check(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
+fn validate(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
     let written = chat.messages.iter().map(|message| message.at).chain(chat.notes.iter().map(|note| note.at));
     ensure!(
         written.clone().all(|at| at.utc_day() <= now.utc_day() + 1),
@@ -105,8 +109,12 @@ fn check(chat: &Chat, now: Timestamp) -> anyhow::Result<()> {
     Ok(())
 }
 
-fn follow_up(chat: ConversationId, line: &ChatFollowUp, people: &People<'_>) -> Option<FollowUp> {
-    Some(FollowUp { conversation_id: chat, user_id: people.listed_user(line.user_id)?, due_at: line.due_at })
+fn follow_up(chat: ConversationId, line: &ChatFollowUp, importer: &BusinessImporter<'_>) -> Option<FollowUp> {
+    Some(FollowUp {
+        conversation_id: chat,
+        user_id: importer.listed_user(line.user_id)?,
+        due_at: line.due_at,
+    })
 }
 
 fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
@@ -120,47 +128,47 @@ fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
     Ok(record)
 }
 
-fn chat_number(line: &ChatNumber, people: &People<'_>) -> ChatNumber {
-    ChatNumber { recipient_id: people.recipient(line.recipient_id), ..line.clone() }
+fn chat_number(line: &ChatNumber, importer: &BusinessImporter<'_>) -> ChatNumber {
+    ChatNumber { recipient_id: importer.recipient(line.recipient_id), ..line.clone() }
 }
 
 fn message(
     chat: ConversationId,
     seq: i64,
-    said: ChatMessage,
-    people: &People<'_>,
+    line: ChatMessage,
+    importer: &BusinessImporter<'_>,
 ) -> anyhow::Result<Message> {
-    let (then, is_answer) = (ManualClock::new(said.at), said.author == Author::Agent);
+    let (clock, is_reply) = (ManualClock::new(line.at), line.author == Author::Agent);
     Ok(Message {
         conversation_id: chat,
         seq,
-        id: MessageId::mint(&then),
-        author: said.author,
-        author_id: said.user_id.filter(|_| is_answer).map(|user| people.user(user)),
-        client_message_id: ClientMessageId::mint(&then),
-        body: without_nul(&Attachments::parse(said.files)?.marked(&said.text)),
-        created_at: said.at,
-        recipient_id: said.recipient_id.filter(|_| is_answer).map(|person| people.recipient(person)),
-        by_text: said.by_text.then_some(TextPrivacy::Withheld),
+        id: MessageId::mint(&clock),
+        author: line.author,
+        author_id: line.user_id.filter(|_| is_reply).map(|user| importer.user(user)),
+        client_message_id: ClientMessageId::mint(&clock),
+        body: without_nul(&Attachments::parse(line.files)?.with_label(&line.text)),
+        created_at: line.at,
+        recipient_id: line.recipient_id.filter(|_| is_reply).map(|person| importer.recipient(person)),
+        by_text: line.by_text.then_some(TextPrivacy::Withheld),
         files: Attachments::default(),
-        auto: said
+        auto: line
             .automatic
-            .filter(|_| is_answer)
+            .filter(|_| is_reply)
             .map(|kind| kind.parse())
             .transpose()
             .context("automatic")?,
     })
 }
 
-fn note(chat: ConversationId, noted: &ChatNote, people: &People<'_>) -> Note {
-    let then = ManualClock::new(noted.at);
+fn note(chat: ConversationId, line: &ChatNote, importer: &BusinessImporter<'_>) -> Note {
+    let clock = ManualClock::new(line.at);
     Note {
-        id: NoteId::mint(&then),
+        id: NoteId::mint(&clock),
         conversation_id: chat,
-        client_note_id: ClientNoteId::mint(&then),
-        author_id: people.user(noted.user_id),
-        body: without_nul(&noted.text),
-        created_at: noted.at,
+        client_note_id: ClientNoteId::mint(&clock),
+        author_id: importer.user(line.user_id),
+        body: without_nul(&line.text),
+        created_at: line.at,
     }
 }
 

@@ -26,7 +26,7 @@ pub(crate) enum Step {
 
 impl Step {
     /// Whether no further status is expected. Without delivery receipts a text stays `sent` forever.
-    pub(crate) const fn is_last(self) -> bool {
+    pub(crate) const fn is_final(self) -> bool {
         !matches!(self, Self::Queued | Self::Sending | Self::Sent)
     }
 }

@@ -4,68 +4,68 @@ use deskbell_testkit::WebSocket;
 use serde_json::json;
 
 use crate::access::add_recipient;
-use crate::app::{Chat, TestApp};
 use crate::client::Client;
-use crate::live::{ORIGIN, answered, follow, heard};
-use crate::notifier::Texted;
-use crate::{link, notifier};
+use crate::fake_notifier::SentNotice;
+use crate::harness::{Chat, TestApp};
+use crate::live::{ORIGIN, follow_frame, send_reply, wait_for_frame};
+use crate::{chat_links, fake_notifier};
 
 async fn open_page(app: &TestApp, chat: &Chat, client: &Client<'_>) -> WebSocket {
     let url = app.url(&chat.page("/live")).replacen("http", "ws", 1);
     WebSocket::connect(&url, &[("cookie", &client.cookie_header()), ("origin", ORIGIN)]).await.unwrap()
 }
 
-async fn texted(app: &TestApp) -> (Chat, Texted) {
+async fn chat_with_notice(app: &TestApp) -> (Chat, SentNotice) {
     add_recipient(app).await;
     let chat = app.chat("Maria", "My sink leaks").await;
-    let texted = notifier::tell_of_chat(app, chat.id).await.remove(0);
-    (chat, texted)
+    let notice = fake_notifier::notify_new_chat(app, chat.id).await.remove(0);
+    (chat, notice)
 }
 
-async fn it_is_told_of_its_chat_until_the_link_is_withdrawn(app: TestApp) {
-    let (chat, texted) = texted(&app).await;
-    let client = link::opened(&app, &texted).await;
+async fn page_receives_own_chat_until_link_is_revoked(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let client = chat_links::open_in_new_browser(&app, &notice).await;
     let agent = app.agent("Ada").await;
     let mut page = open_page(&app, &chat, &client).await;
     let other = app.chat("Jonas", "Hello").await;
-    answered(&agent, &other, "Hello Jonas").await;
-    answered(&agent, &chat, "Which tap?").await;
-    let told = heard(&mut page, "message", |_| true).await;
-    assert_eq!((&told["conversation_id"], &told["message"]["seq"]), (&json!(chat.id), &json!(2)));
+    send_reply(&agent, &other, "Hello Jonas").await;
+    send_reply(&agent, &chat, "Which tap?").await;
+    let received = wait_for_frame(&mut page, "message", |_| true).await;
+    assert_eq!((&received["conversation_id"], &received["message"]["seq"]), (&json!(chat.id), &json!(2)));
 
     agent.delete(&chat.path("/links")).await.ok(200);
-    answered(&agent, &chat, "Only for the customer").await;
-    assert_eq!(page.end().await, Some(4401), "a revoked link receives no more messages");
+    send_reply(&agent, &chat, "Only for the customer").await;
+    assert_eq!(page.wait_for_close().await, Some(4401), "a revoked link receives no more messages");
 }
 
-async fn the_customer_learns_that_they_were_read_and_are_being_answered(app: TestApp) {
-    let (chat, texted) = texted(&app).await;
-    let client = link::opened(&app, &texted).await;
-    let mut panel = app.panel(&app.agent("Ada").await).await;
-    panel.say(&follow(&chat, 0)).await;
-    heard(&mut panel, "seen", |frame| frame["author"] == "agent" && frame["seq"] == 0).await;
+async fn page_sends_read_receipts_and_typing(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let client = chat_links::open_in_new_browser(&app, &notice).await;
+    let mut panel = app.connect_panel(&app.agent("Ada").await).await;
+    panel.send_json(&follow_frame(&chat, 0)).await;
+    wait_for_frame(&mut panel, "seen", |frame| frame["author"] == "agent" && frame["seq"] == 0).await;
     assert_eq!(client.get(&chat.page("")).await.status, 200);
-    heard(&mut panel, "seen", |frame| frame["author"] == "agent" && frame["seq"] == 1).await;
+    wait_for_frame(&mut panel, "seen", |frame| frame["author"] == "agent" && frame["seq"] == 1).await;
 
     let mut page = open_page(&app, &chat, &client).await;
-    page.say_text("typing").await;
-    let told = heard(&mut panel, "typing", |_| true).await;
-    assert_eq!((&told["author"], &told["agent"]), (&json!("agent"), &json!(null)));
+    page.send_text("typing").await;
+    let received = wait_for_frame(&mut panel, "typing", |_| true).await;
+    assert_eq!((&received["author"], &received["agent"]), (&json!("agent"), &json!(null)));
 }
 
-async fn it_is_for_whoever_opened_the_link_from_our_own_page(app: TestApp) {
-    let (chat, texted) = texted(&app).await;
-    let cookie = link::opened(&app, &texted).await.cookie_header();
+async fn socket_requires_link_cookie_and_same_origin(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let cookie = chat_links::open_in_new_browser(&app, &notice).await.cookie_header();
     let url = app.url(&chat.page("/live")).replacen("http", "ws", 1);
-    let strangers =
+    let unauthorized =
         [vec![("origin", ORIGIN)], vec![("cookie", &*cookie), ("origin", "https://evil.example")]];
-    for (headers, status) in strangers.iter().zip([401, 403]) {
+    for (headers, status) in unauthorized.iter().zip([401, 403]) {
         assert_eq!(WebSocket::connect(&url, headers).await.err().unwrap().status, status);
     }
 }
 
 on_each_database! {
-    it_is_told_of_its_chat_until_the_link_is_withdrawn,
-    the_customer_learns_that_they_were_read_and_are_being_answered,
-    it_is_for_whoever_opened_the_link_from_our_own_page,
+    page_receives_own_chat_until_link_is_revoked,
+    page_sends_read_receipts_and_typing,
+    socket_requires_link_cookie_and_same_origin,
 }

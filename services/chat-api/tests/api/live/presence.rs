@@ -5,10 +5,10 @@ use deskbell_domain::{Clock as _, Timestamp};
 use deskbell_testkit::service::Database;
 use deskbell_testkit::wait_until;
 
-use crate::app::{Chat, TestApp, message};
+use crate::harness::{Chat, TestApp, message};
 
-const LOOKS: [(&str, &str); 1] = [("DESKBELL__CHAT_API__LIVE_LOOK_INTERVAL_MS", "10")];
-const SOON: Duration = Duration::from_secs(20);
+const FAST_POLLING: [(&str, &str); 1] = [("DESKBELL__CHAT_API__LIVE_LOOK_INTERVAL_MS", "10")];
+const TIMEOUT: Duration = Duration::from_secs(20);
 
 async fn online_until(app: &TestApp, chat: &Chat) -> Option<Timestamp> {
     let id = chat.id.parse().unwrap();
@@ -16,48 +16,48 @@ async fn online_until(app: &TestApp, chat: &Chat) -> Option<Timestamp> {
 }
 
 #[tokio::test]
-async fn a_visitor_is_online_from_writing_until_leaving() {
-    let app = TestApp::with(Database::sqlite(), &LOOKS).await;
+async fn visitor_is_online_from_first_message_until_leaving() {
+    let app = TestApp::with(Database::sqlite(), &FAST_POLLING).await;
     let mut hints = app.bus.hints();
-    let chat = app.started(&message("One")).await;
+    let chat = app.start_chat(&message("One")).await;
     let is_online = async || online_until(&app, &chat).await.is_some_and(|until| until > app.clock.now());
-    wait_until("the visitor is online", SOON, is_online).await;
+    wait_until("the visitor is online", TIMEOUT, is_online).await;
 
-    let window = app.open(&chat, 1).await;
+    let widget = app.connect_widget(&chat, 1).await;
     app.clock.advance(Duration::from_secs(600));
-    wait_until("presence is renewed while connected", SOON, is_online).await;
+    wait_until("presence is renewed while connected", TIMEOUT, is_online).await;
 
-    drop(window);
+    drop(widget);
     let has_left = async || {
         app.clock.advance(Duration::from_secs(1));
         !is_online().await
     };
-    wait_until("the visitor has left", SOON, has_left).await;
-    let mut told = 0;
-    while told < 2 {
+    wait_until("the visitor has left", TIMEOUT, has_left).await;
+    let mut presence_hints = 0;
+    while presence_hints < 2 {
         let hint = hints.recv().await.unwrap();
-        told += usize::from(String::from_utf8_lossy(&hint.body).contains("visitor_presence"));
+        presence_hints += usize::from(String::from_utf8_lossy(&hint.body).contains("visitor_presence"));
     }
 }
 
 #[tokio::test]
-async fn a_visit_between_two_looks_leaves_a_trace() {
+async fn visit_between_polls_is_recorded() {
     let database = Database::sqlite();
-    let chat = TestApp::with(Arc::clone(&database), &[]).await.started(&message("One")).await;
+    let chat = TestApp::with(Arc::clone(&database), &[]).await.start_chat(&message("One")).await;
     let app = TestApp::with(database, &[]).await;
     app.clock.advance(Duration::from_secs(600));
-    drop(app.open(&chat, 1).await);
+    drop(app.connect_widget(&chat, 1).await);
     let is_online = async || online_until(&app, &chat).await.is_some_and(|until| until > app.clock.now());
-    wait_until("the visit is recorded", SOON, is_online).await;
+    wait_until("the visit is recorded", TIMEOUT, is_online).await;
 }
 
 #[tokio::test]
-async fn it_is_known_when_somebody_left_who_only_wrote() {
-    let app = TestApp::with(Database::sqlite(), &LOOKS).await;
-    let (chat, came_at) = (app.started(&message("One")).await, app.clock.now());
-    wait_until("the visit is recorded", SOON, async || online_until(&app, &chat).await.is_some()).await;
+async fn departure_is_recorded_for_http_only_visitor() {
+    let app = TestApp::with(Database::sqlite(), &FAST_POLLING).await;
+    let (chat, arrived_at) = (app.start_chat(&message("One")).await, app.clock.now());
+    wait_until("the visit is recorded", TIMEOUT, async || online_until(&app, &chat).await.is_some()).await;
     app.clock.advance(Duration::from_secs(60));
-    let left = async || online_until(&app, &chat).await.filter(|until| *until < app.clock.now());
-    wait_until("the visitor has left", SOON, async || left().await.is_some()).await;
-    assert!(came_at.since(left().await.unwrap()) < Duration::from_secs(1));
+    let left_at = async || online_until(&app, &chat).await.filter(|until| *until < app.clock.now());
+    wait_until("the visitor has left", TIMEOUT, async || left_at().await.is_some()).await;
+    assert!(arrived_at.since(left_at().await.unwrap()) < Duration::from_secs(1));
 }

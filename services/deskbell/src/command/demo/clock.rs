@@ -6,23 +6,23 @@ use std::time::Duration;
 use deskbell_domain::{Clock, SystemClock, Timestamp};
 
 #[derive(Debug)]
-pub(super) struct StoryClock {
+pub(super) struct DemoClock {
     system: SystemClock,
     behind_us: AtomicI64,
 }
 
-impl StoryClock {
-    pub(super) fn beginning_before(before: Duration, system: SystemClock) -> Self {
-        Self { system, behind_us: AtomicI64::new(micros(before)) }
+impl DemoClock {
+    pub(super) fn starting_behind(lag: Duration, system: SystemClock) -> Self {
+        Self { system, behind_us: AtomicI64::new(micros(lag)) }
     }
 
     /// Advances to `lag` before the present, unless the clock is already later.
-    pub(super) fn move_to(&self, before: Duration) {
-        self.behind_us.fetch_min(micros(before), Ordering::Relaxed);
+    pub(super) fn catch_up_to(&self, lag: Duration) {
+        self.behind_us.fetch_min(micros(lag), Ordering::Relaxed);
     }
 }
 
-impl Clock for StoryClock {
+impl Clock for DemoClock {
     fn now(&self) -> Timestamp {
         Timestamp::from_micros(self.system.now().as_micros() - self.behind_us.load(Ordering::Relaxed))
     }
@@ -37,17 +37,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_catches_up_and_never_runs_back() {
+    fn clock_catches_up_and_never_goes_backward() {
         let hour = Duration::from_secs(3_600);
-        let clock = StoryClock::beginning_before(hour, SystemClock);
-        let began = clock.now();
-        assert!(SystemClock.now().since(began) >= hour);
-        clock.move_to(hour / 2);
+        let clock = DemoClock::starting_behind(hour, SystemClock);
+        let start = clock.now();
+        assert!(SystemClock.now().since(start) >= hour);
+        clock.catch_up_to(hour / 2);
         let later = clock.now();
-        assert!(later.since(began) >= hour / 2);
-        clock.move_to(hour);
+        assert!(later.since(start) >= hour / 2);
+        clock.catch_up_to(hour);
         assert!(clock.now() >= later);
-        clock.move_to(Duration::ZERO);
+        clock.catch_up_to(Duration::ZERO);
         assert!(SystemClock.now().since(clock.now()) < Duration::from_secs(1));
     }
 }

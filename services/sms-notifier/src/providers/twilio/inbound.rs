@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::{FILES_PER_MESSAGE, FileKind};
-use deskbell_domain::reaching::SenderKind;
-use deskbell_store::model::inbound_sms::SmsWish;
-use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_word};
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_store::model::inbound_sms::SmsKeyword;
+use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_keyword};
 use deskbell_twilio::{ListFilter, Message, MessageStatus, Sender};
 
 use super::Twilio;
@@ -17,28 +17,28 @@ use crate::providers::{Provider as _, ReceivedSms};
 const PAGES_MAX: usize = 10;
 const PAGE_SIZE: u16 = 1_000;
 /// Added to Twilio's timestamps, which are truncated to the second, so a reply never predates its notice.
-const CUT_OFF: Duration = Duration::from_millis(900);
+const TRUNCATION_OFFSET: Duration = Duration::from_millis(900);
 
 /// Webhooks carry no timestamp.
-pub(crate) fn received_by_webhook(message: InboundMessage, received_at: Timestamp) -> ReceivedSms {
+pub(crate) fn sms_from_webhook(message: InboundMessage, received_at: Timestamp) -> ReceivedSms {
     ReceivedSms {
-        wish: message.opt_out_word().map(|word| wish(word, &message.body)),
+        keyword: message.opt_out_keyword().map(|word| to_keyword(word, &message.body)),
         sid: message.message_sid,
         from: message.from,
         to: message.to,
         body: message.body,
-        media: message.media.iter().map(|(_, media_type)| FileKind::of_mms(media_type)).collect(),
+        media: message.media.iter().map(|(_, media_type)| FileKind::from_mms_type(media_type)).collect(),
         received_at,
     }
 }
 
 /// Twilio treats "Yes" as START, but from a recipient who hasn't opted out it's a reply to a customer.
-fn wish(word: OptOutType, body: &str) -> SmsWish {
+fn to_keyword(word: OptOutType, body: &str) -> SmsKeyword {
     match word {
-        OptOutType::Stop => SmsWish::Stop,
-        OptOutType::Start if body.trim().eq_ignore_ascii_case("yes") => SmsWish::Yes,
-        OptOutType::Start => SmsWish::Start,
-        OptOutType::Help => SmsWish::Help,
+        OptOutType::Stop => SmsKeyword::Stop,
+        OptOutType::Start if body.trim().eq_ignore_ascii_case("yes") => SmsKeyword::Yes,
+        OptOutType::Start => SmsKeyword::Start,
+        OptOutType::Help => SmsKeyword::Help,
     }
 }
 
@@ -48,12 +48,12 @@ impl Twilio {
         if self.kind() == SenderKind::OneWay {
             return Some(Vec::new());
         }
-        let to = self.only_number();
+        let to = self.sole_number();
         let day = jiff::Timestamp::from_microsecond(since.as_micros()).ok()?;
         let filter =
             ListFilter { to, since_day_of: Some(day), page_size: Some(PAGE_SIZE), ..ListFilter::default() };
         match self.client.list_messages(&filter, PAGES_MAX).await {
-            Ok(messages) => Some(received(&self.sender, &self.chat_numbers, messages, since)),
+            Ok(messages) => Some(filter_received(&self.sender, &self.chat_numbers, messages, since)),
             Err(error) => {
                 tracing::warn!(
                     error = %error,
@@ -66,32 +66,32 @@ impl Twilio {
 }
 
 /// Returns the messages sent to our numbers from `since` on, oldest first.
-pub(super) fn received(
+pub(super) fn filter_received(
     sender: &Sender,
     chat_numbers: &[String],
     messages: Vec<Message>,
     since: Timestamp,
 ) -> Vec<ReceivedSms> {
-    let numbers = numbers(sender, &messages);
+    let numbers = sender_numbers(sender, &messages);
     let mut received: Vec<ReceivedSms> = messages
         .into_iter()
         .filter(|message| {
             message.to.as_ref().is_some_and(|to| numbers.contains(to) || chat_numbers.contains(to))
         })
-        .filter_map(from_list)
+        .filter_map(sms_from_list)
         .filter(|sms| sms.received_at >= since)
         .collect();
     // Within one second, the list is newest first.
     received.reverse();
     received.sort_by_key(|sms| sms.received_at);
-    for (place, sms) in (0..).zip(&mut received) {
-        sms.received_at = sms.received_at.plus(Duration::from_micros(place));
+    for (index, sms) in (0..).zip(&mut received) {
+        sms.received_at = sms.received_at.plus(Duration::from_micros(index));
     }
     received
 }
 
 /// Our numbers. A Messaging Service's are inferred from its messages, since the account may have others.
-fn numbers(sender: &Sender, messages: &[Message]) -> HashSet<String> {
+fn sender_numbers(sender: &Sender, messages: &[Message]) -> HashSet<String> {
     let service = match sender {
         Sender::From(number) => return HashSet::from([number.clone()]),
         Sender::MessagingService(sid) => Some(sid),
@@ -105,7 +105,7 @@ fn is_inbound(message: &Message) -> bool {
     message.direction.as_deref() == Some("inbound")
 }
 
-fn from_list(message: Message) -> Option<ReceivedSms> {
+fn sms_from_list(message: Message) -> Option<ReceivedSms> {
     if !is_inbound(&message) || message.status == MessageStatus::Receiving {
         return None;
     }
@@ -114,10 +114,10 @@ fn from_list(message: Message) -> Option<ReceivedSms> {
         sid: message.sid,
         from: message.from?,
         to: message.to?,
-        wish: opt_out_word(&body).map(|word| wish(word, &body)),
+        keyword: opt_out_keyword(&body).map(|word| to_keyword(word, &body)),
         body,
         // The list omits media types, so assume photos. Other types will show as missing.
         media: vec![Some(FileKind::Photo); FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
-        received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(CUT_OFF),
+        received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(TRUNCATION_OFFSET),
     })
 }

@@ -1,11 +1,12 @@
-use deskbell_store::model::inbound_sms::SmsWish;
+use deskbell_store::model::inbound_sms::SmsKeyword;
 
 use super::*;
 
 const NOW: deskbell_domain::Timestamp = deskbell_domain::Timestamp::from_micros(1_780_000_000_000_000);
 
 fn rejected(status: u16, code: u32, class: ErrorClass) -> SendOutcome {
-    sent(Err(SendError::Rejected { status, code: Some(code), message: String::new(), class }), NOW).outcome
+    to_send_result(Err(SendError::Rejected { status, code: Some(code), message: String::new(), class }), NOW)
+        .outcome
 }
 
 fn message(body: &str, created: &str) -> Message {
@@ -14,7 +15,7 @@ fn message(body: &str, created: &str) -> Message {
 }
 
 #[test]
-fn each_class_of_refusal_has_its_own_remedy() {
+fn error_classes_map_to_rejections() {
     let kind = |outcome| match outcome {
         SendOutcome::Rejected { rejection, .. } => Some(rejection),
         _ => None,
@@ -25,31 +26,34 @@ fn each_class_of_refusal_has_its_own_remedy() {
     assert_eq!(kind(rejected(400, 21_617, ErrorClass::PermanentRequest)), Some(Rejection::Request));
     let limit =
         SendError::RateLimited { retry_after: None, code: Some(DAILY_LIMIT), class: ErrorClass::Later };
-    assert_eq!(kind(sent(Err(limit), NOW).outcome), Some(Rejection::DailyLimit));
+    assert_eq!(kind(to_send_result(Err(limit), NOW).outcome), Some(Rejection::DailyLimit));
 }
 
 #[test]
-fn what_may_have_been_taken_is_ambiguous_and_what_was_not_is_not() {
+fn only_possibly_accepted_requests_are_ambiguous() {
     let ambiguous = SendError::Ambiguous { reason: String::new() };
-    assert_eq!(sent(Err(ambiguous), NOW).outcome, SendOutcome::Ambiguous);
+    assert_eq!(to_send_result(Err(ambiguous), NOW).outcome, SendOutcome::Ambiguous);
     assert_eq!(rejected(503, 20_503, ErrorClass::Ambiguous), SendOutcome::Ambiguous);
-    assert_eq!(sent(Err(SendError::NotSent { reason: String::new() }), NOW).outcome, SendOutcome::NotSent);
+    assert_eq!(
+        to_send_result(Err(SendError::NotSent { reason: String::new() }), NOW).outcome,
+        SendOutcome::NotSent
+    );
 }
 
 #[test]
-fn an_attempt_is_recognised_by_its_reference_and_not_by_an_older_text() {
+fn lookup_matches_reference_and_ignores_older_messages() {
     let query = LookupQuery { reference: "abcDEF123", started_at: NOW };
-    let own = message("Acme: New chat https://x.example/r/abcDEF123", "Thu, 28 May 2026 20:26:41 +0000");
+    let matching = message("Acme: New chat https://x.example/r/abcDEF123", "Thu, 28 May 2026 20:26:41 +0000");
     let other = message("Acme: New chat https://x.example/r/zzzDEF123", "Thu, 28 May 2026 20:26:41 +0000");
     let old = message("Acme: New chat https://x.example/r/abcDEF123", "Thu, 28 May 2026 19:26:41 +0000");
-    let lookup = |messages: &[Message]| pick(messages, &query, NOW).lookup;
-    let sent = report_of(&MessageStatus::Sent, None, NOW);
-    assert_eq!(lookup(&[other.clone(), own]), Lookup::Found(sent));
+    let lookup = |messages: &[Message]| find_message(messages, &query, NOW).lookup;
+    let sent = message_status_report(&MessageStatus::Sent, None, NOW);
+    assert_eq!(lookup(&[other.clone(), matching]), Lookup::Found(sent));
     assert_eq!(lookup(&[other, old]), Lookup::Missing);
 }
 
 #[test]
-fn what_came_in_is_told_in_twilios_order_and_of_our_numbers_only() {
+fn inbound_list_keeps_order_and_skips_other_numbers() {
     let listed = |service: &str| -> Vec<Message> {
         let message = |sid, direction, from, to, body, second, service: Option<&str>| {
             serde_json::json!({
@@ -69,11 +73,11 @@ fn what_came_in_is_told_in_twilios_order_and_of_our_numbers_only() {
         serde_json::from_value(messages).unwrap()
     };
     for sender in [Sender::From("+15005550006".to_owned()), Sender::MessagingService("MG1".to_owned())] {
-        let received = inbound::received(&sender, &[], listed("MG1"), NOW);
-        let told: Vec<_> = received.iter().map(|sms| (&*sms.sid, &*sms.body, sms.wish)).collect();
+        let received = inbound::filter_received(&sender, &[], listed("MG1"), NOW);
+        let actual: Vec<_> = received.iter().map(|sms| (&*sms.sid, &*sms.body, sms.keyword)).collect();
         assert_eq!(
-            told,
-            [("SM1", "stop", Some(SmsWish::Stop)), ("SM3", "First", None), ("SM4", "Second", None)]
+            actual,
+            [("SM1", "stop", Some(SmsKeyword::Stop)), ("SM3", "First", None), ("SM4", "Second", None)]
         );
         assert!(received.is_sorted_by(|one, next| one.received_at < next.received_at), "{received:?}");
         assert!(received[0].media.len() == 1 && received[0].from == "+14155552671");

@@ -1,29 +1,29 @@
 //! Replies to STOP, START and HELP. Twilio replies itself, except for a short code without a Messaging Service.
 
-use deskbell_domain::notices::wording;
-use deskbell_store::model::inbound_sms::{SmsWish, TakenIn};
+use deskbell_domain::notices::templates;
+use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use deskbell_twilio::callback::InboundMessage;
 
 /// Whether Twilio leaves the reply to us.
-pub(super) fn is_ours(message: &InboundMessage) -> bool {
+pub(super) fn is_required(message: &InboundMessage) -> bool {
     message.messaging_service_sid.is_none() && !message.to.starts_with('+')
 }
 
-pub(super) fn words(wish: SmsWish, taken_in: TakenIn) -> Option<&'static str> {
-    match wish {
-        SmsWish::Stop => Some("You won't get any more texts. Reply START to resume."),
-        SmsWish::Yes if taken_in != TakenIn::Heeded => None,
-        SmsWish::Start | SmsWish::Yes => Some("Texts resumed. Reply STOP to opt out."),
-        SmsWish::Help => {
+pub(super) fn for_keyword(keyword: SmsKeyword, outcome: InboundSmsOutcome) -> Option<&'static str> {
+    match keyword {
+        SmsKeyword::Stop => Some("You won't get any more texts. Reply START to resume."),
+        SmsKeyword::Yes if outcome != InboundSmsOutcome::KeywordApplied => None,
+        SmsKeyword::Start | SmsKeyword::Yes => Some("Texts resumed. Reply STOP to opt out."),
+        SmsKeyword::Help => {
             Some("We send texts about customer chats. Reply STOP to opt out or START to resume.")
         }
     }
 }
 
 /// Prefixes the business name, as in all our texts.
-pub(super) fn text(company: &str, words: &str) -> String {
-    let [name, _] = wording::as_sent(company);
-    if name.is_empty() { words.to_owned() } else { format!("{name}: {words}") }
+pub(super) fn with_business_name(business_name: &str, body: &str) -> String {
+    let [name, _] = templates::sent_forms(business_name);
+    if name.is_empty() { body.to_owned() } else { format!("{name}: {body}") }
 }
 
 pub(super) fn twiml(text: Option<&str>) -> String {
@@ -47,26 +47,29 @@ mod tests {
     }
 
     #[test]
-    fn only_a_short_code_of_its_own_is_left_to_us() {
-        assert!(is_ours(&sent_to("33733", None)));
-        assert!(!is_ours(&sent_to("33733", Some("MG1"))) && !is_ours(&sent_to("+15005550006", None)));
+    fn reply_is_required_only_for_standalone_short_code() {
+        assert!(is_required(&sent_to("33733", None)));
+        assert!(!is_required(&sent_to("33733", Some("MG1"))) && !is_required(&sent_to("+15005550006", None)));
     }
 
     #[test]
-    fn the_company_is_named_whatever_its_name_has_in_it() {
-        let stopped = words(SmsWish::Stop, TakenIn::Heeded).unwrap();
-        let answer = twiml(Some(&text("Tom & <Jerry>", stopped)));
+    fn business_name_is_prefixed_and_escaped() {
+        let stopped = for_keyword(SmsKeyword::Stop, InboundSmsOutcome::KeywordApplied).unwrap();
+        let response = twiml(Some(&with_business_name("Tom & <Jerry>", stopped)));
         assert!(
-            answer.contains("<Message>Tom &amp; &lt;Jerry&gt;: You won't get any more texts"),
-            "{answer}"
+            response.contains("<Message>Tom &amp; &lt;Jerry&gt;: You won't get any more texts"),
+            "{response}"
         );
-        assert_eq!(text("", stopped), stopped);
+        assert_eq!(with_business_name("", stopped), stopped);
         assert!(twiml(None).ends_with("<Response></Response>"));
     }
 
     #[test]
-    fn yes_is_an_answer_unless_texts_were_stopped() {
-        assert_eq!(words(SmsWish::Yes, TakenIn::Kept), None);
-        assert_eq!(words(SmsWish::Yes, TakenIn::Heeded), words(SmsWish::Start, TakenIn::Nothing));
+    fn yes_is_confirmed_only_after_opt_out() {
+        assert_eq!(for_keyword(SmsKeyword::Yes, InboundSmsOutcome::Stored), None);
+        assert_eq!(
+            for_keyword(SmsKeyword::Yes, InboundSmsOutcome::KeywordApplied),
+            for_keyword(SmsKeyword::Start, InboundSmsOutcome::Ignored)
+        );
     }
 }

@@ -2,24 +2,24 @@
 
 use super::*;
 
-pub fn options(days_pass: bool, texts_max: usize) -> EngineOptions {
+pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
     EngineOptions {
-        keeps_files: false,
+        stores_files: false,
         policy: DeliveryPolicy::default(),
-        segment_time: if days_pass { Duration::from_secs(1) } else { Duration::ZERO },
+        segment_time: if is_multi_day { Duration::from_secs(1) } else { Duration::ZERO },
         admin_url: "https://chat.acme.example".to_owned(),
         link_ttl: Duration::from_secs(172_800),
         chat_url: "https://chat.acme.example".to_owned(),
         customer_link_ttl: Duration::from_secs(172_800),
         is_chat_public: true,
-        is_panel_public: true,
-        has_mail: days_pass,
+        is_admin_public: true,
+        has_email: is_multi_day,
         default_country: "US".parse().unwrap(),
         flood: FloodRules { texts_max },
     }
 }
 
-pub async fn save(store: &Store, clock: &ManualClock, settings: &NotificationSettings) {
+pub async fn save_settings(store: &Store, clock: &ManualClock, settings: &NotificationSettings) {
     let (now, version) = (clock.now(), store.settings().await.unwrap().version);
     let entry = &AuditEntry::new(clock, "owner", "settings.update");
     let id = EventId::mint(clock);
@@ -27,7 +27,7 @@ pub async fn save(store: &Store, clock: &ManualClock, settings: &NotificationSet
     let payload = Envelope::new(id.as_uuid(), now.as_micros(), changed).encode_to_bytes().to_vec();
     let event = &OutboxEvent { id, name: "settings_changed".to_owned(), payload };
     let change = SettingsChange { settings, version, entry, event, now, lease_until: now };
-    store.change_settings(&change).await.unwrap().unwrap();
+    store.update_settings(&change).await.unwrap().unwrap();
 }
 
 pub async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<StdRng>) -> Vec<Recipient> {
@@ -59,12 +59,12 @@ pub fn recipient(clock: &ManualClock, number: i32) -> Recipient {
         verified_at: Some(clock.now()),
         disabled_reason: None,
         email: Some(format!("person{number}@acme.example")),
-        email_when: [MailWhen::IfTextFails, MailWhen::AtOnce, MailWhen::Never]
+        email_when: [EmailPolicy::IfTextFails, EmailPolicy::AtOnce, EmailPolicy::Never]
             [usize::try_from(number).unwrap()],
         texts_fail: false,
         has_device: false,
         text_after_s: 0,
-        absences: Vec::new(),
+        time_off: Vec::new(),
         user_id: None,
         created_at: clock.now(),
     }

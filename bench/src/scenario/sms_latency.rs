@@ -1,0 +1,77 @@
+//! Latency from a customer's POST to the SMS request, against a Twilio stub that responds immediately.
+
+use std::cell::RefCell;
+use std::collections::HashMap;
+use std::time::{Duration, Instant};
+
+use anyhow::Result;
+use tokio::time::timeout;
+
+use super::{Bench, Sample};
+use crate::load::{RequestFactory, open_loop};
+use crate::metrics;
+use crate::sms_sink::SmsSink;
+use crate::stack::{Service, Stack};
+use crate::timing::Latencies;
+
+const WARMUP_MESSAGES: u64 = 60;
+const WARMUP_RATE: u64 = 20;
+/// How long to wait for an SMS after the last message.
+const GRACE_PERIOD: Duration = Duration::from_secs(20);
+
+pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
+    let sandbox = bench.servers.sandbox()?;
+    stack.prepare(&sandbox).await?;
+    let mut sink = SmsSink::listen().await?;
+    let server = stack.chat(&sandbox).start().await?;
+    let notifier = stack.notifier(&sandbox, sink.address).start().await?;
+
+    let request = stack.request(server.address);
+    let count = bench.options.rate * bench.options.seconds;
+    let timed = WARMUP_MESSAGES..WARMUP_MESSAGES + count;
+    measure(&mut sink, &server, &request, 0..WARMUP_MESSAGES, WARMUP_RATE).await?;
+    let latencies = measure(&mut sink, &server, &request, timed, bench.options.rate).await?;
+    warn_if_missing(&latencies, count, &notifier);
+    notifier.stop();
+    server.stop();
+    let missing = count - u64::try_from(latencies.count())?;
+    Ok(vec![
+        (&metrics::SMS_P50, latencies.quantile_ms(0.50)),
+        (&metrics::SMS_P99, latencies.quantile_ms(0.99)),
+        (&metrics::SMS_MISSING, f64::from(u32::try_from(missing)?)),
+    ])
+}
+
+pub(super) async fn measure(
+    sink: &mut SmsSink,
+    server: &Service,
+    request: &RequestFactory,
+    numbers: std::ops::Range<u64>,
+    rate: u64,
+) -> Result<Latencies> {
+    let count = usize::try_from(numbers.end - numbers.start)?;
+    let due: RefCell<HashMap<u64, Instant>> = RefCell::default();
+    let mut latencies = Latencies::default();
+    let send = open_loop(server.address, request.clone(), numbers, rate, |number, at| {
+        due.borrow_mut().insert(number, at);
+    });
+    let collect = async {
+        while latencies.count() < count {
+            let Some(arrival) = sink.arrivals.recv().await else { break };
+            let due = arrival.number.and_then(|number| due.borrow_mut().remove(&number));
+            if let Some(due) = due {
+                latencies.record(arrival.at.saturating_duration_since(due));
+            }
+        }
+    };
+    let limit = Duration::from_secs(count as u64 / rate) + GRACE_PERIOD;
+    let (sent, _late) = tokio::join!(send, timeout(limit, collect));
+    sent?;
+    Ok(latencies)
+}
+
+fn warn_if_missing(latencies: &Latencies, count: u64, notifier: &Service) {
+    if (latencies.count() as u64) < count {
+        eprintln!("{} of {count} texts arrived; notifier log:\n{}", latencies.count(), notifier.log());
+    }
+}

@@ -1,0 +1,94 @@
+//! The baseline for comparison: a Node.js server and notifier.
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+use std::process::Command;
+use std::rc::Rc;
+
+use super::service::{ReadinessProbe, ServiceSpec, free_address};
+use super::{TEXT, Urgency};
+use crate::chat::Chat;
+use crate::http::post_json;
+use crate::load::RequestFactory;
+use crate::servers::Sandbox;
+use crate::tag;
+use crate::widget_client::Handshake;
+
+/// Messages are spread across this many visitors. All are urgent, so each raises an event.
+const VISITORS: u64 = 2_000;
+
+#[derive(Debug)]
+pub struct BaselineStack {
+    folder: PathBuf,
+}
+
+impl BaselineStack {
+    /// The folder must have its packages installed.
+    pub const fn new(folder: PathBuf) -> Self {
+        Self { folder }
+    }
+
+    pub(super) fn server(&self, sandbox: &Sandbox) -> ServiceSpec {
+        self.launch(sandbox, "src/server.js", ReadinessProbe::Http("/health"))
+    }
+
+    pub(super) fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
+        let mut launch = self.launch(sandbox, "src/notifier.js", ReadinessProbe::LogLine("ready"));
+        // `SMS_LEDGER` records each text before sending it, which any notifier must do to avoid duplicates.
+        launch.command.env("TWILIO_BASE_URL", format!("http://{twilio}")).env("SMS_LEDGER", "1");
+        launch
+    }
+
+    fn launch(&self, sandbox: &Sandbox, script: &'static str, ready: ReadinessProbe) -> ServiceSpec {
+        let address = free_address();
+        let mut command = Command::new("node");
+        command
+            .arg(script)
+            .current_dir(&self.folder)
+            .env("PORT", address.port().to_string())
+            .env("DATABASE_URL", sandbox.database.url())
+            .env("AMQP_URL", sandbox.vhost.url());
+        ServiceSpec { command, name: script, address, liveness_path: "/health", ready }
+    }
+}
+
+pub(super) fn request(server: SocketAddr) -> RequestFactory {
+    Rc::new(move |number| {
+        let visitor = scatter(number) % VISITORS;
+        let json = format!(
+            r#"{{"visitorId":"visitor-{visitor}","name":"Visitor {visitor}","body":"{} {TEXT}","urgent":true}}"#,
+            tag::encode(number)
+        );
+        post_json("/api/chat/messages", server, &json)
+    })
+}
+
+pub(super) fn start_chat_request(server: SocketAddr, number: u64) -> String {
+    post_json("/api/chat/messages", server, &message(&chat_for(number), number, Urgency::Normal))
+}
+
+pub(super) fn chat_for(number: u64) -> Chat {
+    Chat { id: format!("visitor-{number}"), token: String::new() }
+}
+
+pub(super) fn handshake(chat: &Chat) -> Handshake {
+    Handshake::SocketIo { auth: format!(r#"{{"role":"visitor","visitorId":"{}"}}"#, chat.id) }
+}
+
+/// Packet type 42 with acknowledgment ID 0.
+pub(super) fn message_frame(chat: &Chat, number: u64, urgency: Urgency) -> String {
+    format!(r#"420["chat:message",{}]"#, message(chat, number, urgency))
+}
+
+fn message(chat: &Chat, number: u64, urgency: Urgency) -> String {
+    let (visitor, tag, urgent) = (&chat.id, tag::encode(number), urgency == Urgency::Urgent);
+    format!(r#"{{"visitorId":"{visitor}","name":"{visitor}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
+}
+
+/// SplitMix64: spreads consecutive numbers evenly.
+const fn scatter(number: u64) -> u64 {
+    let mut z = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
+    z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+    z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
+    z ^ (z >> 31)
+}

@@ -1,0 +1,231 @@
+//! Checks the database's contents: recipients, users, websites and backlogs.
+
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::phone::Country;
+use deskbell_store::model::delivery::NoticeHealth;
+use deskbell_store::model::widget_settings::Installation;
+use deskbell_store::{Store, StoreError, StoreResult};
+use deskbell_twilio::{ErrorClass, lookup_code};
+
+use crate::Check;
+use crate::offline_replies::{self, OFFLINE_REPLIES};
+
+/// Websites that haven't loaded the widget within this time are ignored.
+const RECENTLY_SEEN: Duration = Duration::from_secs(7 * 24 * 60 * 60);
+const LATE_S: u64 = 5;
+
+const RECIPIENTS: &str = "Recipients";
+const USERS: &str = "Users";
+const WEBSITES: &str = "Websites";
+const TIME_ZONE: &str = "Times in texts";
+const NOTICES: &str = "Notices";
+const DEAD_LETTERS: &str = "Dead letters";
+
+pub(crate) async fn checks(store: &Store, default_country: Country, now: Timestamp) -> Vec<Check> {
+    let mut checks = vec![
+        check_recipients(store).await.unwrap_or_else(|error| query_failed(RECIPIENTS, &error)),
+        check_users(store).await.unwrap_or_else(|error| query_failed(USERS, &error)),
+        check_websites(store, now).await.unwrap_or_else(|error| query_failed(WEBSITES, &error)),
+    ];
+    checks.extend(check_time_zone(store).await.unwrap_or_else(|error| Some(query_failed(TIME_ZONE, &error))));
+    let customers = offline_replies::check(store, default_country).await;
+    checks.extend(customers.unwrap_or_else(|error| Some(query_failed(OFFLINE_REPLIES, &error))));
+    checks
+        .extend(check_notices(store, now).await.unwrap_or_else(|error| vec![query_failed(NOTICES, &error)]));
+    checks
+}
+
+fn query_failed(name: &'static str, error: &StoreError) -> Check {
+    Check::warning(name, format!("couldn't run this check ({error})"))
+        .with_remedy("Run `deskbell doctor` with the same DATABASE_URL you use for `deskbell migrate`.")
+}
+
+async fn check_recipients(store: &Store) -> StoreResult<Check> {
+    let recipients = store.recipients().await?;
+    let reachable =
+        recipients.iter().filter(|person| person.is_textable() && !person.is_sms_unreachable()).count();
+    let unreachable: Vec<&str> = recipients
+        .iter()
+        .filter(|person| person.is_sms_unreachable())
+        .map(|person| person.name.as_str())
+        .collect();
+    let is_on = store.settings().await?.settings.enabled;
+    Ok(match reachable {
+        1.. if !is_on => {
+            Check::warning(RECIPIENTS, "notifications are turned off, so no one is notified about chats")
+                .with_remedy("Turn them on in Mobile Notifications.")
+        }
+        0 if !recipients.is_empty() => Check::failed(RECIPIENTS, "none of your recipients can receive texts")
+            .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it."),
+        0 => Check::failed(RECIPIENTS, "no recipients have been added").with_remedy(
+            "Add the owner's number in Mobile Notifications > Recipients. Or set OWNER_PHONE_NUMBER (with \
+             + and the country code) and restart Deskbell.",
+        ),
+        _ if !unreachable.is_empty() => {
+            Check::warning(RECIPIENTS, format!("{} can no longer receive texts", unreachable.join(", ")))
+                .with_remedy("Go to Mobile Notifications > Recipients to see why and how to fix it.")
+        }
+        _ => Check::ok(RECIPIENTS, format!("{reachable} of {} can receive texts", recipients.len())),
+    })
+}
+
+async fn check_users(store: &Store) -> StoreResult<Check> {
+    Ok(match store.count_users().await? {
+        0 => Check::failed(USERS, "no accounts exist yet, so no one can log in")
+            .with_remedy("Open the setup link in the server log, or run `deskbell admin create EMAIL`."),
+        _ => Check::ok(USERS, "at least one account exists"),
+    })
+}
+
+/// Reports nothing before the first start.
+async fn check_time_zone(store: &Store) -> StoreResult<Option<Check>> {
+    let stored = store.settings().await?;
+    let is_unknown = stored.version > 0 && stored.settings.known_time_zone().is_none();
+    Ok(is_unknown.then(|| {
+        Check::warning(TIME_ZONE, "no time zone is set, so texts show times in UTC").with_remedy(
+            "Choose a time zone in Settings > Business. For new installations, you can also \
+             set TIME_ZONE before the first start.",
+        )
+    }))
+}
+
+/// Scraped pages also embed the widget, so a blocked website fails the check only if it likely belongs to the
+/// business.
+async fn check_websites(store: &Store, now: Timestamp) -> StoreResult<Check> {
+    let listed = store.widget_settings().await?.settings.allowed_origins;
+    let mut seen = store.installations().await?;
+    seen.retain(|site| now.since(site.last_seen_at) < RECENTLY_SEEN);
+    let (allowed, blocked): (Vec<_>, Vec<_>) = seen
+        .iter()
+        .partition(|site| site.allowed || listed.iter().any(|origin| origin.as_str() == site.origin));
+    let is_ours = |site: &&&Installation| {
+        allowed.is_empty() || allowed.iter().any(|known| is_related(&site.origin, &known.origin))
+    };
+    let elsewhere = match blocked.as_slice() {
+        [] => String::new(),
+        [site] => format!("; it's installed but blocked on {}", site.origin),
+        [site, more @ ..] => {
+            format!("; it's installed but blocked on {} and {} more", site.origin, more.len())
+        }
+    };
+    Ok(match (blocked.iter().find(is_ours), allowed.len()) {
+        (Some(site), _) => Check::failed(
+            WEBSITES,
+            format!("the chat widget is installed on {}, which isn't an allowed website", site.origin),
+        )
+        .with_remedy(
+            "If this is your website, add it to Allowed websites in Settings > Chat widget. You \
+             can also add it to ALLOWED_ORIGINS.",
+        ),
+        (None, 0) => Check::ok(WEBSITES, "the chat widget hasn't loaded on any website recently"),
+        (None, count) => Check::ok(
+            WEBSITES,
+            format!("the chat widget recently loaded on {count} of your websites{elsewhere}"),
+        ),
+    })
+}
+
+/// Whether one host is a subdomain of the other or equal to it, ignoring the scheme and `www.`.
+fn is_related(origin: &str, other: &str) -> bool {
+    let name = |origin: &str| {
+        let host = origin.split_once("://").map_or(origin, |(_, host)| host);
+        format!(".{}", host.trim_start_matches("www."))
+    };
+    let (one, other) = (name(origin), name(other));
+    one.ends_with(&other) || other.ends_with(&one)
+}
+
+const LATE_REMEDY: &str = "Start sms-notifier with your Twilio credentials (TWILIO_ACCOUNT_SID and \
+     related settings). If it's already running, check Mobile Notifications > Log for the cause \
+     of the delay.";
+
+pub fn late_remedy(health: &NoticeHealth) -> &'static str {
+    if health.circuit_until.is_some() || check_sms_rejection(health).is_some() {
+        "Queued texts will be sent once the texting issue is resolved."
+    } else if health.is_oldest_started {
+        "Sending was interrupted. A running sms-notifier checks with Twilio and resends the text if needed, which \
+         takes a few minutes. Watch Live Chat until then."
+    } else {
+        LATE_REMEDY
+    }
+}
+
+/// Reports why Twilio rejected the latest text, if it's an account problem or no recipient is reachable.
+pub fn check_sms_rejection(health: &NoticeHealth) -> Option<Check> {
+    let error = lookup_code(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
+    let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));
+    let check = if health.is_nobody_reachable || health.circuit_until.is_some() {
+        Check::failed("SMS", title)
+    } else if matches!(error.class, ErrorClass::NotAllowed | ErrorClass::Sender | ErrorClass::Config) {
+        Check::warning("SMS", title)
+    } else {
+        return None;
+    };
+    Some(check.with_remedy(error.remedy))
+}
+
+/// Reports a chat number that failed in the last day with an error that needs human action.
+pub async fn check_chat_numbers(store: &Store, now: Timestamp) -> StoreResult<Option<Check>> {
+    let failures = store.chat_number_failures(now.minus(Duration::from_secs(86_400))).await?;
+    Ok(failures.into_iter().find_map(|(number, code)| {
+        let error = lookup_code(code.try_into().ok()?).filter(|error| error.class.needs_human_action())?;
+        let title = format!(
+            "a text from {number} failed and was resent from the main number. {}",
+            error.title.trim_end_matches('.')
+        );
+        Some(Check::warning("Chat numbers", title).with_remedy(
+            "Fix this number in Twilio, or remove it from TWILIO_CHAT_NUMBERS. This warning clears \
+             after a day.",
+        ))
+    }))
+}
+
+async fn check_notices(store: &Store, now: Timestamp) -> StoreResult<Vec<Check>> {
+    let health = store.notice_health(now).await?;
+    let late = health.oldest_due_at.map(|due_at| now.since(due_at).as_secs()).filter(|age| *age > LATE_S);
+    let notices = match (late, health.over_cap) {
+        (Some(age), _) => {
+            Check::failed(NOTICES, format!("the oldest queued notification is {age} seconds overdue"))
+                .with_remedy(late_remedy(&health))
+        }
+        (None, 0) => Check::ok(NOTICES, "no notifications are delayed"),
+        (None, count) => {
+            Check::failed(NOTICES, format!("daily limit reached; {count} queued until tomorrow"))
+                .with_remedy("Raise the limit in Mobile Notifications > Usage.")
+        }
+    };
+    let letters = match health.dead_letters {
+        0 => Check::ok(DEAD_LETTERS, "none"),
+        count => Check::warning(DEAD_LETTERS, format!("{count} couldn't be processed")).with_remedy(
+            "Review and retry failed events in Settings > Health. You can also view them \
+             with `deskbell dead-letters list`.",
+        ),
+    };
+    let emails = crate::check_email_queue(store, &health, now).await?;
+    Ok(check_sms_rejection(&health)
+        .into_iter()
+        .chain([notices, letters])
+        .chain(emails)
+        .chain(check_chat_numbers(store, now).await?)
+        .collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn subdomains_and_www_variants_are_related() {
+        for (origin, other, expected) in [
+            ("https://www.harbor.example", "https://harbor.example", true),
+            ("http://harbor.example", "https://www.harbor.example", true),
+            ("https://shop.harbor.example", "https://www.harbor.example", true),
+            ("https://myharbor.example", "https://harbor.example", false),
+            ("https://harbor.example.evil", "https://harbor.example", false),
+        ] {
+            assert_eq!(is_related(origin, other), expected, "{origin} {other}");
+        }
+    }
+}

@@ -1,0 +1,108 @@
+use std::time::Duration;
+
+use deskbell_domain::Timestamp;
+use deskbell_mail::{Account, Failure, Mailer};
+use deskbell_store::model::delivery::NoticeHealth;
+use deskbell_store::{Store, StoreResult};
+
+use crate::Check;
+
+const SERVER: &str = "Mail server";
+const EMAILS: &str = "Mails";
+const TIMEOUT: Duration = Duration::from_secs(10);
+const OVERDUE_AFTER: Duration = Duration::from_secs(60);
+
+pub(crate) async fn check_server(account: &Account) -> Check {
+    let Account { server, from, .. } = account;
+    let mailer = match Mailer::new(account.clone(), TIMEOUT) {
+        Ok(mailer) => mailer,
+        Err(error) => {
+            return Check::failed(SERVER, format!("{server}: {error}"))
+                .with_remedy("Set ?ca= in MAIL_URL to a PEM file that contains your CA certificate.");
+        }
+    };
+    let Err(error) = mailer.check().await else {
+        return Check::ok(
+            SERVER,
+            format!(
+                "{server} accepts email from {}; send a test notification to confirm delivery",
+                from.email
+            ),
+        );
+    };
+    let title = format!("{server}: {}", error.detail.trim_end_matches('.'));
+    let remedy = match error.failure {
+        Failure::Deferred => return Check::warning(SERVER, title).with_remedy("Try again in a few minutes."),
+        Failure::Address => {
+            return Check::warning(SERVER, title).with_remedy(
+                "Email replies won't reach you until you set MAIL_REPLY_TO to a working address.",
+            );
+        }
+        _ if error.detail.contains("CaUsedAsEndEntity") => {
+            "The email server is using a CA certificate as its server certificate. Issue one for its \
+             hostname with CA:FALSE."
+        }
+        _ if error.detail.contains("STARTTLS") && error.detail.contains("530") => {
+            "Add ?tls=required to MAIL_URL. The email server requires encryption."
+        }
+        _ if error.detail.contains("authentication mechanism") => {
+            "The email server doesn't support password login on this connection. Try ?tls=required or \
+             port 587 in MAIL_URL."
+        }
+        _ if error.detail.contains("certificate") => {
+            "Use the hostname on the email server's certificate. For a private CA, add ?ca=FILE to MAIL_URL."
+        }
+        _ if error.detail.contains("STARTTLS") => {
+            "Use port 465 or 587. For a relay without TLS, add ?tls=none to MAIL_URL."
+        }
+        Failure::Account => {
+            "Check the username and password in MAIL_URL (many providers require an app password), and \
+             make sure this user can send as MAIL_FROM."
+        }
+        _ => {
+            "Check the host and port in MAIL_URL. Use smtps:// for TLS or smtp:// for STARTTLS. Some \
+             hosting providers block ports 25 and 465."
+        }
+    };
+    Check::failed(SERVER, title).with_remedy(remedy)
+}
+
+/// Checks for failed or overdue emails; `None` if there is no email server.
+pub async fn check_email_queue(
+    store: &Store,
+    health: &NoticeHealth,
+    now: Timestamp,
+) -> StoreResult<Option<Check>> {
+    if store.email_audience().await?.is_none() {
+        return Ok(None);
+    }
+    let missing = store.recipients_with_failing_email().await?;
+    let (title, remedy, is_staff_notice) = if !missing.is_empty() {
+        let title = format!("couldn't send the latest email to {}", missing.join(", "));
+        (
+            title,
+            "Check Mobile Notifications > Log for the error. Fix the email address or MAIL_URL, then \
+             send a test.",
+            true,
+        )
+    } else if let Some((email, rejection)) = store.oldest_overdue_email(now.minus(OVERDUE_AFTER)).await? {
+        let detail =
+            rejection.map(|message| format!(": {}", message.trim_end_matches('.'))).unwrap_or_default();
+        let title =
+            format!("an email has been queued for {} min{detail}", now.since(email.due_at).as_secs() / 60);
+        (
+            title,
+            "Deskbell will retry automatically. If this continues, check the email server and MAIL_URL.",
+            !email.is_to_customer(),
+        )
+    } else {
+        return Ok(Some(Check::ok(EMAILS, "no emails are delayed")));
+    };
+    // Without texts, email is the only way to notify anyone.
+    let check = if is_staff_notice && health.is_dry_run {
+        Check::failed(EMAILS, title)
+    } else {
+        Check::warning(EMAILS, title)
+    };
+    Ok(Some(check.with_remedy(remedy)))
+}

@@ -1,0 +1,92 @@
+//! Checks whether replies are forwarded to customers who have left the chat.
+
+use deskbell_domain::offline_replies::{OfflineReplyPolicy, SenderKind};
+use deskbell_domain::phone::Country;
+use deskbell_store::{Store, StoreResult};
+
+use crate::Check;
+
+pub(crate) const OFFLINE_REPLIES: &str = "Customers who have left";
+/// Countries whose carriers accept only registered templates.
+///
+/// India: <https://developer.exotel.com/docs/sms-api/api-reference/send-sms>
+const TEMPLATES_ONLY: [&str; 1] = ["IN"];
+
+/// Reports nothing before the first start.
+pub(crate) async fn check(store: &Store, default_country: Country) -> StoreResult<Option<Check>> {
+    let stored = store.settings().await?;
+    let (sender, email) = (store.sender_kind().await?, store.email_audience().await?);
+    let texting =
+        OfflineReplyPolicy { settings: &stored.settings, default_country, sender, email, recipients: &[] };
+    Ok((stored.version > 0).then(|| evaluate(&texting)))
+}
+
+fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
+    let (settings, by_email) = (texting.settings, texting.emails_enabled());
+    if texting.texts_enabled() {
+        let mut countries = settings.customer_texts.countries.iter().copied().chain([texting.country()]);
+        if let Some(country) = countries.find(|country| TEMPLATES_ONLY.contains(&country.code())) {
+            let title = format!("carriers in {} accept registered templates only", country.code());
+            return Check::warning(OFFLINE_REPLIES, title)
+                .with_remedy("Turn off texts to this country in Settings > Replies, and use email instead.");
+        }
+        let channel = if texting.sender == Some(SenderKind::Simulated) { "simulated text" } else { "text" };
+        return Check::ok(
+            OFFLINE_REPLIES,
+            format!("offline replies are sent by {channel}{}", if by_email { " or email" } else { "" }),
+        );
+    }
+    let title =
+        if by_email { "offline replies are sent by email only" } else { "offline replies aren't being sent" };
+    let is_enabled =
+        settings.enabled && settings.customer_texts.enabled && settings.customer_texts.daily_cap_segments > 0;
+    match texting.sender {
+        _ if !is_enabled => Check::ok(OFFLINE_REPLIES, format!("{title}, based on your settings")),
+        None if by_email => Check::ok(OFFLINE_REPLIES, title),
+        None => Check::warning(OFFLINE_REPLIES, title).with_remedy(
+            "Set PUBLIC_CHAT_URL and either Twilio credentials or MAIL_URL, then restart Deskbell.",
+        ),
+        Some(_) => Check::warning(OFFLINE_REPLIES, title).with_remedy(
+            "Carriers require links to your terms and privacy policy. Add both under Offline replies in \
+             Settings > Replies.",
+        ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use deskbell_domain::offline_replies::EmailAudience;
+    use deskbell_domain::settings::NotificationSettings;
+
+    use super::*;
+
+    #[test]
+    fn check_identifies_offline_reply_misconfiguration() {
+        let (number, email) = (Some(SenderKind::TwoWay), Some(EmailAudience::Everyone));
+        for (country, is_on, sender, email, title, remedy) in [
+            ("GB", true, number, email, "by text or email", None),
+            ("GB", true, None, email, "by email only", None),
+            ("GB", true, None, None, "aren't being sent", Some("PUBLIC_CHAT_URL")),
+            ("US", true, number, None, "aren't being sent", Some("privacy policy")),
+            ("US", false, number, None, "based on your settings", None),
+            ("IN", true, number, None, "templates only", Some("use email")),
+        ] {
+            let mut settings = NotificationSettings::default();
+            settings.customer_texts.enabled = is_on;
+            let default_country = country.parse().unwrap();
+            let check = evaluate(&OfflineReplyPolicy {
+                settings: &settings,
+                default_country,
+                sender,
+                email,
+                recipients: &[],
+            });
+            assert!(check.title.contains(title), "{check:?}");
+            assert_eq!(check.remedy.is_some(), remedy.is_some(), "{check:?}");
+            assert!(
+                check.remedy.iter().zip(remedy).all(|(actual, expected)| actual.contains(expected)),
+                "{check:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Detects messages that need no reply, and so no notice: "Thank you!", "OK", a thumbs-up.
+//!
+//! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists
+//! are conservative: a missing phrase only causes an extra text, but a missed question can lose a customer.
+
+use crate::text::simplify::simplify;
+
+/// Simplified as by [`simplify`]: lower case, no accents, apostrophes as spaces.
+#[rustfmt::skip]
+const PHRASES: &[&str] = &[
+    // English
+    "all good", "all right", "alright", "awesome", "brilliant", "bye", "cheers", "cool", "fine", "good", "good bye", "goodbye",
+    "got it", "great", "have a good day", "have a great day", "have a nice day", "lovely", "many thanks", "much appreciated",
+    "no problem", "ok", "okay", "perfect", "see you", "see you later", "see you soon", "see you then", "see you tomorrow",
+    "sounds good", "sounds great", "super", "thank you", "thank you so much", "thank you very much", "thanks", "thanks a lot",
+    "thanks so much", "that s fine", "that s great", "that s perfect", "thx", "very good", "will do", "wonderful",
+    // Spanish
+    "adios", "de acuerdo", "estupendo", "genial", "gracias", "hasta luego", "mil gracias", "muchas gracias", "muy amable",
+    "muy bien", "perfecto", "vale",
+    // French
+    "a bientot", "au revoir", "bonne journee", "bonne soiree", "c est parfait", "d accord", "entendu", "merci",
+    "merci beaucoup", "parfait", "tres bien",
+    // German
+    "alles klar", "besten dank", "bis dann", "bis gleich", "bis spater", "danke", "danke schon", "dankeschon", "geht klar",
+    "gut", "herzlichen dank", "in ordnung", "passt", "perfekt", "prima", "schonen abend", "schonen tag", "sehr gut", "tschuss",
+    "vielen dank", "wunderbar",
+    // Portuguese
+    "ate logo", "combinado", "esta bem", "muito bem", "muito obrigada", "muito obrigado", "obrigada", "obrigado", "otimo",
+    "perfeito", "tchau", "valeu",
+    // Arabic
+    "تمام", "حسنا", "شكرا", "شكرا جزيلا", "شكرا لك", "ممتاز", "مع السلامة",
+];
+
+/// Emoji that count as a courtesy, plus skin tone and presentation modifiers.
+const EMOJI: &str = "👍👌🙏👏🤝💪✅💯🎉❤♥☺😊🙂😀😃😄😁😉🥰\u{fe0f}\u{200d}🏻🏼🏽🏾🏿";
+const PUNCTUATION: &str = ".,;:!¡'\"()-–—…’،";
+
+pub fn needs_no_reply(text: &str) -> bool {
+    let is_plain =
+        |c: char| c.is_alphanumeric() || c.is_whitespace() || PUNCTUATION.contains(c) || is_mark(c);
+    let is_emoji = |c: char| EMOJI.contains(c);
+    if !text.chars().all(|c| is_plain(c) || is_emoji(c)) {
+        return false;
+    }
+    let simplified = simplify(text);
+    let mut words = simplified.trim();
+    if words.is_empty() {
+        return text.contains(is_emoji);
+    }
+    while !words.is_empty() {
+        let Some(rest) =
+            PHRASES.iter().filter_map(|phrase| strip_phrase(phrase, words)).min_by_key(|rest| rest.len())
+        else {
+            return false;
+        };
+        words = rest;
+    }
+    true
+}
+
+/// Phrases meaning an emergency is over, normalized like [`PHRASES`].
+#[rustfmt::skip]
+const ALL_CLEAR_PHRASES: &[&str] = &[
+    "no need to come", "do not come", "don t come", "no longer needed", "not needed any more", "not needed anymore", "false alarm",
+    "all good now", "all sorted", "is sorted", "it stopped", "it has stopped", "is fixed now",
+    "ya no hace falta", "falsa alarma", "ya esta arreglado", "ya paso",
+    "fausse alerte", "plus besoin", "pas besoin de venir", "c est regle", "c est arrange",
+    "fehlalarm", "hat sich erledigt", "nicht mehr notig", "nicht mehr kommen", "alles wieder gut",
+    "alarme falso", "falso alarme", "ja nao e preciso", "ja esta resolvido",
+    "لا داعي", "انذار كاذب", "تم حل",
+];
+const THANKS: &[&str] = &["thank you", "thanks", "gracias", "merci", "danke", "obrigado", "obrigada", "شكرا"];
+/// Words that suggest the emergency is not over after all.
+const UNRESOLVED_CUES: &[&str] =
+    &["but", "still", "pero", "todavia", "mais", "encore", "aber", "noch", "mas", "ainda", "لكن"];
+
+/// A longer thank-you may contain an address or new information.
+const THANKS_WORDS_MAX: usize = 6;
+
+/// Whether a message says the emergency is over, or only says thanks. Such messages don't wake anyone.
+pub fn is_all_clear(text: &str) -> bool {
+    let simplified = simplify(text);
+    let contains_any =
+        |phrases: &[&str]| phrases.iter().any(|phrase| simplified.contains(&format!(" {phrase} ")));
+    let is_short =
+        simplified.split_whitespace().count() <= THANKS_WORDS_MAX && !simplified.contains(char::is_numeric);
+    (contains_any(ALL_CLEAR_PHRASES) || (contains_any(THANKS) && is_short))
+        && !contains_any(UNRESOLVED_CUES)
+        && !text.contains(['?', '؟'])
+}
+
+fn is_mark(c: char) -> bool {
+    unicode_normalization::char::is_combining_mark(c)
+}
+
+/// Strips a leading phrase that ends at a word boundary.
+fn strip_phrase<'a>(phrase: &str, words: &'a str) -> Option<&'a str> {
+    let rest = words.strip_prefix(phrase)?;
+    (rest.is_empty() || rest.starts_with(' ')).then(|| rest.trim_start())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn courtesy_messages_need_no_reply() {
+        for text in [
+            "Thanks!",
+            "Thank you so much, see you then :)",
+            "OK",
+            "ok, perfect.",
+            "👍",
+            "👍🏽👍🏽",
+            "❤️",
+            "Great, thanks 🙏",
+            "That's perfect, thank you!",
+            "that’s fine",
+            "¡Muchas gracias!",
+            "Vale, gracias",
+            "Merci beaucoup, à bientôt",
+            "D'accord",
+            "Vielen Dank!",
+            "Alles klar, tschüß",
+            "Danke schön 😊",
+            "Muito obrigado!",
+            "Ótimo, obrigada",
+            "شكراً",
+            "شكرا جزيلا!",
+        ] {
+            assert!(needs_no_reply(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn all_clear_excludes_questions_and_ongoing_problems() {
+        for text in [
+            "you are here, thank you!",
+            "all good now, the neighbour turned it off, no need to come",
+            "police opened it, no need to come",
+            "Fehlalarm, tut mir leid",
+            "Ya no hace falta, gracias",
+        ] {
+            assert!(is_all_clear(text), "{text}");
+        }
+        for text in [
+            "Thanks, but it is still leaking",
+            "thank you, when do you come?",
+            "12 Elm Street, thank you",
+            "It stopped but now there is smoke",
+        ] {
+            assert!(!is_all_clear(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn other_messages_need_reply() {
+        for text in [
+            "After five.",
+            "Yes",
+            "No",
+            "12 Elm Street",
+            "Thanks, but it is still leaking",
+            "OK?",
+            "ok, when",
+            "?",
+            "!!!",
+            "...",
+            "🔥",
+            "🌊🌊",
+            "😡",
+            "Thanks! And the boiler?",
+            "Good morning",
+            "Okay so what now",
+            "Danke, aber es tropft noch",
+            "Gracias, ¿a qué hora?",
+            "شكرا، متى تأتي",
+            "谢谢，几点",
+            "thankyou note for 5 pm",
+        ] {
+            assert!(!needs_no_reply(text), "{text}");
+        }
+    }
+}

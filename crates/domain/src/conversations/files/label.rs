@@ -1,0 +1,43 @@
+//! Describes attachments in text-only channels: `(photo) Water under the sink`. The label comes first so it
+//! survives truncation.
+
+use super::{Attachment, Attachments, FileKind};
+
+impl Attachments {
+    /// For staff, in English.
+    pub fn with_label(&self, text: &str) -> String {
+        self.with_localized_label("en", text)
+    }
+
+    /// For a customer, in one of the widget's languages.
+    pub fn with_localized_label(&self, locale: &str, text: &str) -> String {
+        if self.is_empty() {
+            return text.to_owned();
+        }
+        let [photo, photos, voice] = match &*locale.split('-').next().unwrap_or(locale).to_ascii_lowercase() {
+            "es" | "pt" => ["foto", "fotos", "audio"],
+            "fr" => ["photo", "photos", "message vocal"],
+            "de" => ["Foto", "Fotos", "Sprachnachricht"],
+            "ar" => ["صورة", "صور", "رسالة صوتية"],
+            _ => ["photo", "photos", "voice"],
+        };
+        let of_kind = |kind| self.iter().filter(move |file| file.kind == kind);
+        let pluralize = |kind, one: &str, many: &str| match of_kind(kind).count() {
+            0 => None,
+            1 => Some(one.to_owned()),
+            count => Some(format!("{count} {many}")),
+        };
+        let seconds =
+            (of_kind(FileKind::Voice).filter_map(|file: &Attachment| file.duration_ms).sum::<u32>() + 500)
+                / 1_000;
+        let length =
+            if seconds > 0 { format!(" {}:{:02}", seconds / 60, seconds % 60) } else { String::new() };
+        let parts = [
+            pluralize(FileKind::Photo, photo, photos),
+            pluralize(FileKind::Document, "PDF", "PDFs"),
+            of_kind(FileKind::Voice).next().map(|_| format!("{voice}{length}")),
+        ];
+        let label = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");
+        format!("({label}) {text}").trim_end().to_owned()
+    }
+}

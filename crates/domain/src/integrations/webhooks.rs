@@ -1,0 +1,203 @@
+//! Webhooks, following the Standard Webhooks specification.
+
+use std::time::Duration;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use hmac::{Hmac, KeyInit as _, Mac as _};
+use serde::{Deserialize, Serialize};
+use sha2::Sha256;
+
+use super::secrets::Secrets;
+use crate::conversations::body::preview;
+use crate::ids::{OutboundJobId, WebhookId};
+use crate::sms::unlink::unlink;
+use crate::time::Timestamp;
+
+pub const WEBHOOKS_MAX: i64 = 10;
+pub const SECRET_PREFIX: &str = "whsec_";
+/// Test events aren't retried, and their failures don't count toward disabling the webhook.
+pub const TEST_EVENT: &str = "test";
+/// The specification's retry schedule.
+const RETRY_DELAYS_S: [u64; 9] =
+    [5, 300, 1_800, 2 * 3_600, 5 * 3_600, 10 * 3_600, 14 * 3_600, 20 * 3_600, 24 * 3_600];
+pub const RETRY_DELAY_MAX: Duration = Duration::from_secs(RETRY_DELAYS_S[RETRY_DELAYS_S.len() - 1]);
+const DISABLE_AFTER: Duration = Duration::from_secs(5 * 86_400);
+
+/// An event that a webhook can subscribe to.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", schema(as = HookEvent))]
+pub enum WebhookEvent {
+    /// A customer started a chat.
+    #[serde(rename = "chat.started")]
+    Started,
+    /// A chat is still waiting for a reply. Sent with each reminder.
+    #[serde(rename = "chat.waiting")]
+    Waiting,
+    /// A chat was closed.
+    #[serde(rename = "chat.closed")]
+    Closed,
+    /// The customer rated the chat, changed their rating, or added a comment.
+    #[serde(rename = "chat.rated")]
+    Rated,
+}
+
+crate::stable_names!(WebhookEvent {
+    Started = "chat.started",
+    Waiting = "chat.waiting",
+    Closed = "chat.closed",
+    Rated = "chat.rated",
+});
+
+/// Why a webhook is turned off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", schema(as = OffReason))]
+pub enum WebhookDisabledReason {
+    ByHand,
+    /// The endpoint returned 410 Gone.
+    Gone,
+    /// Every delivery failed for five days.
+    Failing,
+}
+
+crate::stable_names!(WebhookDisabledReason { ByHand = "by_hand", Gone = "gone", Failing = "failing" });
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Webhook {
+    pub id: WebhookId,
+    pub url: String,
+    pub events: Vec<WebhookEvent>,
+    pub secrets: Secrets,
+    /// The first failure since the last success.
+    pub failing_since: Option<Timestamp>,
+    pub off_reason: Option<WebhookDisabledReason>,
+    pub created_at: Timestamp,
+}
+
+impl Webhook {
+    /// Safe to display. The rest of the URL may be a secret, as with Slack.
+    pub fn host(&self) -> String {
+        url::Url::parse(&self.url).ok().and_then(|url| url.host_str().map(str::to_owned)).unwrap_or_default()
+    }
+
+    /// The `webhook-signature` header for an attempt whose `webhook-timestamp` is `seconds`.
+    pub fn signature(&self, id: OutboundJobId, seconds: u64, body: &str, now: Timestamp) -> String {
+        let sign = |secret: &str| {
+            let key = STANDARD.decode(secret.strip_prefix(SECRET_PREFIX)?).ok()?;
+            let mac =
+                Hmac::<Sha256>::new_from_slice(&key).ok()?.chain_update(format!("{id}.{seconds}.{body}"));
+            Some(format!("v1,{}", STANDARD.encode(mac.finalize().into_bytes())))
+        };
+        self.secrets.valid(now).filter_map(sign).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Returns the reason if this failure disables the webhook.
+    pub fn record_failure(
+        &mut self,
+        status: Option<u16>,
+        attempts: i32,
+        now: Timestamp,
+    ) -> Option<WebhookDisabledReason> {
+        let since = *self.failing_since.get_or_insert(now);
+        let reason = match status {
+            Some(410) => WebhookDisabledReason::Gone,
+            // Don't disable on a single failure after five idle days.
+            _ if now.since(since) >= DISABLE_AFTER && attempts > 2 => WebhookDisabledReason::Failing,
+            _ => return None,
+        };
+        self.off_reason.is_none().then(|| *self.off_reason.insert(reason))
+    }
+
+    /// The only JSON field sent to Slack, Google Chat, or Discord, which keeps customer details out of them.
+    pub fn chat_service_field(&self) -> Option<&'static str> {
+        let host = self.host();
+        let is_discord = ["discord.com", "discordapp.com"]
+            .iter()
+            .any(|name| host == *name || host.ends_with(&format!(".{name}")));
+        match &*host {
+            "hooks.slack.com" | "hooks.slack-gov.com" | "chat.googleapis.com" => Some("text"),
+            _ if is_discord => Some(if self.url.ends_with("/slack") { "text" } else { "content" }),
+            _ => None,
+        }
+    }
+}
+
+/// When to retry after `attempts` attempts; `None` to give up.
+pub fn retry_at(attempts: i32, now: Timestamp) -> Option<Timestamp> {
+    let delay = RETRY_DELAYS_S.get(usize::try_from(attempts).ok()?.checked_sub(1)?)?;
+    Some(now.plus(Duration::from_secs(*delay)))
+}
+
+/// Reduces untrusted text to one line that can't create links or mentions.
+pub fn sanitize_for_chat_service(text: &str, chars_max: usize) -> String {
+    let plain = unlink(&preview(text, chars_max));
+    plain.replace('@', "@\u{200b}").replace('<', "‹").replace('>', "›").replace("](", "] (")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::notices::recipients::tests::NOW;
+    use crate::time::ManualClock;
+
+    fn webhook(url: &str) -> Webhook {
+        Webhook {
+            id: WebhookId::mint(&ManualClock::new(NOW)),
+            url: url.to_owned(),
+            events: Vec::new(),
+            secrets: Secrets::default(),
+            failing_since: None,
+            off_reason: None,
+            created_at: NOW,
+        }
+    }
+
+    #[test]
+    fn webhook_is_disabled_once_after_410_or_five_days_of_failures() {
+        let (mut failing, mut gone) = (webhook("https://a.example"), webhook("https://a.example"));
+        assert_eq!(failing.record_failure(Some(404), 3, NOW), None);
+        assert_eq!(
+            failing.record_failure(None, 3, NOW.plus(DISABLE_AFTER).minus(Duration::from_secs(1))),
+            None
+        );
+        assert_eq!(failing.record_failure(Some(500), 1, NOW.plus(DISABLE_AFTER)), None);
+        assert_eq!(
+            failing.record_failure(Some(500), 3, NOW.plus(DISABLE_AFTER)),
+            Some(WebhookDisabledReason::Failing)
+        );
+        assert_eq!(
+            [gone.record_failure(Some(410), 3, NOW), gone.record_failure(Some(410), 3, NOW)],
+            [Some(WebhookDisabledReason::Gone), None]
+        );
+    }
+
+    #[test]
+    fn retries_stop_after_ten_attempts() {
+        let delays = [1, 2, 9, 10].map(|attempts| retry_at(attempts, NOW).map(|at| at.since(NOW).as_secs()));
+        assert_eq!(delays, [Some(5), Some(300), Some(86_400), None]);
+    }
+
+    #[test]
+    fn chat_service_field_depends_on_url() {
+        for (url, field) in [
+            ("https://hooks.slack.com/services/T/B/x", Some("text")),
+            ("https://discord.com/api/webhooks/1/x", Some("content")),
+            ("https://ptb.discordapp.com/api/webhooks/1/x", Some("content")),
+            ("https://discord.com/api/webhooks/1/x/slack", Some("text")),
+            ("https://notdiscord.com/x", None),
+        ] {
+            assert_eq!(webhook(url).chat_service_field(), field, "{url}");
+        }
+    }
+
+    #[test]
+    fn sanitizing_removes_mentions_and_links() {
+        let sanitized = sanitize_for_chat_service("@everyone <!channel>\n[pay](https://evil.example/x)", 200);
+        for sign in ["@e", "<", "](", "\n", "evil.example"] {
+            assert!(!sanitized.contains(sign), "{sign} in {sanitized}");
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Notifications for chat assignments and follow-up reminders.
+
+use std::time::Duration;
+
+use crate::conversations::sms_replies::quote_excerpt;
+use crate::delivery::DeliveryReason;
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
+use crate::notices::recipients::{ChatChanges, recheck};
+use crate::settings::NotificationSettings;
+use crate::team::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
+const ONLINE_GRACE_PERIOD: Duration = Duration::from_secs(2 * 60);
+/// More than fits in a text.
+const MAX_PREVIEW_CHARS: usize = 160;
+
+#[derive(Clone, Copy, Debug)]
+pub enum AssignmentNotice<'a> {
+    Assigned { assigner: &'a str },
+    FollowUp,
+}
+
+impl AssignmentNotice<'_> {
+    pub const fn kind(self) -> NoticeKind {
+        match self {
+            Self::Assigned { .. } => NoticeKind::Assigned,
+            Self::FollowUp => NoticeKind::FollowUp,
+        }
+    }
+
+    /// When the text is due, or why this recipient gets none.
+    pub fn due_at(
+        self,
+        to: &Recipient,
+        is_online: bool,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> Result<Timestamp, DeliveryReason> {
+        let at = if is_online { now.plus(ONLINE_GRACE_PERIOD) } else { now };
+        let notice = (self.kind(), &NoticeFacts::default());
+        recheck(notice, settings, (Some(to), &[]), ChatChanges::default(), at).map(|(_, due_at)| due_at)
+    }
+
+    /// The customer's first message provides the topic and replaces a missing name.
+    pub fn facts(
+        self,
+        customer: Option<&str>,
+        first_message: &str,
+        settings: &NotificationSettings,
+    ) -> NoticeFacts {
+        let excerpt: String = first_message.chars().take(MAX_PREVIEW_CHARS).collect();
+        let topic = customer.map(|_| format!(" \"{excerpt}\"")).unwrap_or_default();
+        NoticeFacts {
+            business_name: settings.business_name.clone(),
+            customer_name: Some(customer.map_or_else(|| quote_excerpt(first_message), str::to_owned)),
+            preview: match self {
+                Self::Assigned { assigner } => format!("{assigner} assigned it to you.{topic}"),
+                Self::FollowUp => format!("Reminder to follow up.{topic}"),
+            },
+            ..NoticeFacts::default()
+        }
+    }
+}

@@ -1,0 +1,133 @@
+//! Rechecks a notice against changes since it was planned, as read in the transaction that claims it.
+
+use std::collections::{HashMap, HashSet};
+use std::time::Duration;
+
+use super::{BusinessSnapshot, FirstUrgentChats};
+use crate::delivery::{Delivery, DeliveryReason};
+use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
+use crate::notices::calls::RecentCalls;
+use crate::notices::kind::NoticeKind;
+use crate::notices::recipients::{ChatChanges, recheck};
+use crate::team::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// Notices about events more recent than this are not checked again.
+const FRESH_WINDOW: Duration = Duration::from_secs(5);
+
+/// The current state of the due notices' conversations. Empty if all the notices are fresh.
+#[derive(Debug, Default)]
+pub struct RecheckContext {
+    /// Conversations where the customer is no longer waiting.
+    pub settled: HashSet<ConversationId>,
+    /// Emails whose corresponding text was delivered.
+    pub delivered_by_text: Vec<DeliveryId>,
+    /// Undelivered replies that no one has followed up on.
+    pub undelivered: Vec<(ConversationId, i64)>,
+    /// Unacknowledged assignments and unfinished follow-ups.
+    pub pending_assignments: Vec<EventId>,
+    pub latest: LatestNotices,
+    pub first_urgent: FirstUrgentChats,
+    /// Loaded only when claiming calls.
+    pub calls: RecentCalls,
+}
+
+/// The latest notice per conversation and recipient. Urgent notices are tracked separately because they
+/// bypass quiet hours.
+#[derive(Debug, Default)]
+pub struct LatestNotices(HashMap<(ConversationId, RecipientId, bool), (Timestamp, DeliveryId)>);
+
+impl LatestNotices {
+    pub fn from_deliveries<'a>(notices: impl Iterator<Item = &'a Delivery>) -> Self {
+        let mut latest = HashMap::new();
+        for notice in notices {
+            if let (NoticeKind::Chat(_), Some(chat), Some(recipient)) =
+                (notice.kind, notice.conversation_id, notice.recipient_id)
+            {
+                let known =
+                    latest.entry((chat, recipient, notice.kind.is_urgent())).or_insert(sort_key(notice));
+                *known = sort_key(notice).max(*known);
+            }
+        }
+        Self(latest)
+    }
+}
+
+impl RecheckContext {
+    /// Updates the notice to its recipient's current number or address. Returns when it may be sent.
+    pub(super) fn recheck(
+        &self,
+        delivery: &mut Delivery,
+        BusinessSnapshot { settings, recipients }: &BusinessSnapshot,
+        now: Timestamp,
+    ) -> Result<Timestamp, DeliveryReason> {
+        let (false, Some(recipient)) = (is_fresh(delivery, now), delivery.recipient_id) else {
+            return Ok(now);
+        };
+        let chat = delivery.conversation_id.map_or_else(
+            || teammate_changes(delivery, recipients),
+            |chat| {
+                let is_latest = |urgent| {
+                    let latest = self.latest.0.get(&(chat, recipient, urgent));
+                    latest.is_none_or(|latest| *latest <= sort_key(delivery))
+                };
+                ChatChanges {
+                    is_settled: match delivery.kind {
+                        NoticeKind::ReplyUndelivered => {
+                            !self.undelivered.contains(&(chat, delivery.reply_seq()))
+                        }
+                        NoticeKind::Assigned | NoticeKind::FollowUp => {
+                            !self.pending_assignments.contains(&delivery.event_id)
+                        }
+                        _ => self.settled.contains(&chat),
+                    },
+                    is_superseded: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),
+                }
+            },
+        );
+        let person = recipients.iter().find(|person| person.id == recipient);
+        let non_sms = person.filter(|_| !delivery.is_text()).map(Recipient::for_non_sms);
+        let (notice, people) =
+            ((delivery.kind, &delivery.facts), (non_sms.as_ref().or(person), &**recipients));
+        // Evaluate a text that follows a push as of the push, so quiet hours that began since don't delay it.
+        let (to, not_before) = recheck(notice, settings, people, chat, now.minus(delivery.text_after()))?;
+        if (delivery.text_after_s > 0 || delivery.is_call()) && delivery.seen_at.is_some() {
+            return Err(DeliveryReason::TakenUp);
+        }
+        if self.delivered_by_text.contains(&delivery.id) && to.uses_email_as_fallback(delivery.kind) {
+            return Err(DeliveryReason::TextArrived);
+        }
+        let address = if delivery.is_email() {
+            to.notification_email().ok_or(DeliveryReason::MailOff)?
+        } else {
+            to.phone.as_e164()
+        };
+        address.clone_into(&mut delivery.phone);
+        Ok(not_before.plus(delivery.text_after()))
+    }
+}
+
+/// A notice about an unreachable recipient is obsolete once they are reachable again.
+fn teammate_changes(delivery: &Delivery, recipients: &[Recipient]) -> ChatChanges {
+    let has_name = |person: &&Recipient| Some(&person.name) == delivery.facts.customer_name.as_ref();
+    let named: Vec<_> = recipients.iter().filter(has_name).collect();
+    let is_reachable = !named.is_empty() && !named.iter().any(|person| person.is_sms_unreachable());
+    ChatChanges {
+        is_superseded: delivery.kind == NoticeKind::RecipientUnreachable && is_reachable,
+        ..ChatChanges::default()
+    }
+}
+
+/// Orders a chat's notices. Time comes first because erasing a chat moves its bundle's delivery, including
+/// the ID, to another chat.
+fn sort_key(delivery: &Delivery) -> (Timestamp, DeliveryId) {
+    (delivery.created_at, delivery.id)
+}
+
+/// Whether the notice was just planned for immediate sending. Calls are always rechecked.
+pub fn is_fresh(delivery: &Delivery, now: Timestamp) -> bool {
+    let happened_at = delivery.event_id.minted_at();
+    delivery.due_at <= delivery.created_at
+        && !delivery.is_call()
+        && happened_at.is_some_and(|at| now.since(at.min(delivery.created_at)) < FRESH_WINDOW)
+}

@@ -1,0 +1,191 @@
+//! Composes an offline reply: `Miller Plumbing: Tomorrow at ten. Reply at https://chat.example/c/…`
+//!
+//! It never contains anything the customer wrote, because the number may be a stranger's.
+
+use unicode_segmentation::UnicodeSegmentation as _;
+
+use super::{ELLIPSIS, SmsText};
+use crate::sms::gsm7;
+use crate::sms::transliterate::normalize_keeping_symbols;
+
+/// Replies up to this length are texted whole in any script. Even in emoji, that's within the provider's limit.
+pub const REPLY_CHARS_MAX: usize = 400;
+
+pub(crate) fn language(locale: &str) -> String {
+    locale.split('-').next().unwrap_or(locale).to_ascii_lowercase()
+}
+
+/// Template strings in one of the widget's languages.
+struct Strings {
+    reply_at: &'static str,
+    reply_by_text: &'static str,
+    read_more: &'static str,
+    stop: &'static str,
+}
+
+impl Strings {
+    /// Latin-script strings must stay within GSM-7.
+    fn for_locale(locale: &str) -> Self {
+        let [reply_at, reply_by_text, read_more, stop] = match &*language(locale) {
+            "es" => ["Responde en:", "Responde por SMS o en:", "Texto completo:", "STOP para darte de baja."],
+            "fr" => {
+                ["Répondez ici :", "Répondez par SMS ou sur", "Lire la suite :", "STOP pour vous désabonner."]
+            }
+            "de" => ["Hier antworten:", "Per SMS oder hier antworten:", "Weiterlesen:", "Abmelden mit STOP."],
+            "pt" => ["Responda aqui:", "Responda por SMS ou em", "Texto completo:", "Envie STOP para sair."],
+            "ar" => ["للرد:", "رد برسالة أو هنا:", "النص الكامل:", "للإيقاف أرسل STOP"],
+            _ => ["Reply at", "Reply by text or at", "Read more:", "Reply STOP to opt out."],
+        };
+        Self { reply_at, reply_by_text, read_more, stop }
+    }
+}
+
+#[derive(Clone, Copy)]
+pub struct CustomerText<'a> {
+    pub business_name: &'a str,
+    pub replies: &'a str,
+    pub locale: &'a str,
+    /// Opens the conversation, and identifies this text in the provider's message list.
+    pub link: &'a str,
+    /// Whether the sender can receive texts.
+    pub accepts_replies: bool,
+    /// Whether the customer has responded to a text before, so instructions can be omitted.
+    pub is_confirmed: bool,
+}
+
+impl CustomerText<'_> {
+    pub fn compose(&self) -> SmsText {
+        let Self { link, accepts_replies, is_confirmed, .. } = *self;
+        let strings = Strings::for_locale(self.locale);
+        let name = normalize_keeping_symbols(self.business_name);
+        let stop = if accepts_replies && !is_confirmed { strings.stop } else { "" };
+        let text =
+            |replies: &str, lead: &str| format!("{name}: {replies}\n{}", [lead, link, stop].join(" ").trim());
+        let lead = match (accepts_replies, is_confirmed) {
+            (false, _) => strings.reply_at,
+            (true, false) => strings.reply_by_text,
+            (true, true) => "",
+        };
+        let Some((limit, _)) = self.replies.char_indices().nth(REPLY_CHARS_MAX) else {
+            return SmsText::new(text(&normalize_keeping_symbols(self.replies), lead));
+        };
+        // Half a price or an address would mislead, so the cut falls between words.
+        let bounds = self.replies.split_word_bound_indices().map(|(at, _)| at);
+        let end = bounds.take_while(|at| *at <= limit).last().filter(|at| *at > limit / 2).unwrap_or(limit);
+        SmsText::new(text(
+            &(normalize_keeping_symbols(self.replies[..end].trim_end()) + ELLIPSIS),
+            strings.read_more,
+        ))
+    }
+}
+
+pub fn fits_in_text(replies: &str) -> bool {
+    replies.chars().count() <= REPLY_CHARS_MAX
+}
+
+pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
+    format!(
+        "{}: {} {}",
+        normalize_keeping_symbols(business_name),
+        normalize_keeping_symbols(advice),
+        Strings::for_locale(locale).stop
+    )
+}
+
+/// Acknowledges a customer's first text.
+pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
+    let [received, call] = match &*language(locale) {
+        "es" => ["¡Gracias! Responderemos por SMS.", "¿Es urgente? Llama al"],
+        "fr" => ["Merci ! Nous vous répondrons par SMS.", "Une urgence ? Appelez le"],
+        "de" => ["Danke! Wir melden uns per SMS.", "Notfall? Rufen Sie an:"],
+        "pt" => ["Obrigado! Responderemos por SMS.", "É urgente? Ligue para"],
+        "ar" => ["شكرًا! سنرد برسالة نصية.", "للطوارئ اتصل على"],
+        _ => ["Thanks! We'll text you back.", "Emergency? Call"],
+    };
+    // In Arabic text the number's digit groups would otherwise be shown in reverse order.
+    let mark = if gsm7::is_gsm7(call) { String::new() } else { crate::sms::LEFT_TO_RIGHT.to_string() };
+    let emergency = emergency_phone
+        .map(|phone| format!("{call} {mark}{}. ", normalize_keeping_symbols(phone)))
+        .unwrap_or_default();
+    format!(
+        "{}: {received} {emergency}{}",
+        normalize_keeping_symbols(business_name),
+        Strings::for_locale(locale).stop
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+
+    const LINK: &str = "https://chat.miller.example/c/Ab3dEf6hIj9lMn2pQr5tUv";
+    const FIRST: CustomerText<'_> = CustomerText {
+        business_name: "Miller Plumbing",
+        replies: "Tomorrow at ten. Can you send a photo?",
+        locale: "en-US",
+        link: LINK,
+        accepts_replies: true,
+        is_confirmed: false,
+    };
+
+    #[test]
+    fn text_offers_only_supported_reply_options() {
+        let tail =
+            |text: CustomerText<'_>| text.compose().body().lines().last().unwrap().replace(LINK, "LINK");
+        assert_eq!(tail(FIRST), "Reply by text or at LINK Reply STOP to opt out.");
+        assert_eq!(tail(CustomerText { accepts_replies: false, ..FIRST }), "Reply at LINK");
+        assert_eq!(tail(CustomerText { is_confirmed: true, ..FIRST }), "LINK");
+        assert_eq!(
+            tail(CustomerText { replies: &"word ".repeat(99), ..FIRST }),
+            "Read more: LINK Reply STOP to opt out."
+        );
+        assert_eq!(FIRST.compose().segments(), 1);
+    }
+
+    #[test]
+    fn latin_locales_use_gsm7() {
+        for locale in ["en", "es-MX", "fr", "DE", "pt-BR", "fi", ""] {
+            let Strings { reply_at, reply_by_text, read_more, stop } = Strings::for_locale(locale);
+            assert!(gsm7::is_gsm7(&[reply_at, reply_by_text, read_more, stop].concat()), "{locale}");
+            assert_eq!(
+                SmsText::new(receipt("Miller Plumbing", locale, Some("(415) 555-0100"))).segments(),
+                1,
+                "{locale}"
+            );
+        }
+        let text = CustomerText { replies: "I’m there – mañana, sí", ..FIRST }.compose();
+        assert!(text.body().contains("I'm there - mañana, si"), "{}", text.body());
+    }
+
+    #[test]
+    fn symbols_and_urls_are_preserved() {
+        for replies in [
+            "1½ hours",
+            "Monday ✅ Tuesday ❌",
+            "👍",
+            "Pay at https://pay.example/7",
+            "One\nTwo",
+            "سنأتي غدا",
+        ] {
+            assert!(CustomerText { replies, ..FIRST }.compose().body().contains(replies), "{replies}");
+        }
+    }
+
+    #[test]
+    fn typical_replies_are_not_truncated_in_any_script() {
+        for letter in ["a", "水", "غ", "👍"] {
+            let replies = &format!("👍{} $90", letter.repeat(315));
+            assert!(CustomerText { replies, ..FIRST }.compose().body().contains(replies), "{letter}");
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn text_keeps_link_and_fits_provider_limit(replies in "\\PC{1,600}|[a-z€ ]{1,600}", locale in "en|ar|fr") {
+            let text = CustomerText { replies: &replies, locale: &locale, ..FIRST }.compose();
+            prop_assert!(text.body().encode_utf16().count() <= 1_600 && text.body().contains(LINK));
+        }
+    }
+}

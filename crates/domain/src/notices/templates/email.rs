@@ -1,0 +1,86 @@
+//! Email templates. Unlike texts, emails are never truncated or transliterated.
+
+use std::fmt;
+
+use super::customer::language;
+use super::{ComposeInput, CustomerText};
+use crate::conversations::body::single_line;
+use crate::sms::unlink::unlink;
+
+/// `Display` gives the form stored in the log: subject, empty line, body.
+pub struct EmailText {
+    subject: String,
+    body: String,
+}
+
+impl EmailText {
+    /// Composes a staff notification. As in a text, only our link is clickable.
+    pub fn notice(input: &ComposeInput<'_>, opens_chat: bool) -> Self {
+        let ComposeInput { customer_name, preview, link, .. } = *input;
+        let sanitize = |text| unlink(&single_line(text).collect::<String>());
+        let name = customer_name.map(|name| format!("{}{}", input.headline().before_name, sanitize(name)));
+        let link = if opens_chat {
+            &format!("Open the chat:\n{link}\n\nReply in the chat. The customer won't see email replies.")
+        } else {
+            link
+        };
+        Self {
+            subject: format!("{}{}", input.format_headline(), name.unwrap_or_default()),
+            body: format!("{}\n\n{link}", sanitize(preview)).trim_start().to_owned(),
+        }
+    }
+
+    /// Composes an offline reply. It contains nothing the customer wrote, because the address may be a
+    /// stranger's.
+    pub fn reply(
+        &CustomerText { business_name, replies: answers, locale, link, .. }: &CustomerText<'_>,
+    ) -> Self {
+        let [subject, reply_prompt, unsubscribe] = match &*language(locale) {
+            "es" => [
+                "Respondimos a tu mensaje",
+                "Responde en el chat:",
+                "Si recibiste este correo por error o quieres darte de baja, usa el enlace de arriba.",
+            ],
+            "fr" => [
+                "Réponse à votre message",
+                "Répondez dans le chat :",
+                "Pour vous désabonner ou signaler une erreur de destinataire, utilisez le lien ci-dessus.",
+            ],
+            "de" => [
+                "Antwort auf Ihre Nachricht",
+                "Im Chat antworten:",
+                "Über den Link oben können Sie diese E-Mails abbestellen oder eine falsche Adresse melden.",
+            ],
+            "pt" => [
+                "Respondemos à sua mensagem",
+                "Responda no chat:",
+                "Se você recebeu este e-mail por engano ou quer se descadastrar, use o link acima.",
+            ],
+            "ar" => [
+                "رد على رسالتك",
+                "للرد في المحادثة:",
+                "إذا وصلتك هذه الرسالة بالخطأ أو أردت إلغاء الاشتراك، فاستخدم الرابط أعلاه.",
+            ],
+            _ => [
+                "We replied to your message",
+                "Reply in the chat:",
+                "If you got this email by mistake or want to unsubscribe, use the link above.",
+            ],
+        };
+        Self {
+            subject: format!("{business_name}: {subject}"),
+            body: format!("{answers}\n\n{reply_prompt}\n{link}?by=mail\n\n{unsubscribe}"),
+        }
+    }
+
+    /// Splits the `Display` form into subject and body.
+    pub fn parts(displayed: &str) -> (&str, &str) {
+        displayed.split_once("\n\n").unwrap_or((displayed, ""))
+    }
+}
+
+impl fmt::Display for EmailText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}\n\n{}", self.subject, self.body)
+    }
+}

@@ -1,0 +1,89 @@
+//! Push notification templates.
+
+use std::fmt;
+
+use super::ComposeInput;
+use crate::conversations::body::preview;
+use crate::notices::kind::NoticeKind;
+use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UrgentChat};
+use crate::sms::unlink::unlink;
+
+/// In characters. At four bytes each, the payload stays within the 2,048 bytes it's padded to.
+const NAME_MAX: usize = 60;
+const BODY_MAX: usize = 200;
+
+/// `Display` produces the form stored in the log: title, body, and link on separate lines.
+#[derive(Debug, Default)]
+pub struct PushText {
+    pub title: String,
+    pub body: String,
+    pub link: String,
+}
+
+impl PushText {
+    /// URLs from the customer are made unclickable, since phones offer to open links in notifications.
+    pub fn notice(input: &ComposeInput<'_>) -> Self {
+        let name = input.customer_name.map(|name| unlink(&preview(name, NAME_MAX)));
+        let is_new_message = input.bundle.is_none() && input.waiting_s == 0 && input.claimed_by.is_none();
+        let title = match (input.kind, name) {
+            (NoticeKind::Test, _) => "Test notification".to_owned(),
+            (_, None) => input.format_headline(),
+            (NoticeKind::Chat(NewChat | OfflineHours | CustomerReply), Some(name)) if is_new_message => name,
+            (NoticeKind::Chat(UrgentChat), Some(name)) if is_new_message => format!("URGENT: {name}"),
+            (_, Some(name)) => format!("{}{}{name}", input.format_headline(), input.headline().before_name),
+        };
+        let mut body = unlink(&preview(input.preview, BODY_MAX));
+        // System messages start in lowercase because they follow a colon in texts.
+        if let Some(first) = body.get_mut(..1).filter(|_| !matches!(input.kind, NoticeKind::Chat(_))) {
+            first.make_ascii_uppercase();
+        }
+        // Replaces the link that ends the SMS version.
+        if input.kind.rules().admin_page.is_some() {
+            body.push_str(if body.ends_with(':') { " tap here." } else { " Tap for details." });
+        }
+        Self { title, body, link: input.link.to_owned() }
+    }
+
+    /// Reads the `Display` form.
+    pub fn parse(displayed: &str) -> Self {
+        let mut lines = displayed.split('\n').map(str::to_owned);
+        let mut next = || lines.next().unwrap_or_default();
+        Self { title: next(), body: next(), link: next() }
+    }
+}
+
+impl fmt::Display for PushText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}\n{}\n{}", self.title, self.body, self.link)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::{MaxLength, OtherScripts};
+    use super::*;
+
+    #[test]
+    fn customer_newlines_cannot_replace_link() {
+        let link = "https://panel.example/inbox";
+        let push = PushText::notice(&ComposeInput {
+            claimed_by: None,
+            business_name: "Acme",
+            kind: NoticeKind::Chat(UrgentChat),
+            waiting_s: 0,
+            bundle: None,
+            customer_name: Some("Ada\nX"),
+            preview: &"Help\r\nevil.example\n".repeat(50),
+            link,
+            max_length: MaxLength::ONE_SEGMENT,
+            other_scripts: OtherScripts::Named,
+        });
+        let parsed = PushText::parse(&push.to_string());
+        assert_eq!((&*parsed.title, &*parsed.link), ("URGENT: Ada X", link));
+        assert!(
+            parsed.body.starts_with("Help evil. example Help") && parsed.body.len() < 250,
+            "{}",
+            parsed.body
+        );
+    }
+}

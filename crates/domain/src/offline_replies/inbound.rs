@@ -1,0 +1,33 @@
+//! Turns a customer's SMS into a message.
+
+use crate::conversations::body::MessageBody;
+use crate::conversations::files::Attachments;
+use crate::phone::PhoneNumber;
+
+/// Goes before the message, so that staff see it even in a shortened notification.
+pub const OPTED_OUT_PREFIX: &str = "(Opted out of texts)";
+const UNSUPPORTED_ATTACHMENT: &str = "(Sent an attachment that can't be displayed)";
+/// Above the provider's SMS limit and below our message limit.
+const CHARS_MAX: usize = 3_000;
+const NAME_DIGITS: usize = 4;
+
+/// Returns `None` if the SMS is empty or not from a phone number: short codes and sender names are automated.
+pub fn message_from_sms(
+    from: &str,
+    body: &str,
+    files: &Attachments,
+    has_unsupported: bool,
+) -> Option<MessageBody> {
+    PhoneNumber::from_e164_stored(from).ok()?;
+    let text: String = body.chars().take(CHARS_MAX).collect();
+    MessageBody::parse_with_files(
+        &if has_unsupported { format!("{text} {UNSUPPORTED_ATTACHMENT}") } else { text },
+        files,
+    )
+    .ok()
+}
+
+/// "Phone 0199". Names appear in events, which must not contain a customer's number.
+pub fn sms_sender_name(e164: &str) -> String {
+    format!("Phone {}", e164.get(e164.len().saturating_sub(NAME_DIGITS)..).unwrap_or(e164))
+}

@@ -1,0 +1,81 @@
+//! Final checks on a text or email to a customer, run in the transaction that claims it.
+
+use std::collections::{HashMap, HashSet};
+
+use super::limits::{check_email_limits, check_limits, check_receipt_limit};
+use super::{OfflineReplyPolicy, SEND_DEADLINE, SentText};
+use crate::delivery::{Delivery, DeliveryReason};
+use crate::ids::ConversationId;
+use crate::notices::kind::NoticeKind;
+use crate::time::Timestamp;
+
+#[derive(Debug)]
+pub struct CustomerChecks<'a> {
+    pub texting: OfflineReplyPolicy<'a>,
+    /// The last message that each customer has seen.
+    pub seen: HashMap<ConversationId, i64>,
+    /// Conversations where the customer is no longer waiting.
+    pub settled: HashSet<ConversationId>,
+    /// Each customer's current number, or email address when claiming emails.
+    pub addresses: HashMap<ConversationId, Option<String>>,
+    pub suppressed: Vec<(String, DeliveryReason)>,
+    pub sent: Vec<SentText>,
+    pub now: Timestamp,
+}
+
+impl CustomerChecks<'_> {
+    /// The error says why the text must no longer be sent.
+    pub(crate) fn check(&self, text: &Delivery, segments: u32) -> Result<(), DeliveryReason> {
+        let chat = text.conversation_id.ok_or(DeliveryReason::WrongNumber)?;
+        let replies_to_text = text.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
+        if !replies_to_text && self.seen.get(&chat).is_some_and(|seen| *seen >= text.reply_seq()) {
+            return Err(DeliveryReason::Seen);
+        }
+        if self.addresses.get(&chat).and_then(Option::as_ref) != Some(&text.phone) {
+            return Err(if text.is_email() {
+                DeliveryReason::WrongAddress
+            } else {
+                DeliveryReason::WrongNumber
+            });
+        }
+        if let Some((_, reason)) = self.suppressed.iter().find(|(address, _)| *address == text.phone) {
+            return Err(*reason);
+        }
+        if self.now.since(text.created_at) >= SEND_DEADLINE {
+            return Err(DeliveryReason::TooOld);
+        }
+        let candidate = SentText::from_delivery(text, segments, self.now);
+        if text.is_email() {
+            self.texting.email_address(Some(&text.phone))?;
+            return check_email_limits(&candidate, &self.sent, self.texting.settings);
+        }
+        let is_advice = text.facts.answer.as_ref().is_some_and(|reply| reply.is_safety_advice);
+        if text.kind == NoticeKind::CustomerReceipt && !is_advice {
+            if self.settled.contains(&chat) {
+                return Err(DeliveryReason::Answered);
+            }
+            check_receipt_limit(&candidate, &self.sent, self.texting.settings)?;
+        }
+        self.texting.textable_number(Some(&text.phone))?;
+        check_limits(&candidate, &self.sent, self.texting.settings)
+    }
+
+    /// Whether today's texts have used 80% of the daily cap.
+    pub(crate) fn is_near_cap(&self) -> bool {
+        let settings = self.texting.settings;
+        let today = self.sent.iter().filter(|sent| settings.day_at(sent.at) == settings.day_at(self.now));
+        today.map(|sent| sent.segments).sum::<u32>() * 5 >= settings.customer_texts.daily_cap_segments * 4
+    }
+
+    /// Counts the text toward the limits of later checks.
+    pub(crate) fn record_sent(&mut self, text: &Delivery, segments: u32) {
+        self.sent.push(SentText::from_delivery(text, segments, self.now));
+    }
+}
+
+impl SentText {
+    pub fn from_delivery(text: &Delivery, segments: u32, at: Timestamp) -> Self {
+        let is_confirmed = text.facts.answer.as_ref().is_some_and(|reply| reply.is_confirmed);
+        Self { phone: text.phone.clone(), is_confirmed, segments, at }
+    }
+}

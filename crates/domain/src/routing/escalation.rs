@@ -1,0 +1,100 @@
+//! Escalates a chat notice: first the on-call person and the assignee, then also the owner, then everyone.
+
+use super::on_call::Rotation;
+use crate::delivery::DeliveryReason;
+use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::recipients::Notice;
+use crate::settings::NotificationSettings;
+use crate::team::recipient::{Recipient, RecipientRole};
+use crate::time::Timestamp;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Step {
+    OnCall,
+    Owner,
+    Everyone,
+}
+
+pub(crate) struct EscalationSteps<'a> {
+    /// Empty if there are no groups.
+    first: Vec<&'a Recipient>,
+    /// How far the notice has escalated; `None` notifies everyone, including people who are away.
+    notify_step: Option<Step>,
+    /// How far calls have escalated, if any are made.
+    call_step: Option<Option<Step>>,
+    pub(crate) on_call: Option<&'a Recipient>,
+    now: Timestamp,
+}
+
+impl<'a> EscalationSteps<'a> {
+    /// `is_texted` reports whether a recipient would get the notice if it were routed to them.
+    pub(crate) fn for_notice(
+        notice: &Notice,
+        settings: &NotificationSettings,
+        recipients: &'a [Recipient],
+        is_texted: &dyn Fn(&Recipient) -> bool,
+        now: Timestamp,
+    ) -> Self {
+        let mut steps = Self { first: Vec::new(), notify_step: None, call_step: None, on_call: None, now };
+        let (NoticeKind::Chat(kind), None) = (notice.kind, notice.only) else { return steps };
+        let (group, urgent) = (settings.routing.group(notice.group), settings.routing.urgent);
+        if let Some(group) = group {
+            let rotation = Rotation::for_group(group, recipients, settings.local_time_zone());
+            steps.on_call = rotation.as_ref().and_then(|rotation| rotation.at(now).recipient);
+            steps.first =
+                rotation.map_or_else(|| group.members_among(recipients), |_| Vec::from_iter(steps.on_call));
+            steps.first.extend(recipients.iter().find(|person| notice.is_assigned_to(person)));
+        }
+        let is_reached = |minutes: Option<u8>, round| minutes.is_some_and(|minutes| minutes <= round);
+        let wanted = |round| match kind {
+            NoticeType::UrgentChat if is_reached(urgent.everybody_after_min, round) => Step::Everyone,
+            NoticeType::UrgentChat if is_reached(urgent.owner_after_min, round) => Step::Owner,
+            NoticeType::UnassignedChat => Step::Everyone,
+            _ => Step::OnCall,
+        };
+        // Skip steps that reach no one.
+        let reaches = |step: &Step| {
+            recipients.iter().any(|person| {
+                steps.includes(Some(*step), person) && !person.is_sms_unreachable() && is_texted(person)
+            })
+        };
+        let step_for = |round| {
+            let from_here =
+                [Step::OnCall, Step::Owner, Step::Everyone].into_iter().filter(|step| *step >= wanted(round));
+            from_here.filter(|_| group.is_some()).find(reaches)
+        };
+        let (round, before) = rounds(notice.waited_s);
+        let calls = kind == NoticeType::UrgentChat && is_reached(urgent.call_after_min, round);
+        (steps.notify_step, steps.call_step) = (step_for(round), calls.then(|| step_for(before)));
+        steps
+    }
+
+    /// Why `person` isn't notified at this step.
+    pub(crate) fn skip_reason(&self, person: &Recipient) -> Option<DeliveryReason> {
+        let reason = if person.is_away(self.now) { DeliveryReason::Away } else { DeliveryReason::NotInTurn };
+        (!self.includes(self.notify_step, person)).then_some(reason)
+    }
+
+    pub(crate) fn calls(&self, person: &Recipient) -> bool {
+        self.call_step.is_some_and(|step| self.includes(step, person))
+    }
+
+    fn includes(&self, step: Option<Step>, person: &Recipient) -> bool {
+        let Some(step) = step else { return true };
+        let is_first = self.first.iter().any(|first| first.id == person.id);
+        let is_owner = step >= Step::Owner && person.role == RecipientRole::Owner;
+        (is_first || is_owner || step == Step::Everyone) && !person.is_away(self.now)
+    }
+}
+
+/// The nominal minute of the current and previous urgent repeat. Repeats fire up to a minute early for
+/// bundling; the first can be earlier still if the reminder interval is shorter.
+const fn rounds(waited_s: u64) -> (u8, u8) {
+    match waited_s / 60 {
+        _ if waited_s == 0 => (0, 0),
+        ..9 => (3, 0),
+        9..29 => (10, 3),
+        29..31 => (30, 10),
+        31.. => (30, 30),
+    }
+}

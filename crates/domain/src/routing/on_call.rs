@@ -1,0 +1,250 @@
+//! Computes who is on call. Shifts change at the business's local time and aren't stored; only time off is.
+
+use std::time::Duration;
+
+use jiff::civil::{Date, Time, date};
+use jiff::tz::TimeZone;
+use serde::{Deserialize, Serialize, Serializer};
+
+use super::Group;
+use crate::business::clock::{BusinessClock, LocalDay};
+use crate::ids::RecipientId;
+use crate::team::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// How far ahead shifts are computed.
+pub const SCHEDULE_HORIZON: Duration = Duration::from_secs(100 * 86_400);
+
+/// How often the on-call shift changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", schema(as = Every))]
+pub enum RotationInterval {
+    Day,
+    Week,
+}
+
+/// An on-call rotation. One member is on call at a time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", schema(as = Turns))]
+pub struct RotationSettings {
+    pub every: RotationInterval,
+    /// The start date of the first member's shift. Weekly shifts change on this day of the week.
+    #[cfg_attr(feature = "openapi", schema(value_type = String, format = Date))]
+    pub since: Date,
+    /// The time of day when shifts change, in the business's time zone.
+    #[serde(serialize_with = "hours_and_minutes")]
+    #[cfg_attr(feature = "openapi", schema(value_type = String, example = "08:00"))]
+    pub at: Time,
+}
+
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+fn hours_and_minutes<S: Serializer>(time: &Time, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(&time.strftime("%H:%M"))
+}
+
+impl RotationSettings {
+    pub(super) fn has_valid_start(self) -> bool {
+        (2000..2100).contains(&self.since.year())
+    }
+
+    fn days(self) -> i64 {
+        if self.every == RotationInterval::Week { 7 } else { 1 }
+    }
+
+    /// The current shift's index, counted from `since`, and its end. `None` if the date is out of range.
+    fn at(self, now: Timestamp, zone: &TimeZone) -> Option<(i64, Timestamp)> {
+        let length = self.days();
+        let start = |shift_index: i64| {
+            let day = self.since.checked_add(jiff::Span::new().try_days(shift_index * length).ok()?).ok()?;
+            Some(Timestamp::from_micros(zone.to_timestamp(day.to_datetime(self.at)).ok()?.as_microsecond()))
+        };
+        let first_day = i64::from(self.since.since(date(1970, 1, 1)).ok()?.get_days());
+        let todays_index = (LocalDay::at(now, zone).number - first_day).div_euclid(length);
+        let shift_index = todays_index - i64::from(start(todays_index)? > now);
+        Some((shift_index, start(shift_index + 1)?))
+    }
+}
+
+impl Group {
+    /// Moves the rotation's start so the member on call under the old list, `before`, stays on call. If they
+    /// were removed, the shift goes to the next member.
+    pub(super) fn keep_current_shift(&mut self, before: &[RecipientId], zone: &TimeZone, now: Timestamp) {
+        let shifted = || {
+            let turns = self.turns?;
+            let (shift_index, _) = turns.at(now, zone)?;
+            let slot =
+                |members: &[RecipientId]| shift_index.checked_rem_euclid(members.len().try_into().ok()?);
+            let mut in_order = before.iter().cycle().skip(slot(before)?.try_into().ok()?).take(before.len());
+            let wanted = in_order.find_map(|id| self.members.iter().position(|member| member == id))?;
+            let days = (slot(&self.members)? - i64::try_from(wanted).ok()?) * turns.days();
+            Some(RotationSettings {
+                since: turns.since.checked_add(jiff::Span::new().try_days(days).ok()?).ok()?,
+                ..turns
+            })
+        };
+        self.turns = shifted().or(self.turns);
+    }
+}
+
+/// A period when one person is on call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Shift<'a> {
+    /// `None` if all members are away.
+    pub recipient: Option<&'a Recipient>,
+    /// The scheduled member, if they're away.
+    pub covering_for: Option<&'a Recipient>,
+    pub from: Timestamp,
+    pub until: Timestamp,
+}
+
+/// One group's on-call rotation.
+#[derive(Debug)]
+pub struct Rotation<'a> {
+    turns: RotationSettings,
+    members: Vec<&'a Recipient>,
+    recipients: &'a [Recipient],
+    zone: TimeZone,
+}
+
+impl<'a> Rotation<'a> {
+    /// Returns `None` if the group has no rotation or no remaining members.
+    pub fn for_group(group: &Group, recipients: &'a [Recipient], zone: TimeZone) -> Option<Self> {
+        let members = Some(group.members_among(recipients)).filter(|members| !members.is_empty())?;
+        Some(Self { turns: group.turns?, members, recipients, zone })
+    }
+
+    /// Who is on call from `now` until the next possible change.
+    pub fn at(&self, now: Timestamp) -> Shift<'a> {
+        let (shift_index, ends_at) =
+            self.turns.at(now, &self.zone).unwrap_or((0, Timestamp::from_micros(i64::MAX)));
+        let count = self.members.len();
+        let slot = usize::try_from(shift_index.rem_euclid(count.try_into().unwrap_or(1))).unwrap_or(0);
+        let scheduled = self.members[slot];
+        let mut in_order = self.members.iter().cycle().skip(slot).take(count);
+        let recipient = in_order.find_map(|member| self.resolve_substitute(member, now));
+        let time_off = self.recipients.iter().flat_map(|person| &person.time_off);
+        let edges = time_off.flat_map(|entry| [entry.from, entry.until]).filter(|at| *at > now);
+        let covering_for =
+            Some(scheduled).filter(|scheduled| recipient.is_none_or(|other| other.id != scheduled.id));
+        Shift { recipient, covering_for, from: now, until: edges.fold(ends_at, Ord::min) }
+    }
+
+    /// The shifts in a time range, clipped to it.
+    pub fn shifts(&self, from: Timestamp, until: Timestamp) -> Vec<Shift<'a>> {
+        let mut shifts: Vec<Shift<'a>> = Vec::new();
+        let mut at = from;
+        while at < until {
+            let next = self.at(at);
+            at = next.until.min(until);
+            match shifts.last_mut() {
+                Some(last) if (last.recipient, last.covering_for) == (next.recipient, next.covering_for) => {
+                    last.until = at;
+                }
+                _ => shifts.push(Shift { until: at, ..next }),
+            }
+        }
+        shifts
+    }
+
+    /// The messages to send if the on-call person has changed. `before` is the previous person and their
+    /// expected end time. `group` is the group's name, if there are several.
+    pub fn handoff_messages(
+        &self,
+        before: Option<(RecipientId, Timestamp)>,
+        group: Option<&str>,
+        clock: &BusinessClock,
+        now: Timestamp,
+    ) -> Vec<(RecipientId, String)> {
+        let Some(new) = self.at(now).recipient.filter(|new| before.is_none_or(|(id, _)| id != new.id)) else {
+            return Vec::new();
+        };
+        let shifts = self.shifts(now, now.plus(SCHEDULE_HORIZON));
+        let until = |next: Option<&Shift<'_>>| {
+            let until =
+                next.map_or_else(|| "further notice".to_owned(), |next| clock.format_future(next.from));
+            format!("until {until}{}.", group.map(|name| format!(" ({name})")).unwrap_or_default())
+        };
+        let next = shifts.iter().find(|shift| shift.recipient != Some(new));
+        let then = next.and_then(|next| next.recipient).map(|next| format!(" Next: {}.", next.name));
+        let relieved = before.and_then(|(id, expected)| {
+            let person = self.recipients.iter().find(|person| person.id == id)?;
+            // Don't notify people of time off they entered themselves.
+            let message = if person.time_off_at(now).any(|entry| entry.created_by != person.user_id) {
+                format!("{} is covering {}", new.name, until(shifts.get(1)))
+            } else if now < expected && !person.is_away(now) {
+                format!("{} took over for you {}", new.name, until(next))
+            } else {
+                return None;
+            };
+            Some((id, message))
+        });
+        relieved
+            .into_iter()
+            .chain([(new.id, format!("you're on {}{}", until(next), then.unwrap_or_default()))])
+            .collect()
+    }
+
+    /// The messages for people who gain or lose an upcoming substitute shift, compared with `before`.
+    pub fn schedule_change_messages(
+        &self,
+        before: &Rotation<'_>,
+        group: Option<&str>,
+        clock: &BusinessClock,
+        now: Timestamp,
+    ) -> Vec<(RecipientId, String)> {
+        let id = |shift: &Shift<'_>| shift.recipient.map(|person| person.id);
+        let group = group.map(|name| format!(" ({name})")).unwrap_or_default();
+        // `handoff_messages` already announces a shift that starts now.
+        let (first, ahead) = (id(&self.at(now)), self.shifts(now, now.plus(SCHEDULE_HORIZON)));
+        let begun = ahead.iter().take_while(|shift| id(shift) == first && first != id(&before.at(now)));
+        let announced_until = begun.last().map_or(now, |shift| shift.until);
+        // Each person's first change, plus the end of their last change if there are several.
+        let mut messages: Vec<(RecipientId, String, Option<Timestamp>)> = Vec::new();
+        for old in before.shifts(now, now.plus(SCHEDULE_HORIZON)) {
+            let changed = self.shifts(old.from, old.until).into_iter();
+            for new in changed.filter(|new| new.from > now && id(new) != id(&old)) {
+                let when = format!(
+                    "from {} until {}{group}.",
+                    clock.format_future(new.from),
+                    clock.format_future(new.until)
+                );
+                let gets = id(&new).zip(
+                    new.covering_for
+                        .map(|scheduled| format!("you're covering for {} {when}", scheduled.name)),
+                );
+                let other = new
+                    .recipient
+                    .map(|other| format!(" {} is on call instead.", other.name))
+                    .unwrap_or_default();
+                let loses = id(&old)
+                    .zip(old.covering_for.map(|_| format!("you're no longer covering {when}{other}")));
+                for (to, message) in gets.filter(|_| new.from >= announced_until).into_iter().chain(loses) {
+                    match messages.iter_mut().find(|(notified, ..)| *notified == to) {
+                        None => messages.push((to, message, None)),
+                        Some((.., last)) => *last = Some(new.until),
+                    }
+                }
+            }
+        }
+        let more = |last| format!(" More shift changes through {}.", clock.format_future(last));
+        messages
+            .into_iter()
+            .map(|(to, message, last)| (to, message + &last.map(more).unwrap_or_default()))
+            .collect()
+    }
+
+    /// Returns the person, or their substitute if they're away. The most recently entered time off wins.
+    fn resolve_substitute(&self, person: &'a Recipient, now: Timestamp) -> Option<&'a Recipient> {
+        let substitute_for = |away: &&'a Recipient| {
+            let named = away.time_off_at(now).filter(|entry| entry.substitute.is_some());
+            let id = named.max_by_key(|entry| entry.id)?.substitute?;
+            self.recipients.iter().find(|other| other.id == id)
+        };
+        // Bound the chain, since substitutes can form a cycle.
+        let mut chain = std::iter::successors(Some(person), substitute_for).take(self.recipients.len());
+        chain.find(|person| !person.is_away(now))
+    }
+}

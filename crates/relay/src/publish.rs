@@ -1,0 +1,79 @@
+use std::time::Duration;
+
+use deskbell_bus::{Event, PublishError};
+use deskbell_domain::{Clock, EventId};
+use deskbell_store::Store;
+use deskbell_store::model::event::OutboxEvent;
+use futures_util::stream::{FuturesUnordered, StreamExt as _};
+
+use crate::to_bus_event;
+
+/// How soon a sweeper may retry a failed publish.
+const RETRY_AFTER: Duration = Duration::from_secs(1);
+
+/// Publishes a batch and returns how many events the broker confirmed. The rest stay in the outbox for the sweeper.
+pub async fn publish_batch<F, Fut>(
+    store: &Store,
+    clock: &dyn Clock,
+    batch: Vec<OutboxEvent>,
+    publish: F,
+) -> usize
+where
+    F: Fn(Event) -> Fut,
+    Fut: Future<Output = Result<(), PublishError>>,
+{
+    let mut results: FuturesUnordered<_> = batch
+        .into_iter()
+        .map(|event| {
+            let id = event.id;
+            let published = publish(to_bus_event(event));
+            async move { (id, published.await) }
+        })
+        .collect();
+    let (mut confirmed, mut failed) = (Vec::new(), Vec::new());
+    while let Some((id, result)) = results.next().await {
+        match result {
+            Ok(()) => confirmed.push(id),
+            Err(error) => failed.push((id, error)),
+        }
+    }
+    record_results(store, clock, &confirmed, &failed).await;
+    confirmed.len()
+}
+
+/// If the database fails here, the events are merely published twice.
+async fn record_results(
+    store: &Store,
+    clock: &dyn Clock,
+    confirmed: &[EventId],
+    failed: &[(EventId, PublishError)],
+) {
+    metrics::counter!("outbox_published_total").increment(u64::try_from(confirmed.len()).unwrap_or(u64::MAX));
+    if !confirmed.is_empty()
+        && let Err(error) = store.mark_published(confirmed, clock.now()).await
+    {
+        tracing::warn!(
+            error = %error,
+            events = confirmed.len(),
+            "failed to mark events as published; they will be republished"
+        );
+    }
+    let Some((_, error)) = failed.first() else { return };
+    metrics::counter!("outbox_publish_failed_total")
+        .increment(u64::try_from(failed.len()).unwrap_or(u64::MAX));
+    let message = "failed to publish events; they remain in the outbox";
+    match error {
+        // The bus has already logged this.
+        PublishError::NotConnected | PublishError::Blocked | PublishError::ConnectionLost => {
+            tracing::debug!(error = %error, events = failed.len(), message);
+        }
+        _ => tracing::warn!(error = %error, events = failed.len(), message),
+    }
+    let ids: Vec<EventId> = failed.iter().map(|(id, _)| *id).collect();
+    if let Err(error) = store.release_outbox(&ids, clock.now().plus(RETRY_AFTER)).await {
+        tracing::warn!(
+            error = %error,
+            "failed to release the lease on unpublished events; waiting for it to expire"
+        );
+    }
+}

@@ -1,0 +1,405 @@
+//! Rows for bulk writes. Each declares its columns once for both databases: SQLite writes rows one by one,
+//! and PostgreSQL binds one array per column.
+
+use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, NewAttempt, Resend};
+use deskbell_domain::{
+    AttemptId, ClientMessageId, ConversationId, DeliveryId, EventId, GroupId, MessageId, RecipientId,
+    Timestamp,
+};
+use diesel::pg::Pg;
+use diesel::prelude::*;
+use diesel::query_builder::QueryFragment;
+use diesel::sql_types::Array;
+
+use super::conversation::Message;
+use super::delivery::Attempt;
+use super::event::OutboxEvent;
+use crate::ingest::{ConversationState, StartConversation};
+use crate::schema::{
+    attempts, conversations, deliveries, inbox, link_chats, links, messages, outbox, visitor_presence,
+};
+use crate::sql::SqlJson;
+
+/// A value that is bound to a PostgreSQL statement.
+pub(crate) type Parameter<'a> = Box<dyn QueryFragment<Pg> + Send + Sync + 'a>;
+
+pub(crate) trait BulkRow: Sized {
+    const TABLE: &str;
+    const COLUMNS: &[&str];
+
+    /// One array for each of the columns.
+    fn arrays(rows: &[Self]) -> Vec<Parameter<'_>>;
+}
+
+macro_rules! row {
+    ($(#[$about:meta])* $row:ident $(<$life:lifetime>)? in $table:ident { $($name:ident: $type:ty,)+ }) => {
+        $(#[$about])*
+        #[diesel(table_name = $table, treat_none_as_default_value = false, treat_none_as_null = true)]
+        pub(crate) struct $row $(<$life>)? {
+            $(pub(crate) $name: $type,)+
+        }
+
+        impl $(<$life>)? BulkRow for $row $(<$life>)? {
+            const TABLE: &'static str = stringify!($table);
+            const COLUMNS: &'static [&'static str] = &[$(stringify!($name)),+];
+
+            fn arrays(rows: &[Self]) -> Vec<Parameter<'_>> {
+                vec![$({
+                    let values: Vec<_> = rows.iter().map(|row| &row.$name).collect();
+                    Box::new(values.into_sql::<Array<diesel::dsl::SqlTypeOf<$table::$name>>>())
+                }),+]
+            }
+        }
+    };
+}
+
+row! {
+    #[derive(Insertable)]
+    ConversationInsert<'a> in conversations {
+        id: ConversationId,
+        start_client_message_id: ClientMessageId,
+        token_hash: &'a [u8],
+        status: &'a str,
+        name: Option<&'a str>,
+        email: Option<&'a str>,
+        phone: Option<&'a str>,
+        page_url: Option<&'a str>,
+        locale: Option<&'a str>,
+        group_id: Option<GroupId>,
+        created_at: Timestamp,
+        last_seq: i64,
+        last_message_at: Timestamp,
+        waiting_since: Option<Timestamp>,
+        urgent_since: Option<Timestamp>,
+        unassigned_due_at: Option<Timestamp>,
+        unassigned_repeat: i32,
+        auto_due_at: Option<Timestamp>,
+    }
+}
+
+impl<'a> ConversationInsert<'a> {
+    pub(crate) fn new(start: &'a StartConversation) -> Self {
+        Self {
+            id: start.conversation_id,
+            start_client_message_id: start.client_message_id,
+            token_hash: start.token_hash.as_bytes(),
+            status: ConversationStatus::Waiting.as_str(),
+            name: start.visitor.name.as_deref(),
+            email: start.visitor.email.as_deref(),
+            phone: start.visitor.phone.as_deref(),
+            page_url: start.visitor.page_url.as_deref(),
+            locale: start.visitor.locale.as_deref(),
+            group_id: start.visitor.group_id,
+            created_at: start.now,
+            last_seq: 1,
+            last_message_at: start.now,
+            waiting_since: Some(start.now),
+            urgent_since: start.urgent.then_some(start.now),
+            unassigned_due_at: start.unassigned_due_at,
+            unassigned_repeat: 0,
+            auto_due_at: start.auto_due_at(),
+        }
+    }
+}
+
+row! {
+    /// The columns that a customer's message updates.
+    #[derive(AsChangeset)]
+    ConversationUpdate in conversations {
+        id: ConversationId,
+        status: &'static str,
+        last_seq: i64,
+        last_message_at: Timestamp,
+        waiting_since: Option<Timestamp>,
+        urgent_since: Option<Timestamp>,
+        unassigned_due_at: Option<Timestamp>,
+        added_due_at: Option<Timestamp>,
+        auto_due_at: Option<Timestamp>,
+        closed_at: Option<Timestamp>,
+    }
+}
+
+impl ConversationUpdate {
+    pub(crate) fn new(state: &ConversationState) -> Self {
+        Self {
+            id: state.id,
+            status: state.status.as_str(),
+            last_seq: state.last_seq,
+            last_message_at: state.last_message_at,
+            waiting_since: state.waiting_since,
+            urgent_since: state.urgent_since,
+            unassigned_due_at: state.unassigned_due_at,
+            added_due_at: state.added_due_at,
+            auto_due_at: state.auto_due_at,
+            closed_at: None,
+        }
+    }
+}
+
+row! {
+    /// A customer's message. chat-api's database role may not name an author.
+    #[derive(Insertable)]
+    MessageInsert<'a> in messages {
+        conversation_id: ConversationId,
+        seq: i64,
+        id: MessageId,
+        author: &'a str,
+        client_message_id: ClientMessageId,
+        body: &'a str,
+        via: Option<&'a str>,
+        files: Option<String>,
+        created_at: Timestamp,
+    }
+}
+
+impl<'a> MessageInsert<'a> {
+    pub(crate) fn new(message: &'a Message) -> Self {
+        Self {
+            conversation_id: message.conversation_id,
+            seq: message.seq,
+            id: message.id,
+            author: message.author.as_str(),
+            client_message_id: message.client_message_id,
+            body: &message.body,
+            via: message.by_text.map(TextPrivacy::as_str),
+            files: message.files.to_json(),
+            created_at: message.created_at,
+        }
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    OutboxInsert<'a> in outbox {
+        id: EventId,
+        name: &'a str,
+        payload: &'a [u8],
+        created_at: Timestamp,
+        lease_until: Timestamp,
+    }
+}
+
+impl<'a> OutboxInsert<'a> {
+    pub(crate) fn new(event: &'a OutboxEvent, created_at: Timestamp, lease_until: Timestamp) -> Self {
+        Self { id: event.id, name: &event.name, payload: &event.payload, created_at, lease_until }
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    InboxInsert<'a> in inbox {
+        consumer: &'a str,
+        event_id: EventId,
+        received_at: Timestamp,
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    PresenceInsert in visitor_presence {
+        conversation_id: ConversationId,
+        online_until: Timestamp,
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    DeliveryInsert<'a> in deliveries {
+        id: DeliveryId,
+        event_id: EventId,
+        conversation_id: Option<ConversationId>,
+        recipient_id: Option<RecipientId>,
+        recipient_name: &'a str,
+        recipient_role: &'a str,
+        phone: &'a str,
+        provider: &'a str,
+        kind: &'a str,
+        priority: i32,
+        facts: SqlJson,
+        state: &'a str,
+        reason: Option<&'static str>,
+        new_reason: Option<&'static str>,
+        attempts: i32,
+        due_at: Timestamp,
+        next_at: Option<Timestamp>,
+        created_at: Timestamp,
+        updated_at: Timestamp,
+        text_after_s: i32,
+    }
+}
+
+impl<'a> DeliveryInsert<'a> {
+    pub(crate) fn new(delivery: &'a Delivery) -> Self {
+        let facts = serde_json::to_value(&delivery.facts).expect("facts are plain strings and numbers");
+        Self {
+            id: delivery.id,
+            event_id: delivery.event_id,
+            conversation_id: delivery.conversation_id,
+            recipient_id: delivery.recipient_id,
+            recipient_name: &delivery.recipient_name,
+            recipient_role: &delivery.recipient_role,
+            phone: &delivery.phone,
+            provider: &delivery.provider,
+            kind: delivery.kind.as_str(),
+            priority: delivery.priority(),
+            facts: SqlJson(facts),
+            state: delivery.state.as_str(),
+            reason: delivery
+                .reason
+                .filter(|reason| !reason.is_unknown_to_previous_release())
+                .map(DeliveryReason::as_str),
+            new_reason: delivery
+                .reason
+                .filter(|reason| reason.is_unknown_to_previous_release())
+                .map(DeliveryReason::as_str),
+            attempts: delivery.attempts,
+            due_at: delivery.due_at,
+            next_at: delivery.next_at,
+            created_at: delivery.created_at,
+            updated_at: delivery.updated_at,
+            text_after_s: delivery.text_after_s,
+        }
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    AttemptInsert<'a> in attempts {
+        id: AttemptId,
+        delivery_id: DeliveryId,
+        number: i32,
+        body: &'a str,
+        reference: &'a str,
+        segments: i32,
+        started_at: Timestamp,
+        chat_number: Option<&'a str>,
+    }
+}
+
+impl<'a> AttemptInsert<'a> {
+    /// `delivery.attempts` must already count this attempt.
+    pub(crate) fn new(delivery: &Delivery, attempt: &'a NewAttempt, now: Timestamp) -> Self {
+        Self {
+            id: attempt.id,
+            delivery_id: delivery.id,
+            number: delivery.attempts,
+            body: &attempt.stored_body,
+            reference: &attempt.reference,
+            segments: i32::try_from(attempt.segments).unwrap_or(i32::MAX),
+            started_at: now,
+            chat_number: attempt.chat_number.as_deref(),
+        }
+    }
+}
+
+row! {
+    /// An additional chat that a bundle's link opens.
+    #[derive(Insertable)]
+    LinkChatInsert<'a> in link_chats {
+        token_hash: &'a [u8],
+        conversation_id: ConversationId,
+    }
+}
+
+impl<'a> LinkChatInsert<'a> {
+    /// `None` if the text has no link or the delivery has no chat.
+    pub(crate) fn new(other: &Delivery, attempt: &'a NewAttempt) -> Option<Self> {
+        let token_hash = attempt.link_hash.as_ref()?;
+        Some(Self { token_hash, conversation_id: other.conversation_id? })
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    LinkInsert<'a> in links {
+        token_hash: &'a [u8],
+        attempt_id: AttemptId,
+        conversation_id: ConversationId,
+        recipient_id: RecipientId,
+        expires_at: Timestamp,
+    }
+}
+
+impl<'a> LinkInsert<'a> {
+    /// `None` if the text has no link, or the delivery has no chat or recipient.
+    pub(crate) fn new(delivery: &Delivery, attempt: &'a NewAttempt) -> Option<Self> {
+        Some(Self {
+            token_hash: attempt.link_hash.as_ref()?,
+            attempt_id: attempt.id,
+            conversation_id: delivery.conversation_id?,
+            recipient_id: delivery.recipient_id?,
+            expires_at: attempt.link_expires_at,
+        })
+    }
+}
+
+row! {
+    #[derive(AsChangeset)]
+    DeliveryUpdate<'a> in deliveries {
+        id: DeliveryId,
+        phone: &'a str,
+        state: &'a str,
+        reason: Option<&'a str>,
+        new_reason: Option<&'a str>,
+        code: Option<i32>,
+        resend: Option<&'a str>,
+        attempts: i32,
+        due_at: Timestamp,
+        next_at: Option<Timestamp>,
+        updated_at: Timestamp,
+        told_with: Option<DeliveryId>,
+        text_after_s: i32,
+    }
+}
+
+impl<'a> DeliveryUpdate<'a> {
+    pub(crate) fn new(delivery: &'a Delivery) -> Self {
+        Self {
+            id: delivery.id,
+            phone: &delivery.phone,
+            state: delivery.state.as_str(),
+            reason: delivery
+                .reason
+                .filter(|reason| !reason.is_unknown_to_previous_release())
+                .map(DeliveryReason::as_str),
+            new_reason: delivery
+                .reason
+                .filter(|reason| reason.is_unknown_to_previous_release())
+                .map(DeliveryReason::as_str),
+            code: delivery.code,
+            resend: delivery.resend.map(Resend::as_str),
+            attempts: delivery.attempts,
+            due_at: delivery.due_at,
+            next_at: delivery.next_at,
+            updated_at: delivery.updated_at,
+            told_with: delivery.told_with,
+            text_after_s: delivery.text_after_s,
+        }
+    }
+}
+
+row! {
+    #[derive(AsChangeset)]
+    AttemptUpdate<'a> in attempts {
+        id: AttemptId,
+        ended_at: Option<Timestamp>,
+        outcome: Option<&'a str>,
+        sid: Option<&'a str>,
+        status: Option<&'a str>,
+        code: Option<i32>,
+    }
+}
+
+impl<'a> AttemptUpdate<'a> {
+    pub(crate) fn new(attempt: &'a Attempt) -> Self {
+        Self {
+            id: attempt.id,
+            ended_at: attempt.ended_at,
+            outcome: attempt.outcome.map(AttemptOutcome::as_str),
+            sid: attempt.sid.as_deref(),
+            status: attempt.status.as_deref(),
+            code: attempt.code,
+        }
+    }
+}

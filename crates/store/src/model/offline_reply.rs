@@ -1,0 +1,166 @@
+//! Offline replies: sending unseen replies to customers by text or email, and receiving their texts.
+
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::{TextPrivacy, Via};
+use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
+use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
+use deskbell_domain::phone::Country;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{ClientMessageId, ConversationId, DeliveryId, Timestamp};
+use diesel::prelude::*;
+
+use super::conversation::Conversation;
+use crate::schema::{customer_reach, customer_texts};
+
+/// The columns are explained in their migration.
+#[derive(Clone, Debug, Queryable, Selectable)]
+#[diesel(table_name = customer_reach)]
+pub(crate) struct OfflineReplyRow {
+    pub(crate) conversation_id: ConversationId,
+    pub(crate) told_seq: i64,
+    pub(crate) look_at: Option<Timestamp>,
+    pub(crate) delivery_id: Option<DeliveryId>,
+    pub(crate) unreached_reason: Option<DeliveryReason>,
+
+    pub(crate) is_untold: bool,
+    pub(crate) has_new_text: bool,
+    pub(crate) phone: Option<String>,
+    pub(crate) email: Option<String>,
+    pub(crate) texted_at: Option<Timestamp>,
+    pub(crate) corrections: i32,
+    pub(crate) confirmed_at: Option<Timestamp>,
+    pub(crate) phone_since_seq: i64,
+}
+
+/// The data that a [`Texting`] borrows, read in one transaction.
+pub(crate) struct TextingSetup {
+    pub(crate) settings: NotificationSettings,
+    pub(crate) default_country: Country,
+    pub(crate) sender: Option<SenderKind>,
+    pub(crate) email: Option<EmailAudience>,
+    pub(crate) recipients: Vec<Recipient>,
+}
+
+impl TextingSetup {
+    pub(crate) fn rules(&self) -> OfflineReplyPolicy<'_> {
+        let Self { settings, default_country, sender, email, recipients } = self;
+        OfflineReplyPolicy {
+            settings,
+            default_country: *default_country,
+            sender: *sender,
+            email: *email,
+            recipients,
+        }
+    }
+
+    pub(crate) const fn provider(&self) -> &'static str {
+        match self.sender {
+            Some(SenderKind::OneWay | SenderKind::TwoWay) => TWILIO,
+            Some(SenderKind::Simulated) | None => DRY_RUN,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct OfflineReplyStatus {
+    /// The channel that the customer's details and opt-outs allow.
+    pub channel: Result<Via, DeliveryReason>,
+    /// The channel for the next unseen reply, or the reason it wouldn't be sent.
+    pub next: Result<Via, DeliveryReason>,
+    /// Whether the next reply is hidden from the widget.
+    pub is_text_only: bool,
+    /// Whether the last text held only the start of its reply.
+    pub was_shortened: bool,
+    /// `None` if the customer has seen every reply.
+    pub progress: Option<OfflineReplyProgress>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OfflineReplyProgress {
+    /// Holds the time of the next check.
+    Waiting(Timestamp),
+    /// The state of the text or email, and when it last changed.
+    Sent(Via, DeliveryState, Timestamp),
+    /// Someone has to contact the customer through another channel.
+    Undelivered(DeliveryReason),
+}
+
+/// Why a phone number or email address must not be contacted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum OptOutReason {
+    /// Its owner opted out.
+    Stopped,
+    /// Its owner says that somebody else entered it.
+    WrongPerson,
+}
+
+deskbell_domain::stable_names!(OptOutReason { Stopped = "stopped", WrongPerson = "not_theirs" });
+
+/// `None` leaves a field unchanged, `Some(None)` clears it.
+#[derive(Clone, Debug, Default)]
+pub struct ContactChange {
+    pub name: Option<Option<String>>,
+    /// As typed.
+    pub phone: Option<Option<String>>,
+    /// As typed.
+    pub email: Option<Option<String>>,
+    /// For numbers without a country code.
+    pub country: Country,
+}
+
+/// A customer changing their own details.
+#[derive(Clone, Copy, Debug)]
+pub struct ContactAuthor {
+    /// The token they presented; it stays valid.
+    pub token: TokenHash,
+    /// Name of the SMS consent sentence shown under the phone field, if any.
+    pub consent: Option<&'static str>,
+    /// Recorded as the time of consent.
+    pub now: Timestamp,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ContactChangeOutcome {
+    Done(Box<Conversation>),
+    /// The customer has used up their corrections, or would replace a number that has texted.
+    LimitReached,
+    NotFound,
+}
+
+/// An SMS from a number that is not a recipient's.
+#[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
+#[diesel(table_name = customer_texts)]
+pub struct InboundText {
+    /// Idempotency key for adding it to its chat.
+    pub id: ClientMessageId,
+    /// E.164.
+    pub phone: String,
+    /// Already valid as a message body.
+    pub body: String,
+    #[diesel(deserialize_as = Option<String>)]
+    pub files: Attachments,
+    /// When the provider received it.
+    pub received_at: Timestamp,
+}
+
+/// The chat to which a number's texts belong.
+#[derive(Clone, Copy, Debug)]
+pub struct TextedChat {
+    pub id: ConversationId,
+    /// The conversation's token hash, which the ingest writer requires.
+    pub token_hash: TokenHash,
+    /// Whether the widget may show the texts.
+    pub privacy: TextPrivacy,
+    /// When the number was last texted about the chat, or started it.
+    pub texted_at: Option<Timestamp>,
+}
+
+/// The offline reply details that a visitor may see.
+#[derive(Debug, Default)]
+pub struct VisitorChannels {
+    pub ruled_out: Vec<Via>,
+    /// The number has texted, so details that staff saved may be about someone else.
+    pub is_text_only: bool,
+}

@@ -1,0 +1,55 @@
+//! JSON settings that another release may have written.
+
+use std::sync::Once;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+/// Fields that this release cannot parse fall back to their defaults, so that the old release keeps working
+/// during an update.
+pub(crate) fn read_settings<T: Default + Serialize + DeserializeOwned>(document: Value) -> T {
+    if let Ok(settings) = T::deserialize(&document) {
+        return settings;
+    }
+    let mut settings = T::default();
+    let Value::Object(fields) = document else { return settings };
+    for (name, value) in fields {
+        let mut with_field = serde_json::to_value(&settings).expect("settings are plain JSON");
+        with_field[&name] = value;
+        match serde_json::from_value(with_field) {
+            Ok(parsed) => settings = parsed,
+            Err(error) => warn_once(&name, &error),
+        }
+    }
+    settings
+}
+
+/// Merges `settings` into the stored document. Unchanged fields keep their stored JSON, which may hold more than
+/// this release can read.
+pub(crate) fn merge_settings<T: Default + Serialize + DeserializeOwned>(
+    stored: Value,
+    settings: &T,
+) -> Value {
+    let to_json = |settings: &T| serde_json::to_value(settings).expect("settings are plain JSON");
+    let (known, mut document) = (to_json(&read_settings(stored.clone())), to_json(settings));
+    let Value::Object(fields) = stored else { return document };
+    for (name, value) in fields {
+        if document.get(&name) == known.get(&name) {
+            document[&name] = value;
+        }
+    }
+    document
+}
+
+/// Logs only once, because settings are read constantly.
+fn warn_once(name: &str, error: &serde_json::Error) {
+    static WARNED: Once = Once::new();
+    WARNED.call_once(|| {
+        tracing::warn!(
+            setting = name,
+            error = %error,
+            "ignoring an unreadable setting from another release; run the same release on all services"
+        );
+    });
+}

@@ -1,0 +1,128 @@
+//! Recipients' SMS replies.
+
+use deskbell_domain::conversations::files::{Attachments, FileKind};
+use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
+use diesel::prelude::*;
+
+use super::admin::AuditEntry;
+use super::conversation::{Assignee, Conversation, Message};
+use super::event::OutboxEvent;
+use crate::schema::sms_answers;
+
+#[derive(Clone, Debug)]
+pub struct InboundSms<'a> {
+    /// The provider's id, used for deduplication.
+    pub sid: &'a str,
+    /// E.164.
+    pub from: &'a str,
+    /// `None` for the main number.
+    pub to: Option<&'a str>,
+    /// May be empty. Must not contain NUL, which PostgreSQL rejects.
+    pub body: &'a str,
+    /// One entry per attachment; `None` for an unsupported type.
+    pub media: &'a [Option<FileKind>],
+    pub received_at: Timestamp,
+}
+
+/// A recipient's SMS that is not settled yet.
+#[derive(Clone, Debug, Queryable, Selectable)]
+#[diesel(table_name = sms_answers)]
+pub(crate) struct SmsReplyRow {
+    pub(crate) sid: String,
+    pub(crate) recipient_id: RecipientId,
+    pub(crate) body: String,
+    /// Whether the SMS has an unsupported attachment. If so, `files` is empty.
+    #[diesel(column_name = has_picture)]
+    pub(crate) has_other_media: bool,
+    #[diesel(deserialize_as = Option<String>)]
+    pub(crate) files: Attachments,
+    pub(crate) received_at: Timestamp,
+    pub(crate) chat_number: Option<String>,
+    /// Set if the row is a keypress that claims this chat during a call, rather than an SMS.
+    pub(crate) conversation_id: Option<ConversationId>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SmsReplyOutcome {
+    /// The SMS wasn't meant for a customer, or is held until the sender picks one.
+    Quiet,
+    /// The SMS, or the texts held for a choice, were added to a chat.
+    Sent {
+        customer: TextedCustomer,
+        messages: Vec<Message>,
+        /// Whether to confirm to the sender which customer got it.
+        is_confirmed: bool,
+        /// A teammate's reply just before this one.
+        previous_reply: Option<Message>,
+        outlook: ReplyForecast,
+        /// Whether it's too long for a text.
+        is_shortened: bool,
+    },
+    /// The sender claimed the chat, or tried to.
+    Claimed {
+        customer: TextedCustomer,
+        /// Set if someone else had already claimed it.
+        by: Option<Assignee>,
+    },
+    /// The sender pressed the key for a chat that is closed.
+    Closed(TextedCustomer),
+    /// The sender is asked which customer is meant.
+    NeedsChoice {
+        /// The candidates in display order, each with the number that selects them.
+        candidates: Vec<(usize, TextedCustomer)>,
+        /// How many texts are held for the choice.
+        held: usize,
+        /// The oldest of them, unless it has only just arrived.
+        earlier: Option<String>,
+        /// Whether the sender replied with something other than a number.
+        is_invalid_choice: bool,
+        /// Whether that reply is discarded.
+        is_dropped: bool,
+    },
+    /// The sender said that the held text is for no customer.
+    Discarded,
+    /// There is no chat it could belong to.
+    NoChat,
+    /// The SMS was discarded. Holds the customer that the sender was last notified about.
+    UnsupportedAttachment(Option<TextedCustomer>),
+}
+
+/// A customer that a recipient was notified about, with identifying details.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TextedCustomer {
+    pub conversation: Conversation,
+    /// The customer's last message that the recipient was sent, and when it was written.
+    pub last_message: Option<(String, Timestamp)>,
+    /// Whether the name is not enough: the recipient was never sent it, or another customer shares it.
+    pub needs_excerpt: bool,
+}
+
+#[derive(Clone, Debug)]
+pub struct SmsReply {
+    pub sender: Recipient,
+    pub outcome: SmsReplyOutcome,
+    /// Number of earlier texts discarded because no customer was chosen for them.
+    pub discarded: usize,
+    /// Whether the SMS was sent to a per-chat number.
+    pub is_in_thread: bool,
+    /// Whether this was a keypress during a call rather than an SMS.
+    pub is_keypress: bool,
+    /// If true, further texts get no response.
+    pub is_rate_limit_reached: bool,
+}
+
+/// Builds the event that tells the sender the outcome of their SMS, and the audit entry, if any.
+pub type DescribeSmsReply<'a> =
+    dyn Fn(&SmsReply) -> (Option<OutboxEvent>, Option<AuditEntry>) + Send + Sync + 'a;
+
+pub struct SettleSmsReply<'a> {
+    pub clock: &'a dyn Clock,
+    /// Used if the company has not set a country.
+    pub default_country: Country,
+    /// End of the caller's lease on the event.
+    pub lease_until: Timestamp,
+    pub describe: &'a DescribeSmsReply<'a>,
+}

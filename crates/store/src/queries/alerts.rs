@@ -1,6 +1,0 @@
-//! Push notification queries.
-
-use super::*;
-
-pub(crate) mod devices;
-pub(crate) mod pushes;

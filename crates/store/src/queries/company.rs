@@ -1,8 +1,0 @@
-//! Business settings, stored as one JSON document per section.
-
-use super::*;
-
-pub(crate) mod auto_rules;
-pub(crate) mod quick_replies;
-pub(crate) mod settings;
-pub(crate) mod site;

@@ -1,0 +1,97 @@
+//! Assigns a conversation to a teammate and queues their notification in one transaction.
+
+use deskbell_domain::delivery::{Delivery, NewDelivery};
+use deskbell_domain::notices::assignment::AssignmentNotice;
+use deskbell_domain::notices::channels::plan_all_channels;
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::offline_replies::reachability;
+use super::{Conn, audit, conversation, events, lifecycle};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
+use crate::schema::conversations;
+
+pub(crate) async fn assign_conversation(
+    conn: &mut Conn,
+    id: ConversationId,
+    assignment: Assignment<'_>,
+    entry: &AuditEntry,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<Option<Conversation>> {
+    in_transaction!(conn, async |conn| {
+        if lifecycle::is_assigned_to(conn, id, assignment.to).await? {
+            return conversation::conversation(conn, id).await;
+        }
+        let changed =
+            lifecycle::change(conn, id, ConversationChange::Assign(assignment.to), entry.at).await?;
+        let ChangeOutcome::Done(chat) = changed else { return Ok(None) };
+        let event_id = EventId::mint(clock);
+        diesel::update(conversations::table.find(id))
+            .set((
+                conversations::hand_over_id.eq(event_id),
+                conversations::handed_over_by.eq(assignment.by.0),
+            ))
+            .execute(conn)
+            .await?;
+        audit::write_audit(conn, entry).await?;
+        let occasion = AssignmentNotice::Assigned { assigner: assignment.by.1 };
+        let notice =
+            DirectNotice { to: assignment.to, is_at_desk: assignment.is_at_desk, occasion, event_id };
+        notify(conn, &chat, notice, clock, default_country).await?;
+        conversation::conversation(conn, id).await
+    })
+    .await
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct DirectNotice<'a> {
+    pub(super) to: Assignee,
+    pub(super) is_at_desk: bool,
+    pub(super) occasion: AssignmentNotice<'a>,
+    /// The notices are only sent if the assignment or follow-up still has this ID when they're due.
+    pub(super) event_id: EventId,
+}
+
+/// Plans the notices for one person.
+pub(super) async fn notify(
+    conn: &mut Conn,
+    chat: &Conversation,
+    DirectNotice { to, is_at_desk, occasion, event_id }: DirectNotice<'_>,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    let setup = reachability::setup(conn, default_country).await?;
+    let is_target = |person: &&Recipient| match to {
+        Assignee::User(user) => person.user_id == Some(user),
+        Assignee::Recipient(id) => person.id == id,
+    };
+    let Some(person) = setup.recipients.iter().find(is_target) else { return Ok(()) };
+    let first = conversation::topic_message(conn, chat).await?;
+    let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
+    let now = clock.now();
+    let notice = |person: &Recipient| {
+        let due_at = occasion.due_at(person, is_at_desk, &setup.settings, now);
+        NewDelivery {
+            id: DeliveryId::mint(clock),
+            event_id,
+            conversation_id: Some(chat.id),
+            recipient: Some(person.into()),
+            provider: setup.provider(),
+            kind: occasion.kind(),
+            facts: occasion.facts(chat.name.as_deref(), preview, &setup.settings),
+            suppressed: due_at.err(),
+            due_at: due_at.unwrap_or(now),
+            text_after_s: 0,
+        }
+    };
+    let texts = |people: &[Recipient]| people.iter().map(notice).collect();
+    let notices = plan_all_channels(std::slice::from_ref(person), setup.email.is_some(), &texts);
+    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
+    events::insert_deliveries(conn, &notices).await
+}

@@ -1,0 +1,98 @@
+//! Groups chats by customer, matching on email address, phone number, or verified customer ID.
+
+use deskbell_domain::ConversationId;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::integrations::chat_extras;
+use crate::model::conversation::{Contact, Conversation};
+use crate::schema::conversations::dsl;
+use crate::schema::{conversation_extras, conversations};
+
+/// The latest other conversations with the same address, number or ID.
+///
+/// Anyone can type someone else's address or number, so those never join different customer IDs. A logged-in customer
+/// isn't matched by details that another ID also uses, and a guest who matches several IDs is matched with guests only.
+pub(crate) async fn related_conversations(
+    conn: &mut Conn,
+    contact: &Contact,
+    limit: i64,
+) -> QueryResult<Vec<Conversation>> {
+    let (mut email, mut phone) = (contact.email.as_deref(), contact.phone.as_deref());
+    let (chat, mut account_chats) = (conversation_extras::conversation_id, Vec::<ConversationId>::new());
+    let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
+    if let Some(id) = chat_extras::find(conn, contact.conversation_id).await?.customer_id {
+        let is_shared = |ids: Vec<String>| ids.iter().any(|other| *other != id);
+        if is_shared(customer_ids(conn, email, None).await?) {
+            email = None;
+        }
+        if is_shared(customer_ids(conn, None, phone).await?) {
+            phone = None;
+        }
+        let same = conversation_extras::table.filter(conversation_extras::customer_id.eq(id));
+        account_chats = same.select(chat).order(chat.desc()).limit(limit + 1).load(conn).await?;
+    } else if customer_ids(conn, email, phone).await?.len() > 1 {
+        let logged_in = conversation_extras::table.filter(conversation_extras::customer_id.is_not_null());
+        query = query.filter(dsl::id.ne_all(logged_in.select(chat)));
+    }
+    query
+        .filter(dsl::id.ne(contact.conversation_id))
+        .filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)).or(dsl::id.eq_any(account_chats)))
+        .order(dsl::last_message_at.desc())
+        .limit(limit)
+        .load(conn)
+        .await
+}
+
+/// Up to two of the customer IDs that have used this address or number.
+async fn customer_ids(conn: &mut Conn, email: Option<&str>, phone: Option<&str>) -> QueryResult<Vec<String>> {
+    let chats = conversations::table.filter(dsl::known_email.eq(email).or(dsl::known_phone.eq(phone)));
+    conversation_extras::table
+        .filter(conversation_extras::conversation_id.eq_any(chats.select(dsl::id)))
+        .filter(conversation_extras::customer_id.is_not_null())
+        .select(conversation_extras::customer_id.assume_not_null())
+        .distinct()
+        .limit(2)
+        .load(conn)
+        .await
+}
+
+/// Contacts, as typed, that have not been normalized yet.
+pub(crate) async fn unindexed_customers(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Contact>> {
+    let by_email = dsl::email.is_not_null().and(dsl::known_email.is_null());
+    let by_phone = dsl::phone.is_not_null().and(dsl::known_phone.is_null());
+    let unknown: Vec<(ConversationId, Option<String>, Option<String>)> = conversations::table
+        .filter(by_email.or(by_phone))
+        .select((dsl::id, dsl::email, dsl::phone))
+        .limit(limit)
+        .load(conn)
+        .await?;
+    let contact = |(id, email, phone): (ConversationId, _, _)| Contact { conversation_id: id, email, phone };
+    Ok(unknown.into_iter().map(contact).collect())
+}
+
+/// Stores normalized contacts. An unusable value is stored as an empty string.
+pub(crate) async fn index_customers(conn: &mut Conn, contacts: &[Contact]) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        for Contact { conversation_id, email, phone } in contacts {
+            let normalized = (
+                dsl::known_email.eq(email.as_deref().unwrap_or_default()),
+                dsl::known_phone.eq(phone.as_deref().unwrap_or_default()),
+            );
+            let row = conversations::table.filter(dsl::id.eq(*conversation_id));
+            diesel::update(row).set(normalized).execute(conn).await?;
+        }
+        Ok(())
+    })
+    .await
+}
+
+/// Numbers without a country code must be normalized again when the business's country changes.
+pub(crate) async fn reset_national_numbers(conn: &mut Conn) -> QueryResult<usize> {
+    diesel::update(conversations::table.filter(dsl::phone.not_like("%+%")))
+        .set(dsl::known_phone.eq(None::<String>))
+        .execute(conn)
+        .await
+}

@@ -1,0 +1,94 @@
+//! Per-network limits on urgent chats, and the daily secret for hashing networks.
+
+use deskbell_domain::notices::network::{DailySecret, NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::{MessageId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::Error::DeserializationError;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use crate::model::conversation::NewUrgentMark;
+use crate::schema::{daily_secrets, emergencies};
+
+pub(crate) async fn daily_secret(
+    conn: &mut Conn,
+    ends_at: Timestamp,
+    new: DailySecret,
+) -> QueryResult<DailySecret> {
+    diesel::insert_into(daily_secrets::table)
+        .values((daily_secrets::ends_at.eq(ends_at), daily_secrets::secret.eq(new.as_bytes().as_slice())))
+        .on_conflict(daily_secrets::ends_at)
+        .do_nothing()
+        .execute(conn)
+        .await?;
+    let secret =
+        daily_secrets::table.filter(daily_secrets::ends_at.eq(ends_at)).select(daily_secrets::secret);
+    let secret: Vec<u8> = secret.first(conn).await?;
+    DailySecret::from_bytes(&secret).ok_or_else(|| DeserializationError("the secret must be 32 bytes".into()))
+}
+
+pub(crate) async fn purge_daily_secrets(conn: &mut Conn, now: Timestamp) -> QueryResult<usize> {
+    let ended = daily_secrets::table.filter(daily_secrets::ends_at.le(now));
+    diesel::delete(ended).execute(conn).await
+}
+
+pub(crate) async fn purge_urgent_marks(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    purge_batch!(conn, emergencies::message_id as MessageId, emergencies::raised_at.lt(before))
+}
+
+pub(crate) async fn record_urgent_mark(
+    conn: &mut Conn,
+    NewUrgentMark { message_id, shares, per_hour, now }: &NewUrgentMark,
+) -> QueryResult<UrgentQuotaUsage> {
+    in_transaction!(conn, async |conn| {
+        // Serialize callers, or concurrent ones would all see the quota as unused.
+        let _lock: Vec<Timestamp> =
+            locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
+        let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
+        let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
+        // This many recent rows are enough to tell whether any quota is exhausted.
+        let limit = shares.iter().map(|share| share.multiplier.saturating_mul((*per_hour).max(1))).max();
+        let limit =
+            i64::from(limit.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
+        let raised = [latest(conn, &networks, limit).await?, latest(conn, &reserves, limit).await?].concat();
+        let share = UrgentQuotaUsage::from_history(&raised, shares, *per_hour, *now);
+        let counted = match share {
+            UrgentQuotaUsage::Untouched => [networks, reserves].concat(),
+            UrgentQuotaUsage::Begun => networks,
+            UrgentQuotaUsage::UsedUp => Vec::new(),
+        };
+        for key in counted {
+            diesel::insert_into(emergencies::table)
+                .values((
+                    emergencies::message_id.eq(*message_id),
+                    emergencies::network.eq(key.as_number()),
+                    emergencies::raised_at.eq(*now),
+                ))
+                .execute(conn)
+                .await?;
+        }
+        Ok(share)
+    })
+    .await
+}
+
+async fn latest(
+    conn: &mut Conn,
+    keys: &[NetworkHash],
+    limit: i64,
+) -> QueryResult<Vec<(NetworkHash, Timestamp)>> {
+    let keys: Vec<i64> = keys.iter().map(|key| key.as_number()).collect();
+    let rows: Vec<(i64, Timestamp)> = emergencies::table
+        .filter(emergencies::network.eq_any(keys))
+        .order(emergencies::raised_at.desc())
+        .limit(limit)
+        .select((emergencies::network, emergencies::raised_at))
+        .load(conn)
+        .await?;
+    Ok(rows.into_iter().map(|(key, at)| (NetworkHash::from_number(key), at)).collect())
+}
+
+pub(crate) async fn cancel_urgent_mark(conn: &mut Conn, message_id: MessageId) -> QueryResult<usize> {
+    diesel::delete(emergencies::table.filter(emergencies::message_id.eq(message_id))).execute(conn).await
+}

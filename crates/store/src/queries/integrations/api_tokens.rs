@@ -1,0 +1,66 @@
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{ApiTokenId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, audit};
+use crate::model::admin::AuditEntry;
+use crate::model::integration::ApiToken;
+use crate::schema::api_tokens as table;
+
+const TOKENS_MAX: i64 = 20;
+
+pub(crate) async fn api_tokens(conn: &mut Conn) -> QueryResult<Vec<ApiToken>> {
+    table::table.order(table::id).select(ApiToken::as_select()).load(conn).await
+}
+
+pub(crate) async fn api_token(conn: &mut Conn, hash: TokenHash) -> QueryResult<Option<ApiToken>> {
+    let found = table::table.filter(table::token_hash.eq(hash.as_bytes().as_slice()));
+    found.select(ApiToken::as_select()).first(conn).await.optional()
+}
+
+pub(crate) async fn add_api_token(
+    conn: &mut Conn,
+    token: &ApiToken,
+    hash: TokenHash,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        if table::table.count().get_result::<i64>(conn).await? >= TOKENS_MAX {
+            return Ok(false);
+        }
+        let row = (
+            table::id.eq(token.id),
+            table::token_hash.eq(hash.as_bytes().as_slice()),
+            table::name.eq(&token.name),
+            table::role.eq(token.role.as_str()),
+            table::user_id.eq(token.user_id),
+            table::created_at.eq(token.created_at),
+            table::expires_at.eq(token.expires_at),
+        );
+        diesel::insert_into(table::table).values(row).execute(conn).await?;
+        audit::write_audit(conn, entry).await.map(|()| true)
+    })
+    .await
+}
+
+pub(crate) async fn record_api_token_use(
+    conn: &mut Conn,
+    id: ApiTokenId,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    diesel::update(table::table.find(id)).set(table::last_used_at.eq(now)).execute(conn).await
+}
+
+pub(crate) async fn remove_api_token(conn: &mut Conn, id: ApiTokenId, entry: &AuditEntry) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        diesel::delete(table::table.find(id)).execute(conn).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}
+
+pub(crate) async fn delete_created_by(conn: &mut Conn, user: UserId) -> QueryResult<usize> {
+    diesel::delete(table::table.filter(table::user_id.eq(user))).execute(conn).await
+}

@@ -1,0 +1,99 @@
+//! Post-chat ratings and verified customer identities.
+
+use std::collections::HashMap;
+
+use deskbell_domain::conversations::rating::{CHANGES_MAX, Rating};
+use deskbell_domain::integrations::identity_token::VerifiedCustomer;
+use deskbell_domain::integrations::webhooks::WebhookEvent;
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::lifecycle;
+use super::{Conn, enqueue};
+use crate::model::integration::{ConversationExtras, RatingOutcome};
+use crate::schema::conversation_extras as table;
+
+pub(crate) async fn extras_by_conversation(
+    conn: &mut Conn,
+    ids: &[ConversationId],
+) -> QueryResult<HashMap<ConversationId, ConversationExtras>> {
+    let rows = table::table.filter(table::conversation_id.eq_any(ids));
+    let rows: Vec<(ConversationId, ConversationExtras)> =
+        rows.select((table::conversation_id, ConversationExtras::as_select())).load(conn).await?;
+    Ok(rows.into_iter().collect())
+}
+
+pub(crate) async fn find(conn: &mut Conn, id: ConversationId) -> QueryResult<ConversationExtras> {
+    Ok(extras_by_conversation(conn, &[id]).await?.remove(&id).unwrap_or_default())
+}
+
+pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+    diesel::insert_into(table::table)
+        .values(table::conversation_id.eq(id))
+        .on_conflict_do_nothing()
+        .execute(conn)
+        .await
+}
+
+pub(super) async fn request_rating(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<usize> {
+    ensure(conn, id).await?;
+    diesel::update(table::table.find(id)).set(table::asked_at.eq(now)).execute(conn).await
+}
+
+pub(super) async fn end_rating_request(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
+    diesel::update(table::table.find(id)).set(table::is_question_over.eq(true)).execute(conn).await
+}
+
+pub(crate) async fn rate_conversation(
+    conn: &mut Conn,
+    id: ConversationId,
+    rating: Rating,
+    comment: Option<&str>,
+    now: Timestamp,
+) -> QueryResult<RatingOutcome> {
+    in_transaction!(conn, async |conn| {
+        lifecycle::lock(conn, id).await?;
+        let current = find(conn, id).await?;
+        let comment = comment.or(current.rating_words.as_deref());
+        if !current.is_rating_requested() || !enqueue::has_reply(conn, id).await? {
+            return Ok(RatingOutcome::NotRequested);
+        } else if (current.rating, current.rating_words.as_deref()) == (Some(rating), comment) {
+            return Ok(RatingOutcome::Done);
+        } else if current.rating_changes >= CHANGES_MAX {
+            return Ok(RatingOutcome::LimitReached);
+        }
+        let changes = (
+            table::rating.eq(rating.as_str()),
+            table::rating_words.eq(comment),
+            table::rated_at.eq(now),
+            table::rating_changes.eq(current.rating_changes + 1),
+        );
+        diesel::update(table::table.find(id)).set(changes).execute(conn).await?;
+        enqueue::event(conn, WebhookEvent::Rated, id, now).await.map(|()| RatingOutcome::Done)
+    })
+    .await
+}
+
+pub(crate) async fn set_verified_customer(
+    conn: &mut Conn,
+    id: ConversationId,
+    customer: &VerifiedCustomer,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        if !lifecycle::lock(conn, id).await? {
+            return Ok(false);
+        }
+        ensure(conn, id).await?;
+        let is_unset_or_same = table::customer_id.is_null().or(table::customer_id.eq(&customer.id));
+        let identity = (table::customer_id.eq(&customer.id), table::customer_name.eq(&customer.name));
+        Ok(diesel::update(table::table.find(id).filter(is_unset_or_same)).set(identity).execute(conn).await?
+            > 0)
+    })
+    .await
+}

@@ -1,0 +1,196 @@
+//! Queues webhook and transcript jobs in the same transaction as the change that triggers them.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::conversations::body::is_same_mailbox;
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::integrations::transcript::{
+    MAX_PER_ADDRESS_PER_DAY, MAX_PER_CHAT_PER_DAY, MAX_PER_CHAT_PER_HOUR, MAX_REQUESTS_PER_DAY, RequestedBy,
+};
+use deskbell_domain::integrations::webhooks::{TEST_EVENT, WebhookEvent};
+use deskbell_domain::{ConversationId, ManualClock, OutboundJobId, Timestamp, WebhookId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::{conversation, lifecycle};
+use super::offline_replies::suppressions;
+use super::{Conn, audit, chat_extras, settings_sections, webhooks};
+use crate::model::admin::AuditEntry;
+use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
+use crate::schema::outgoing;
+
+const DEDUPE_WINDOW: Duration = Duration::from_secs(120);
+const HOUR: Duration = Duration::from_secs(3_600);
+const DAY: Duration = Duration::from_secs(86_400);
+
+#[derive(Clone, Copy)]
+enum Target<'a> {
+    Webhook(WebhookId),
+    Address(&'a str),
+}
+
+async fn insert(
+    conn: &mut Conn,
+    to: Target<'_>,
+    event: &str,
+    chat: Option<ConversationId>,
+    now: Timestamp,
+) -> QueryResult<OutboundJobId> {
+    let (webhook, address) = match to {
+        Target::Webhook(id) => (Some(id), None),
+        Target::Address(address) => (None, Some(address)),
+    };
+    let id = OutboundJobId::mint(&ManualClock::new(now));
+    let row = (
+        outgoing::id.eq(id),
+        outgoing::hook_id.eq(webhook),
+        outgoing::address.eq(address),
+        outgoing::event.eq(event),
+        outgoing::conversation_id.eq(chat),
+        outgoing::next_at.eq(now),
+        outgoing::created_at.eq(now),
+    );
+    diesel::insert_into(outgoing::table).values(row).on_conflict_do_nothing().execute(conn).await.map(|_| id)
+}
+
+async fn for_listeners(
+    conn: &mut Conn,
+    listeners: &[WebhookSubscription],
+    event: WebhookEvent,
+    chat: ConversationId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    for listener in listeners.iter().filter(|listener| listener.events.contains(&event)) {
+        insert(conn, Target::Webhook(listener.id), event.as_str(), Some(chat), now).await?;
+    }
+    Ok(())
+}
+
+pub(super) async fn event(
+    conn: &mut Conn,
+    event: WebhookEvent,
+    chat: ConversationId,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let listeners = webhooks::listeners(conn).await?;
+    for_listeners(conn, &listeners, event, chat, now).await
+}
+
+/// Queues webhooks for planned deliveries, which exist even if no one is texted. Runs no query without
+/// listeners.
+pub(crate) async fn for_notices(
+    conn: &mut Conn,
+    listeners: &[WebhookSubscription],
+    planned: &[Delivery],
+    now: Timestamp,
+) -> QueryResult<()> {
+    let raised: BTreeSet<_> = planned
+        .iter()
+        .filter_map(|notice| Some((notice.conversation_id?, notice.facts.hook_event?)))
+        .collect();
+    for (chat, event) in raised {
+        for_listeners(conn, listeners, event, chat, now).await?;
+    }
+    Ok(())
+}
+
+/// Runs after a person closes the chat. The chat must be locked.
+pub(crate) async fn on_close(
+    conn: &mut Conn,
+    id: ConversationId,
+    ask_rating: bool,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let (current, (settings, _)) =
+        (chat_extras::find(conn, id).await?, settings_sections::post_chat_settings(conn).await?);
+    if current.imported_at.is_some() {
+        return Ok(());
+    }
+    if current.asked_at.is_some() {
+        chat_extras::end_rating_request(conn, id).await?;
+    } else if ask_rating && settings.ask_rating && has_reply(conn, id).await? {
+        chat_extras::request_rating(conn, id, now).await?;
+    }
+    if let Some(address) = &settings.copies_to {
+        insert(conn, Target::Address(address), RequestedBy::Setting.as_str(), Some(id), now).await?;
+    }
+    event(conn, WebhookEvent::Closed, id, now).await
+}
+
+/// Always false for a blocked chat.
+pub(super) async fn has_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
+    Ok(conversation::conversation(conn, id)
+        .await?
+        .is_some_and(|chat| chat.first_reply_at.is_some() && !chat.is_blocked))
+}
+
+pub(crate) async fn enqueue_test_webhook(
+    conn: &mut Conn,
+    id: WebhookId,
+    now: Timestamp,
+) -> QueryResult<OutboundJobId> {
+    insert(conn, Target::Webhook(id), TEST_EVENT, None, now).await
+}
+
+pub(crate) async fn enqueue_transcript(
+    conn: &mut Conn,
+    id: ConversationId,
+    address: &str,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        insert(conn, Target::Address(address), RequestedBy::Agent.as_str(), Some(id), entry.at).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}
+
+pub(crate) async fn request_transcript(
+    conn: &mut Conn,
+    id: ConversationId,
+    address: &str,
+    now: Timestamp,
+) -> QueryResult<TranscriptRequestOutcome> {
+    in_transaction!(conn, async |conn| {
+        lifecycle::lock(conn, id).await?;
+        if !(settings_sections::post_chat_settings(conn).await?.0.customer_transcripts
+            && has_reply(conn, id).await?)
+        {
+            return Ok(TranscriptRequestOutcome::NotOffered);
+        }
+        let today: Vec<(Option<ConversationId>, Option<String>, Timestamp)> = outgoing::table
+            .filter(
+                outgoing::hook_id.is_null().and(outgoing::id.gt(OutboundJobId::lowest_at(now.minus(DAY)))),
+            )
+            .filter(outgoing::event.eq(RequestedBy::Customer.as_str()))
+            .select((outgoing::conversation_id, outgoing::address, outgoing::created_at))
+            .load(conn)
+            .await?;
+        let is_to = |to: &Option<String>| to.as_deref() == Some(address);
+        let recent_in_chat =
+            || today.iter().filter(|(chat, _, at)| *chat == Some(id) && now.since(*at) < HOUR);
+        // Treat this as a retry after a lost response.
+        if recent_in_chat().any(|(_, to, at)| is_to(to) && now.since(*at) < DEDUPE_WINDOW) {
+            return Ok(TranscriptRequestOutcome::Queued);
+        }
+        // Don't reveal to visitors whether an address has unsubscribed.
+        if recent_in_chat().count() >= MAX_PER_CHAT_PER_HOUR
+            || today.len() >= MAX_REQUESTS_PER_DAY
+            || today.iter().filter(|(chat, ..)| *chat == Some(id)).count() >= MAX_PER_CHAT_PER_DAY
+            || today
+                .iter()
+                .filter_map(|(_, to, _)| to.as_deref())
+                .filter(|to| is_same_mailbox(to, address))
+                .count()
+                >= MAX_PER_ADDRESS_PER_DAY
+            || !suppressions::find_suppressed(conn, vec![address.to_owned()]).await?.is_empty()
+        {
+            return Ok(TranscriptRequestOutcome::LimitReached);
+        }
+        insert(conn, Target::Address(address), RequestedBy::Customer.as_str(), Some(id), now).await?;
+        Ok(TranscriptRequestOutcome::Queued)
+    })
+    .await
+}

@@ -1,0 +1,174 @@
+//! Job queue for webhooks and transcripts. Delivery is at least once, with a stable ID.
+
+use deskbell_domain::integrations::webhooks::{RETRY_DELAY_MAX, TEST_EVENT, WebhookDisabledReason, retry_at};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::recipient::RecipientRole;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{Clock, OutboundJobId, Timestamp, WebhookId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::offline_replies::reachability;
+use super::routing::on_call::plan_system_notice;
+use super::{Conn, audit, events, webhooks};
+use crate::model::admin::AuditEntry;
+use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
+use crate::schema::outgoing as table;
+use crate::sql::coalesce;
+
+pub(crate) async fn outbound_jobs(
+    conn: &mut Conn,
+    filter: &OutboundJobFilter,
+    limit: i64,
+) -> QueryResult<Vec<OutboundJob>> {
+    let mut query = table::table.select(OutboundJob::as_select()).into_boxed();
+    query = match filter.webhook {
+        Some(Some(webhook)) => query.filter(table::hook_id.eq(webhook)),
+        Some(None) => query.filter(table::hook_id.is_null()),
+        None => query,
+    };
+    if let Some(chat) = filter.conversation {
+        query = query.filter(table::conversation_id.eq(chat));
+    }
+    if filter.failed {
+        query = query.filter(table::last_error.is_not_null());
+    }
+    if let Some(before) = filter.before {
+        query = query.filter(table::id.lt(before));
+    }
+    query.order(table::id.desc()).limit(limit).load(conn).await
+}
+
+/// Also matches jobs scheduled too far out by a clock that was ahead.
+#[diesel::dsl::auto_type(no_type_alias)]
+fn is_due(now: Timestamp) -> _ {
+    let latest: Timestamp = now.plus(RETRY_DELAY_MAX + CLOCK_SKEW_MAX);
+    table::next_at.is_not_null().and(table::next_at.le(now).or(table::next_at.gt(latest)))
+}
+
+pub(crate) async fn due_outbound_targets(
+    conn: &mut Conn,
+    now: Timestamp,
+) -> QueryResult<Vec<Option<WebhookId>>> {
+    table::table.filter(is_due(now)).select(table::hook_id).distinct().load(conn).await
+}
+
+pub(crate) async fn claim_outbound_jobs(
+    conn: &mut Conn,
+    webhook: Option<WebhookId>,
+    now: Timestamp,
+    lease_until: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<OutboundJob>> {
+    let due =
+        table::table.filter(is_due(now)).order(table::next_at).limit(limit).select(table::id).into_boxed();
+    let due = if webhook.is_some() {
+        due.filter(table::hook_id.eq(webhook))
+    } else {
+        due.filter(table::hook_id.is_null())
+    };
+    let ids: Vec<OutboundJobId> = due.load(conn).await?;
+    // Recheck `is_due` so that only one process claims each job.
+    diesel::update(table::table.filter(table::id.eq_any(ids)).filter(is_due(now)))
+        .set((table::attempts.eq(table::attempts + 1), table::next_at.eq(lease_until)))
+        .returning(OutboundJob::as_returning())
+        .get_results(conn)
+        .await
+}
+
+pub(crate) async fn init_outbound_job_body(
+    conn: &mut Conn,
+    id: OutboundJobId,
+    body: &str,
+) -> QueryResult<Option<String>> {
+    let update =
+        diesel::update(table::table.find(id)).set(table::body.eq(coalesce(table::body, body).nullable()));
+    Ok(update.returning(table::body).get_result::<Option<String>>(conn).await.optional()?.flatten())
+}
+
+pub(crate) async fn settle_outbound_job(
+    conn: &mut Conn,
+    job: &OutboundJob,
+    result: &AttemptResult,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let (now, has_failed, is_test) = (clock.now(), result.error.is_some(), job.event == TEST_EVENT);
+        // Lock the webhook before its jobs, in the same order as edits do.
+        let mut webhook = match job.hook_id {
+            Some(id) => webhooks::lock(conn, id).await?,
+            None => None,
+        };
+        let before = webhook.clone();
+        let disable_reason = webhook.as_mut().and_then(|webhook| {
+            webhook.failing_since = webhook.failing_since.filter(|_| has_failed);
+            (has_failed && !is_test && (result.status.is_some() || !result.is_final))
+                .then(|| webhook.record_failure(result.status, job.attempts, now))?
+        });
+        let is_finished = !has_failed
+            || result.is_final
+            || is_test
+            || webhook.as_ref().is_some_and(|webhook| webhook.off_reason.is_some());
+        let changes = (
+            table::next_at.eq(retry_at(job.attempts, now).filter(|_| !is_finished)),
+            table::last_at.eq(now),
+            table::last_status.eq(result.status.map(i32::from)),
+            table::last_error.eq(&result.error),
+            table::last_ms.eq(result.duration_ms),
+        );
+        diesel::update(table::table.find(job.id).filter(table::attempts.eq(job.attempts)))
+            .set(changes)
+            .execute(conn)
+            .await?;
+        let Some(webhook) = webhook.filter(|webhook| before.as_ref() != Some(webhook)) else { return Ok(()) };
+        webhooks::save(conn, &webhook).await?;
+        match disable_reason {
+            Some(reason) => notify_owner(conn, &webhook.host(), reason, clock, default_country).await,
+            None => Ok(()),
+        }
+    })
+    .await
+}
+
+async fn notify_owner(
+    conn: &mut Conn,
+    host: &str,
+    reason: WebhookDisabledReason,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    let setup = reachability::setup(conn, default_country).await?;
+    let by_rank = setup.recipients.iter().min_by_key(|person| {
+        (person.is_sms_unreachable(), person.role != RecipientRole::Owner, person.position)
+    });
+    let Some(owner) = by_rank else { return Ok(()) };
+    let cause =
+        if reason == WebhookDisabledReason::Gone { "returned 410 Gone" } else { "has failed for 5 days" };
+    let planned =
+        plan_system_notice(&setup, NoticeKind::WebhookDisabled, owner.id, &format!("{host} {cause}."), clock);
+    events::insert_deliveries(conn, &planned).await
+}
+
+pub(crate) async fn retry_outbound_job(
+    conn: &mut Conn,
+    id: OutboundJobId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let reset = (table::attempts.eq(0), table::next_at.eq(entry.at), table::last_error.eq(None::<&str>));
+        if diesel::update(table::table.find(id)).set(reset).execute(conn).await? == 0 {
+            return Ok(false);
+        }
+        audit::write_audit(conn, entry).await.map(|()| true)
+    })
+    .await
+}
+
+pub(crate) async fn purge_outbound_jobs(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    use crate::schema::outgoing;
+    let is_old = outgoing::id.lt(OutboundJobId::lowest_at(before)).and(outgoing::next_at.is_null());
+    purge_batch!(conn, outgoing::id as OutboundJobId, is_old)
+}

@@ -1,0 +1,288 @@
+//! Loads the state that `deskbell_domain::notices::dispatch` needs to decide on due notices.
+
+use std::collections::{BTreeSet, HashSet};
+
+use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notices::bundling::WINDOW;
+use deskbell_domain::notices::calls::{CALL_LIMIT_WINDOW, RecentCalls};
+use deskbell_domain::notices::dispatch::{
+    ClaimRequest, FirstUrgentChats, LatestNotices, RecentTexts, RecheckContext, can_be_bundled, is_fresh,
+};
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::deliveries::has_known_kind;
+use super::due::lock_deliveries;
+use super::{Conn, PipelinedConn, calls, email};
+use crate::model::delivery::delivery_columns;
+use crate::schema::{attempts, conversations, deliveries, follow_ups};
+
+/// Maximum notices added to the claimed ones.
+const BUNDLED_MAX: i64 = 1_000;
+
+/// Reasons a notice is deferred for bundling.
+pub(crate) const DEFERRED_REASONS: [&str; 2] =
+    [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
+
+/// Recent notices read per phone: enough to detect a flood.
+const LOOK_BACK_MAX: usize = 100;
+
+/// States of a notice that has reached or is expected to reach its recipient.
+const ACTIVE_STATES: [&str; 7] =
+    ["ready", "sending", "ambiguous", "accepted", "sent", "delivered", "simulated"];
+
+/// Adds the notices to bundle with the candidates: others held back for the same recipients, and those of a
+/// bundle that is being resent.
+pub(crate) async fn add_bundle_members(
+    conn: &mut Conn,
+    candidates: &mut Vec<Delivery>,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<()> {
+    let bundleable: Vec<&Delivery> = candidates.iter().filter(|delivery| can_be_bundled(delivery)).collect();
+    if bundleable.is_empty() {
+        return Ok(());
+    }
+    let candidate_ids: Vec<DeliveryId> = candidates.iter().map(|delivery| delivery.id).collect();
+    let people: Vec<RecipientId> = bundleable.iter().filter_map(|delivery| delivery.recipient_id).collect();
+    let is_due = deliveries::next_at.le(request.now).or(deliveries::reason.eq_any(DEFERRED_REASONS));
+    let due: Vec<DeliveryId> = deliveries::table
+        .filter(deliveries::state.eq("ready").and(is_due))
+        .filter(deliveries::recipient_id.eq_any(people))
+        .filter(deliveries::id.ne_all(candidate_ids.clone()))
+        .filter(deliveries::provider.eq_any(request.providers))
+        .filter(has_known_kind())
+        .limit(BUNDLED_MAX)
+        .select(deliveries::id)
+        .load(conn)
+        .await?;
+    let bundle_ids: Vec<DeliveryId> = candidate_ids.into_iter().chain(due.iter().copied()).collect();
+    let bundled: Vec<DeliveryId> = deliveries::table
+        .filter(deliveries::told_with.eq_any(bundle_ids))
+        .select(deliveries::id)
+        .load(conn)
+        .await?;
+    let members = lock_deliveries(conn, due.into_iter().chain(bundled).collect()).await?;
+    candidates.extend(members.into_iter().filter(can_be_bundled).map(|member| match member.state {
+        DeliveryState::Ready => member,
+        _ => Delivery { state: DeliveryState::Ready, reason: None, told_with: None, ..member },
+    }));
+    Ok(())
+}
+
+/// Reads nothing if all due notices are fresh.
+pub(crate) async fn conversation_states(
+    conn: &mut Conn,
+    due: &[Delivery],
+    planned: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<RecheckContext> {
+    let late: Vec<_> = due.iter().filter(|delivery| !is_fresh(delivery, request.now)).collect();
+    if late.is_empty() {
+        return Ok(RecheckContext::default());
+    }
+    let chats: HashSet<_> = late.iter().filter_map(|delivery| delivery.conversation_id).collect();
+    let chats = Vec::from_iter(chats);
+    Ok(RecheckContext {
+        settled: settled_chats(conn, &chats).await?,
+        undelivered: undelivered(conn, due).await?,
+        pending_assignments: [pending_assignments(conn, due).await?, open_follow_ups(conn, due).await?]
+            .concat(),
+        latest: latest(conn, &chats, planned, request).await?,
+        first_urgent: first_urgent(conn, due, request).await?,
+        calls: if request.sender == CALL {
+            calls::recent(conn, request.now).await?
+        } else {
+            RecentCalls::default()
+        },
+        delivered_by_text: email::already_texted(conn, due).await?,
+    })
+}
+
+/// Chats whose wait is over. A chat missing from this database belongs to another system and counts as waiting.
+pub(crate) async fn settled_chats(
+    conn: &mut Conn,
+    chats: &[ConversationId],
+) -> QueryResult<HashSet<ConversationId>> {
+    let is_over = conversations::waiting_since.is_null().or(conversations::status.eq("closed"));
+    let ids: Vec<ConversationId> = conversations::table
+        .filter(conversations::id.eq_any(chats.to_vec()))
+        .filter(is_over)
+        .select(conversations::id)
+        .load(conn)
+        .await?;
+    Ok(ids.into_iter().collect())
+}
+
+fn chat_ids_for(kind: NoticeKind, due: &[Delivery]) -> Vec<ConversationId> {
+    let of_kind = due.iter().filter(|delivery| delivery.kind == kind);
+    of_kind.filter_map(|delivery| delivery.conversation_id).collect()
+}
+
+async fn first_urgent(
+    conn: &mut Conn,
+    due: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<FirstUrgentChats> {
+    let kind = NoticeKind::Chat(NoticeType::UrgentChat);
+    let chats = chat_ids_for(kind, due);
+    if chats.is_empty() {
+        return Ok(FirstUrgentChats::default());
+    }
+    let urgent: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats).and(deliveries::kind.eq(kind.as_str())))
+        .filter(deliveries::created_at.gt(request.now.minus(CALL_LIMIT_WINDOW)))
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    Ok(FirstUrgentChats::from_deliveries(&urgent, request))
+}
+
+async fn pending_assignments(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<EventId>> {
+    let chats = chat_ids_for(NoticeKind::Assigned, due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    conversations::table
+        .filter(conversations::id.eq_any(chats).and(conversations::hand_over_id.is_not_null()))
+        .select(conversations::hand_over_id.assume_not_null())
+        .load(conn)
+        .await
+}
+
+async fn open_follow_ups(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<EventId>> {
+    let chats = chat_ids_for(NoticeKind::FollowUp, due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    follow_ups::table
+        .filter(follow_ups::conversation_id.eq_any(chats).and(follow_ups::notice_id.is_not_null()))
+        .select(follow_ups::notice_id.assume_not_null())
+        .load(conn)
+        .await
+}
+
+async fn undelivered(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<(ConversationId, i64)>> {
+    let chats = chat_ids_for(NoticeKind::ReplyUndelivered, due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    conversations::table
+        .filter(conversations::id.eq_any(chats))
+        .filter(conversations::unreached_seq.gt(conversations::seen_by_visitor))
+        .select((conversations::id, conversations::unreached_seq))
+        .load(conn)
+        .await
+}
+
+/// Covers both stored and newly planned notices.
+async fn latest(
+    conn: &mut Conn,
+    chats: &[ConversationId],
+    planned: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<LatestNotices> {
+    let now = request.now;
+    // A sent notice isn't deferred, even if a status lookup is still scheduled.
+    let is_not_deferred =
+        deliveries::state.ne("ready").or(deliveries::next_at.is_null()).or(deliveries::next_at.le(now));
+    let rows: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats.to_vec()))
+        .filter(deliveries::state.eq_any(ACTIVE_STATES))
+        .filter(has_known_kind())
+        .filter(is_not_deferred)
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    let planned = planned.iter().filter(|planned| planned.next_at.is_some_and(|at| at <= now));
+    Ok(LatestNotices::from_deliveries(rows.iter().chain(planned).filter(|row| request.is_same_channel(row))))
+}
+
+/// Reads nothing if none of the due notices can be held back.
+pub(crate) async fn recent_texts(
+    conn: &mut Conn,
+    due: &[Delivery],
+    request: &ClaimRequest<'_>,
+) -> QueryResult<RecentTexts> {
+    let ClaimRequest { flood, providers, now, .. } = *request;
+    let rate_limited = due.iter().filter(|delivery| delivery.kind.rules().lane.is_some());
+    let people: BTreeSet<_> = rate_limited.filter_map(|delivery| delivery.recipient_id).collect();
+    let people = Vec::from_iter(people);
+    if flood.texts_max == 0 || people.is_empty() {
+        return Ok(RecentTexts::new(flood, &[], &[]));
+    }
+    let (recent_notices, texts) =
+        run_all!(conn, recent_notices(conn, &people, providers, now), texts(conn, &people, providers, now))?;
+    let mut recent = RecentTexts::new(flood, &recent_notices, &texts);
+    if due.iter().any(|delivery| delivery.facts.is_overdue()) {
+        record_notified_chats(conn, &mut recent).await?;
+    }
+    Ok(recent)
+}
+
+/// The latest rate-limited notices to these recipients, except those still awaiting their first claim.
+async fn recent_notices(
+    conn: &mut impl PipelinedConn,
+    people: &[RecipientId],
+    providers: &[&str],
+    now: Timestamp,
+) -> QueryResult<Vec<Delivery>> {
+    let rate_limited_kinds = NoticeKind::ALL.into_iter().filter(|kind| kind.rules().lane.is_some());
+    let limit = i64::try_from(people.len() * LOOK_BACK_MAX).unwrap_or(i64::MAX);
+    deliveries::table
+        .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(deliveries::provider.eq_any(providers))
+        .filter(deliveries::id.gt(DeliveryId::lowest_at(now.minus(WINDOW))))
+        .filter(deliveries::kind.eq_any(rate_limited_kinds.map(NoticeKind::as_str)))
+        .filter(deliveries::state.ne("ready").or(deliveries::reason.is_not_null()))
+        .order(deliveries::id.desc())
+        .limit(limit)
+        .select(delivery_columns())
+        .load(conn)
+        .await
+}
+
+/// The latest texts to these recipients with their start times, oldest first.
+async fn texts(
+    conn: &mut impl PipelinedConn,
+    people: &[RecipientId],
+    providers: &[&str],
+    now: Timestamp,
+) -> QueryResult<Vec<(Delivery, Timestamp)>> {
+    let unsent =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    attempts::table
+        .inner_join(deliveries::table)
+        .filter(attempts::started_at.gt(now.minus(WINDOW)))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(unsent)))
+        .filter(deliveries::recipient_id.eq_any(people.to_vec()))
+        .filter(deliveries::provider.eq_any(providers))
+        .filter(has_known_kind())
+        .order(attempts::started_at)
+        .select((delivery_columns(), attempts::started_at))
+        .load(conn)
+        .await
+}
+
+async fn record_notified_chats(conn: &mut Conn, recent: &mut RecentTexts) -> QueryResult<()> {
+    let texts = recent.arrived();
+    type NoticeRow = (DeliveryId, Option<DeliveryId>, Option<RecipientId>, Option<ConversationId>);
+    let notices: Vec<NoticeRow> = deliveries::table
+        .filter(deliveries::id.eq_any(texts.clone()).or(deliveries::told_with.eq_any(texts)))
+        .select((
+            deliveries::id,
+            deliveries::told_with,
+            deliveries::recipient_id,
+            deliveries::conversation_id,
+        ))
+        .load(conn)
+        .await?;
+    for (id, told_with, recipient, chat) in notices {
+        if let (Some(recipient), Some(chat)) = (recipient, chat) {
+            recent.record_notified(told_with.unwrap_or(id), recipient, chat);
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,13 @@
+//! Queries for texting or emailing replies to customers, and for their incoming texts.
+
+use super::*;
+
+pub(crate) mod customer_texts;
+pub(crate) mod privacy;
+pub(crate) mod reachability;
+pub(crate) mod receipts;
+pub(crate) mod send_checks;
+pub(crate) mod suppressions;
+pub(crate) mod undelivered;
+pub(crate) mod unseen_replies;
+pub(crate) mod visitor_keys;

@@ -1,0 +1,179 @@
+//! Queues incoming customer texts for chat-api, because the notifier can't write to chats.
+
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::offline_replies::thread::{Candidate, THREAD_TIMEOUT, chat_for_text};
+use deskbell_domain::offline_replies::{OfflineReplyPolicy, message_from_sms};
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::business::{settings, widget_settings};
+use super::conversations::{blocking, conversation};
+use super::notices::budgets;
+use super::{Conn, files, reachability};
+use crate::model::conversation::{Conversation, Message};
+use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
+use crate::model::sms_reply::InboundSms;
+use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
+
+/// Maximum chats to compare with the sender's number.
+const CANDIDATES_MAX: i64 = 500;
+
+/// Returns false if the SMS is empty or not from a customer.
+pub(crate) async fn enqueue(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+    let accepts_files = !sms.media.is_empty()
+        && !widget_settings::widget_settings_section(conn).await?.0.widget.refuses_files;
+    let attachments = if accepts_files { files::mms::attachments_for(sms) } else { Attachments::default() };
+    let has_others = attachments.len() < sms.media.len();
+    let Some(body) = message_from_sms(sms.from, sms.body, &attachments, has_others) else { return Ok(false) };
+    let listed = recipients::table.filter(recipients::phone.eq(sms.from));
+    if diesel::select(diesel::dsl::exists(listed)).get_result(conn).await? {
+        return Ok(false);
+    }
+    files::mms::insert_pending(conn, sms, &attachments).await?;
+    let text = (
+        customer_texts::files.eq(attachments.to_json()),
+        customer_texts::id.eq(ClientMessageId::mint(&ManualClock::new(sms.received_at))),
+        customer_texts::phone.eq(sms.from),
+        customer_texts::body.eq(body.into_string()),
+        customer_texts::received_at.eq(sms.received_at),
+    );
+    Ok(diesel::insert_into(customer_texts::table).values(text).execute(conn).await? > 0)
+}
+
+pub(crate) async fn inbound_texts(conn: &mut Conn, limit: i64) -> QueryResult<Vec<InboundText>> {
+    let oldest_first = customer_texts::table.order((customer_texts::received_at, customer_texts::id));
+    oldest_first.limit(limit).select(InboundText::as_select()).load(conn).await
+}
+
+pub(crate) async fn find_chat_for_text(
+    conn: &mut Conn,
+    text: &InboundText,
+    default_country: Country,
+) -> QueryResult<Option<TextedChat>> {
+    let since = text.received_at.minus(THREAD_TIMEOUT);
+    // Typing a number into a chat that gets blocked must not silence the number's owner.
+    let is_sender_blocked = blocking::is_number_blocked(conn, &text.phone).await?;
+    let bound: Vec<(OfflineReplyRow, Conversation)> = customer_reach::table
+        .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
+        .filter(customer_reach::phone.eq(&text.phone).and(customer_reach::texted_at.gt(since)))
+        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
+        .order(customer_reach::texted_at.desc())
+        .limit(CANDIDATES_MAX)
+        .select((OfflineReplyRow::as_select(), Conversation::as_select()))
+        .load(conn)
+        .await?;
+    // Links are created at send time. Use them so that an unsent text can't divert replies from another chat.
+    let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
+        .filter(
+            visitor_keys::conversation_id
+                .eq_any(bound.iter().map(|(row, ..)| row.conversation_id).collect::<Vec<_>>()),
+        )
+        .filter(visitor_keys::phone.eq(&text.phone))
+        .filter(visitor_keys::created_at.le(text.received_at.plus(CLOCK_SKEW_MAX)))
+        .group_by(visitor_keys::conversation_id)
+        .select((visitor_keys::conversation_id, diesel::dsl::max(visitor_keys::created_at)))
+        .load(conn)
+        .await?;
+    let mut candidates = if is_sender_blocked {
+        Vec::new()
+    } else {
+        chats_with_entered_number(conn, &text.phone, since, default_country).await?
+    };
+    candidates.extend(bound.iter().map(|(row, chat)| {
+        Candidate {
+            id: row.conversation_id,
+            is_emergency: row.confirmed_at.is_some() && chat.is_urgent(text.received_at),
+            is_open: chat.status != ConversationStatus::Closed,
+            texted_at: links
+                .iter()
+                .find(|(id, _)| *id == row.conversation_id)
+                .and_then(|(_, at)| *at)
+                .max(row.confirmed_at),
+            last_message_at: chat.last_message_at,
+        }
+    }));
+    let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
+    let row = reachability::rows(conn, vec![id]).await?.pop();
+    Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
+        let started_by_sender =
+            token_hash == TokenHash::NONE && row.as_ref().is_none_or(|row| row.corrections == 0);
+        let privacy = if started_by_sender { TextPrivacy::Shown } else { TextPrivacy::Withheld };
+        TextedChat { id, token_hash, privacy, texted_at: row.and_then(|row| row.texted_at) }
+    }))
+}
+
+/// Returns open chats where this number was entered. Empty if it can't be texted, since replies wouldn't
+/// arrive.
+async fn chats_with_entered_number(
+    conn: &mut Conn,
+    phone: &str,
+    since: Timestamp,
+    default_country: Country,
+) -> QueryResult<Vec<Candidate>> {
+    let (settings, sender) = (&settings::settings(conn).await?.settings, budgets::announced(conn).await?);
+    let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
+    let chats: Vec<(ConversationId, Option<String>, Timestamp)> = conversations::table
+        .filter(
+            conversations::status.eq_any(["waiting", "open"]).and(conversations::last_message_at.gt(since)),
+        )
+        .filter(conversations::phone.is_not_null())
+        .filter(conversations::known_phone.is_null().or(conversations::known_phone.eq(phone)))
+        .order(conversations::last_message_at.desc())
+        .limit(CANDIDATES_MAX)
+        .select((conversations::id, conversations::phone, conversations::last_message_at))
+        .load(conn)
+        .await?;
+    // Parsing a number is slow, so its last digits are compared first.
+    let suffix = phone.get(phone.len().saturating_sub(4)..).unwrap_or_default();
+    let may_match =
+        |typed: &str| !typed.is_ascii() || typed.replace(|c: char| !c.is_ascii_digit(), "").contains(suffix);
+    let same = chats.into_iter().filter(|(_, typed, _)| typed.as_deref().is_some_and(may_match)).filter(
+        |(_, typed, _)| {
+            texting.textable_number(typed.as_deref()).is_ok_and(|number| number.as_e164() == phone)
+        },
+    );
+    Ok(same
+        .map(|(id, _, last_message_at)| Candidate {
+            id,
+            is_open: true,
+            is_emergency: false,
+            texted_at: None,
+            last_message_at,
+        })
+        .collect())
+}
+
+pub(crate) async fn settle_text(
+    conn: &mut Conn,
+    text: &InboundText,
+    message: &Message,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let id = message.conversation_id;
+    in_transaction!(conn, async |conn| {
+        if let Some((_, row)) = reachability::lock(conn, id).await? {
+            files::mms::attach(conn, message, now).await?;
+            if row.phone.is_none() {
+                reachability::bind_phone(conn, id, &text.phone, text.received_at).await?;
+            }
+            reachability::confirm_phone(conn, id, &text.phone, now).await?;
+            diesel::update(reachability::row(id))
+                .set(customer_reach::has_new_text.eq(true))
+                .execute(conn)
+                .await?;
+        }
+        discard_text(conn, text).await
+    })
+    .await
+}
+
+pub(crate) async fn discard_text(conn: &mut Conn, text: &InboundText) -> QueryResult<()> {
+    files::release(conn, files::mms::keys(&text.files)).await?;
+    diesel::delete(customer_texts::table.find(text.id)).execute(conn).await.map(drop)
+}

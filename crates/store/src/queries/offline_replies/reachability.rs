@@ -1,0 +1,237 @@
+//! Tracks whether a customer can be reached by text or email.
+
+use deskbell_domain::conversations::Via;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, EMAIL, NewDelivery};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::templates::fits_in_text;
+use deskbell_domain::offline_replies::{Destination, EmailAudience, SenderKind};
+use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::business::settings;
+use super::notices::budgets;
+use super::team::recipients;
+use super::{Conn, events, privacy, send_checks, suppressions};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::{CUSTOMER_ROLE, delivery_columns};
+use crate::model::offline_reply::{
+    OfflineReplyProgress, OfflineReplyRow, OfflineReplyStatus, TextingSetup, VisitorChannels,
+};
+use crate::schema::{conversations, customer_reach, deliveries};
+
+pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, ConversationId> {
+    customer_reach::table.find(id)
+}
+
+/// Creates the row if it's missing. Replies up to `notified_seq` predate it and are never sent.
+pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId, notified_seq: i64) -> QueryResult<()> {
+    let new = (customer_reach::conversation_id.eq(id), customer_reach::told_seq.eq(notified_seq));
+    diesel::insert_into(customer_reach::table)
+        .values(new)
+        .on_conflict_do_nothing()
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+/// Takes the conversation's row lock.
+pub(crate) async fn lock(
+    conn: &mut Conn,
+    id: ConversationId,
+) -> QueryResult<Option<(Conversation, OfflineReplyRow)>> {
+    let chat = conversations::table.find(id).select(Conversation::as_select());
+    let chat: Option<Conversation> = locked!(chat).get_result(conn).await.optional()?;
+    let Some(chat) = chat else { return Ok(None) };
+    ensure(conn, id, chat.last_seq).await?;
+    Ok(Some((chat, row(id).select(OfflineReplyRow::as_select()).first(conn).await?)))
+}
+
+/// Chats without a row are left out.
+pub(crate) async fn rows(conn: &mut Conn, ids: Vec<ConversationId>) -> QueryResult<Vec<OfflineReplyRow>> {
+    customer_reach::table
+        .filter(customer_reach::conversation_id.eq_any(ids))
+        .select(OfflineReplyRow::as_select())
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn schedule_check(
+    conn: &mut Conn,
+    id: ConversationId,
+    at: Option<Timestamp>,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let when = (customer_reach::look_at.eq(at), customer_reach::looked_at.eq(Some(now)));
+    diesel::update(row(id)).set(when).execute(conn).await.map(drop)
+}
+
+/// Routes future texts from the number to this chat.
+pub(crate) async fn bind_phone(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let texted = (customer_reach::phone.eq(phone), customer_reach::texted_at.eq(Some(now)));
+    diesel::update(row(id)).set(texted).execute(conn).await.map(drop)
+}
+
+/// Records proof that the customer has this phone.
+pub(crate) async fn confirm_phone(
+    conn: &mut Conn,
+    id: ConversationId,
+    phone: &str,
+    now: Timestamp,
+) -> QueryResult<()> {
+    let confirmed = customer_reach::confirmed_at.eq(Some(now));
+    diesel::update(row(id).filter(customer_reach::phone.eq(phone)))
+        .set(confirmed)
+        .execute(conn)
+        .await
+        .map(drop)
+}
+
+pub(crate) async fn setup(conn: &mut Conn, default_country: Country) -> QueryResult<TextingSetup> {
+    let (stored, sender, email, recipients) = run_all!(
+        conn,
+        settings::settings(conn),
+        budgets::announced::<SenderKind>(conn),
+        budgets::announced::<EmailAudience>(conn),
+        recipients::recipients(conn)
+    )?;
+    Ok(TextingSetup { settings: stored.settings, default_country, sender, email, recipients })
+}
+
+/// Resolves the entered phone number and email address to a reply destination, or the reason there is none.
+pub(crate) async fn destination(
+    conn: &mut Conn,
+    setup: &TextingSetup,
+    phone: Option<&str>,
+    email: Option<&str>,
+) -> QueryResult<Result<Destination, DeliveryReason>> {
+    let silenced = suppressions::find_suppressed(conn, setup.rules().addresses(phone, email)).await?;
+    Ok(setup.rules().destination(phone, email, &silenced))
+}
+
+/// Inserts a delivery to a chat's customer. One without a destination is stored with its reason, so that it is
+/// logged and followed up like a failed text.
+pub(crate) async fn enqueue_delivery(
+    conn: &mut Conn,
+    chat: &Conversation,
+    (kind, facts): (NoticeKind, NoticeFacts),
+    to: Result<Destination, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<DeliveryId> {
+    let (now, mut provider) = (clock.now(), setup.provider());
+    match &to {
+        Ok(Destination { via: Via::Text, address }) => bind_phone(conn, chat.id, address, now).await?,
+        Ok(Destination { via: Via::Mail, address }) => {
+            diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;
+            provider = EMAIL;
+        }
+        Err(_) => {}
+    }
+    let planned = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id: EventId::mint(clock),
+        conversation_id: Some(chat.id),
+        recipient: None,
+        provider,
+        kind,
+        facts: NoticeFacts { business_name: setup.settings.business_name.clone(), ..facts },
+        suppressed: to.as_ref().err().copied(),
+        due_at: now,
+        text_after_s: 0,
+    };
+    let delivery = Delivery {
+        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
+        recipient_role: CUSTOMER_ROLE.to_owned(),
+        phone: to.map(|to| to.address).unwrap_or_default(),
+        ..Delivery::planned(planned, now)
+    };
+    events::insert_deliveries(conn, [&delivery]).await?;
+    Ok(delivery.id)
+}
+
+/// Results are in the order of `chats`.
+pub(crate) async fn customer_reachability(
+    conn: &mut Conn,
+    chats: &[Conversation],
+    default_country: Country,
+    now: Timestamp,
+) -> QueryResult<Vec<OfflineReplyStatus>> {
+    let setup = setup(conn, default_country).await?;
+    let rules = setup.rules();
+    let addresses: Vec<String> =
+        chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();
+    let silenced = suppressions::find_suppressed(conn, addresses.clone()).await?;
+    let mut history = send_checks::history(conn, addresses, now).await?;
+    history.suppressed.splice(..0, silenced.clone());
+    let rows = rows(conn, chats.iter().map(|chat| chat.id).collect()).await?;
+    let ids: Vec<DeliveryId> = rows.iter().filter_map(|row| row.delivery_id).collect();
+    let texts: Vec<Delivery> =
+        deliveries::table.filter(deliveries::id.eq_any(ids)).select(delivery_columns()).load(conn).await?;
+
+    let text_only = privacy::text_only_chats(conn, &rows).await?;
+    let reach = chats.iter().map(|chat| {
+        let (phone, email, is_text_only) =
+            (chat.phone.as_deref(), chat.email.as_deref(), text_only.contains(&chat.id));
+        let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
+        OfflineReplyStatus {
+            channel: rules.destination(phone, email, &silenced).map(|to| to.via),
+            next: rules.forecast(phone, email.filter(|_| !is_text_only), &history, now),
+            is_text_only,
+            was_shortened: last_text.is_some_and(|text| !fits_in_text(&text.facts.preview)),
+            progress: rows
+                .iter()
+                .find(|row| row.conversation_id == chat.id)
+                .and_then(|row| progress(chat, row, &texts)),
+        }
+    });
+    Ok(reach.collect())
+}
+
+pub(crate) async fn visitor_reachability(
+    conn: &mut Conn,
+    id: ConversationId,
+) -> QueryResult<VisitorChannels> {
+    let rows = rows(conn, vec![id]).await?;
+    let [row] = &rows[..] else { return Ok(VisitorChannels::default()) };
+    let silenced =
+        suppressions::find_suppressed(conn, row.phone.iter().chain(&row.email).cloned().collect()).await?;
+    let is_opted_out = |used: &Option<String>| {
+        silenced
+            .iter()
+            .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
+    };
+    let is_landline = row.phone.is_some()
+        && row.confirmed_at.is_none()
+        && row.unreached_reason == Some(DeliveryReason::BadNumber);
+    let text = is_opted_out(&row.phone) || is_landline;
+    let is_text_only = !privacy::text_only_chats(conn, &rows).await?.is_empty();
+    let email = is_opted_out(&row.email) || is_text_only;
+    let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
+    Ok(VisitorChannels { ruled_out, is_text_only })
+}
+
+fn progress(chat: &Conversation, row: &OfflineReplyRow, texts: &[Delivery]) -> Option<OfflineReplyProgress> {
+    if chat.has_undelivered_reply() {
+        return row.unreached_reason.map(OfflineReplyProgress::Undelivered);
+    }
+    if let Some(at) = row.look_at {
+        return (chat.seen_by_visitor < chat.last_seq && !chat.is_blocked)
+            .then_some(OfflineReplyProgress::Waiting(at));
+    }
+    let text = texts.iter().find(|text| Some(text.id) == row.delivery_id)?;
+    let via = if text.is_email() { Via::Mail } else { Via::Text };
+    (chat.seen_by_visitor < text.reply_seq()).then_some(OfflineReplyProgress::Sent(
+        via,
+        text.state,
+        text.updated_at,
+    ))
+}

@@ -1,0 +1,128 @@
+//! Loads data for the final checks before texting or emailing a customer, under the sender's lock.
+
+use std::time::Duration;
+
+use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL};
+use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::offline_replies::{
+    ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText,
+};
+use deskbell_domain::{ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::notices::dispatch_context;
+use super::{Conn, suppressions};
+use crate::model::delivery::delivery_columns;
+use crate::schema::{attempts, conversations, customer_reach, deliveries};
+
+/// The length of the day that daylight saving time ends.
+const LONGEST_DAY: Duration = Duration::from_secs(25 * 3_600);
+
+pub(crate) async fn load<'a>(
+    conn: &mut Conn,
+    texts: &[Delivery],
+    texting: OfflineReplyPolicy<'a>,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<CustomerChecks<'a>> {
+    let chats: Vec<ConversationId> = texts.iter().filter_map(|text| text.conversation_id).collect();
+    let numbers: Vec<String> = texts.iter().map(|text| text.phone.clone()).collect();
+    let seen: Vec<(ConversationId, i64)> = conversations::table
+        .filter(conversations::id.eq_any(chats.clone()))
+        .select((conversations::id, conversations::seen_by_visitor))
+        .load(conn)
+        .await?;
+    let settled = dispatch_context::settled_chats(conn, &chats).await?;
+    let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_reach::table
+        .filter(customer_reach::conversation_id.eq_any(chats))
+        .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
+        .load(conn)
+        .await?;
+    Ok(CustomerChecks {
+        texting,
+        seen: seen.into_iter().collect(),
+        settled,
+        addresses: bound
+            .into_iter()
+            .map(|(id, phone, email)| (id, if request.is_email() { email } else { phone }))
+            .collect(),
+        suppressed: suppressions::find_suppressed(conn, numbers.clone()).await?,
+        sent: recently_sent(conn, numbers, request).await?,
+        now: request.now,
+    })
+}
+
+/// Today's texts to customers, and the earlier ones to these numbers.
+async fn recently_sent(
+    conn: &mut Conn,
+    numbers: Vec<String>,
+    request: &ClaimRequest<'_>,
+) -> QueryResult<Vec<SentText>> {
+    let free =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let within = |time| attempts::started_at.gt(request.now.minus(time));
+    let sent: Vec<(Delivery, i32, Timestamp)> = attempts::table
+        .inner_join(deliveries::table)
+        .filter(within(LIMITS_WINDOW))
+        .filter(deliveries::provider.eq_any(request.providers))
+        .filter(within(LONGEST_DAY).or(deliveries::phone.eq_any(numbers)))
+        .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
+        .select((delivery_columns(), attempts::segments, attempts::started_at))
+        .load(conn)
+        .await?;
+    Ok(sent
+        .iter()
+        .map(|(text, segments, at)| SentText::from_delivery(text, segments.unsigned_abs(), *at))
+        .collect())
+}
+
+/// Uses only indexed lookups, because it runs for every inbox page.
+pub(super) async fn history(
+    conn: &mut Conn,
+    addresses: Vec<String>,
+    now: Timestamp,
+) -> QueryResult<ContactHistory> {
+    if addresses.is_empty() {
+        return Ok(ContactHistory::default());
+    }
+    let chats: Vec<(ConversationId, String, Option<Timestamp>)> = customer_reach::table
+        .filter(customer_reach::phone.eq_any(addresses))
+        .select((
+            customer_reach::conversation_id,
+            customer_reach::phone.assume_not_null(),
+            customer_reach::confirmed_at,
+        ))
+        .load(conn)
+        .await?;
+    let texts = || {
+        attempts::table
+            .inner_join(deliveries::table)
+            .filter(deliveries::provider.ne(EMAIL))
+            .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
+            .order(attempts::started_at)
+            .select((delivery_columns(), attempts::segments, attempts::started_at, attempts::outcome))
+            .into_boxed()
+    };
+    let earlier = texts()
+        .filter(deliveries::conversation_id.eq_any(chats.iter().map(|(id, ..)| *id).collect::<Vec<_>>()))
+        .filter(attempts::started_at.between(now.minus(LIMITS_WINDOW), now.minus(LONGEST_DAY)));
+    let mut attempted: Vec<(Delivery, i32, Timestamp, Option<AttemptOutcome>)> = earlier.load(conn).await?;
+    attempted.append(&mut texts().filter(attempts::started_at.gt(now.minus(LONGEST_DAY))).load(conn).await?);
+
+    let mut history = ContactHistory::default();
+    for (_, phone, confirmed_at) in chats {
+        let last = attempted.iter().rfind(|(text, _, at, _)| text.phone == phone && Some(*at) > confirmed_at);
+        if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
+            history.suppressed.push((phone.clone(), DeliveryReason::BadNumber));
+        }
+        history.confirmed.extend(confirmed_at.map(|_| phone));
+    }
+    let paid = attempted.iter().filter(|(.., outcome)| !outcome.is_some_and(AttemptOutcome::is_free));
+    history.sent = paid
+        .map(|(text, segments, at, _)| SentText::from_delivery(text, segments.unsigned_abs(), *at))
+        .collect();
+    Ok(history)
+}

@@ -1,0 +1,54 @@
+//! Customer phone numbers and email addresses that have opted out. Opt-outs outlive their chats.
+
+use std::collections::BTreeSet;
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::body::is_same_mailbox;
+use deskbell_domain::delivery::DeliveryReason;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::team::recipients::INBOUND_DELAY_MAX;
+use crate::model::offline_reply::OptOutReason;
+use crate::schema::{blocked_numbers, silenced};
+
+/// Applies a request made at `at`, unless a later one is known. `None` is START.
+pub(crate) async fn set(
+    conn: &mut Conn,
+    phone: &str,
+    opt_out: Option<OptOutReason>,
+    at: Timestamp,
+) -> QueryResult<()> {
+    let values = (silenced::reason.eq(opt_out.map(OptOutReason::as_str)), silenced::since.eq(at));
+    let new = diesel::insert_into(silenced::table).values((silenced::address.eq(phone), values));
+    new.on_conflict_do_nothing().execute(conn).await?;
+    let is_clock_skewed = silenced::since.gt(at.plus(INBOUND_DELAY_MAX));
+    let earlier = silenced::table.find(phone).filter(silenced::since.le(at).or(is_clock_skewed));
+    diesel::update(earlier).set(values).execute(conn).await.map(drop)
+}
+
+/// The addresses that are opted out or blocked, each with the reason.
+pub(crate) async fn find_suppressed(
+    conn: &mut Conn,
+    addresses: Vec<String>,
+) -> QueryResult<Vec<(String, DeliveryReason)>> {
+    let blocked = blocked_numbers::table.filter(blocked_numbers::phone.eq_any(addresses.clone()));
+    let blocked: Vec<String> = blocked.select(blocked_numbers::phone).load(conn).await?;
+    let mut query = silenced::table.filter(silenced::address.eq_any(addresses.clone())).into_boxed();
+    // All aliases of a mailbox start with the same character.
+    let emails = addresses.iter().filter(|address| address.contains('@'));
+    for first in emails.filter_map(|address| address.chars().next()).collect::<BTreeSet<_>>() {
+        query = query.or_filter(silenced::address.like(format!("{first}%@%")));
+    }
+    let found: Vec<String> =
+        query.filter(silenced::reason.is_not_null()).select(silenced::address).load(conn).await?;
+    let is_opted_out = |address: &String| found.iter().any(|other| is_same_mailbox(address, other));
+    let with_reason = addresses.into_iter().filter(is_opted_out).map(|address| {
+        let reason =
+            if address.contains('@') { DeliveryReason::Unsubscribed } else { DeliveryReason::Silenced };
+        (address, reason)
+    });
+    Ok(with_reason.chain(blocked.into_iter().map(|phone| (phone, DeliveryReason::Blocked))).collect())
+}

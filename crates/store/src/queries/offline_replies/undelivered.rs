@@ -1,0 +1,179 @@
+//! Handles undelivered replies. A failed text falls back to email. If that fails too, the chat needs a reply
+//! again and staff are asked to call.
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::courtesy::needs_no_reply;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, NewDelivery};
+use deskbell_domain::notices::channels::plan_all_channels;
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::offline_replies::{OfflineReplyPolicy, UndeliveredReply};
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use diesel::QueryResult;
+use diesel::dsl::sql;
+use diesel::prelude::*;
+use diesel::sql_types::Bool;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::conversation;
+use super::{Conn, events, reachability, suppressions};
+use crate::model::conversation::Conversation;
+use crate::model::delivery::delivery_columns;
+use crate::model::offline_reply::OptOutReason;
+use crate::schema::{conversations, customer_reach, deliveries};
+
+/// Must match the condition of the partial index `deliveries_missed_customer`.
+const IS_UNDELIVERED: &str = "kind = 'customer_answer' AND state IN ('failed', 'undelivered', 'unknown', 'suppressed') \
+    AND acknowledged_at IS NULL";
+
+pub(crate) async fn undelivered_replies(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Delivery>> {
+    let missed = deliveries::table.filter(sql::<Bool>(IS_UNDELIVERED)).order(deliveries::id);
+    missed.limit(limit).select(delivery_columns()).load(conn).await
+}
+
+pub(crate) async fn follow_up_undelivered(
+    conn: &mut Conn,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        let locked = match text.conversation_id {
+            Some(id) => reachability::lock(conn, id).await?,
+            None => None,
+        };
+        let missed = deliveries::table.find(text.id).filter(sql::<Bool>(IS_UNDELIVERED));
+        let acknowledged = deliveries::acknowledged_at.eq(Some(clock.now()));
+        let is_first = diesel::update(missed).set(acknowledged).execute(conn).await? > 0;
+        let Some((chat, _)) = locked.filter(|_| is_first) else { return Ok(()) };
+
+        let (seq, reason) = (text.reply_seq(), text.reason.unwrap_or(DeliveryReason::CarrierRefused));
+        if reason == DeliveryReason::OptedOut {
+            suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at).await?;
+        }
+        let is_worth_reopening =
+            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_reply(&text.facts.preview);
+        let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
+        // The person using the widget may not be the one who texted.
+        let needs_text_reply =
+            chat.last_seq == seq && text.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
+        let is_seen = chat.seen_by_visitor >= seq && !needs_text_reply;
+        if is_over || chat.is_blocked || is_seen || chat.has_undelivered_reply() {
+            return Ok(());
+        }
+        if fall_back_to_email(conn, &chat, text, clock, default_country).await? {
+            return Ok(());
+        }
+        // The mark only counts while it is above `seen_by_visitor`.
+        let unreached_seq = seq.max(chat.seen_by_visitor + 1);
+        mark(conn, &chat, unreached_seq, reason).await?;
+        let chat = Conversation { unreached_seq, ..chat };
+        notify_staff(conn, &chat, seq, clock, default_country).await
+    })
+    .await
+}
+
+/// Returns whether an email was queued. For a delivery without a number, planning already ruled out email.
+async fn fall_back_to_email(
+    conn: &mut Conn,
+    chat: &Conversation,
+    text: &Delivery,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<bool> {
+    if text.is_email() || text.phone.is_empty() || text.facts.is_text_only() {
+        return Ok(false);
+    }
+    let setup = reachability::setup(conn, default_country).await?;
+    let to @ Ok(_) = reachability::destination(conn, &setup, None, chat.email.as_deref()).await? else {
+        return Ok(false);
+    };
+    let email =
+        reachability::enqueue_delivery(conn, chat, (text.kind, text.facts.clone()), to, &setup, clock)
+            .await?;
+    let if_still_latest = reachability::row(chat.id).filter(customer_reach::delivery_id.eq(text.id));
+    diesel::update(if_still_latest).set(customer_reach::delivery_id.eq(email)).execute(conn).await?;
+    Ok(true)
+}
+
+/// Marks a locked chat as needing a reply. If the caller doesn't call [`notify_staff`], admin-api will.
+pub(crate) async fn mark(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    reason: DeliveryReason,
+) -> QueryResult<()> {
+    if chat.is_blocked {
+        return Ok(());
+    }
+    let reopened = (chat.status == ConversationStatus::Closed).then_some((
+        conversations::status.eq(ConversationStatus::Open.as_str()),
+        conversations::closed_at.eq(None::<Timestamp>),
+        conversations::waiting_since.eq(None::<Timestamp>),
+    ));
+    let row = conversations::table.find(chat.id);
+    diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
+    let reason = customer_reach::unreached_reason.eq(reason.as_str());
+    // If the chat is already marked undelivered, notify again only when it gets its first number.
+    let needs_notice =
+        (!chat.has_undelivered_reply() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
+    diesel::update(reachability::row(chat.id)).set((reason, needs_notice)).execute(conn).await.map(drop)
+}
+
+/// Marks undelivered replies as handled so they aren't resent. The chat must be locked.
+pub(crate) async fn mark_handled(conn: &mut Conn, id: ConversationId) -> QueryResult<()> {
+    let cleared = customer_reach::unreached_reason.eq(None::<&str>);
+    diesel::update(reachability::row(id)).set(cleared).execute(conn).await.map(drop)
+}
+
+/// Plans staff notices, which are dropped if someone handles the chat before they're due.
+pub(crate) async fn notify_staff(
+    conn: &mut Conn,
+    chat: &Conversation,
+    seq: i64,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
+    diesel::update(reachability::row(chat.id)).set(customer_reach::is_untold.eq(false)).execute(conn).await?;
+
+    let Some(reply) = conversation::messages(conn, chat.id, seq - 1, 1).await?.messages.pop() else {
+        return Ok(());
+    };
+    let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
+    let setup = reachability::setup(conn, default_country).await?;
+    let (now, event_id) = (clock.now(), EventId::mint(clock));
+    let urgent =
+        conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
+    let undelivered = UndeliveredReply {
+        seq: chat.unreached_seq,
+        reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.unreached_reason),
+        replied_at: reply.created_at,
+        by_phone: reply.recipient_id,
+        is_urgent: chat.is_urgent(now),
+        name: chat.name.as_deref(),
+        first_message: &first.map(|first| first.body_with_file_labels()).unwrap_or_default(),
+        phone: chat.phone.as_deref(),
+        has_email: chat.email.is_some(),
+        urgent_message: urgent.as_deref().filter(|_| chat.is_urgent(now)),
+    };
+    let notice = |facts: &NoticeFacts, person: &Recipient, due_at| NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: Some(chat.id),
+        recipient: Some(person.into()),
+        provider: setup.provider(),
+        kind: NoticeKind::ReplyUndelivered,
+        facts: facts.clone(),
+        suppressed: None,
+        due_at,
+        text_after_s: 0,
+    };
+    let notices = plan_all_channels(&setup.recipients, setup.email.is_some(), &|recipients| {
+        let (facts, targets) = undelivered.notices(&OfflineReplyPolicy { recipients, ..setup.rules() }, now);
+        targets.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect()
+    });
+    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
+    events::insert_deliveries(conn, &notices).await
+}

@@ -1,0 +1,307 @@
+//! Turns unseen replies into deliveries. `told_seq` advances in the same transaction, so none is sent twice.
+
+use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
+use deskbell_domain::notices::facts::{NoticeFacts, ReplyFacts};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::notices::templates;
+use deskbell_domain::offline_replies::{
+    CustomerPresence, Destination, ReplyForecast, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies,
+};
+use deskbell_domain::phone::Country;
+use deskbell_domain::time::CLOCK_SKEW_MAX;
+use deskbell_domain::{Clock, ConversationId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::presence;
+use super::{Conn, audit, reachability, receipts, undelivered};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::{Conversation, Message};
+use crate::model::delivery::delivery_columns;
+use crate::model::offline_reply::{OfflineReplyRow, TextingSetup};
+use crate::schema::{customer_reach, deliveries, messages};
+
+/// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
+const REPLIES_MAX: i64 = 300;
+const CHARS_MAX: usize = 20_000;
+
+pub(crate) async fn unseen_replies_due(
+    conn: &mut Conn,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<ConversationId>> {
+    let is_clock_skewed = customer_reach::looked_at.gt(now.plus(CLOCK_SKEW_MAX));
+    customer_reach::table
+        .filter(
+            customer_reach::look_at
+                .is_not_null()
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
+        )
+        .filter(
+            customer_reach::look_at
+                .le(now)
+                .or(is_clock_skewed)
+                .or(customer_reach::is_untold)
+                .or(customer_reach::has_new_text),
+        )
+        .order(customer_reach::look_at)
+        .limit(limit)
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await
+}
+
+pub(crate) async fn check_unseen_replies(
+    conn: &mut Conn,
+    id: ConversationId,
+    clock: &dyn Clock,
+    default_country: Country,
+    send_now: Option<&AuditEntry>,
+) -> QueryResult<Option<Timestamp>> {
+    in_transaction!(conn, async |conn| {
+        let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(None) };
+        let now = clock.now();
+        if row.is_untold {
+            undelivered::notify_staff(conn, &chat, row.told_seq, clock, default_country).await?;
+        }
+        if row.has_new_text {
+            receipts::plan(conn, &chat, &row, clock, default_country).await?;
+        }
+        let mut next_check_at = None;
+        if let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? {
+            let is_stale =
+                send_now.is_none() && pending.row.look_at.is_some_and(|due| now.since(due) >= SEND_DEADLINE);
+            match send_now {
+                Some(entry) => audit::write_audit(conn, entry).await?,
+                None if is_stale => {}
+                None => next_check_at = pending.timing.wait_until(&pending.setup.settings, now),
+            }
+            if next_check_at.is_none() {
+                let to =
+                    pending.to.and_then(|to| if is_stale { Err(DeliveryReason::TooOld) } else { Ok(to) });
+                PendingReplies { to, ..pending }.send(conn, &chat, clock).await?;
+            }
+        }
+        reachability::schedule_check(conn, id, next_check_at, now).await?;
+        Ok(next_check_at)
+    })
+    .await
+}
+
+/// Predicts delivery of a staff SMS reply, whose sender can't see its status. An undeliverable reply skips
+/// the usual delay so the failure is reported immediately. Also returns whether it would be texted.
+pub(crate) async fn outlook(
+    conn: &mut Conn,
+    id: ConversationId,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<(ReplyForecast, bool)> {
+    let (now, sent) = (clock.now(), (ReplyForecast::Sent, false));
+    let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(sent) };
+    let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? else {
+        return Ok(sent);
+    };
+    let next = reachability::customer_reachability(conn, std::slice::from_ref(&chat), default_country, now)
+        .await?[0]
+        .next;
+    let outlook = pending.timing.forecast(next.is_ok(), &pending.setup.settings, now);
+    if outlook == ReplyForecast::Undeliverable {
+        pending.send(conn, &chat, clock).await?;
+    }
+    Ok((outlook, next == Ok(Via::Text)))
+}
+
+/// Replies that were neither seen nor sent yet.
+struct PendingReplies {
+    row: OfflineReplyRow,
+    setup: TextingSetup,
+    replies: Vec<Message>,
+    seen: i64,
+    to: Result<Destination, DeliveryReason>,
+    timing: UnseenReplies,
+    facts: ReplyFacts,
+}
+
+impl PendingReplies {
+    async fn load(
+        conn: &mut Conn,
+        chat: &Conversation,
+        row: OfflineReplyRow,
+        now: Timestamp,
+        default_country: Country,
+    ) -> QueryResult<Option<Self>> {
+        let (visitor_location, asked_seq, asked_at) = visitor_location(conn, chat.id, now).await?;
+        let is_reply_to_text = visitor_location == CustomerPresence::Texting;
+        let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
+        let replies = replies_after(conn, chat.id, row.told_seq.max(seen)).await?;
+        let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {
+            return Ok(None);
+        };
+        let setup = reachability::setup(conn, default_country).await?;
+        let text_only = replies.iter().find(|reply| reply.is_text_only_reply());
+        let to = match text_only {
+            Some(reply) if reply.seq <= row.phone_since_seq => Err(DeliveryReason::WrongNumber),
+            Some(_) => reachability::destination(conn, &setup, chat.phone.as_deref(), None).await?,
+            None => {
+                reachability::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?
+            }
+        };
+        let timing = UnseenReplies {
+            first_at: first.created_at,
+            last_at: last.created_at,
+            presence: if text_only.is_some() { CustomerPresence::Texting } else { visitor_location },
+            customer_wrote_at: asked_at,
+            is_urgent: chat.is_urgent(now),
+            can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
+        };
+        let facts = ReplyFacts {
+            seq: last.seq,
+            locale: chat.locale.clone(),
+            is_confirmed: false,
+            is_first: row.delivery_id.is_none() || row.phone.is_none(),
+            answers_a_text: is_reply_to_text,
+            is_text_only: text_only.is_some(),
+            is_safety_advice: false,
+        };
+        Ok(Some(Self { row, setup, replies, seen, to, timing, facts }))
+    }
+
+    async fn send(self, conn: &mut Conn, chat: &Conversation, clock: &dyn Clock) -> QueryResult<()> {
+        let is_for_same_phone = |text: &Delivery| {
+            self.facts.is_text_only
+                && text.reply_seq() > self.row.phone_since_seq
+                && text.reason != Some(DeliveryReason::WrongNumber)
+        };
+        let missed = missed(conn, &self.row, self.seen, clock.now()).await?;
+        let missed = missed.filter(|text| !text.facts.is_text_only() || is_for_same_phone(text));
+        for (index, (seq, body)) in self.parts(missed).into_iter().enumerate() {
+            let facts = ReplyFacts { seq, is_first: self.facts.is_first && index == 0, ..self.facts.clone() };
+            plan_delivery(conn, chat, &body, facts, self.to.clone(), &self.setup, clock).await?;
+        }
+        Ok(())
+    }
+
+    /// Packs whole replies into as few texts as possible, each with its last sequence number. An undelivered
+    /// reply goes first if it fits, because "Did you get that?" is useless alone.
+    fn parts(&self, missed: Option<Delivery>) -> Vec<(i64, String)> {
+        let mut missed = missed.map(|text| text.facts.preview);
+        let mut parts: Vec<(i64, String)> = Vec::new();
+        for reply in &self.replies {
+            let body = reply
+                .files
+                .with_localized_label(self.facts.locale.as_deref().unwrap_or_default(), &reply.body);
+            missed.take_if(|missed| *missed == body);
+            match parts.last_mut() {
+                Some((seq, part))
+                    if !self.timing.can_be_texted || templates::fits_in_text(&format!("{part}\n{body}")) =>
+                {
+                    *seq = reply.seq;
+                    part.extend(["\n", &body]);
+                }
+                _ => parts.push((reply.seq, body)),
+            }
+        }
+        if let Some((missed, (_, first))) = missed.zip(parts.first_mut()) {
+            let both = format!("{missed}\n{first}");
+            if templates::fits_in_text(&both) {
+                *first = both;
+            }
+        }
+        parts
+    }
+}
+
+async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<Vec<Message>> {
+    messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::seq.gt(seq))
+        .filter(messages::author.eq(Author::Agent.as_str()))
+        .filter(messages::auto.is_null())
+        .order(messages::seq)
+        .limit(REPLIES_MAX)
+        .select(Message::as_select())
+        .load(conn)
+        .await
+}
+
+/// Returns the latest text or email if it failed recently and no one has handled it.
+async fn missed(
+    conn: &mut Conn,
+    row: &OfflineReplyRow,
+    seen: i64,
+    now: Timestamp,
+) -> QueryResult<Option<Delivery>> {
+    if row.unreached_reason.is_none() {
+        return Ok(None);
+    }
+    let latest: Option<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq(row.conversation_id))
+        .filter(deliveries::kind.eq(NoticeKind::OfflineReply.as_str()))
+        .order((deliveries::created_at.desc(), deliveries::id.desc()))
+        .select(delivery_columns())
+        .first(conn)
+        .await
+        .optional()?;
+    // Until the failure is acknowledged, it may still fall back to email.
+    Ok(latest.filter(|text| {
+        text.is_definitely_undelivered()
+            && text.acknowledged_at.is_some()
+            && text.reason != Some(DeliveryReason::TooOld)
+            && text.reply_seq() > seen
+            && now.since(text.created_at) < TEXT_VALIDITY
+    }))
+}
+
+/// Also returns the sequence number and time of the customer's last message.
+async fn visitor_location(
+    conn: &mut Conn,
+    id: ConversationId,
+    now: Timestamp,
+) -> QueryResult<(CustomerPresence, i64, Timestamp)> {
+    let (via, seq, asked_at): (Option<String>, i64, Timestamp) = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::author.eq(Author::Visitor.as_str()))
+        .order(messages::seq.desc())
+        .select((messages::via, messages::seq, messages::created_at))
+        .first(conn)
+        .await?;
+    let online_until = presence::visitors_online_until(conn, &[id]).await?;
+    let visitor_location = match (via, online_until.get(&id)) {
+        (Some(_), _) => CustomerPresence::Texting,
+        (None, Some(until)) if until.reset_if_beyond(PRESENCE_TTL + CLOCK_SKEW_MAX, now) > now => {
+            CustomerPresence::OnWebsite
+        }
+        (None, _) => CustomerPresence::Left,
+    };
+    Ok((visitor_location, seq, asked_at))
+}
+
+async fn plan_delivery(
+    conn: &mut Conn,
+    chat: &Conversation,
+    body: &str,
+    facts: ReplyFacts,
+    to: Result<Destination, DeliveryReason>,
+    setup: &TextingSetup,
+    clock: &dyn Clock,
+) -> QueryResult<()> {
+    let phone = to.as_ref().map_or("", |to| &to.address);
+    let confirmed = customer_reach::table
+        .filter(customer_reach::phone.eq(phone))
+        .filter(customer_reach::confirmed_at.is_not_null());
+    let is_confirmed = diesel::select(diesel::dsl::exists(confirmed)).get_result(conn).await?;
+    let seq = facts.seq;
+    let facts = NoticeFacts {
+        preview: body.chars().take(CHARS_MAX).collect(),
+        answer: Some(ReplyFacts { is_confirmed, ..facts }),
+        ..NoticeFacts::default()
+    };
+    let delivery =
+        reachability::enqueue_delivery(conn, chat, (NoticeKind::OfflineReply, facts), to, setup, clock)
+            .await?;
+    let changes = (customer_reach::told_seq.eq(seq), customer_reach::delivery_id.eq(delivery));
+    diesel::update(reachability::row(chat.id)).set(changes).execute(conn).await.map(drop)
+}

@@ -1,0 +1,6 @@
+//! Push notification queries.
+
+use super::*;
+
+pub(crate) mod devices;
+pub(crate) mod push_deliveries;

@@ -1,0 +1,92 @@
+//! Sends a notice to skipped recipients after it fails for everyone on call.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notices::dispatch::BusinessSnapshot;
+use deskbell_domain::routing::failover::failover_deliveries;
+use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::Conn;
+use super::business::settings;
+use super::notices::deliveries::has_known_kind;
+use super::notices::due::lock_deliveries;
+use super::notices::transitions::write_deliveries;
+use super::team::recipients;
+use crate::model::delivery::delivery_columns;
+use crate::schema::{conversations, deliveries};
+
+/// Longer than quiet hours and retries combined can delay a notice.
+const PLANNED_LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
+const FAILURE_LOOK_BACK: Duration = Duration::from_secs(3_600);
+const FAILURES_MAX: i64 = 200;
+
+/// The recipient became unavailable while the text was pending, or their phone is off.
+const UNAVAILABLE_REASONS: [&str; 5] = [
+    DeliveryReason::CarrierBusy.as_str(),
+    DeliveryReason::RecipientRemoved.as_str(),
+    DeliveryReason::RecipientDisabled.as_str(),
+    DeliveryReason::Unverified.as_str(),
+    DeliveryReason::TypeOff.as_str(),
+];
+
+pub(crate) async fn fail_over(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
+    let settings = settings::settings(conn).await?.settings;
+    if settings.routing.groups.is_empty() {
+        return Ok(Vec::new());
+    }
+    let is_recent = deliveries::id.gt(DeliveryId::lowest_at(now.minus(PLANNED_LOOK_BACK)));
+    let waiting = conversations::table
+        .filter(conversations::waiting_since.is_not_null().and(conversations::status.ne("closed")))
+        .select(conversations::id.nullable());
+    let became_unavailable =
+        deliveries::reason.eq_any(UNAVAILABLE_REASONS).and(deliveries::updated_at.gt(deliveries::created_at));
+    let failed: Vec<Option<ConversationId>> = deliveries::table
+        .filter(is_recent.and(deliveries::updated_at.gt(now.minus(FAILURE_LOOK_BACK))))
+        .filter(deliveries::state.eq_any(["failed", "undelivered"]).or(became_unavailable))
+        .filter(deliveries::conversation_id.eq_any(waiting))
+        .order(deliveries::updated_at.desc())
+        .limit(FAILURES_MAX)
+        .select(deliveries::conversation_id)
+        .load(conn)
+        .await?;
+    let chats: BTreeSet<ConversationId> = failed.into_iter().flatten().collect();
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    let all: Vec<Delivery> = deliveries::table
+        .filter(deliveries::conversation_id.eq_any(chats).and(is_recent))
+        .filter(has_known_kind())
+        .order((deliveries::conversation_id, deliveries::id))
+        .select(delivery_columns())
+        .load(conn)
+        .await?;
+    let by_chat = all.chunk_by(|one, other| one.conversation_id == other.conversation_id);
+    let business = BusinessSnapshot { settings, recipients: recipients::recipients(conn).await? };
+    Ok(by_chat
+        .flat_map(|chat| failover_deliveries(chat, &business, now))
+        .map(|delivery| delivery.id)
+        .collect())
+}
+
+/// The next claim rechecks the chat and quiet hours, as it does for any deferred notice.
+pub(crate) async fn schedule_failover(
+    conn: &mut Conn,
+    ids: &[DeliveryId],
+    now: Timestamp,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let mut due = lock_deliveries(conn, ids.to_vec()).await?;
+        due.retain(|text| matches!(text.reason, Some(DeliveryReason::NotInTurn | DeliveryReason::Away)));
+        for text in &mut due {
+            (text.state, text.reason) = (DeliveryState::Ready, None);
+            (text.due_at, text.next_at, text.updated_at) = (now, Some(now), now);
+        }
+        write_deliveries(conn, &due.iter().collect::<Vec<_>>()).await.map(|()| due.len())
+    })
+    .await
+}

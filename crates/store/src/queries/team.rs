@@ -1,0 +1,11 @@
+//! Users, their sessions and credentials, and recipients.
+
+use super::*;
+
+pub(crate) mod credentials;
+pub(crate) mod invitations;
+pub(crate) mod recipients;
+pub(crate) mod sessions;
+pub(crate) mod setup;
+pub(crate) mod time_off;
+pub(crate) mod users;

@@ -1,0 +1,194 @@
+//! Invitations and password resets.
+
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{InvitationId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::Error;
+use diesel_async::RunQueryDsl;
+
+use super::{Conn, audit, credentials, users};
+use crate::model::admin::AuditEntry;
+use crate::model::invitation::{
+    AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, INVITATIONS_MAX, Invitation, InviteOutcome,
+};
+use crate::model::user::User;
+use crate::schema::invitations as table;
+use crate::schema::invitations::dsl;
+
+/// Adds an invitation or a reset, replacing older ones for the same person.
+pub(crate) async fn add_invitation(
+    conn: &mut Conn,
+    invitation: &Invitation,
+    token: TokenHash,
+    entry: &AuditEntry,
+) -> QueryResult<InviteOutcome> {
+    in_transaction!(conn, async |conn| {
+        match invitation.user_id {
+            Some(user) => drop(delete_resets(conn, user).await?),
+            None => {
+                if users::user_by_email(conn, &invitation.email).await?.is_some() {
+                    return Ok(InviteOutcome::EmailTaken);
+                }
+                let older = table::table
+                    .filter(dsl::email.eq(&invitation.email))
+                    .filter(dsl::user_id.is_null())
+                    .filter(dsl::used_at.is_null());
+                diesel::delete(older).execute(conn).await?;
+                let open = table::table.filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
+                if open.count().get_result::<i64>(conn).await? >= INVITATIONS_MAX {
+                    return Ok(InviteOutcome::TooMany);
+                }
+            }
+        }
+        insert(conn, invitation, token).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(InviteOutcome::Done)
+    })
+    .await
+}
+
+async fn insert(conn: &mut Conn, invitation: &Invitation, token: TokenHash) -> QueryResult<usize> {
+    diesel::insert_into(table::table)
+        .values((
+            dsl::id.eq(invitation.id),
+            dsl::token_hash.eq(token.as_bytes().as_slice()),
+            dsl::user_id.eq(invitation.user_id),
+            dsl::email.eq(&invitation.email),
+            dsl::name.eq(&invitation.name),
+            dsl::role.eq(invitation.role.as_str()),
+            dsl::created_at.eq(invitation.created_at),
+            dsl::expires_at.eq(invitation.expires_at),
+            dsl::created_by.eq(invitation.created_by),
+        ))
+        .execute(conn)
+        .await
+}
+
+/// Unused invitations, including expired ones, newest first.
+pub(crate) async fn invitations(conn: &mut Conn) -> QueryResult<Vec<Invitation>> {
+    table::table
+        .filter(dsl::user_id.is_null())
+        .filter(dsl::used_at.is_null())
+        .order(dsl::id.desc())
+        .limit(INVITATIONS_MAX)
+        .select(Invitation::as_select())
+        .load(conn)
+        .await
+}
+
+/// Returns false if there is no unused invitation with this id.
+pub(crate) async fn revoke_invitation(
+    conn: &mut Conn,
+    id: InvitationId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let unused =
+            table::table.filter(dsl::id.eq(id)).filter(dsl::user_id.is_null()).filter(dsl::used_at.is_null());
+        let revoked = diesel::delete(unused).execute(conn).await? > 0;
+        if revoked {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(revoked)
+    })
+    .await
+}
+
+pub(crate) async fn peek_invitation(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Invitation>> {
+    table::table
+        .filter(dsl::token_hash.eq(token.as_bytes().as_slice()))
+        .select(Invitation::as_select())
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// Redeems an invitation or password reset. Only one concurrent caller succeeds.
+pub(crate) async fn accept_invitation(
+    conn: &mut Conn,
+    accept: &AcceptInvitation<'_>,
+    describe: &DescribeAccepted<'_>,
+) -> QueryResult<AcceptInvitationOutcome> {
+    let accepted = in_transaction!(conn, async |conn| {
+        let valid = table::table
+            .filter(dsl::token_hash.eq(accept.token.as_bytes().as_slice()))
+            .filter(dsl::used_at.is_null())
+            .filter(dsl::expires_at.gt(accept.now));
+        let used: Option<Invitation> = diesel::update(valid)
+            .set(dsl::used_at.eq(Some(accept.now)))
+            .returning(Invitation::as_returning())
+            .get_result(conn)
+            .await
+            .optional()?;
+        let Some(invitation) = used else { return Ok(AcceptInvitationOutcome::Gone) };
+        let user = match invitation.user_id {
+            Some(id) => reset_credentials(conn, id, accept.password_hash).await?,
+            None => create_user(conn, &invitation, accept).await?,
+        };
+        if let AcceptInvitationOutcome::Done(user) = &user {
+            audit::write_audit(conn, &describe(&invitation, user)).await?;
+        }
+        match user {
+            AcceptInvitationOutcome::EmailTaken => Err(Error::RollbackTransaction),
+            other => Ok(other),
+        }
+    })
+    .await;
+    match accepted {
+        Err(Error::RollbackTransaction) => Ok(AcceptInvitationOutcome::EmailTaken),
+        other => other,
+    }
+}
+
+async fn create_user(
+    conn: &mut Conn,
+    invitation: &Invitation,
+    accept: &AcceptInvitation<'_>,
+) -> QueryResult<AcceptInvitationOutcome> {
+    let user = User {
+        id: accept.new_id,
+        email: invitation.email.clone(),
+        name: accept.name.unwrap_or(&invitation.name).to_owned(),
+        role: invitation.role,
+        password_hash: accept.password_hash.to_owned(),
+        created_at: accept.now,
+        disabled_at: None,
+    };
+    let added = users::insert(conn, &user).await?;
+    Ok(if added {
+        AcceptInvitationOutcome::Done(Box::new(user))
+    } else {
+        AcceptInvitationOutcome::EmailTaken
+    })
+}
+
+/// Sets the password, ends the user's sessions and removes their TOTP, recovery codes, passkeys and tokens.
+async fn reset_credentials(
+    conn: &mut Conn,
+    id: UserId,
+    password_hash: &str,
+) -> QueryResult<AcceptInvitationOutcome> {
+    let user = users::lock_user(conn, id).await?.filter(|user| user.disabled_at.is_none());
+    let Some(user) = user else { return Ok(AcceptInvitationOutcome::Gone) };
+    users::set_password(conn, id, password_hash).await?;
+    credentials::delete_all(conn, id).await?;
+    super::integrations::api_tokens::delete_created_by(conn, id).await?;
+    Ok(AcceptInvitationOutcome::Done(Box::new(User { password_hash: password_hash.to_owned(), ..user })))
+}
+
+/// Deletes a user's unused resets.
+pub(crate) async fn delete_resets(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    let unused = table::table.filter(dsl::user_id.eq(id)).filter(dsl::used_at.is_null());
+    diesel::delete(unused).execute(conn).await
+}
+
+/// Deletes the unused invitations and resets that a user created.
+pub(crate) async fn delete_created_by(conn: &mut Conn, id: UserId) -> QueryResult<usize> {
+    let unused = table::table.filter(dsl::created_by.eq(id)).filter(dsl::used_at.is_null());
+    diesel::delete(unused).execute(conn).await
+}
+
+pub(crate) async fn purge_invitations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
+    diesel::delete(table::table.filter(dsl::expires_at.lt(before))).execute(conn).await
+}

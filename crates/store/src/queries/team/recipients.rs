@@ -1,0 +1,335 @@
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::team::recipient::{DisabledReason, Recipient};
+use deskbell_domain::{RecipientId, Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel::result::{DatabaseErrorKind, Error};
+use diesel_async::RunQueryDsl;
+
+use super::business::settings;
+use super::conversations::lifecycle;
+use super::events::insert_deliveries;
+use super::{Conn, PipelinedConn, audit, links, time_off};
+use crate::model::admin::AuditEntry;
+use crate::model::claim::PlanUnreachable;
+use crate::model::conversation::Assignee;
+use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
+use crate::schema::recipients::dsl;
+use crate::sql::SqlJson;
+
+pub(crate) async fn recipients(conn: &mut impl PipelinedConn) -> QueryResult<Vec<Recipient>> {
+    let rows: Vec<RecipientRow> = dsl::recipients
+        .order((dsl::role.desc(), dsl::position, dsl::id))
+        .select(RecipientRow::as_select())
+        .load(conn)
+        .await?;
+    let has_time_off = rows.iter().any(|row| row.has_absences);
+    let mut recipients = rows.into_iter().map(from_row).collect::<QueryResult<Vec<_>>>()?;
+    if has_time_off {
+        time_off::load_into(conn, &mut recipients).await?;
+    }
+    Ok(recipients)
+}
+
+fn from_row(row: RecipientRow) -> QueryResult<Recipient> {
+    row.try_into().map_err(|error: deskbell_domain::phone::PhoneError| {
+        diesel::result::Error::DeserializationError(error.into())
+    })
+}
+
+pub(crate) async fn lock(conn: &mut Conn, id: RecipientId) -> QueryResult<Option<Recipient>> {
+    let row: Option<RecipientRow> = diesel::update(dsl::recipients.filter(dsl::id.eq(id)))
+        .set(dsl::position.eq(dsl::position))
+        .returning(RecipientRow::as_returning())
+        .get_result(conn)
+        .await
+        .optional()?;
+    row.map(from_row).transpose()
+}
+
+/// The verified recipient with this number.
+pub(crate) async fn id_by_phone(conn: &mut Conn, phone: &str) -> QueryResult<Option<RecipientId>> {
+    dsl::recipients
+        .filter(dsl::phone.eq(phone))
+        .filter(dsl::verified_at.is_not_null())
+        .select(dsl::id)
+        .first(conn)
+        .await
+        .optional()
+}
+
+/// The recipient linked to this user.
+pub(crate) async fn id_by_user(conn: &mut Conn, user: UserId) -> QueryResult<Option<RecipientId>> {
+    dsl::recipients.filter(dsl::user_id.eq(user)).select(dsl::id).first(conn).await.optional()
+}
+
+/// A user has at most one recipient, so any other is unlinked.
+async fn unlink_others(conn: &mut Conn, recipient: &Recipient) -> QueryResult<()> {
+    let Some(user) = recipient.user_id else { return Ok(()) };
+    let others = dsl::recipients.filter(dsl::user_id.eq(user)).filter(dsl::id.ne(recipient.id));
+    let unlinked = (dsl::user_id.eq(None::<UserId>), dsl::text_after_s.eq(0));
+    diesel::update(others).set(unlinked).execute(conn).await.map(drop)
+}
+
+/// Builds the audit entry for the other recipient that `cause` would unlink from this user, if any.
+async fn unlink_entry(
+    conn: &mut Conn,
+    recipient: &Recipient,
+    cause: &AuditEntry,
+) -> QueryResult<Option<AuditEntry>> {
+    let Some(user) = recipient.user_id else { return Ok(None) };
+    Ok(id_by_user(conn, user).await?.filter(|other| *other != recipient.id).map(|other| AuditEntry {
+        actor_id: cause.actor_id,
+        target: format!("recipient:{other}"),
+        detail: serde_json::json!({ "user_id": { "from": user, "to": null } }),
+        ..AuditEntry::new(&deskbell_domain::ManualClock::new(cause.at), &cause.actor, "recipient.update")
+    }))
+}
+
+/// Returns false if the number is taken.
+pub(crate) async fn insert(conn: &mut Conn, recipient: &Recipient) -> QueryResult<bool> {
+    unlink_others(conn, recipient).await?;
+    let added = diesel::insert_into(dsl::recipients)
+        .values((
+            dsl::id.eq(recipient.id),
+            dsl::name.eq(&recipient.name),
+            dsl::user_id.eq(recipient.user_id),
+            dsl::phone.eq(recipient.phone.as_e164()),
+            dsl::email.eq(&recipient.email),
+            dsl::email_when.eq(recipient.email_when.as_str()),
+            dsl::role.eq(recipient.role.as_str()),
+            dsl::types.eq(to_json(&recipient.types)),
+            dsl::quiet_hours.eq(to_json(&recipient.quiet_hours)),
+            dsl::position.eq(recipient.position),
+            dsl::verified_at.eq(recipient.verified_at),
+            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::texts_fail.eq(recipient.texts_fail),
+            dsl::text_after_s.eq(recipient.text_after_s),
+            // Don't notify anyone about a number that was already unreachable when imported.
+            dsl::unreachable_told.eq(recipient.is_sms_unreachable()),
+            dsl::created_at.eq(recipient.created_at),
+        ))
+        .on_conflict(dsl::phone)
+        .do_nothing()
+        .execute(conn)
+        .await?;
+    Ok(added > 0)
+}
+
+/// Returns false if there is no such recipient. Unchanged JSON columns are not rewritten: they may hold more
+/// than this release can read.
+pub(crate) async fn update(conn: &mut Conn, before: &Recipient, recipient: &Recipient) -> QueryResult<bool> {
+    let types = (before.types != recipient.types).then(|| dsl::types.eq(to_json(&recipient.types)));
+    let quiet_hours = (before.quiet_hours != recipient.quiet_hours)
+        .then(|| dsl::quiet_hours.eq(to_json(&recipient.quiet_hours)));
+    if before.user_id != recipient.user_id {
+        unlink_others(conn, recipient).await?;
+    }
+    let changed = diesel::update(dsl::recipients.filter(dsl::id.eq(recipient.id)))
+        .set((
+            dsl::name.eq(&recipient.name),
+            dsl::user_id.eq(recipient.user_id),
+            dsl::phone.eq(recipient.phone.as_e164()),
+            dsl::email.eq(&recipient.email),
+            dsl::email_when.eq(recipient.email_when.as_str()),
+            dsl::role.eq(recipient.role.as_str()),
+            types,
+            quiet_hours,
+            dsl::position.eq(recipient.position),
+            dsl::verified_at.eq(recipient.verified_at),
+            dsl::disabled_reason.eq(recipient.disabled_reason.map(DisabledReason::as_str)),
+            dsl::texts_fail.eq(recipient.texts_fail),
+            dsl::text_after_s.eq(recipient.text_after_s),
+        ))
+        .execute(conn)
+        .await?;
+    Ok(changed > 0)
+}
+
+pub(crate) async fn delete(conn: &mut Conn, id: RecipientId) -> QueryResult<bool> {
+    Ok(diesel::delete(dsl::recipients.filter(dsl::id.eq(id))).execute(conn).await? > 0)
+}
+
+pub(crate) async fn set_position(conn: &mut Conn, id: RecipientId, position: i32) -> QueryResult<usize> {
+    diesel::update(dsl::recipients.filter(dsl::id.eq(id))).set(dsl::position.eq(position)).execute(conn).await
+}
+
+/// The longest delay before an SMS is seen. A stored STOP or START further ahead came from a wrong clock.
+pub(crate) const INBOUND_DELAY_MAX: Duration = Duration::from_secs(25 * 3_600);
+
+/// Applies a STOP or START sent at `at`, unless a later one is known. Returns false if nothing changed. Opting in
+/// clears `OptedOut` and `texts_fail`, but no other reason.
+pub(crate) async fn set_opted_out(
+    conn: &mut Conn,
+    phone: &str,
+    opted_out: bool,
+    at: Timestamp,
+) -> QueryResult<bool> {
+    const OPTED_OUT: &str = DisabledReason::OptedOut.as_str();
+    let row = dsl::recipients.filter(dsl::phone.eq(phone));
+    let too_late = at.plus(INBOUND_DELAY_MAX);
+    let is_latest = dsl::opted_at.is_null().or(dsl::opted_at.le(at)).or(dsl::opted_at.gt(too_late));
+    let latest = diesel::update(row.filter(is_latest)).set(dsl::opted_at.eq(Some(at)));
+    if latest.execute(conn).await? == 0 {
+        return Ok(false);
+    }
+    let changed = if opted_out {
+        diesel::update(row).set(dsl::disabled_reason.eq(Some(OPTED_OUT))).execute(conn).await?
+    } else {
+        let row = row.filter(dsl::disabled_reason.eq(OPTED_OUT));
+        let reachable = (dsl::disabled_reason.eq(None::<&str>), dsl::texts_fail.eq(false));
+        diesel::update(row).set(reachable).execute(conn).await?
+    };
+    Ok(changed > 0)
+}
+
+/// Plans a notice each time a recipient becomes unreachable. Returns the number of deliveries.
+pub(crate) async fn plan_unreachable_notices(
+    conn: &mut Conn,
+    now: Timestamp,
+    plan: &PlanUnreachable<'_>,
+) -> QueryResult<usize> {
+    in_transaction!(conn, async |conn| {
+        let is_unreachable = dsl::disabled_reason.is_not_null().or(dsl::texts_fail);
+        let changed: Vec<RecipientRow> =
+            diesel::update(dsl::recipients.filter(dsl::unreachable_told.ne(is_unreachable)))
+                .set(dsl::unreachable_told.eq(is_unreachable))
+                .returning(RecipientRow::as_returning())
+                .get_results(conn)
+                .await?;
+        let changed: Vec<Recipient> = changed.into_iter().map(from_row).collect::<QueryResult<_>>()?;
+        let unreachable: Vec<&Recipient> = changed
+            .iter()
+            .filter(|recipient| recipient.is_sms_unreachable() && recipient.verified_at.is_some())
+            .collect();
+        if unreachable.is_empty() {
+            return Ok(0);
+        }
+        let settings = settings::settings(conn).await?.settings;
+        let people = recipients(conn).await?;
+        let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
+        let planned: Vec<_> = planned.map(|notice| Delivery::planned(notice, now)).collect();
+        insert_deliveries(conn, &planned).await?;
+        Ok(planned.len())
+    })
+    .await
+}
+
+fn to_json(value: &impl serde::Serialize) -> SqlJson {
+    SqlJson(serde_json::to_value(value).expect("recipient preferences serialize to JSON"))
+}
+
+pub(crate) async fn add_recipient(
+    conn: &mut Conn,
+    recipient: &Recipient,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let was_notifying = settings::is_anyone_notified(conn).await?;
+        let unlink_entry = unlink_entry(conn, recipient, entry).await?;
+        let added = insert(conn, recipient).await?;
+        if added {
+            if let Some(entry) = &unlink_entry {
+                audit::write_audit(conn, entry).await?;
+            }
+            settings::notify_waiting_if_newly_enabled(conn, was_notifying, entry.at).await?;
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(added)
+    })
+    .await
+}
+
+pub(crate) async fn edit_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    edit: &EditRecipient<'_>,
+    now: Timestamp,
+) -> QueryResult<RecipientEditOutcome> {
+    let edited = in_transaction!(conn, async |conn| edit_locked_recipient(conn, id, edit, now).await).await;
+    match edited {
+        Err(Error::DatabaseError(DatabaseErrorKind::UniqueViolation, _)) => {
+            Ok(RecipientEditOutcome::NumberTaken)
+        }
+        other => other,
+    }
+}
+
+/// Runs in the caller's transaction.
+pub(crate) async fn edit_locked_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    edit: &EditRecipient<'_>,
+    now: Timestamp,
+) -> QueryResult<RecipientEditOutcome> {
+    let Some(mut recipient) = lock(conn, id).await? else {
+        return Ok(RecipientEditOutcome::NotFound);
+    };
+    let (before, was_notifying) = (recipient.clone(), settings::is_anyone_notified(conn).await?);
+    let entry = edit(&mut recipient);
+    if recipient.user_id != before.user_id {
+        // The text delay was the previous user's preference.
+        recipient.text_after_s = 0;
+    }
+    if let Some(entry) = unlink_entry(conn, &recipient, &entry).await? {
+        audit::write_audit(conn, &entry).await?;
+    }
+    update(conn, &before, &recipient).await?;
+    settings::record_change(conn, now).await?;
+    settings::notify_waiting_if_newly_enabled(conn, was_notifying, now).await?;
+    let lost_verification = before.verified_at.is_some() && recipient.verified_at.is_none();
+    if recipient.phone != before.phone || lost_verification {
+        links::revoke_for_recipient(conn, id, now).await?;
+        lifecycle::release_all(conn, Assignee::Recipient(id), now).await?;
+    } else if before.email.is_some() && recipient.email != before.email {
+        links::revoke_for_recipient(conn, id, now).await?;
+    }
+    audit::write_audit(conn, &entry).await?;
+    Ok(RecipientEditOutcome::Done(Box::new(recipient)))
+}
+
+pub(crate) async fn reorder_recipients(
+    conn: &mut Conn,
+    ids: &[RecipientId],
+    entry: &AuditEntry,
+) -> QueryResult<Option<Vec<Recipient>>> {
+    in_transaction!(conn, async |conn| {
+        let known: BTreeSet<RecipientId> =
+            recipients(conn).await?.into_iter().map(|recipient| recipient.id).collect();
+        if ids.len() != known.len() || ids.iter().copied().collect::<BTreeSet<_>>() != known {
+            return Ok(None);
+        }
+        // Lock rows in id order, whatever the requested order.
+        for id in known {
+            let index =
+                ids.iter().position(|wanted| *wanted == id).and_then(|index| i32::try_from(index).ok());
+            set_position(conn, id, index.unwrap_or(i32::MAX)).await?;
+        }
+        audit::write_audit(conn, entry).await?;
+        recipients(conn).await.map(Some)
+    })
+    .await
+}
+
+pub(crate) async fn remove_recipient(
+    conn: &mut Conn,
+    id: RecipientId,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        if lock(conn, id).await?.is_none() {
+            return Ok(false);
+        }
+        super::routing::groups::remove_from_rotations(conn, id, entry.at).await?;
+        delete(conn, id).await?;
+        settings::record_change(conn, entry.at).await?;
+        links::revoke_for_recipient(conn, id, entry.at).await?;
+        lifecycle::release_all(conn, Assignee::Recipient(id), entry.at).await?;
+        audit::write_audit(conn, entry).await?;
+        Ok(true)
+    })
+    .await
+}

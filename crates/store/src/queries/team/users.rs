@@ -1,0 +1,213 @@
+use std::collections::HashMap;
+
+use deskbell_domain::team::user::UserRole;
+use deskbell_domain::{Timestamp, UserId};
+use diesel::QueryResult;
+use diesel::dsl::max;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::lifecycle;
+use super::{Conn, audit, invitations, recipients};
+use crate::model::account::{EditUser, SignInStatus, SignInStatuses, UserEditOutcome};
+use crate::model::admin::AuditEntry;
+use crate::model::conversation::Assignee;
+use crate::model::recipient::EditRecipient;
+use crate::model::user::{Teammate, User};
+use crate::schema::{passkeys, sessions, totp, users};
+use crate::sql::coalesce;
+
+pub(crate) async fn count_users(conn: &mut Conn) -> QueryResult<i64> {
+    users::table.count().get_result(conn).await
+}
+
+/// Returns false if the email address is taken.
+pub(crate) async fn insert(conn: &mut Conn, user: &User) -> QueryResult<bool> {
+    let added = diesel::insert_into(users::table)
+        .values((
+            users::id.eq(user.id),
+            users::email.eq(&user.email),
+            users::name.eq(&user.name),
+            users::role.eq(user.role.as_str()),
+            users::password_hash.eq(&user.password_hash),
+            users::created_at.eq(user.created_at),
+            users::disabled_at.eq(user.disabled_at),
+        ))
+        .on_conflict(users::email)
+        .do_nothing()
+        .execute(conn)
+        .await?;
+    Ok(added > 0)
+}
+
+pub(crate) async fn users(conn: &mut Conn, limit: i64) -> QueryResult<Vec<User>> {
+    users::table.order(users::id).limit(limit).select(User::as_select()).load(conn).await
+}
+
+pub(crate) async fn teammates(conn: &mut Conn, limit: i64) -> QueryResult<Vec<Teammate>> {
+    users::table.order(users::id).limit(limit).select(Teammate::as_select()).load(conn).await
+}
+
+pub(crate) async fn user_by_email(conn: &mut Conn, email: &str) -> QueryResult<Option<User>> {
+    users::table.filter(users::email.eq(email)).select(User::as_select()).first(conn).await.optional()
+}
+
+pub(crate) async fn user(conn: &mut Conn, id: UserId) -> QueryResult<Option<User>> {
+    users::table.filter(users::id.eq(id)).select(User::as_select()).first(conn).await.optional()
+}
+
+pub(crate) async fn is_disabled(conn: &mut Conn, id: UserId) -> QueryResult<bool> {
+    let disabled = users::table.filter(users::id.eq(id)).filter(users::disabled_at.is_not_null());
+    Ok(disabled.count().get_result::<i64>(conn).await? > 0)
+}
+
+/// The key that proves a browser is known to a user. It survives password changes.
+pub(crate) async fn browser_key(conn: &mut Conn, id: UserId) -> QueryResult<Option<String>> {
+    let key = coalesce(users::browser_key, users::password_hash);
+    users::table.filter(users::id.eq(id)).select(key).first(conn).await.optional()
+}
+
+/// Also ends all of the user's sessions.
+pub(crate) async fn set_password(conn: &mut Conn, id: UserId, hash: &str) -> QueryResult<()> {
+    let browser_key = coalesce(users::browser_key, users::password_hash).nullable();
+    diesel::update(users::table.filter(users::id.eq(id)))
+        .set((users::browser_key.eq(browser_key), users::password_hash.eq(hash)))
+        .execute(conn)
+        .await?;
+    diesel::delete(sessions::table.filter(sessions::user_id.eq(id))).execute(conn).await?;
+    Ok(())
+}
+
+pub(crate) async fn add_user(conn: &mut Conn, user: &User, entry: &AuditEntry) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| {
+        let added = insert(conn, user).await?;
+        if added {
+            audit::write_audit(conn, entry).await?;
+        }
+        Ok(added)
+    })
+    .await
+}
+
+pub(crate) async fn change_password(
+    conn: &mut Conn,
+    user: &User,
+    hash: &str,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        set_password(conn, user.id, hash).await?;
+        invitations::delete_resets(conn, user.id).await?;
+        audit::write_audit(conn, entry).await
+    })
+    .await
+}
+
+/// Locks all admins, so that concurrent edits cannot remove the last one. A former admin's unused invitations
+/// are deleted. A disabled user is logged out, their API tokens are deleted, and their conversations are released.
+pub(crate) async fn edit_team_member(
+    conn: &mut Conn,
+    id: UserId,
+    edit: &EditUser<'_>,
+    edit_recipient: Option<&EditRecipient<'_>>,
+) -> QueryResult<UserEditOutcome> {
+    in_transaction!(conn, async |conn| {
+        let admins = lock_admins(conn).await?;
+        let Some(mut user) = lock_user(conn, id).await? else { return Ok(UserEditOutcome::NotFound) };
+        let was_disabled = user.disabled_at.is_some();
+        let entry = edit(&mut user);
+        let is_active_admin = user.role == UserRole::Admin && user.disabled_at.is_none();
+        if !is_active_admin && admins == [id] {
+            return Ok(UserEditOutcome::LastAdmin);
+        }
+        diesel::update(users::table.filter(users::id.eq(id)))
+            .set((
+                users::name.eq(&user.name),
+                users::role.eq(user.role.as_str()),
+                users::disabled_at.eq(user.disabled_at),
+            ))
+            .execute(conn)
+            .await?;
+        if !is_active_admin {
+            invitations::delete_created_by(conn, id).await?;
+        }
+        // Someone disabled by an earlier release may still have tokens, which enabling them would revive.
+        if was_disabled || user.disabled_at.is_some() {
+            super::integrations::api_tokens::delete_created_by(conn, id).await?;
+        }
+        if user.disabled_at.is_some() {
+            super::sessions::end_sessions(conn, id).await?;
+            invitations::delete_resets(conn, id).await?;
+            lifecycle::release_all(conn, Assignee::User(id), entry.at).await?;
+        }
+        if let (Some(edit), Some(recipient)) = (edit_recipient, recipients::id_by_user(conn, id).await?) {
+            recipients::edit_locked_recipient(conn, recipient, edit, entry.at).await?;
+        }
+        audit::write_audit(conn, &entry).await?;
+        Ok(UserEditOutcome::Done(Box::new(user)))
+    })
+    .await
+}
+
+/// Locks the active admins with a no-op update.
+pub(crate) async fn lock_admins(conn: &mut Conn) -> QueryResult<Vec<UserId>> {
+    diesel::update(users::table)
+        .filter(users::role.eq(UserRole::Admin.as_str()))
+        .filter(users::disabled_at.is_null())
+        .set(users::role.eq(users::role))
+        .returning(users::id)
+        .get_results(conn)
+        .await
+}
+
+pub(crate) async fn lock_user(conn: &mut Conn, id: UserId) -> QueryResult<Option<User>> {
+    diesel::update(users::table.filter(users::id.eq(id)))
+        .set(users::role.eq(users::role))
+        .returning(User::as_returning())
+        .get_result(conn)
+        .await
+        .optional()
+}
+
+/// Users with no TOTP, passkey or session are omitted.
+pub(crate) async fn sign_in_statuses(conn: &mut Conn) -> QueryResult<SignInStatuses> {
+    let mut statuses: HashMap<UserId, SignInStatus> = HashMap::new();
+    let confirmed: Vec<UserId> =
+        totp::table.filter(totp::confirmed_at.is_not_null()).select(totp::user_id).load(conn).await?;
+    for id in confirmed {
+        statuses.entry(id).or_default().totp = true;
+    }
+    let counted: Vec<(UserId, i64)> = passkeys::table
+        .group_by(passkeys::user_id)
+        .select((passkeys::user_id, diesel::dsl::count_star()))
+        .load(conn)
+        .await?;
+    for (id, count) in counted {
+        statuses.entry(id).or_default().passkeys = count;
+    }
+    let seen: Vec<(Option<UserId>, Option<Timestamp>)> = sessions::table
+        .filter(sessions::user_id.is_not_null())
+        .group_by(sessions::user_id)
+        .select((sessions::user_id, max(sessions::expires_at)))
+        .load(conn)
+        .await?;
+    for (id, until) in seen {
+        let (Some(id), Some(until)) = (id, until) else { continue };
+        statuses.entry(id).or_default().session_until = Some(until);
+    }
+    Ok(statuses)
+}
+
+/// Returns the user's sign-in status, without `session_until`, and when their away status ends.
+pub(crate) async fn sign_in_status(
+    conn: &mut Conn,
+    id: UserId,
+) -> QueryResult<(SignInStatus, Option<Timestamp>)> {
+    let confirmed = totp::table.filter(totp::user_id.eq(id)).filter(totp::confirmed_at.is_not_null());
+    let totp: i64 = confirmed.count().get_result(conn).await?;
+    let passkeys: i64 = passkeys::table.filter(passkeys::user_id.eq(id)).count().get_result(conn).await?;
+    let away: Option<Option<Timestamp>> =
+        users::table.filter(users::id.eq(id)).select(users::away_until).first(conn).await.optional()?;
+    let sign_in_status = SignInStatus { totp: totp > 0, passkeys, session_until: None };
+    Ok((sign_in_status, away.flatten()))
+}

@@ -1,0 +1,217 @@
+//! Test fixtures: plausible, unique values for tests to adjust.
+
+use std::sync::Arc;
+
+use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::user::UserRole;
+use deskbell_domain::{
+    ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, RecipientId, UserId,
+};
+use deskbell_store::model::conversation::{Message, NewReply};
+use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::user::User;
+use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent, StartConversation, Visitor};
+use uuid::Uuid;
+
+use crate::db::Db;
+
+pub fn random_hash() -> TokenHash {
+    let (one, other) = (Uuid::new_v4(), Uuid::new_v4());
+    let bytes: Vec<u8> = one.as_bytes().iter().chain(other.as_bytes()).copied().collect();
+    TokenHash::from_bytes(bytes.try_into().expect("two UUIDs are 32 bytes"))
+}
+
+/// An event whose payload contains its message's sequence number.
+pub fn pending_event(clock: &dyn Clock, name: &'static str) -> PendingEvent {
+    PendingEvent {
+        event_id: EventId::mint(clock),
+        name,
+        encode: Arc::new(|seq| format!("message {seq}").into_bytes()),
+    }
+}
+
+pub fn start(db: &Db, body: &str) -> StartConversation {
+    start_with_clock(&db.clock, body)
+}
+
+pub fn start_with_clock(clock: &dyn Clock, body: &str) -> StartConversation {
+    StartConversation {
+        conversation_id: ConversationId::mint(clock),
+        message_id: MessageId::mint(clock),
+        client_message_id: ClientMessageId::mint(clock),
+        token_hash: random_hash(),
+        body: body.to_owned(),
+        files: Default::default(),
+        visitor: Visitor::default(),
+        now: clock.now(),
+        unassigned_due_at: None,
+        urgent: false,
+        event: pending_event(clock, "new_chat"),
+    }
+}
+
+pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
+    AppendMessage {
+        conversation_id: to.conversation_id,
+        message_id: MessageId::mint(&db.clock),
+        client_message_id: ClientMessageId::mint(&db.clock),
+        token_hash: to.token_hash,
+        body: body.to_owned(),
+        files: Default::default(),
+        now: db.now(),
+        needs_reply: true,
+        ends_urgency: false,
+        by_text: None,
+        urgent_event: None,
+    }
+}
+
+pub fn urgent_append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
+    AppendMessage { urgent_event: Some(pending_event(&db.clock, "urgent_chat")), ..append(db, to, body) }
+}
+
+/// A client retry of the same request, with new server-generated IDs.
+pub fn retried_start(clock: &dyn Clock, first: &StartConversation) -> StartConversation {
+    StartConversation {
+        conversation_id: ConversationId::mint(clock),
+        message_id: MessageId::mint(clock),
+        event: pending_event(clock, "new_chat"),
+        ..first.clone()
+    }
+}
+
+pub fn retried_append(db: &Db, first: &AppendMessage) -> AppendMessage {
+    AppendMessage { message_id: MessageId::mint(&db.clock), ..first.clone() }
+}
+
+pub fn reply(db: &Db, to: &StartConversation, author_id: Option<UserId>, body: &str) -> NewReply {
+    NewReply {
+        conversation_id: to.conversation_id,
+        id: MessageId::mint(&db.clock),
+        client_message_id: ClientMessageId::mint(&db.clock),
+        author_id,
+        recipient_id: None,
+        body: body.to_owned(),
+        files: Default::default(),
+        last_seen_seq: None,
+        now: db.now(),
+    }
+}
+
+pub async fn create_chat(db: &Db, body: &str) -> StartConversation {
+    let command = start(db, body);
+    expect_created(db.store.start_conversation(command.clone()).await);
+    command
+}
+
+#[track_caller]
+pub fn expect_created(outcome: Result<IngestedMessage, IngestError>) -> Message {
+    match outcome {
+        Ok(IngestedMessage::Created(message)) => message,
+        other => panic!("expected a new message, got {other:?}"),
+    }
+}
+
+#[track_caller]
+pub fn expect_repeated(outcome: Result<IngestedMessage, IngestError>) -> Message {
+    match outcome {
+        Ok(IngestedMessage::Duplicate(message)) => message,
+        other => panic!("expected a repeated message, got {other:?}"),
+    }
+}
+
+pub fn event(db: &Db, name: &str) -> OutboxEvent {
+    OutboxEvent { id: EventId::mint(&db.clock), name: name.to_owned(), payload: vec![0, 1, 255] }
+}
+
+/// The phone number ends in `number`.
+pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
+    Recipient {
+        id: RecipientId::mint(&db.clock),
+        name: format!("Person {number}"),
+        phone: PhoneNumber::from_e164_stored(&format!("+1415555{number:04}")).unwrap(),
+        role,
+        types: None,
+        quiet_hours: None,
+        position: i32::try_from(number).unwrap(),
+        verified_at: Some(db.now()),
+        disabled_reason: None,
+        email: None,
+        email_when: EmailPolicy::Never,
+        texts_fail: false,
+        has_device: false,
+        text_after_s: 0,
+        time_off: Vec::new(),
+        user_id: None,
+        created_at: db.now(),
+    }
+}
+
+pub const NEW_CHAT: NoticeKind = NoticeKind::Chat(NoticeType::NewChat);
+pub const URGENT_CHAT: NoticeKind = NoticeKind::Chat(NoticeType::UrgentChat);
+
+/// A notice that is due now.
+pub fn delivery(db: &Db, event_id: EventId, to: &Recipient, kind: NoticeKind) -> NewDelivery {
+    NewDelivery {
+        id: DeliveryId::mint(&db.clock),
+        event_id,
+        conversation_id: Some(ConversationId::mint(&db.clock)),
+        recipient: Some(DeliveryRecipient {
+            id: to.id,
+            name: to.name.clone(),
+            role: to.role,
+            phone: to.phone.as_e164().to_owned(),
+        }),
+        provider: "twilio",
+        kind,
+        facts: NoticeFacts {
+            business_name: "Bücher & Söhne".to_owned(),
+            customer_name: Some("Ann \"Bee\"".to_owned()),
+            preview: format!("Where is my order {event_id}? 📦"),
+            ..NoticeFacts::default()
+        },
+        suppressed: None,
+        due_at: db.now(),
+        text_after_s: 0,
+    }
+}
+
+/// Records one event with these deliveries, adding any missing recipients.
+pub async fn plan_deliveries(db: &Db, rows: Vec<NewDelivery>) {
+    let existing = db.store.recipients().await.unwrap();
+    let is_new = |person: &&DeliveryRecipient| existing.iter().all(|known| known.id != person.id);
+    for person in rows.iter().filter_map(|row| row.recipient.as_ref()).filter(is_new) {
+        let phone = PhoneNumber::from_e164_stored(&person.phone).unwrap();
+        let person = Recipient { id: person.id, phone, ..recipient(db, person.role, 0) };
+        db.store.add_recipient(&person, &db.audit_entry("recipient.add")).await.unwrap();
+    }
+    let event_id = rows.first().expect("rows should not be empty").event_id;
+    let recorded =
+        db.store.record_events("notifier", &[event_id], db.now(), &|_, _, _| rows.clone()).await.unwrap();
+    assert_eq!(recorded.len(), 1);
+}
+
+/// Each notice has its own event.
+pub async fn plan_notices(db: &Db, to: &Recipient, kind: NoticeKind, count: usize) {
+    for _ in 0..count {
+        let event_id = EventId::mint(&db.clock);
+        plan_deliveries(db, vec![delivery(db, event_id, to, kind)]).await;
+    }
+}
+
+pub fn user(db: &Db, email: &str) -> User {
+    User {
+        id: UserId::mint(&db.clock),
+        email: email.to_owned(),
+        name: "Agent".to_owned(),
+        role: UserRole::Agent,
+        password_hash: "$argon2id$…".to_owned(),
+        created_at: db.now(),
+        disabled_at: None,
+    }
+}

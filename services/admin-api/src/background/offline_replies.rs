@@ -1,0 +1,38 @@
+//! Forwards unseen replies to customers and follows up on undelivered ones. The notifier reads these
+//! deliveries from the database, so events never carry a customer's number.
+
+use std::sync::Arc;
+
+use deskbell_domain::offline_replies::GRACE_MAX;
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::StoreResult;
+
+use crate::state::AppState;
+
+const BATCH: i64 = 100;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("offline replies", &stop, || process_due(&state)).await;
+}
+
+/// A failure in one chat does not block the others.
+async fn process_due(state: &AppState) -> StoreResult<()> {
+    let (store, clock, country) = (&state.store, &*state.clock, state.site.default_country);
+    let publish_change = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    let mut result = Ok(());
+    for id in store.unseen_replies_due(state.now(), BATCH).await? {
+        match store.check_unseen_replies(id, clock, country, None).await {
+            Ok(Some(next_check_at)) if next_check_at.since(state.now()) <= GRACE_MAX => {}
+            Ok(_) => publish_change(id),
+            Err(error) => result = Err(error),
+        }
+    }
+    for text in store.undelivered_replies(BATCH).await? {
+        result = store.follow_up_undelivered(&text, clock, country).await.and(result);
+        text.conversation_id.into_iter().for_each(publish_change);
+    }
+    result
+}

@@ -1,0 +1,89 @@
+//! Sends webhooks and transcripts. Each webhook has its own worker, so a slow endpoint doesn't block the
+//! others.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+use std::time::{Duration, Instant};
+
+use deskbell_domain::WebhookId;
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::StoreResult;
+use deskbell_store::model::integration::{AttemptResult, OutboundJob};
+use futures_util::future::join_all;
+use tokio::sync::Mutex;
+use tokio::task::JoinHandle;
+
+use crate::outbound::attempt;
+use crate::state::AppState;
+
+const CONCURRENCY: i64 = 4;
+/// Twice the attempt timeout.
+const LEASE: Duration = Duration::from_secs(30);
+
+type Workers = HashMap<Option<WebhookId>, JoinHandle<()>>;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    let workers = Mutex::new(Workers::new());
+    poll("webhooks and transcripts", &stop, || spawn_workers(&state, &workers, &stop)).await;
+    // Jobs that don't finish before shutdown are retried when their lease expires.
+    join_all(workers.into_inner().into_values()).await;
+}
+
+async fn spawn_workers(
+    state: &Arc<AppState>,
+    workers: &Mutex<Workers>,
+    stop: &CancellationToken,
+) -> StoreResult<()> {
+    let mut workers = workers.lock().await;
+    workers.retain(|_, worker| !worker.is_finished());
+    for webhook in state.store.due_outbound_targets(state.now()).await? {
+        let (state, stop) = (Arc::clone(state), stop.clone());
+        workers.entry(webhook).or_insert_with(|| {
+            tokio::spawn(async move {
+                if let Err(error) = run_worker(&state, webhook, &stop).await {
+                    tracing::warn!(
+                        name: "retry", error = %error,
+                        "failed to process webhooks and transcripts; retrying"
+                    );
+                    stop.run_until_cancelled(tokio::time::sleep(LEASE / 6)).await;
+                }
+            })
+        });
+    }
+    Ok(())
+}
+
+async fn run_worker(
+    state: &AppState,
+    webhook: Option<WebhookId>,
+    stop: &CancellationToken,
+) -> StoreResult<()> {
+    while !stop.is_cancelled() {
+        let now = state.now();
+        let claimed = state.store.claim_outbound_jobs(webhook, now, now.plus(LEASE), CONCURRENCY).await?;
+        if claimed.is_empty() {
+            break;
+        }
+        join_all(claimed.iter().map(|job| send(state, job)))
+            .await
+            .into_iter()
+            .collect::<StoreResult<()>>()?;
+    }
+    Ok(())
+}
+
+async fn send(state: &AppState, job: &OutboundJob) -> StoreResult<()> {
+    let started = Instant::now();
+    let result = Box::pin(attempt(state, job)).await?;
+    let result = AttemptResult {
+        duration_ms: i32::try_from(started.elapsed().as_millis()).unwrap_or(i32::MAX),
+        ..result
+    };
+    state.store.settle_outbound_job(job, &result, &*state.clock, state.site.default_country).await?;
+    if let (None, Some(chat)) = (job.hook_id, job.conversation_id) {
+        hint::publish_activity(&state.bus, chat, ConversationActivity::Changed);
+    }
+    Ok(())
+}

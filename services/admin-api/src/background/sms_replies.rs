@@ -1,0 +1,134 @@
+//! Forwards staff SMS replies to customers. If the outcome isn't obvious, the sender gets a receipt with a
+//! link.
+
+mod receipt;
+
+use std::sync::Arc;
+
+use deskbell_domain::business::clock::BusinessClock;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, EventId, Timestamp};
+use deskbell_live::hint;
+use deskbell_live::hint::ConversationActivity;
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::conversation::{Assignee, ConversationChange};
+use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::sms_reply::{SettleSmsReply, SmsReply, SmsReplyOutcome};
+use deskbell_store::{Store, StoreResult};
+use serde_json::json;
+
+use crate::audit::Actor;
+use crate::conversations::{change, reply};
+use crate::state::AppState;
+use crate::view::user::Names;
+use crate::{audit, events};
+
+const BATCH: i64 = 100;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("SMS replies", &stop, || settle_all(&state)).await;
+}
+
+/// One failed reply doesn't block the others.
+async fn settle_all(state: &AppState) -> StoreResult<()> {
+    let mut result = Ok(());
+    for sid in state.store.pending_sms_replies(BATCH).await? {
+        result = settle(state, &sid).await.and(result);
+    }
+    notify_undelivered_photo(state).await.and(result)
+}
+
+/// Photos are fetched after their text is forwarded, so a failed photo needs a separate receipt.
+async fn notify_undelivered_photo(state: &AppState) -> StoreResult<()> {
+    let Some((file, id, seq)) = state.store.next_missed_mms().await? else { return Ok(()) };
+    let message = state.store.messages(id, seq - 1, 1).await?.messages.pop();
+    if let Some(sender) = message.and_then(|message| message.recipient_id) {
+        let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
+        let receipt = format!(
+            "photo not delivered to {}. Send it in the chat:",
+            name.as_deref().unwrap_or("the customer")
+        );
+        // Using the file key as the event ID makes this idempotent.
+        let event = events::reply_receipt(
+            &*state.clock,
+            EventId::from_uuid(file.as_uuid()),
+            sender,
+            Some(id),
+            receipt,
+            false,
+        );
+        if state.store.write_unaudited_event(&event, state.now(), state.lease_until()).await? {
+            state.publish(event);
+        }
+    }
+    state.store.settle_missed_mms(id, seq).await.map(drop)
+}
+
+/// Processes a staff text and writes its receipt in one transaction. Returns `None` if it was already
+/// settled.
+pub async fn settle_sms_reply(
+    store: &Store,
+    clock: &dyn Clock,
+    default_country: Country,
+    lease_until: Timestamp,
+    sid: &str,
+) -> StoreResult<Option<(SmsReply, Option<OutboxEvent>)>> {
+    let names = Names::load(store).await?;
+    let business_clock = store.settings().await?.settings.clock(default_country, clock.now());
+    let describe = &|sms: &SmsReply| receipt_and_audit_entry(clock, &names, &business_clock, sms);
+    store.settle_sms_reply(sid, &SettleSmsReply { clock, default_country, lease_until, describe }).await
+}
+
+async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
+    let country = state.site.default_country;
+    let settled = settle_sms_reply(&state.store, &*state.clock, country, state.lease_until(), sid).await?;
+    let Some((sms, event)) = settled else { return Ok(()) };
+    if let Some(event) = event {
+        state.publish(event);
+    }
+    let by = Assignee::Recipient(sms.sender.id);
+    match &sms.outcome {
+        SmsReplyOutcome::Sent { customer, messages, .. } => {
+            reply::broadcast(state, customer.conversation.id, messages, by).await;
+        }
+        SmsReplyOutcome::Claimed { customer, by: None } => {
+            let (id, seq) = (customer.conversation.id, customer.conversation.seen_by_agent);
+            hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
+            change::broadcast(state, id, ConversationChange::ClaimByLink(sms.sender.id), by).await;
+        }
+        _ => {}
+    }
+    Ok(())
+}
+
+fn receipt_and_audit_entry(
+    clock: &dyn Clock,
+    names: &Names,
+    business_clock: &BusinessClock,
+    sms: &SmsReply,
+) -> (Option<OutboxEvent>, Option<AuditEntry>) {
+    let receipt = receipt::build(sms, names, business_clock);
+    let event = receipt.map(|(chat, receipt)| {
+        events::reply_receipt(
+            clock,
+            EventId::mint(clock),
+            sms.sender.id,
+            chat.map(|chat| chat.id),
+            receipt,
+            sms.is_in_thread,
+        )
+    });
+    let entry = match &sms.outcome {
+        SmsReplyOutcome::Claimed { customer, by: None } => {
+            let name = &sms.sender.name;
+            let actor = if sms.is_keypress { Actor::call_recipient(name) } else { Actor::sms_sender(name) };
+            let change = ConversationChange::ClaimByLink(sms.sender.id);
+            Some(audit::conversation_entry(clock, &actor, customer.conversation.id, change, json!({})))
+        }
+        _ => None,
+    };
+    (event, entry)
+}

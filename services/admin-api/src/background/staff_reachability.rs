@@ -1,0 +1,46 @@
+//! Determines whether staff can be notified, and keeps the result current for chat-api.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_doctor::missing_services;
+use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker, StaffReachability};
+use deskbell_live::hint;
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll_every;
+use deskbell_store::StoreResult;
+
+use crate::state::AppState;
+
+const INTERVAL: Duration = Duration::from_secs(3);
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll_every(INTERVAL, "notification status updates", &stop, || publish(&state)).await;
+}
+
+async fn publish(state: &AppState) -> StoreResult<()> {
+    let urgent = read(state).await?.urgent;
+    if state.store.can_notify().await? != urgent {
+        state.store.set_can_notify(urgent, state.now()).await?;
+        hint::publish_settings_changed(&state.bus);
+    }
+    Ok(())
+}
+
+pub(crate) async fn read(state: &AppState) -> StoreResult<StaffReachability> {
+    let (stored, recipients) = (state.store.settings().await?, state.store.recipients().await?);
+    Ok(channels(state).await?.reachability(&stored.settings, &recipients))
+}
+
+pub(crate) async fn channels(state: &AppState) -> StoreResult<ChannelStatus> {
+    let mut channels = state.store.staff_channels(state.now()).await?;
+    let missing = missing_services(&state.store.heartbeats().await?, state.now());
+    // If our own heartbeat looks old too, the clock has jumped.
+    let is_notifier_missing = missing.contains(&"sms-notifier") && !missing.contains(&"admin-api");
+    channels.outage =
+        (is_notifier_missing || !state.bus.health().is_ready()).then_some(NotificationBlocker::NotifierDown);
+    if state.site.push_disabled_reason.is_some() {
+        channels.push_to.clear();
+    }
+    Ok(channels)
+}

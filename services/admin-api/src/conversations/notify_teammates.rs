@@ -1,0 +1,78 @@
+//! Tells the other notified recipients who claimed, replied to, or closed an urgent chat.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
+use deskbell_http::Problem;
+use deskbell_store::model::conversation::Assignee;
+
+use crate::events;
+use crate::problems::{no_such_conversation, store_problem};
+use crate::state::AppState;
+use crate::view::user::Names;
+
+/// Recipients notified earlier than this are skipped, since they may have gone back to sleep.
+const NOTIFIED_WITHIN: Duration = Duration::from_secs(60 * 60);
+
+/// The change is already committed, so a failure is only logged.
+pub(super) async fn notify_teammates(state: &AppState, id: ConversationId, claimer: Assignee) {
+    if let Err(problem) = try_notify(state, id, claimer).await {
+        tracing::warn!(error = %problem, "failed to notify teammates that an urgent chat was claimed");
+    }
+}
+
+async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> Result<(), Problem> {
+    let since = state.now().minus(NOTIFIED_WITHIN);
+    let notified = state.store.urgent_notice_recipients(id, since).await.map_err(store_problem)?;
+    if notified.is_empty() {
+        return Ok(());
+    }
+    let names = Names::read(&state.store).await?;
+    let conversation = state.store.conversation(id).await.map_err(store_problem)?;
+    let conversation = conversation.ok_or_else(no_such_conversation)?;
+    // A teammate's reply doesn't reassign the chat.
+    let assignee = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
+    if assignee
+        .is_some_and(|assignee| canonical_assignee(assignee, &names) != canonical_assignee(claimer, &names))
+    {
+        return Ok(());
+    }
+    let claimer_name = match claimer {
+        Assignee::User(user) => names.user_name(user),
+        Assignee::Recipient(recipient) => names.recipient(recipient),
+    };
+    for (recipient, delivery_id) in other_recipients(&notified, claimer, &names) {
+        let event = events::chat_claimed(&*state.clock, delivery_id, recipient, &conversation, claimer_name);
+        let lease_until = state.lease_until();
+        if state.store.write_unaudited_event(&event, state.now(), lease_until).await.map_err(store_problem)? {
+            state.publish(event);
+        }
+    }
+    Ok(())
+}
+
+/// Maps a recipient to their linked user, so that both count as one person.
+fn canonical_assignee(assignee: Assignee, names: &Names) -> Assignee {
+    match assignee {
+        Assignee::Recipient(phone) => names.linked_user(phone).map_or(assignee, Assignee::User),
+        Assignee::User(_) => assignee,
+    }
+}
+
+/// Excludes the claimer's phone. An unlinked phone counts as theirs if it has their name or was the only one
+/// notified.
+fn other_recipients(
+    notified: &[(RecipientId, DeliveryId)],
+    claimer: Assignee,
+    names: &Names,
+) -> impl Iterator<Item = (RecipientId, DeliveryId)> {
+    let is_claimer = move |phone| match claimer {
+        Assignee::Recipient(recipient) => phone == recipient,
+        Assignee::User(user) => match names.linked_user(phone) {
+            Some(owner) => owner == user,
+            None => notified.len() == 1 || names.recipient(phone) == names.user_name(user),
+        },
+    };
+    notified.iter().copied().filter(move |(phone, _)| !is_claimer(*phone))
+}

@@ -1,0 +1,78 @@
+//! Sends staff replies to customers.
+
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_http::Problem;
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::StoreResult;
+use deskbell_store::model::conversation::{Assignee, Message, NewReply, ReplyOutcome};
+use serde_json::json;
+
+use super::notify_teammates::notify_teammates;
+use super::{cancel_texts, follow_up};
+use crate::audit::{self, Actor};
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+pub(crate) fn new_reply(
+    state: &AppState,
+    id: ConversationId,
+    by: Assignee,
+    client_message_id: ClientMessageId,
+    (body, files): (MessageBody, Attachments),
+) -> NewReply {
+    let (author_id, recipient_id) = match by {
+        Assignee::User(user) => (Some(user), None),
+        Assignee::Recipient(recipient) => (None, Some(recipient)),
+    };
+    NewReply {
+        conversation_id: id,
+        id: MessageId::mint(&*state.clock),
+        client_message_id,
+        author_id,
+        recipient_id,
+        body: body.into_string(),
+        files,
+        last_seen_seq: None,
+        now: state.now(),
+    }
+}
+
+/// Stores and broadcasts a reply. Idempotent on `client_message_id`.
+pub(crate) async fn send_reply(
+    state: &AppState,
+    by: Assignee,
+    reply: &NewReply,
+) -> Result<ReplyOutcome, Problem> {
+    let outcome = state.store.create_reply(reply).await.map_err(store_problem)?;
+    if let ReplyOutcome::Created(message) = &outcome {
+        broadcast(state, reply.conversation_id, std::slice::from_ref(message), by).await;
+    }
+    Ok(outcome)
+}
+
+/// Pushes committed replies to open admin panels and widgets, and updates previously notified recipients.
+pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[Message], by: Assignee) {
+    for message in replies {
+        state.live.rooms.publish(message);
+        hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
+    }
+    cancel_texts::on_claim(state, id, by).await;
+    notify_teammates(state, id, by).await;
+    follow_up::settle(state, id, by).await;
+}
+
+/// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.
+pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
+    let entry = audit::entry(
+        &*state.clock,
+        actor,
+        "conversation.send_now",
+        audit::conversation_target(id),
+        json!({}),
+    );
+    state.store.check_unseen_replies(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
+    hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    Ok(())
+}

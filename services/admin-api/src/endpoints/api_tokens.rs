@@ -1,0 +1,17 @@
+//! API tokens for the business's own integrations.
+
+pub(crate) mod add;
+pub(crate) mod list;
+pub(crate) mod remove;
+
+use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::integration::ApiToken;
+use serde_json::json;
+
+use crate::audit::{self, Actor};
+use crate::state::AppState;
+
+fn audit_entry(state: &AppState, actor: &Actor, action: &'static str, token: &ApiToken) -> AuditEntry {
+    let detail = json!({ "name": token.name, "role": token.role, "expires_at": token.expires_at });
+    audit::entry(&*state.clock, actor, action, format!("token:{}", token.id), detail)
+}

@@ -1,0 +1,27 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::api_token::TokenView;
+
+/// A list of API tokens. You can have up to 20.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ApiTokens {
+    tokens: Vec<TokenView>,
+}
+
+/// List API tokens
+#[utoipa::path(get, path = "/api/v1/tokens", operation_id = "list_tokens", tag = "connections",
+    responses((status = 200, description = "All API tokens, oldest first.", body = ApiTokens))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<ApiTokens>, Problem> {
+    let mut tokens = Vec::new();
+    for token in state.store.api_tokens().await.map_err(store_problem)? {
+        let creator = state.store.user(token.user_id).await.map_err(store_problem)?;
+        tokens.extend(creator.map(|creator| TokenView::new(token, creator, state.now())));
+    }
+    Ok(Json(ApiTokens { tokens }))
+}

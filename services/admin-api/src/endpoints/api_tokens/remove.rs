@@ -1,0 +1,26 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::ApiTokenId;
+use deskbell_http::Problem;
+
+use crate::access::AdminUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Revoke an API token
+#[utoipa::path(delete, path = "/api/v1/tokens/{id}", operation_id = "remove_token", tag = "connections",
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The token was revoked."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<ApiTokenId>,
+) -> Result<HttpResponse, Problem> {
+    if let Some(token) =
+        state.store.api_tokens().await.map_err(store_problem)?.iter().find(|token| token.id == *id)
+    {
+        let entry = super::audit_entry(&state, &admin.actor(), "token.remove", token);
+        state.store.remove_api_token(*id, &entry).await.map_err(store_problem)?;
+    }
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,6 @@
+//! Auto-reply settings.
+
+mod body;
+
+pub(crate) mod save;
+pub(crate) mod show;

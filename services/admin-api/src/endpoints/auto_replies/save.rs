@@ -1,0 +1,40 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::{JsonBody, Problem};
+use serde_json::json;
+
+use super::body::AutoRepliesBody;
+use crate::access::AdminUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Update auto-replies
+#[utoipa::path(put, path = "/api/v1/auto-answers", operation_id = "save_auto_answers", tag = "conversations",
+    request_body = AutoRepliesBody,
+    responses((status = 200, description = "The updated auto-replies, including the new `version`.",
+        body = AutoRepliesBody))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    JsonBody(body): JsonBody<AutoRepliesBody>,
+) -> Result<Json<AutoRepliesBody>, Problem> {
+    let version = body.version;
+    let (stored, _) =
+        state.store.auto_reply_rules(state.site.default_country).await.map_err(store_problem)?;
+    let replies = body.apply_to(stored.replies)?;
+    let entry = audit::entry(
+        &*state.clock,
+        &admin.actor(),
+        "auto_answers.update",
+        "settings:auto_answers",
+        json!(replies),
+    );
+    if state.store.update_auto_replies(&replies, version, &entry).await.map_err(store_problem)?.is_none() {
+        return Err(Problem::conflict(
+            "auto_answers_changed",
+            "Someone else changed the auto-replies. Reload and try again.",
+        ));
+    }
+    Ok(Json(AutoRepliesBody::load(&state).await?))
+}

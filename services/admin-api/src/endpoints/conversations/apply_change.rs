@@ -1,0 +1,37 @@
+//! Shared by the endpoints that update a conversation: applies the change and builds the response.
+
+use actix_web::web::Json;
+use deskbell_domain::ConversationId;
+use deskbell_http::Problem;
+use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
+use serde_json::Value;
+
+use crate::access::CurrentUser;
+use crate::conversations::change;
+use crate::problems::no_such_conversation;
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+use crate::view::user::Names;
+
+pub(super) async fn apply(
+    state: &AppState,
+    user: &CurrentUser,
+    id: ConversationId,
+    change: ConversationChange,
+    detail: Value,
+) -> Result<Json<ConversationView>, Problem> {
+    match change::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
+        ChangeOutcome::Done(conversation) => ConversationView::load(state, *conversation).await.map(Json),
+        ChangeOutcome::ClaimedBy(other) => {
+            let names = Names::read(&state.store).await?;
+            Err(Problem::conflict(
+                "already_claimed",
+                format!("{} has already claimed this chat", names.assignee(other)),
+            ))
+        }
+        ChangeOutcome::UnseenMessages => {
+            Err(Problem::conflict("unread_message", "The customer sent a new message. Read it first."))
+        }
+        ChangeOutcome::NotFound => Err(no_such_conversation()),
+    }
+}

@@ -1,0 +1,7 @@
+//! Post-chat settings and the identity verification secret.
+
+pub(crate) mod delete_identity_secret;
+pub(crate) mod rotate_identity_secret;
+pub(crate) mod save_post_chat;
+pub(crate) mod show_identity_secret;
+pub(crate) mod show_post_chat;

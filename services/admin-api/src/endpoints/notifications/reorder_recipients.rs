@@ -1,0 +1,45 @@
+//! The owner is texted first regardless of the order.
+
+use actix_web::web::{Data, Json};
+use deskbell_domain::RecipientId;
+use deskbell_http::{JsonBody, Problem};
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use super::list_recipients::Recipients;
+use crate::access::AdminUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// The IDs of all recipients, in the new order.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct OrderRecipients {
+    #[validate(length(max = 200))]
+    ids: Vec<RecipientId>,
+}
+
+/// Reorder recipients
+#[utoipa::path(put, path = "/api/v1/notifications/recipients/order", operation_id = "order_recipients",
+    tag = "notifications", request_body = OrderRecipients,
+    responses((status = 200, description = "All recipients, in the new order.", body = Recipients))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    JsonBody(body): JsonBody<OrderRecipients>,
+) -> Result<Json<Recipients>, Problem> {
+    let detail = json!({ "ids": body.ids });
+    let entry = audit::entry(&*state.clock, &admin.actor(), "recipients.order", "recipients", detail);
+    let ordered = state.store.reorder_recipients(&body.ids, &entry).await.map_err(store_problem)?;
+    let ordered = ordered.ok_or_else(|| {
+        Problem::conflict(
+            "recipients_changed",
+            "The list must include each recipient exactly once. Reload and try again.",
+        )
+    })?;
+    Ok(Json(Recipients::from(ordered)))
+}

@@ -1,5 +1,0 @@
-pub(crate) mod add_user;
-pub(crate) mod edit_user;
-pub(crate) mod list_users;
-pub(crate) mod reset_user;
-pub(crate) mod show_access;

@@ -1,0 +1,41 @@
+//! The current user's push notification devices and text delay.
+
+pub(crate) mod edit;
+pub(crate) mod record_shown;
+pub(crate) mod remove_device;
+pub(crate) mod save_device;
+pub(crate) mod send_test;
+pub(crate) mod show;
+
+use deskbell_domain::team::device::Device;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_http::Problem;
+use deskbell_store::model::admin::AuditEntry;
+use serde_json::json;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+async fn own_recipient(state: &AppState, user: &CurrentUser) -> Result<Recipient, Problem> {
+    let own = state.store.recipient_for_user(user.id).await.map_err(store_problem)?;
+    own.ok_or_else(|| {
+        Problem::conflict("no_recipient", "ask an admin to link your phone number to your account")
+    })
+}
+
+fn device_audit_entry(
+    state: &AppState,
+    user: &CurrentUser,
+    action: &'static str,
+    device: &Device,
+) -> AuditEntry {
+    audit::entry(
+        &*state.clock,
+        &user.actor(),
+        action,
+        audit::user_target(user.id),
+        json!({ "name": device.name }),
+    )
+}

@@ -1,0 +1,84 @@
+use actix_web::HttpRequest;
+use actix_web::http::StatusCode;
+use actix_web::http::header::USER_AGENT;
+use actix_web::web::{Data, Json};
+use deskbell_domain::DeviceId;
+use deskbell_domain::team::device::Device;
+use deskbell_http::{JsonBody, Problem};
+use deskbell_push::parse_device_keys;
+use serde::Deserialize;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::push::DeviceView;
+
+/// A push subscription, as returned by the browser.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct Subscription {
+    /// The push endpoint URL. Must belong to Apple, Google, Microsoft, Mozilla, or a push service allowed by
+    /// the server administrator.
+    endpoint: String,
+    keys: SubscriptionKeys,
+}
+
+/// The subscription's keys, in URL-safe Base64.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct SubscriptionKeys {
+    p256dh: String,
+    auth: String,
+}
+
+/// Register a device
+///
+/// Enables push notifications on this device. Each session can have one device, which is removed when the
+/// session ends. Each user can have up to 10 devices.
+#[utoipa::path(put, path = "/api/v1/me/alerts/device", operation_id = "save_device", tag = "me",
+    request_body = Subscription,
+    responses((status = 200, description = "The registered device.", body = DeviceView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    request: HttpRequest,
+    JsonBody(body): JsonBody<Subscription>,
+) -> Result<Json<DeviceView>, Problem> {
+    let endpoint = state.site.push_services.validate_endpoint(&body.endpoint).ok_or_else(unknown_service)?;
+    let (p256dh, auth) = parse_device_keys(&body.keys.p256dh, &body.keys.auth)
+        .ok_or_else(|| Problem::invalid_field("/keys", "must be valid push subscription keys"))?;
+    if let Some(reason) = state.site.push_disabled_reason {
+        return Err(Problem::conflict(
+            "alerts_off",
+            format!("Push notifications aren't available on this server. {reason}"),
+        ));
+    }
+    let user_agent = request.headers().get(USER_AGENT).and_then(|name| name.to_str().ok());
+    let device = Device {
+        id: DeviceId::mint(&*state.clock),
+        session: user.session.as_bytes().to_vec(),
+        endpoint: endpoint.into(),
+        p256dh,
+        auth,
+        name: Device::name_from(user_agent.unwrap_or_default()).to_owned(),
+        created_at: state.now(),
+        shown_at: None,
+        failing_since: None,
+    };
+    let entry = super::device_audit_entry(&state, &user, "device.add", &device);
+    let saved = state.store.save_device(user.id, &device, &entry).await.map_err(store_problem)?;
+    let too_many =
+        || Problem::conflict("too_many_devices", "You can have up to 10 devices. Remove one first.");
+    Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))
+}
+
+fn unknown_service() -> Problem {
+    Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "push_service_unknown", "Unsupported push service")
+        .with_detail(
+            "use Chrome, Safari, Firefox, or Edge, or ask your server administrator to add this browser's \
+         push service to DESKBELL__PUSH__SERVICES",
+        )
+}

@@ -1,0 +1,75 @@
+use std::time::Duration;
+
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_domain::delivery::{Delivery, NewDelivery, PUSH};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{DeliveryId, EventId, Timestamp};
+use deskbell_http::{JsonBody, Problem};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use validator::Validate;
+
+use super::own_recipient;
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Options for a test push notification.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = TestAlert)]
+pub(crate) struct TestPush {
+    /// How long to wait before sending, in seconds, so you have time to lock your phone.
+    #[validate(range(max = 30))]
+    #[schema(maximum = 30)]
+    in_s: u32,
+}
+
+/// A scheduled test push notification.
+#[derive(Serialize, ToSchema)]
+#[schema(as = TestAlertPlanned)]
+pub(crate) struct ScheduledTestPush {
+    event_id: EventId,
+    /// When the test is due. A device has received it if its `shown_at` is at or after this time.
+    due_at: Timestamp,
+}
+
+/// Send a test push notification
+///
+/// Sends a push notification to your own devices. No text is sent.
+#[utoipa::path(post, path = "/api/v1/me/alerts/test", operation_id = "test_alert", tag = "me",
+    request_body = TestPush,
+    responses((status = 202, description = "The test is queued.", body = ScheduledTestPush))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    JsonBody(body): JsonBody<TestPush>,
+) -> Result<HttpResponse, Problem> {
+    let recipient = own_recipient(&state, &user).await?;
+    if !recipient.has_device {
+        return Err(Problem::conflict("no_device", "turn on push notifications first"));
+    }
+    state.limits.test_pushes.check(&user.id)?;
+    let (clock, now) = (&*state.clock, state.now());
+    let (event_id, due_at) = (EventId::mint(clock), now.plus(Duration::from_secs(body.in_s.into())));
+    let delivery = NewDelivery {
+        id: DeliveryId::mint(clock),
+        event_id,
+        conversation_id: None,
+        recipient: Some((&recipient).into()),
+        provider: PUSH,
+        kind: NoticeKind::Test,
+        facts: NoticeFacts {
+            preview: "This is how you'll be notified of new chats.".to_owned(),
+            ..NoticeFacts::default()
+        },
+        suppressed: None,
+        due_at,
+        text_after_s: 0,
+    };
+    state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await.map_err(store_problem)?;
+    Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))
+}

@@ -1,0 +1,16 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+
+use crate::access::CurrentUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::push::PushSettings;
+
+/// Get your notification preferences
+#[utoipa::path(get, path = "/api/v1/me/alerts", operation_id = "show_alerts", tag = "me",
+    responses((status = 200, description = "Your notification preferences and registered devices.",
+        body = PushSettings))
+)]
+pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<PushSettings>, Problem> {
+    PushSettings::read(&state, &user).await.map(Json).map_err(store_problem)
+}

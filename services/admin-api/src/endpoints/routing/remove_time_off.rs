@@ -1,0 +1,43 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::TimeOffId;
+use deskbell_http::Problem;
+use deskbell_live::hint;
+
+use crate::access::CurrentUser;
+use crate::audit;
+use crate::background::shift_notifications;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::on_call::TimeOffView;
+
+/// Remove time off
+///
+/// Cancels upcoming time off, or ends current time off early.
+#[utoipa::path(delete, path = "/api/v1/absences/{id}", operation_id = "remove_absence", tag = "notifications",
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The time off was removed."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    id: Path<TimeOffId>,
+) -> Result<HttpResponse, Problem> {
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let found = recipients.iter().find_map(|recipient| {
+        Some((recipient, recipient.time_off.iter().find(|time_off| time_off.id == *id)?))
+    });
+    if let Some((recipient, time_off)) = found {
+        let detail = TimeOffView::new(recipient, time_off, &recipients).audit_detail();
+        let entry = audit::entry(
+            &*state.clock,
+            &user.actor(),
+            "absence.remove",
+            format!("recipient:{}", recipient.id),
+            detail,
+        );
+        state.store.remove_time_off(*id, &entry).await.map_err(store_problem)?;
+        hint::publish_team_changed(&state.bus);
+        shift_notifications::notify_time_off_change(&state, &recipients, user.id).await;
+    }
+    Ok(HttpResponse::NoContent().finish())
+}

@@ -1,0 +1,58 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::Timestamp;
+use deskbell_domain::routing::on_call::SCHEDULE_HORIZON;
+use deskbell_http::{Problem, QueryParams};
+use serde::{Deserialize, Serialize};
+use utoipa::{IntoParams, ToSchema};
+use validator::Validate;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::on_call::{ShiftView, TimeOffView};
+
+#[derive(Deserialize, Validate, IntoParams)]
+#[serde(deny_unknown_fields)]
+#[into_params(parameter_in = Query)]
+pub(crate) struct TimeRange {
+    /// The start of the time range. Defaults to now.
+    from: Option<Timestamp>,
+    /// The end of the time range. The default and maximum is 100 days after `from`.
+    until: Option<Timestamp>,
+}
+
+/// On-call shifts and time off.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Duty)]
+pub(crate) struct OnCallSchedule {
+    /// The shifts in the time range. Empty if no group has a rotation.
+    shifts: Vec<ShiftView>,
+    /// All time off that ends after `from`.
+    absences: Vec<TimeOffView>,
+}
+
+/// Get the on-call schedule
+#[utoipa::path(get, path = "/api/v1/duty", operation_id = "show_duty", tag = "notifications",
+    params(TimeRange), responses((status = 200, description = "On-call shifts and time off.", body = OnCallSchedule))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    QueryParams(range): QueryParams<TimeRange>,
+) -> Result<Json<OnCallSchedule>, Problem> {
+    let from = range.from.unwrap_or_else(|| state.now());
+    let until = range.until.unwrap_or(from.plus(SCHEDULE_HORIZON)).min(from.plus(SCHEDULE_HORIZON));
+    let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let mut absences: Vec<_> = recipients
+        .iter()
+        .flat_map(|recipient| recipient.time_off.iter().map(move |time_off| (recipient, time_off)))
+        .collect();
+    absences.retain(|(_, time_off)| time_off.until > from);
+    absences.sort_by_key(|(_, time_off)| time_off.from);
+    Ok(Json(OnCallSchedule {
+        shifts: ShiftView::all(&settings, &recipients, from, until),
+        absences: absences
+            .into_iter()
+            .map(|(recipient, time_off)| TimeOffView::new(recipient, time_off, &recipients))
+            .collect(),
+    }))
+}

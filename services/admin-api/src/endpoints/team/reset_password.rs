@@ -1,0 +1,36 @@
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::UserId;
+use deskbell_http::Problem;
+
+use crate::access::AdminUser;
+use crate::login::reset;
+use crate::problems::{no_such_user, store_problem};
+use crate::state::AppState;
+use crate::view::invitation::ResetLink;
+
+/// Create a password reset link
+#[utoipa::path(post, path = "/api/v1/users/{id}/reset", operation_id = "reset_user", tag = "users",
+    params(("id" = Uuid, Path)),
+    responses((status = 200, description = "The reset link. Returned only once.", body = ResetLink))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<UserId>,
+) -> Result<Json<ResetLink>, Problem> {
+    admin.require_recent_auth(state.now())?;
+    if *id == admin.id {
+        // Otherwise an unattended browser would be enough to take over the account.
+        return Err(Problem::conflict(
+            "own_account",
+            "change your own password in your profile, or ask another admin",
+        ));
+    }
+    let user = state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    if user.disabled_at.is_some() {
+        return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
+    }
+    let (token, expires_at) =
+        reset::begin(&state.store, &*state.clock, user, &admin.actor()).await.map_err(store_problem)?;
+    Ok(Json(ResetLink::new(&state.site, &token, expires_at)))
+}

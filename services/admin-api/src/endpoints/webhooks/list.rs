@@ -1,0 +1,26 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::view::webhook::WebhookView;
+
+/// A list of webhooks. You can have up to 10.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Hooks)]
+pub(crate) struct Webhooks {
+    hooks: Vec<WebhookView>,
+}
+
+/// List webhooks
+#[utoipa::path(get, path = "/api/v1/hooks", operation_id = "list_hooks", tag = "connections",
+    responses((status = 200, description = "All webhooks, oldest first.", body = Webhooks))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Webhooks>, Problem> {
+    let webhooks = state.store.webhooks().await.map_err(store_problem)?;
+    Ok(Json(Webhooks {
+        hooks: webhooks.into_iter().map(|webhook| WebhookView::new(webhook, state.now())).collect(),
+    }))
+}

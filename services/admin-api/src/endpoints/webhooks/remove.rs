@@ -1,0 +1,24 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::WebhookId;
+use deskbell_http::Problem;
+
+use crate::access::AdminUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Delete a webhook
+///
+/// Also deletes the webhook's delivery history.
+#[utoipa::path(delete, path = "/api/v1/hooks/{id}", operation_id = "remove_hook", tag = "connections",
+    params(("id" = Uuid, Path)), responses((status = 204, description = "The webhook was deleted."))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    id: Path<WebhookId>,
+) -> Result<HttpResponse, Problem> {
+    let entry = super::audit_entry(&state, &admin.actor(), "hook.remove", &super::find(&state, *id).await?);
+    state.store.remove_webhook(*id, &entry).await.map_err(store_problem)?;
+    Ok(HttpResponse::NoContent().finish())
+}

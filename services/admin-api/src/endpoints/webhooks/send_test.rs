@@ -1,0 +1,31 @@
+use actix_web::HttpResponse;
+use actix_web::web::{Data, Path};
+use deskbell_domain::{OutboundJobId, WebhookId};
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// A queued test event.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HookTest)]
+pub(crate) struct WebhookTest {
+    /// The ID of the delivery in `GET /api/v1/outgoing`.
+    id: OutboundJobId,
+}
+
+/// Test a webhook
+///
+/// Sends a `test` event with a sample chat. It's delivered like any other event but isn't retried.
+#[utoipa::path(post, path = "/api/v1/hooks/{id}/test", operation_id = "test_hook", tag = "connections",
+    params(("id" = Uuid, Path)),
+    responses((status = 202, description = "The test is queued.", body = WebhookTest))
+)]
+pub(crate) async fn handle(state: Data<AppState>, id: Path<WebhookId>) -> Result<HttpResponse, Problem> {
+    super::find(&state, *id).await?;
+    state.limits.webhook_tests.check(&())?;
+    let id = state.store.enqueue_test_webhook(*id, state.now()).await.map_err(store_problem)?;
+    Ok(HttpResponse::Accepted().json(WebhookTest { id }))
+}

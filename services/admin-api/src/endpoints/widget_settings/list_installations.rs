@@ -1,0 +1,47 @@
+//! Includes websites that are not allowed to use the chat yet.
+
+use actix_web::web::{Data, Json};
+use deskbell_domain::Timestamp;
+use deskbell_http::Problem;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Up to 100 websites where the chat widget was detected.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct Installations {
+    installations: Vec<InstallationView>,
+}
+
+/// A website that has loaded the chat widget.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Installation)]
+struct InstallationView {
+    #[schema(example = "https://www.example.com")]
+    origin: String,
+    /// Whether the website was allowed to use the widget when it was last detected.
+    allowed: bool,
+    first_seen_at: Timestamp,
+    /// When the widget was last detected, accurate to the minute.
+    last_seen_at: Timestamp,
+}
+
+/// List widget installations
+#[utoipa::path(get, path = "/api/v1/site/installations", operation_id = "list_installations", tag = "site",
+    responses((status = 200, description = "Websites, most recently detected first.", body = Installations))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Installations>, Problem> {
+    let rows = state.store.installations().await.map_err(store_problem)?;
+    let installations = rows
+        .into_iter()
+        .map(|row| InstallationView {
+            origin: row.origin,
+            allowed: row.allowed,
+            first_seen_at: row.first_seen_at,
+            last_seen_at: row.last_seen_at,
+        })
+        .collect();
+    Ok(Json(Installations { installations }))
+}

@@ -1,0 +1,72 @@
+use actix_web::web::{Data, Json};
+use deskbell_domain::phone::contains_valid_number;
+use deskbell_http::{JsonBody, Problem, RequestTrace};
+use deskbell_live::hint;
+use deskbell_store::model::widget_settings::{VersionedWidgetSettings, WidgetSettingsChange};
+use serde_json::{Value, json};
+
+use super::body::WidgetSettingsBody;
+use crate::access::AdminUser;
+use crate::problems::store_problem;
+use crate::state::AppState;
+use crate::{audit, events};
+
+/// Update widget settings
+#[utoipa::path(put, path = "/api/v1/site", operation_id = "save_site", tag = "site", request_body = WidgetSettingsBody,
+    responses((status = 200, description = "The updated settings, including the new `version`.",
+        body = WidgetSettingsBody))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    AdminUser(admin): AdminUser,
+    trace: RequestTrace,
+    JsonBody(body): JsonBody<WidgetSettingsBody>,
+) -> Result<Json<WidgetSettingsBody>, Problem> {
+    let requested = VersionedWidgetSettings::try_from(body)?;
+    let before = state.store.widget_settings().await.map_err(store_problem)?;
+    if before.version != requested.version {
+        return Err(version_conflict());
+    }
+    if requested.settings.emergency_phone != before.settings.emergency_phone {
+        check_phone(&state, requested.settings.emergency_phone.as_deref()).await?;
+    }
+    let detail = audit::diff(&as_json(&before), &as_json(&requested));
+    let entry = audit::entry(&*state.clock, &admin.actor(), "site.update", "settings:site", detail);
+    let event = events::settings_changed(&*state.clock, trace);
+    let change = WidgetSettingsChange {
+        business_name: &requested.business_name,
+        settings: &requested.settings,
+        version: requested.version,
+        entry: &entry,
+        event: &event,
+        lease_until: state.lease_until(),
+    };
+    let saved = state.store.update_widget_settings(&change).await.map_err(store_problem)?;
+    let version = saved.ok_or_else(version_conflict)?;
+    state.publish(event);
+    hint::publish_settings_changed(&state.bus);
+    Ok(Json(VersionedWidgetSettings { version, ..requested }.into()))
+}
+
+/// Rejects invalid numbers, so a typo isn't first discovered during an emergency.
+async fn check_phone(state: &AppState, input: Option<&str>) -> Result<(), Problem> {
+    let Some(input) = input else { return Ok(()) };
+    if contains_valid_number(input, state.country().await?) {
+        return Ok(());
+    }
+    let expected = "must be a valid phone number, such as (415) 555-2671";
+    Err(Problem::invalid_field("/emergency_phone", expected))
+}
+
+fn version_conflict() -> Problem {
+    Problem::conflict("settings_changed", "Someone else changed these settings. Reload and try again.")
+}
+
+fn as_json(site: &VersionedWidgetSettings) -> Value {
+    json!({
+        "business_name": site.business_name,
+        "allowed_origins": site.settings.allowed_origins,
+        "emergency_phone": site.settings.emergency_phone,
+        "widget": site.settings.widget,
+    })
+}

@@ -1,0 +1,14 @@
+use actix_web::web::{Data, Json};
+use deskbell_http::Problem;
+
+use super::body::WidgetSettingsBody;
+use crate::problems::store_problem;
+use crate::state::AppState;
+
+/// Get widget settings
+#[utoipa::path(get, path = "/api/v1/site", operation_id = "show_site", tag = "site",
+    responses((status = 200, description = "The current settings.", body = WidgetSettingsBody))
+)]
+pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<WidgetSettingsBody>, Problem> {
+    Ok(Json(state.store.widget_settings().await.map_err(store_problem)?.into()))
+}

@@ -1,0 +1,134 @@
+//! Turns phone numbers, email addresses, and street addresses in a message into links.
+
+use std::ops::RangeInclusive;
+
+use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::phone::{Country, tel_uri};
+use maud::{Markup, html};
+use url::Url;
+
+/// Parsing phone numbers is slow, and a message could contain hundreds.
+const LINKS_MAX: usize = 5;
+/// Starts at nine to exclude dates, which have eight digits.
+const NUMBER_DIGITS: RangeInclusive<usize> = 9..=15;
+const NUMBER_MAX_CHARS: usize = 30;
+const EMAIL_MAX_CHARS: usize = 254;
+const STREET_MAX_CHARS: usize = 80;
+const STREET_TYPES: &str = "street road avenue lane drive close way court place crescent terrace gardens boulevard st rd ave ln dr blvd";
+const STREET_SUFFIXES: [&str; 7] = ["straße", "strasse", "str.", "weg", "platz", "allee", "gasse"];
+
+pub(super) fn linkify(text: &str, country: Country) -> Markup {
+    let mut links = Vec::new();
+    let mut consumed = 0;
+    let mut before = ' ';
+    for (at, ch) in text.char_indices() {
+        let begins_word = before.is_whitespace() || "(<:,".contains(before);
+        before = ch;
+        if !begins_word || at < consumed || links.len() == LINKS_MAX {
+            continue;
+        }
+        let rest = &text[at..];
+        let number = || match_phone(rest, country).filter(|_| !ends_with_reference_label(&text[..at]));
+        if let Some((matched, uri)) = match_email(rest).or_else(number).or_else(|| match_street(rest)) {
+            links.push((&text[consumed..at], matched, uri));
+            consumed = at + matched.len();
+        }
+    }
+    let rest = &text[consumed..];
+    html! {
+        @for (words, matched, uri) in &links { (words) a href=(uri) dir="ltr" { (matched) } }
+        (rest)
+    }
+}
+
+/// Keeps "Order 2024-123456" from being linked as a phone number.
+fn ends_with_reference_label(before: &str) -> bool {
+    let mut words =
+        before.split_whitespace().rev().take(2).map(|word| word.trim_end_matches([':', '.']).to_lowercase());
+    let word = words.find(|word| word != "no" && word != "number");
+    word.is_some_and(|word| ["order", "invoice", "ref", "serial", "model", "part"].contains(&word.as_str()))
+}
+
+/// Matches a leading address such as "12 Mill Road, Bristol" or "Hauptstraße 12, 10115 Berlin". Returns it
+/// with a map URL.
+fn match_street(text: &str) -> Option<(&str, String)> {
+    let line = take_prefix(text, STREET_MAX_CHARS, |ch| ch.is_alphanumeric() || " ,.'’-".contains(ch));
+    let words: Vec<&str> = line.split(' ').collect();
+    let bare = |index: usize| words.get(index).map_or("", |word| word.trim_end_matches([',', '.']));
+    let is_number = |index| bare(index).starts_with(|ch: char| ch.is_ascii_digit()) && bare(index).len() <= 6;
+    let is_name = |index| bare(index).starts_with(char::is_uppercase) && bare(index).len() > 1;
+    let is_kind = |index| STREET_TYPES.split(' ').any(|kind| kind.eq_ignore_ascii_case(bare(index)));
+    let mut last = if is_number(0) {
+        (2..=4)
+            .take_while(|index| is_name(index - 1) || is_number(index - 1))
+            .find(|index| is_kind(*index))?
+    } else {
+        let is_street = is_name(0) && STREET_SUFFIXES.iter().any(|ending| words[0].ends_with(ending));
+        (is_street && is_number(1)).then_some(1)?
+    };
+    if words[last].ends_with(',') {
+        let town = last + 1 + usize::from(is_number(last + 1));
+        last = if is_name(town) { town } else { last };
+    }
+    let matched = line[..words[..=last].join(" ").len()].trim_end_matches([',', '.']);
+    Some((
+        matched,
+        Url::parse_with_params("https://www.google.com/maps/search/?api=1", [("query", matched)])
+            .ok()?
+            .into(),
+    ))
+}
+
+/// Returns the leading email address and its `mailto:` URI.
+fn match_email(text: &str) -> Option<(&str, String)> {
+    let matched = take_prefix(text, EMAIL_MAX_CHARS, |ch| ch.is_alphanumeric() || "@._+-'".contains(ch));
+    let matched = matched.trim_end_matches(|ch: char| !ch.is_alphanumeric());
+    matched.split_once('@').filter(|(name, host)| !name.is_empty() && host.contains('.'))?;
+    Some((matched, mailto_uri(matched)?))
+}
+
+/// Returns the leading phone number and its `tel:` URI.
+fn match_phone(text: &str, country: Country) -> Option<(&str, String)> {
+    let matched = take_prefix(text, NUMBER_MAX_CHARS, |ch| ch.is_ascii_digit() || "+() .-/".contains(ch));
+    let matched = matched.split(". ").next()?.trim_end_matches(|ch: char| !ch.is_ascii_digit());
+    let digits = matched.chars().filter(char::is_ascii_digit).count();
+    let begins = matched.starts_with(|ch: char| ch.is_ascii_digit() || "+(".contains(ch));
+    // Trailing letters or digits indicate a time or a part number.
+    let continues = text[matched.len()..].trim_start_matches(':').starts_with(char::is_alphanumeric);
+    if !begins || continues || !NUMBER_DIGITS.contains(&digits) {
+        return None;
+    }
+    Some((matched, tel_uri(matched, country)?))
+}
+
+fn take_prefix(text: &str, chars_max: usize, predicate: impl Fn(char) -> bool) -> &str {
+    let length: usize =
+        text.chars().take(chars_max).take_while(|ch| predicate(*ch)).map(char::len_utf8).sum();
+    &text[..length]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn street_requires_house_number_but_not_town() {
+        for (text, found) in [
+            ("12 Dock Street, Portland. Side door", Some("12 Dock Street, Portland")),
+            ("350 5th Ave. please", Some("350 5th Ave")),
+            ("9 Elm Close, I am in", Some("9 Elm Close")),
+            ("Hauptstraße 12a, 10115 Berlin bitte", Some("Hauptstraße 12a, 10115 Berlin")),
+            ("9 m from the road", None),
+            ("Hauptstraße", None),
+            ("", None),
+        ] {
+            assert_eq!(match_street(text).map(|(matched, _)| matched), found, "{text}");
+        }
+    }
+
+    #[test]
+    fn order_number_is_not_linked() {
+        let links = |text| linkify(text, Country::US).into_string().matches("tel:").count();
+        assert_eq!((links("Ring 2024-123456"), links("Order no. 2024-123456")), (1, 0));
+    }
+}

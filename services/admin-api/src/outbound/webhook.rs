@@ -1,0 +1,162 @@
+use std::time::Duration;
+
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::integrations::webhooks::{TEST_EVENT, Webhook, WebhookEvent, sanitize_for_chat_service};
+use deskbell_domain::{Timestamp, WebhookId};
+use deskbell_http::ssrf::UrlRejection;
+use deskbell_store::StoreResult;
+use deskbell_store::model::integration::{AttemptResult, OutboundJob};
+use reqwest::header::CONTENT_TYPE;
+use reqwest::{Response, StatusCode};
+use serde::Serialize;
+use serde_json::{Value, json};
+use utoipa::ToSchema;
+
+use super::{TIMEOUT, chat_deleted, failed, failed_permanently, load_chat};
+use crate::state::AppState;
+use crate::view::conversation_summary::{ConversationFormatter, ConversationSummary, MESSAGES_MAX};
+
+const QUOTED_MAX: usize = 300;
+
+/// A webhook payload, signed according to the Standard Webhooks specification.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Webhook)]
+pub(crate) struct WebhookPayload<'a> {
+    /// The event type: a `WebhookEvent` value or `test`.
+    r#type: &'a str,
+    /// When the event occurred. Webhooks can arrive out of order.
+    timestamp: Timestamp,
+    /// A one-sentence summary for chat apps such as Mattermost.
+    text: &'a str,
+    /// The same value as `text`.
+    content: &'a str,
+    data: ConversationSummary,
+}
+
+pub(super) async fn send(
+    state: &AppState,
+    webhook: WebhookId,
+    job: &OutboundJob,
+) -> StoreResult<AttemptResult> {
+    let webhook = state.store.webhooks().await?.into_iter().find(|candidate| candidate.id == webhook);
+    let Some(webhook) = webhook.filter(|webhook| webhook.off_reason.is_none() || job.event == TEST_EVENT)
+    else {
+        return Ok(failed_permanently("The webhook was turned off."));
+    };
+    let Some(body) = body(state, job).await? else { return Ok(chat_deleted()) };
+    let body = match webhook.chat_service_field() {
+        Some(field) => {
+            json!({ field: serde_json::from_str::<Value>(&body).unwrap_or_default()["text"] }).to_string()
+        }
+        None => body,
+    };
+    Ok(match post(state, &webhook, job, body).await {
+        Ok(response) => AttemptResult {
+            status: Some(response.status().as_u16()),
+            error: status_error(response.status()),
+            ..AttemptResult::default()
+        },
+        Err(error) => failed(error),
+    })
+}
+
+async fn body(state: &AppState, job: &OutboundJob) -> StoreResult<Option<String>> {
+    if job.body.is_some() {
+        return Ok(job.body.clone());
+    }
+    let formatter = ConversationFormatter::load(state).await?;
+    let data = match load_chat(state, job.conversation_id, MESSAGES_MAX).await? {
+        Some(chat) => formatter.summary(&chat),
+        None if job.event == TEST_EVENT => formatter.sample(job.created_at),
+        None => return Ok(None),
+    };
+    let text = &format!("{} {}", summarize(job, &data), data.chat_url);
+    let body = WebhookPayload { r#type: &job.event, timestamp: job.created_at, text, content: text, data };
+    state
+        .store
+        .init_outbound_job_body(
+            job.id,
+            &serde_json::to_string(&body).expect("the payload serializes to JSON"),
+        )
+        .await
+}
+
+fn summarize(job: &OutboundJob, chat: &ConversationSummary) -> String {
+    let customer =
+        sanitize_for_chat_service(chat.customer_name.as_deref().unwrap_or("a customer"), QUOTED_MAX);
+    let (message, label) = (
+        sanitize_for_chat_service(&chat.first_message, QUOTED_MAX),
+        if chat.is_urgent { "URGENT chat" } else { "New chat" },
+    );
+    match job.event.parse() {
+        Ok(WebhookEvent::Started) => format!("{label} from {customer}: {message}"),
+        Ok(WebhookEvent::Waiting) => format!("Chat with {customer} still needs a reply."),
+        Ok(WebhookEvent::Closed) => {
+            format!(
+                "Chat with {customer} closed after {}.",
+                format_duration(job.created_at.since(chat.started_at))
+            )
+        }
+        Ok(WebhookEvent::Rated) => {
+            let verdict = if chat.rating == Some(Rating::Good) { "helpful" } else { "not helpful" };
+            let comment = chat
+                .rating_words
+                .as_deref()
+                .map(|comment| format!(": {}", sanitize_for_chat_service(comment, QUOTED_MAX)));
+            format!("Chat rated {verdict} by {customer}{}", comment.as_deref().unwrap_or("."))
+        }
+        Err(_) => "This is a test from Deskbell. Your webhook is working.".to_owned(),
+    }
+}
+
+fn format_duration(time: Duration) -> String {
+    match time.as_secs().div_ceil(60) {
+        ..=1 => "a minute".to_owned(),
+        minutes @ ..120 => format!("{minutes} minutes"),
+        minutes @ ..2_880 => format!("{} hours", minutes / 60),
+        minutes => format!("{} days", minutes / 1_440),
+    }
+}
+
+/// Only the response status is read, so a webhook can't be used to read data from another server.
+async fn post(
+    state: &AppState,
+    webhook: &Webhook,
+    job: &OutboundJob,
+    body: String,
+) -> Result<Response, String> {
+    let (clients, now) = (&state.outbound, state.now());
+    let url = clients.guard.validate_url(&webhook.url).map_err(|rejection| rejection.to_string())?;
+    let http = clients.http.get_or_init(|| clients.guard.client(TIMEOUT)).as_ref();
+    let http = http.map_err(
+        |_| "The Deskbell server has no trusted certificates. Install the ca-certificates package.",
+    )?;
+    let seconds = now.as_unix_millis() / 1_000;
+    let request = http
+        .post(url)
+        .header(CONTENT_TYPE, "application/json")
+        .header("webhook-id", job.id.to_string())
+        .header("webhook-timestamp", seconds)
+        .header("webhook-signature", webhook.signature(job.id, seconds, &body, now));
+    request.body(body).send().await.map_err(|error| match UrlRejection::from_request_error(&error) {
+        Some(rejection) => rejection.to_string(),
+        None if error.is_timeout() => "The endpoint didn't respond within 15 seconds.".to_owned(),
+        None if format!("{:?}", error.without_url()).contains("Certificate") => {
+            "The endpoint's certificate is invalid. Contact its administrator.".to_owned()
+        }
+        None => "Couldn't reach the endpoint. Check the URL and make sure the app is running.".to_owned(),
+    })
+}
+
+fn status_error(status: StatusCode) -> Option<String> {
+    let advice = match status.as_u16() {
+        200..300 => return None,
+        300..=399 => "Redirects aren't supported. Enter the final URL.",
+        401 | 403 => "Access was denied. Check the URL and the secret in the receiving app.",
+        404 | 405 => "Check that the URL is correct and accepts POST requests.",
+        410 => "The URL no longer exists. Unless this was a test, the webhook has been turned off.",
+        429 => "Its rate limit was exceeded.",
+        _ => "Check the receiving app's logs for details.",
+    };
+    Some(format!("The endpoint returned {}. {advice}", status.as_u16()))
+}

@@ -1,0 +1,95 @@
+use base64::Engine as _;
+use deskbell_domain::business::business_hours::QuietHours;
+use deskbell_domain::team::device::Device;
+use deskbell_domain::{DeviceId, RecipientId, Timestamp};
+use deskbell_push::BASE64;
+use deskbell_store::StoreResult;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use crate::access::CurrentUser;
+use crate::state::AppState;
+
+/// Your notification preferences and registered devices.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Alerts)]
+pub(crate) struct PushSettings {
+    /// The public key for push subscriptions, in URL-safe Base64. Null if push notifications are disabled.
+    public_key: Option<String>,
+    /// Why push notifications are disabled. Intended for the server administrator.
+    off_because: Option<&'static str>,
+    /// The number that texts are sent from, in E.164 format, if known.
+    company_number: Option<String>,
+    /// Your linked recipient. Until an admin links a phone number to your account, this is null and you don't
+    /// receive notifications.
+    recipient: Option<OwnRecipient>,
+    devices: Vec<DeviceView>,
+}
+
+/// The recipient linked to your account.
+#[derive(Serialize, ToSchema)]
+struct OwnRecipient {
+    id: RecipientId,
+    name: String,
+    /// Your phone number, masked.
+    phone: String,
+    /// Whether an admin has confirmed your number. Until then, you receive only test notifications.
+    verified: bool,
+    /// How long to delay a non-urgent text so you can open the push notification first, in seconds. If 0,
+    /// both are sent together.
+    text_after_s: i32,
+    /// Your quiet hours. If null, the business's quiet hours apply.
+    quiet_hours: Option<QuietHours>,
+}
+
+/// A browser or installed app that receives push notifications.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Device)]
+pub(crate) struct DeviceView {
+    id: DeviceId,
+    #[schema(example = "iPhone")]
+    name: String,
+    created_at: Timestamp,
+    /// When the device last displayed a push notification.
+    shown_at: Option<Timestamp>,
+    /// When the push service started rejecting notifications to this device. The device is removed after 7
+    /// days of failures.
+    failing_since: Option<Timestamp>,
+    /// Whether the device belongs to the current session.
+    current: bool,
+}
+
+impl DeviceView {
+    pub(crate) fn new(device: Device, user: &CurrentUser) -> Self {
+        let current = user.is_current_device(&device);
+        let Device { id, name, created_at, shown_at, failing_since, .. } = device;
+        Self { id, name, created_at, shown_at, failing_since, current }
+    }
+}
+
+impl PushSettings {
+    pub(crate) async fn read(state: &AppState, user: &CurrentUser) -> StoreResult<Self> {
+        let store = &state.store;
+        let key = store.public_push_key().await?.filter(|_| state.site.push_disabled_reason.is_none());
+        let no_key = key.is_none().then_some("Start sms-notifier to generate the push notification key.");
+        Ok(Self {
+            off_because: state.site.push_disabled_reason.or(no_key),
+            public_key: key.map(|key| BASE64.encode(key)),
+            company_number: store.business_number().await?,
+            recipient: store.recipient_for_user(user.id).await?.map(|recipient| OwnRecipient {
+                id: recipient.id,
+                phone: recipient.phone.masked(),
+                name: recipient.name,
+                verified: recipient.verified_at.is_some(),
+                text_after_s: recipient.text_after_s,
+                quiet_hours: recipient.quiet_hours,
+            }),
+            devices: store
+                .user_devices(user.id)
+                .await?
+                .into_iter()
+                .map(|device| DeviceView::new(device, user))
+                .collect(),
+        })
+    }
+}

@@ -1,0 +1,123 @@
+//! The delivery status of replies that the customer hasn't seen in the chat.
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::Via;
+use deskbell_domain::delivery::{DeliveryReason, DeliveryState};
+use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
+use deskbell_domain::offline_replies::{GRACE_MAX, explain_undelivered};
+use deskbell_store::model::offline_reply::{OfflineReplyProgress, OfflineReplyStatus};
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// The availability and delivery status of offline replies for a chat.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+#[schema(as = Reach)]
+pub(crate) struct ReachabilityView {
+    /// Whether unread replies are texted to the customer.
+    pub(crate) can_text: bool,
+    /// The channel used for the latest replies or, if none were sent, the channel an unread reply would use.
+    pub(crate) by: Option<Via>,
+    /// The delivery status of the latest replies. Set until the customer sees them in the chat.
+    pub(crate) state: Option<OfflineReplyState>,
+    /// When `state` last changed. If `state` is `night`, this is when the text will be sent.
+    pub(crate) at: Option<Timestamp>,
+    /// A human-readable explanation of why the customer wasn't or can't be reached.
+    pub(crate) why: Option<&'static str>,
+    /// Present if the latest reply was too long for its text, which links to the rest.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) shortened: bool,
+    #[schema(required = false)]
+    pub(crate) next: NextReply,
+}
+
+/// What happens to the next reply if the customer doesn't see it on the website. Accounts for opt-outs, landlines
+/// and limits.
+#[derive(Clone, Copy, Debug, Serialize, ToSchema)]
+pub(crate) struct NextReply {
+    /// The channel the reply would use. Null if it can't be sent.
+    pub(crate) by: Option<Via>,
+    /// Why the reply can't be sent.
+    reason: Option<DeliveryReason>,
+    /// A human-readable version of `reason`.
+    pub(crate) why: Option<&'static str>,
+    /// Whether the reply is excluded from the widget and emails because a text was received from the
+    /// customer's number.
+    pub(crate) text_only: bool,
+    /// The maximum length of a texted reply, in characters. Longer replies are shortened.
+    max_chars: usize,
+}
+
+/// The delivery status of an offline reply. `follows` means a text or email will be sent unless the customer
+/// reads the reply first. `night` means it's held until morning. `not_reached` means someone needs to call
+/// the customer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = ReachState)]
+pub(crate) enum OfflineReplyState {
+    Follows,
+    Night,
+    Sending,
+    Sent,
+    Delivered,
+    Simulated,
+    NotReached,
+}
+
+impl ReachabilityView {
+    pub(crate) fn new(
+        OfflineReplyStatus { channel: way, next, is_text_only, was_shortened, progress }: OfflineReplyStatus,
+        now: Timestamp,
+    ) -> Self {
+        let by = if let Some(OfflineReplyProgress::Sent(via, ..)) = progress { Some(via) } else { way.ok() };
+        let reason = next.err();
+        let next = NextReply {
+            by: next.ok(),
+            reason,
+            why: reason.map(explain_undelivered),
+            text_only: is_text_only,
+            max_chars: REPLY_CHARS_MAX,
+        };
+        let shortened = was_shortened && matches!(progress, Some(OfflineReplyProgress::Sent(..)));
+        let view = Self {
+            can_text: way == Ok(Via::Text),
+            by,
+            state: None,
+            at: None,
+            why: way.err().map(explain_undelivered),
+            shortened,
+            next,
+        };
+        let (state, at) = match progress {
+            None => return view,
+            Some(OfflineReplyProgress::Undelivered(reason)) => {
+                return Self {
+                    state: Some(OfflineReplyState::NotReached),
+                    why: Some(explain_undelivered(reason)),
+                    ..view
+                };
+            }
+            Some(OfflineReplyProgress::Waiting(_)) if way.is_err() => return view,
+            Some(OfflineReplyProgress::Waiting(until)) if until.since(now) > GRACE_MAX => {
+                (OfflineReplyState::Night, Some(until))
+            }
+            Some(OfflineReplyProgress::Waiting(_)) => (OfflineReplyState::Follows, None),
+            Some(OfflineReplyProgress::Sent(_, state, since)) => match state {
+                DeliveryState::Accepted | DeliveryState::Sent => (OfflineReplyState::Sent, Some(since)),
+                DeliveryState::Delivered => (OfflineReplyState::Delivered, Some(since)),
+                DeliveryState::Simulated => (OfflineReplyState::Simulated, Some(since)),
+                _ if state.is_unsettled() => (OfflineReplyState::Sending, None),
+                _ => return view,
+            },
+        };
+        Self { state: Some(state), at, ..view }
+    }
+}
+
+impl NextReply {
+    pub(crate) const fn allows_manual_text(self) -> bool {
+        !matches!(
+            self.reason,
+            Some(DeliveryReason::Silenced | DeliveryReason::NotTextable | DeliveryReason::BadNumber)
+        )
+    }
+}

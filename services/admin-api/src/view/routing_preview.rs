@@ -1,0 +1,169 @@
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::auto_replies::FirstMessage;
+use deskbell_domain::conversations::body::preview;
+use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker};
+use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
+use deskbell_domain::routing::preview::{PreviewInput, Round, RoutingPreview};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_store::StoreResult;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+use super::on_call::NamedRecipient;
+use crate::background::staff_reachability;
+use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
+use crate::state::AppState;
+
+/// A preview of the notifications sent until someone replies, claims the chat, or presses 1 on a call.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Rehearsal)]
+pub(crate) struct RoutingPreviewView {
+    /// When the simulated chat starts.
+    at: Timestamp,
+    kind: NoticeType,
+    /// The urgent keyword found in the message, if any.
+    word: Option<String>,
+    /// The name of the chat's group. Null if there are no groups.
+    group: Option<String>,
+    /// The auto-replies the customer would see.
+    customer_reads: Vec<String>,
+    /// One step per notification. Each step lists every recipient.
+    steps: Vec<PreviewStep>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = RehearsedStep)]
+struct PreviewStep {
+    at: Timestamp,
+    after_s: u64,
+    told: Vec<NotifiedRecipient>,
+    not_told: Vec<SkippedRecipient>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = RehearsedNotice)]
+struct NotifiedRecipient {
+    recipient: NamedRecipient,
+    by: PreviewChannel,
+    /// When the recipient would be notified. Later than the step's time if delayed by quiet hours. Recipients
+    /// with the app get a push notification at this time, and a text based on their preferences.
+    at: Timestamp,
+    text: String,
+    /// Why the notification probably wouldn't be delivered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    warning: Option<&'static str>,
+}
+
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = RehearsedWay)]
+enum PreviewChannel {
+    Sms,
+    Call,
+}
+
+#[derive(Serialize, ToSchema)]
+#[schema(as = RehearsedSilence)]
+struct SkippedRecipient {
+    recipient: NamedRecipient,
+    reason: DeliveryReason,
+    explanation: String,
+}
+
+struct StepBuilder<'a> {
+    settings: &'a NotificationSettings,
+    scenario: PreviewInput<'a>,
+    link: String,
+    calling: Option<CallCapability>,
+    channels: ChannelStatus,
+}
+
+impl RoutingPreviewView {
+    pub(crate) async fn read(
+        state: &AppState,
+        settings: &NotificationSettings,
+        scenario: PreviewInput<'_>,
+        result: &RoutingPreview<'_>,
+    ) -> StoreResult<Self> {
+        let link = format!("{}/r/{EXAMPLE_TOKEN}", state.site.url);
+        let channels = staff_reachability::channels(state).await?;
+        let can_notify = channels.reachability(settings, &state.store.recipients().await?).urgent;
+        let builder =
+            StepBuilder { settings, channels, scenario, link, calling: state.store.calling().await? };
+        let is_alerted = can_notify
+            && result.rounds[0]
+                .people
+                .iter()
+                .any(|outcome| outcome.text.is_ok_and(|(kind, _)| kind.is_urgent()));
+        let first = FirstMessage {
+            at: scenario.at,
+            is_urgent: result.first.urgency.is_some(),
+            is_team_notified: is_alerted,
+            locale: None,
+        };
+        let (rules, _) = state.store.auto_reply_rules(state.site.default_country).await?;
+        let advice = rules.safety_advice(&[scenario.message.to_owned()], None, None, scenario.at);
+        Ok(Self {
+            customer_reads: advice.into_iter().chain(rules.simulate(first)).map(|reply| reply.text).collect(),
+            at: scenario.at,
+            kind: result.first.kind,
+            word: settings.urgent_words.matches(scenario.message).map(str::to_owned),
+            group: result.group.map(|group| group.name.clone()),
+            steps: result.rounds.iter().map(|round| builder.step(round)).collect(),
+        })
+    }
+}
+
+impl StepBuilder<'_> {
+    fn step(&self, round: &Round<'_>) -> PreviewStep {
+        let facts = NoticeFacts {
+            business_name: self.settings.business_name.clone(),
+            customer_name: Some(EXAMPLE_CUSTOMER.to_owned()),
+            preview: preview(self.scenario.message, 200),
+            waiting_s: round.notice.waited_s,
+            ..NoticeFacts::default()
+        };
+        let input = |kind: NoticeKind, at: Timestamp| {
+            ComposeInput::new((kind, &facts), at.since(round.at), &self.link, self.settings.other_scripts)
+        };
+        let (mut told, mut not_told) = (Vec::new(), Vec::new());
+        for outcome in &round.people {
+            let recipient = NamedRecipient::from(outcome.recipient);
+            match outcome.text {
+                Ok((kind, at)) => {
+                    let text = SmsText::compose(&input(kind, at)).into_body();
+                    let warning = self
+                        .channels
+                        .text_blocker_for(outcome.recipient)
+                        .map(NotificationBlocker::explanation);
+                    told.push(NotifiedRecipient {
+                        recipient: recipient.clone(),
+                        by: PreviewChannel::Sms,
+                        at,
+                        text,
+                        warning,
+                    });
+                }
+                Err(reason) => {
+                    let explanation = outcome.on_call.map_or_else(
+                        || reason.title().to_owned(),
+                        |other| format!("{} is on call.", other.name),
+                    );
+                    not_told.push(SkippedRecipient { recipient: recipient.clone(), reason, explanation });
+                }
+            }
+            if let Some(at) = outcome.call_at.filter(|_| self.calling.is_some()) {
+                let text = CallScript::notice(&input(round.notice.kind, at), self.calling)
+                    .to_string()
+                    .replace('\n', " ");
+                told.push(NotifiedRecipient { recipient, by: PreviewChannel::Call, at, text, warning: None });
+            }
+        }
+        PreviewStep { at: round.at, after_s: round.at.since(self.scenario.at).as_secs(), told, not_told }
+    }
+}

@@ -1,0 +1,112 @@
+use deskbell_domain::integrations::webhooks::{Webhook, WebhookDisabledReason, WebhookEvent};
+use deskbell_domain::{ConversationId, OutboundJobId, Timestamp, WebhookId};
+use deskbell_store::model::integration::OutboundJob;
+use serde::Serialize;
+use utoipa::ToSchema;
+
+/// A webhook endpoint that receives chat events.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Hook)]
+pub(crate) struct WebhookView {
+    id: WebhookId,
+    url: String,
+    events: Vec<WebhookEvent>,
+    /// The secret used to sign requests.
+    #[schema(example = "whsec_…")]
+    secret: String,
+    /// When the previous secret expires.
+    old_secret_until: Option<Timestamp>,
+    /// Whether the endpoint receives only a one-sentence summary. Applies to Slack, Discord, and Google Chat.
+    sentence_only: bool,
+    /// The time of the first failure since the last successful delivery.
+    failing_since: Option<Timestamp>,
+    /// Why the webhook is disabled. Null if it's enabled.
+    off_reason: Option<WebhookDisabledReason>,
+    created_at: Timestamp,
+}
+
+impl WebhookView {
+    pub(crate) fn new(webhook: Webhook, now: Timestamp) -> Self {
+        Self {
+            id: webhook.id,
+            sentence_only: webhook.chat_service_field().is_some(),
+            url: webhook.url,
+            events: webhook.events,
+            old_secret_until: webhook.secrets.previous_expires_at(now),
+            secret: webhook.secrets.current.unwrap_or_default(),
+            failing_since: webhook.failing_since,
+            off_reason: webhook.off_reason,
+            created_at: webhook.created_at,
+        }
+    }
+}
+
+/// A webhook or transcript delivery.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Outgoing)]
+pub(crate) struct OutboundJobView {
+    /// The ID of the delivery, sent in the `webhook-id` header.
+    id: OutboundJobId,
+    /// The ID of the webhook. Null for transcripts.
+    hook_id: Option<WebhookId>,
+    /// The destination email address, for transcripts.
+    address: Option<String>,
+    /// For webhooks, a `HookEvent` value or `test`. For transcripts, the source of the request:
+    /// `transcript.customer`, `transcript.agent`, or `transcript.setting`.
+    event: String,
+    conversation_id: Option<ConversationId>,
+    /// The customer's name. This is untrusted input, so render it as plain text.
+    customer_name: Option<String>,
+    state: OutboundJobState,
+    /// The number of attempts since the delivery was created or manually resent.
+    attempts: i32,
+    /// When the next attempt is due, if the delivery is pending.
+    next_at: Option<Timestamp>,
+    /// When the last attempt ended.
+    last_at: Option<Timestamp>,
+    /// The HTTP status of the last attempt.
+    last_status: Option<i32>,
+    /// A human-readable error from the last attempt.
+    last_error: Option<String>,
+    /// The duration of the last attempt, in milliseconds.
+    last_ms: Option<i32>,
+    created_at: Timestamp,
+}
+
+/// The status of a webhook or transcript delivery.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+#[schema(as = OutgoingState)]
+enum OutboundJobState {
+    Waiting,
+    /// Accepted by the receiving server.
+    Done,
+    /// Failed and won't be retried automatically. You can resend it manually.
+    Failed,
+}
+
+impl OutboundJobView {
+    pub(crate) fn new(row: OutboundJob, customer_name: Option<String>) -> Self {
+        let state = match (row.next_at, &row.last_error) {
+            (Some(_), _) => OutboundJobState::Waiting,
+            (None, None) => OutboundJobState::Done,
+            (None, Some(_)) => OutboundJobState::Failed,
+        };
+        Self {
+            id: row.id,
+            hook_id: row.hook_id,
+            address: row.address,
+            event: row.event,
+            conversation_id: row.conversation_id,
+            customer_name,
+            state,
+            attempts: row.attempts,
+            next_at: row.next_at,
+            last_at: row.last_at,
+            last_status: row.last_status,
+            last_error: row.last_error,
+            last_ms: row.last_ms,
+            created_at: row.created_at,
+        }
+    }
+}

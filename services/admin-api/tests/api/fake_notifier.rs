@@ -1,0 +1,184 @@
+//! A fake notifier: plans deliveries, creates attempts with links, and records their outcomes.
+
+use deskbell_domain::delivery::{
+    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, DeliveryRecipient, DeliveryState, Jitter, Lookup,
+    NewAttempt, NewDelivery, ProviderStatus, SendOutcome, StatusReport,
+};
+use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
+use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::token::LinkToken;
+use deskbell_domain::{AttemptId, Clock as _, ConversationId, DeliveryId, EventId};
+use deskbell_store::{AttemptEnd, DeliveryChange};
+use std::sync::Mutex;
+use std::time::Duration;
+
+use crate::harness::TestApp;
+
+const SENDER: &str = "test";
+const LINK_TTL: Duration = Duration::from_secs(172_800);
+
+pub(crate) struct SentNotice {
+    pub(crate) recipient_name: String,
+    pub(crate) attempt_id: AttemptId,
+    pub(crate) link: LinkToken,
+}
+
+impl SentNotice {
+    pub(crate) fn path(&self) -> String {
+        format!("/r/{}", self.link.reveal())
+    }
+}
+
+pub(crate) async fn notify_new_chat(app: &TestApp, chat: ConversationId) -> Vec<SentNotice> {
+    let kind = NoticeKind::Chat(NoticeType::NewChat);
+    notify(app, EventId::mint(&*app.clock), Some(chat), kind).await
+}
+
+pub(crate) async fn notify_urgent_chat(app: &TestApp, chat: ConversationId) -> Vec<SentNotice> {
+    let kind = NoticeKind::Chat(NoticeType::UrgentChat);
+    notify(app, EventId::mint(&*app.clock), Some(chat), kind).await
+}
+
+pub(crate) async fn notify_test(app: &TestApp, event: EventId) -> Vec<SentNotice> {
+    notify(app, event, None, NoticeKind::Test).await
+}
+
+/// Holds after-hours notices for an hour, then sends them to every recipient.
+pub(crate) async fn notify_morning_summary(app: &TestApp, chats: &[ConversationId]) -> Vec<SentNotice> {
+    let night = Duration::from_secs(3_600);
+    let kind = NoticeKind::Chat(NoticeType::OfflineHours);
+    for chat in chats {
+        plan(app, EventId::mint(&*app.clock), Some(*chat), kind, night).await;
+    }
+    app.clock.advance(night);
+    send_due(app).await
+}
+
+async fn notify(
+    app: &TestApp,
+    event: EventId,
+    chat: Option<ConversationId>,
+    kind: NoticeKind,
+) -> Vec<SentNotice> {
+    plan(app, event, chat, kind, Duration::ZERO).await;
+    send_due(app).await
+}
+
+async fn plan(
+    app: &TestApp,
+    event: EventId,
+    chat: Option<ConversationId>,
+    kind: NoticeKind,
+    delay: Duration,
+) {
+    let now = app.clock.now();
+    let plan = |event_id: EventId, _: &_, recipients: &[Recipient]| {
+        let to = |recipient: &Recipient| NewDelivery {
+            id: DeliveryId::mint(&*app.clock),
+            event_id,
+            conversation_id: chat,
+            recipient: Some(DeliveryRecipient {
+                id: recipient.id,
+                name: recipient.name.clone(),
+                role: recipient.role,
+                phone: recipient.phone.as_e164().to_owned(),
+            }),
+            provider: "twilio",
+            kind,
+            facts: NoticeFacts {
+                business_name: "Acme".to_owned(),
+                preview: "Hello".to_owned(),
+                ..NoticeFacts::default()
+            },
+            suppressed: None,
+            due_at: now.plus(delay),
+            text_after_s: 0,
+        };
+        recipients.iter().map(to).collect()
+    };
+    app.store.record_events("sms-notifier", &[event], now, &plan).await.unwrap();
+}
+
+async fn send_due(app: &TestApp) -> Vec<SentNotice> {
+    let now = app.clock.now();
+    let sent = Mutex::new(Vec::new());
+    let prepare = |delivery: &Delivery, _: Option<&BundleSummary>, _: &NotificationSettings| {
+        let (id, link) = (AttemptId::mint(&*app.clock), LinkToken::generate(&mut rand::rng()));
+        let body = format!("Acme: New chat http://panel.example/r/{}", link.reveal());
+        let attempt = NewAttempt {
+            id,
+            stored_body: link.redact(&body),
+            body,
+            reference: link.reference(),
+            segments: 1,
+            link_hash: Some(*link.hash().as_bytes()),
+            chat_number: None,
+            link_expires_at: now.plus(LINK_TTL),
+        };
+        let recipient_name = delivery.recipient_name.clone();
+        sent.lock().unwrap().push(SentNotice { recipient_name, attempt_id: id, link });
+        attempt
+    };
+    let request = ClaimRequest {
+        chat_numbers: &[],
+        sender: SENDER,
+        providers: &["twilio"],
+        limit: 100,
+        urgent_only: false,
+        segment_time: Duration::ZERO,
+        flood: FloodRules { texts_max: 0 },
+        policy: &DeliveryPolicy::default(),
+        now,
+        default_country: "US".parse().unwrap(),
+        prepare: &prepare,
+        plan_cap_warning: &|_, _, _| Vec::new(),
+    };
+    app.store.claim(&request).await.unwrap();
+    sent.into_inner().unwrap()
+}
+
+/// Simulates the provider accepting the text.
+pub(crate) async fn mark_accepted(app: &TestApp, sent: &SentNotice) {
+    let outcome = SendOutcome::Accepted { sid: "SM1".to_owned(), report: ProviderStatus::Accepted.into() };
+    apply(app, sent, AttemptEvent::Ended(outcome, Jitter(0))).await;
+}
+
+/// Simulates an interrupted request that the provider has no record of.
+pub(crate) async fn mark_lost(app: &TestApp, sent: &SentNotice) {
+    apply(app, sent, AttemptEvent::Interrupted).await;
+    apply(app, sent, AttemptEvent::LookedUp { lookup: Lookup::Missing, started_at: app.clock.now() }).await;
+}
+
+/// Simulates a status report from the carrier.
+pub(crate) async fn report_status(
+    app: &TestApp,
+    sent: &SentNotice,
+    status: ProviderStatus,
+    code: Option<u32>,
+) {
+    apply(app, sent, AttemptEvent::Reported(StatusReport { code, ..status.into() })).await;
+}
+
+async fn apply(app: &TestApp, sent: &SentNotice, update: AttemptEvent) {
+    let change = DeliveryChange {
+        attempt_id: sent.attempt_id,
+        end: AttemptEnd {
+            outcome: Some(AttemptOutcome::Accepted),
+            sid: Some("SM1".to_owned()),
+            ..AttemptEnd::default()
+        },
+        update,
+        policy: DeliveryPolicy {
+            resend_when_unresolved: false,
+            reconcile_window: Duration::ZERO,
+            ..DeliveryPolicy::default()
+        },
+        now: app.clock.now(),
+    };
+    let results = app.store.apply_delivery_changes(SENDER, &[change]).await.unwrap();
+    assert!(results[0].is_some_and(|applied| applied.progress.state != DeliveryState::Ready));
+}

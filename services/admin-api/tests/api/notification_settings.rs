@@ -1,0 +1,104 @@
+use deskbell_events::EventName;
+use deskbell_events::v1::Envelope;
+use serde_json::{Value, json};
+
+use crate::client::Client;
+use crate::harness::TestApp;
+
+const PATH: &str = "/api/v1/notifications/settings";
+
+async fn read(client: &Client<'_>) -> Value {
+    client.get(PATH).await.ok(200)
+}
+
+async fn update_is_saved_audited_and_published(mut app: TestApp) {
+    let mut hints = app.bus.hints();
+    {
+        let admin = app.admin().await;
+        let mut settings = read(&admin).await;
+        let version = settings["version"].as_i64().unwrap();
+        settings["unassigned_after_s"] = 120.into();
+        settings["quiet_hours"] = json!({ "time_zone": "Europe/Berlin", "weekly": { "monday": [{ "from": "22:00", "to": "06:00" }] } });
+        let saved = admin.put(PATH, settings.clone()).await.ok(200);
+        assert_eq!(saved["version"], version + 1);
+        settings["version"] = saved["version"].clone();
+        assert_eq!(read(&admin).await, settings);
+        assert_eq!(read(&app.agent("Ada").await).await, settings, "agents can read the settings");
+
+        let audit = admin.get("/api/v1/audit").await.ok(200);
+        let entry = &audit["entries"][0];
+        assert_eq!(
+            (&entry["action"], &entry["actor"]),
+            (&json!("settings.update"), &json!("owner@example.com"))
+        );
+        assert_eq!(entry["detail"]["unassigned_after_s"], json!({ "from": 300, "to": 120 }));
+        assert_eq!(entry["detail"].as_object().unwrap().len(), 2, "{entry}");
+    }
+    assert_eq!(hints.recv().await.unwrap().topic, "settings");
+    let events = app.stop_and_drain_events().await;
+    assert_eq!(events.iter().map(Envelope::name).collect::<Vec<_>>(), [Some(EventName::SettingsChanged)]);
+}
+
+async fn concurrent_updates_have_one_winner(app: TestApp) {
+    let admin = app.admin().await;
+    let mut settings = read(&admin).await;
+    settings["daily_cap_segments"] = 1.into();
+    let puts = (0..4).map(|_| admin.put(PATH, settings.clone()));
+    let mut statuses: Vec<u16> =
+        futures_util::future::join_all(puts).await.iter().map(|response| response.status).collect();
+    statuses.sort_unstable();
+    assert_eq!(statuses, [200, 409, 409, 409]);
+    for wrong_version in [settings["version"].clone(), i64::MAX.into()] {
+        settings["version"] = wrong_version;
+        admin.put(PATH, settings.clone()).await.assert_problem(409, "settings_changed");
+    }
+}
+
+async fn country_determines_time_zone_and_phone_parsing(app: TestApp) {
+    let admin = app.admin().await;
+    let mut settings = read(&admin).await;
+    assert_eq!(settings["local_time_zone"], Value::Null, "the US has several time zones");
+    settings["country"] = "GB".into();
+    let mut settings = admin.put(PATH, settings).await.ok(200);
+    assert_eq!(settings["local_time_zone"], "Europe/London");
+    settings["country"] = "DE".into();
+    let saved = admin.put(PATH, settings).await.ok(200);
+    assert_eq!((&saved["local_time_zone"], &saved["country"]), (&json!("Europe/Berlin"), &json!("DE")));
+    let olga = json!({ "name": "Olga", "phone": "0151 23456789", "role": "owner" });
+    let added = admin.post("/api/v1/notifications/recipients", olga).await.ok(201);
+    assert_eq!(added["phone"], "+4915123456789");
+}
+
+async fn validation_error_names_field(app: TestApp) {
+    let admin = app.admin().await;
+    let settings = read(&admin).await;
+    let slot = json!([{ "from": "09:00", "to": "09:00" }]);
+    for (field, value, pointer) in [
+        ("business_name", json!(" "), "/business_name"),
+        ("business_name", json!("a\nb"), "/business_name"),
+        ("business_name", json!("x".repeat(61)), "/business_name"),
+        ("unassigned_after_s", json!(59), "/unassigned_after_s"),
+        ("unassigned_after_s", json!(-1), "/unassigned_after_s"),
+        ("daily_cap_segments", json!(100_001), "/daily_cap_segments"),
+        ("enabled", json!("yes"), "/enabled"),
+        ("types", json!(["new_chats"]), "/types/0"),
+        ("urgent_words", json!({ "en": [""] }), "/urgent_words"),
+        ("opening_hours", json!({ "time_zone": "Mars/Base", "weekly": {} }), "/opening_hours"),
+        ("opening_hours", json!({ "time_zone": "UTC", "weekly": { "monday": slot } }), "/opening_hours"),
+        ("time_zone", json!("Mars/Base"), "/time_zone"),
+        ("country", json!("Germany"), "/country"),
+        ("surprise", json!(1), "/surprise"),
+    ] {
+        let mut changed = settings.clone();
+        changed[field] = value;
+        admin.put(PATH, changed).await.assert_field(pointer);
+    }
+    assert_eq!(read(&admin).await, settings, "nothing was changed");
+}
+
+on_each_database! {
+    update_is_saved_audited_and_published,
+    concurrent_updates_have_one_winner,
+    country_determines_time_zone_and_phone_parsing,
+    validation_error_names_field,
+}

@@ -1,0 +1,81 @@
+//! Starts a conversation with a first message, from a website or by text.
+
+use deskbell_domain::conversations::body::{MessageBody, preview};
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::notices::first_message::{detect_urgency, notice_for_first_message};
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
+use deskbell_events::v1::ChatEvent;
+use deskbell_http::{Problem, RequestTrace};
+use deskbell_store::{StartConversation, Visitor};
+
+use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
+use crate::emergency_limits::Source;
+use crate::state::AppState;
+use crate::store_message::{StoredMessage, finish_write};
+use crate::{chat_events, emergency_limits};
+
+pub(crate) struct FirstMessage {
+    pub(crate) client_message_id: ClientMessageId,
+    pub(crate) body: MessageBody,
+    pub(crate) files: Attachments,
+    pub(crate) visitor: Visitor,
+    pub(crate) urgent: bool,
+    pub(crate) token_hash: TokenHash,
+}
+
+pub(crate) async fn create_conversation(
+    state: &AppState,
+    source: Source,
+    trace: RequestTrace,
+    first: FirstMessage,
+) -> Result<StoredMessage, Problem> {
+    let command = build_command(state, source, trace, first).await?;
+    let emergency = command.urgent.then_some(command.message_id);
+    finish_write(state, emergency, state.ingest.start(command)).await
+}
+
+async fn build_command(
+    state: &AppState,
+    source: Source,
+    trace: RequestTrace,
+    first: FirstMessage,
+) -> Result<StartConversation, Problem> {
+    let FirstMessage { client_message_id, body, files, visitor, urgent, token_hash } = first;
+    let settings = state.settings.current();
+    let group = settings.routing.group_for(visitor.page_url.as_deref(), body.as_str());
+    let visitor = Visitor { group_id: group.map(|group| group.id), ..visitor };
+    let (clock, now) = (&*state.clock, state.clock.now());
+    let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
+    let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
+    let network = emergency_limits::event_network_hash(source, &shares);
+    let urgency = detect_urgency(body.as_str(), urgent, &settings);
+    let share = match urgency {
+        Some(urgency) => state.emergency_limiter.admit(urgency, message_id, shares, now).await?,
+        None => None,
+    };
+    let notice = notice_for_first_message(urgency.filter(|_| share.is_some()), &settings, now);
+    let chat = ChatEvent {
+        network,
+        emergency_share: chat_events::encode_share(share.unwrap_or_default()),
+        ..chat_events::new_chat_event(
+            conversation_id,
+            message_id,
+            &visitor,
+            preview(&files.with_label(body.as_str()), PREVIEW_MAX_CHARS),
+        )
+    };
+    Ok(StartConversation {
+        conversation_id,
+        message_id,
+        client_message_id,
+        token_hash,
+        body: body.into_string(),
+        files,
+        visitor,
+        now,
+        unassigned_due_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
+        urgent: notice.urgency.is_some(),
+        event: chat_events::first_message_event(EventContext { clock, now, trace }, notice, chat),
+    })
+}

@@ -1,0 +1,99 @@
+//! Adds customers' inbound texts to their conversations, starting a new conversation if needed.
+//!
+//! Idempotent: a text always gets the same message ID and is deleted only after it's stored, so crashes and
+//! concurrent processing are safe.
+
+use std::collections::HashSet;
+use std::sync::Arc;
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::sms_replies::is_automatic;
+use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_http::{Problem, RequestTrace};
+use deskbell_runtime::CancellationToken;
+use deskbell_runtime::polling::poll;
+use deskbell_store::Visitor;
+use deskbell_store::model::offline_reply::InboundText;
+
+use crate::emergency_limits::Source;
+use crate::first_message::{FirstMessage, create_conversation};
+use crate::problems::run_query;
+use crate::state::AppState;
+use crate::store_message::{IncomingMessage, append};
+
+const BATCH_SIZE: i64 = 100;
+
+pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
+    poll("customer texts", &stop, || process_batch(&state)).await;
+}
+
+/// A failed text blocks only later texts from the same sender.
+async fn process_batch(state: &AppState) -> Result<(), Problem> {
+    let (mut result, mut failed_senders) = (Ok(()), HashSet::new());
+    for text in run_query(state.store.inbound_texts(BATCH_SIZE)).await? {
+        if !failed_senders.contains(&text.phone)
+            && let Err(problem) = process_text(state, &text).await
+        {
+            failed_senders.insert(text.phone);
+            result = Err(problem);
+        }
+    }
+    result
+}
+
+async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Problem> {
+    let body = MessageBody::parse_with_files(&text.body, &text.files).map_err(Problem::internal)?;
+    let files = text.files.clone();
+    let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
+    let (client_message_id, trace) = (text.id, RequestTrace::generate());
+    let is_blocked = run_query(state.store.is_number_blocked(&text.phone)).await?;
+    let stored =
+        if let Some(chat) = run_query(state.store.find_chat_for_text(text, state.default_country)).await? {
+            let texted_at = chat.texted_at.filter(|at| !at.is_ahead_of(text.received_at));
+            let since_last_text = texted_at.map_or(Duration::MAX, |at| text.received_at.since(at));
+            let message = IncomingMessage {
+                conversation_id: chat.id,
+                token_hash: chat.token_hash,
+                client_message_id,
+                body,
+                files,
+                urgent: false,
+                by_text: Some(chat.privacy),
+                is_silent: is_blocked
+                    || (text.files.is_empty()
+                        && is_automatic(&text.body, &state.settings.current(), since_last_text)),
+            };
+            append(state, source, trace, message).await?
+        } else if is_blocked {
+            return run_query(state.store.discard_text(text)).await;
+        } else {
+            let visitor = Visitor {
+                name: Some(sms_sender_name(&text.phone)),
+                phone: Some(text.phone.clone()),
+                locale: state.settings.site().widget.locale.clone(),
+                ..Visitor::default()
+            };
+            create_conversation(
+                state,
+                source,
+                trace,
+                FirstMessage {
+                    client_message_id,
+                    body,
+                    files,
+                    visitor,
+                    urgent: false,
+                    token_hash: TokenHash::NONE,
+                },
+            )
+            .await?
+        };
+    run_query(state.store.settle_text(text, &stored.message, state.clock.now())).await?;
+    if !text.files.is_empty() {
+        state.files.publish_update(stored.message.conversation_id, stored.message.seq);
+    }
+    Ok(())
+}

@@ -1,0 +1,101 @@
+//! The `hello` handshake: authenticates the client and sends the messages it missed.
+
+use deskbell_domain::team::token::{TokenHash, VisitorToken};
+use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, Transcript};
+use deskbell_store::model::live::LiveView;
+use tokio::net::TcpStream;
+
+use super::encoder::state_frame;
+use super::frames::{ClientFrame, ServerFrame};
+use super::session::{Session, SessionContext, problem_frame};
+use crate::business_hours::BusinessHours;
+use crate::problems::run_query;
+
+/// A connection that ended before the handshake completed.
+pub(super) type HandshakeFailure = (Connection<TcpStream>, Disconnect);
+
+struct Hello {
+    token_hash: TokenHash,
+    after_seq: i64,
+    epoch: Option<String>,
+}
+
+impl Hello {
+    fn parse(text: &str) -> Result<Self, CloseCode> {
+        let Ok(ClientFrame::Hello { token, after_seq, epoch }) = serde_json::from_str(text) else {
+            return Err(CloseCode::POLICY);
+        };
+        if after_seq < 0 {
+            return Err(CloseCode::POLICY);
+        }
+        let token = VisitorToken::parse(&token).map_err(|_| CloseCode::UNAUTHORIZED)?;
+        Ok(Self { token_hash: token.hash(), after_seq, epoch })
+    }
+}
+
+/// Waits for `hello`, then sends `welcome` and the backlog. New events queue in the mailbox meanwhile.
+pub(super) async fn perform_handshake(
+    visit: SessionContext,
+    mut connection: Connection<TcpStream>,
+) -> Result<Box<Session>, HandshakeFailure> {
+    let hello = match connection.next().await {
+        Event::Text(text) => Hello::parse(&text).map_err(Disconnect::Close),
+        Event::Disconnect(end) => Err(end),
+        Event::Frames(_) => unreachable!("connections receive no updates before subscribing"),
+    };
+    let hello = match hello {
+        Ok(hello) => hello,
+        Err(end) => return Err((connection, end)),
+    };
+    connection.guard().mark_greeted();
+    // Subscribe before reading, so anything committed after the read reaches the mailbox.
+    let subscription = visit.state.live.rooms.subscribe(visit.conversation_id, connection.guard().mailbox());
+    let view = match run_query(visit.state.store.live_view(visit.conversation_id, hello.token_hash)).await {
+        Ok(Some(view)) => view,
+        Ok(None) => return Err((connection, Disconnect::Close(CloseCode::UNAUTHORIZED))),
+        Err(problem) => {
+            connection.send(problem_frame(None, &problem));
+            return Err((connection, Disconnect::Close(CloseCode::TRY_LATER)));
+        }
+    };
+    let is_revocable = view.is_opened_by_link;
+
+    let (view, state) = subscription.settle(view);
+    let hours = BusinessHours::new(visit.state.settings.clone(), visit.state.clock.clone());
+    let sent_seq = send_welcome(&visit, &mut connection, &hello, &view);
+    connection.send(state_frame(&state, &hours));
+    let token_hash = hello.token_hash;
+    let mut transcript = Transcript::new(subscription, sent_seq);
+    transcript.proven_after = view.proven_after;
+    let mut session = Box::new(Session {
+        context: visit,
+        connection,
+        token_hash,
+        is_revocable,
+        typed_at: None,
+        transcript,
+    });
+    match session.send_up_to(view.last_seq).await {
+        Ok(()) => Ok(session),
+        Err(end) => Err((session.connection, end)),
+    }
+}
+
+/// Sends `welcome` and returns the sequence number to resume after.
+fn send_welcome(
+    visit: &SessionContext,
+    connection: &mut Connection<TcpStream>,
+    hello: &Hello,
+    view: &LiveView,
+) -> i64 {
+    let epoch = visit.state.live.rooms.epoch();
+    connection.send(Frame::json(&ServerFrame::Welcome {
+        last_seq: view.last_seq,
+        epoch: &epoch,
+        seen_by_agent: view.seen_by_agent,
+        seen_by_visitor: view.seen_by_visitor,
+    }));
+    let is_same_epoch = hello.epoch.as_deref().is_none_or(|client_epoch| *client_epoch == *epoch);
+    // A client that is ahead of the database has messages from before a restore, and starts over.
+    if is_same_epoch && hello.after_seq <= view.last_seq { hello.after_seq } else { 0 }
+}

@@ -1,0 +1,208 @@
+//! Seeds the demo by replaying the sample conversations in chronological order.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use deskbell_domain::{ClientMessageId, ClientNoteId, SystemClock};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use super::client::{DemoClient, StaffMember};
+use super::clock::DemoClock;
+use super::sample_business::{AGENT, OWNER, QUICK_REPLY, RECIPIENTS, WEBSITE};
+
+/// How far in the past the clock starts: slightly before the first line.
+pub(super) const START_OFFSET: Duration = Duration::from_secs(26 * 3_600);
+
+/// One line of a conversation in `chats.txt`.
+struct ScriptLine {
+    minutes_ago: u64,
+    /// The conversation's first line, as JSON.
+    customer: &'static str,
+    speaker: &'static str,
+    text: &'static str,
+}
+
+struct OngoingChat {
+    id: String,
+    visitor_token: String,
+}
+
+/// Replays every sample conversation, leaving the clock at the present.
+pub(super) async fn run(client: &mut DemoClient, clock: &DemoClock) -> anyhow::Result<()> {
+    set_up_business(client).await?;
+    let mut chats = HashMap::new();
+    for line in parse_script().context("chats.txt has a line that is not `MINUTES Who: text`")? {
+        client.wait_until_settled().await?;
+        clock.catch_up_to(Duration::from_secs(line.minutes_ago * 60));
+        match chats.get(line.customer) {
+            None => {
+                chats.insert(line.customer, start_chat(client, &line).await?);
+            }
+            Some(chat) => play_line(client, chat, &line).await?,
+        }
+    }
+    client.wait_until_settled().await?;
+    clock.catch_up_to(Duration::ZERO);
+    Ok(())
+}
+
+/// The lines of all conversations, oldest first.
+fn parse_script() -> Option<Vec<ScriptLine>> {
+    let mut lines = Vec::new();
+    for chat in include_str!("chats.txt").split("\n\n").skip(1) {
+        let (customer, rest) = chat.split_once('\n')?;
+        for line in rest.lines() {
+            let (minutes, content) = line.trim().split_once(' ')?;
+            let (speaker, text) = content.split_once(':')?;
+            lines.push(ScriptLine {
+                minutes_ago: minutes.parse().ok()?,
+                customer,
+                speaker,
+                text: text.trim(),
+            });
+        }
+    }
+    lines.sort_by_key(|line| std::cmp::Reverse(line.minutes_ago));
+    Some(lines)
+}
+
+async fn set_up_business(client: &mut DemoClient) -> anyhow::Result<()> {
+    client.admin_request(StaffMember::Owner, Method::PUT, "/me", Some(json!({ "name": OWNER }))).await?;
+    client.add_agent(AGENT.0, AGENT.1).await?;
+    let team = client.admin_request(StaffMember::Owner, Method::GET, "/users", None).await?;
+    let user_named = |name: &str| {
+        team["users"]
+            .as_array()
+            .into_iter()
+            .flatten()
+            .find(|user| user["name"] == name)
+            .map(|user| &user["id"])
+    };
+    let listed =
+        client.admin_request(StaffMember::Owner, Method::GET, "/notifications/recipients", None).await?;
+    if let Some(id) = listed["recipients"][0]["id"].as_str() {
+        let (path, owner) = (
+            format!("/notifications/recipients/{id}"),
+            json!({ "name": OWNER, "user_id": user_named(OWNER) }),
+        );
+        client.admin_request(StaffMember::Owner, Method::PATCH, &path, Some(owner)).await?;
+    }
+    for phone in &RECIPIENTS {
+        let recipient = json!({
+            "user_id": user_named(phone.name),
+            "name": phone.name,
+            "phone": phone.number,
+            "role": "manager",
+            "types": phone.types,
+            "verified": phone.verified,
+        });
+        client
+            .admin_request(StaffMember::Owner, Method::POST, "/notifications/recipients", Some(recipient))
+            .await?;
+        if let Some((statuses, code)) = phone.sms_outcome {
+            client.set_sms_outcome(phone.number, statuses, code).await?;
+        }
+    }
+    let mut replies = client.admin_request(StaffMember::Owner, Method::GET, "/quick-replies", None).await?;
+    if let Some(list) = replies["replies"].as_array_mut() {
+        let id = ClientMessageId::mint(&SystemClock);
+        list.push(json!({ "id": id, "title": QUICK_REPLY.0, "body": QUICK_REPLY.1 }));
+    }
+    client.admin_request(StaffMember::Owner, Method::PUT, "/quick-replies", Some(replies)).await?;
+    let mut site = client.admin_request(StaffMember::Owner, Method::GET, "/site", None).await?;
+    site["allowed_origins"] = json!([WEBSITE]);
+    site["widget"]["greeting"] = "Hi there! What can we fix for you?".into();
+    client.admin_request(StaffMember::Owner, Method::PUT, "/site", Some(site)).await?;
+    let mut settings =
+        client.admin_request(StaffMember::Owner, Method::GET, "/notifications/settings", None).await?;
+    settings["customer_texts"]["terms_url"] = format!("{WEBSITE}/terms").into();
+    settings["customer_texts"]["privacy_url"] = format!("{WEBSITE}/privacy").into();
+    client.admin_request(StaffMember::Owner, Method::PUT, "/notifications/settings", Some(settings)).await?;
+    let test = json!({});
+    client.admin_request(StaffMember::Owner, Method::POST, "/notifications/test", Some(test)).await?;
+    Ok(())
+}
+
+async fn start_chat(client: &DemoClient, first: &ScriptLine) -> anyhow::Result<OngoingChat> {
+    let customer: Value = serde_json::from_str(first.customer)?;
+    let page = format!("{WEBSITE}{}", customer["page"].as_str().unwrap_or("/"));
+    client.load_widget(&page).await?;
+    let request = json!({
+        "client_message_id": ClientMessageId::mint(&SystemClock),
+        "body": first.text,
+        "name": customer["name"],
+        "email": customer["email"],
+        "phone": customer["phone"],
+        "page_url": page,
+        "locale": customer["locale"].as_str().unwrap_or("en"),
+        "urgent": customer["urgent"] == true,
+    });
+    let started = client.chat_post(None, "/conversations", request).await?;
+    let field = |name: &str| {
+        let value = started[name].as_str().map(str::to_owned);
+        value.with_context(|| format!("the new chat response is missing {name}"))
+    };
+    Ok(OngoingChat { id: field("conversation_id")?, visitor_token: field("visitor_token")? })
+}
+
+async fn play_line(
+    client: &DemoClient,
+    chat: &OngoingChat,
+    ScriptLine { speaker, text, .. }: &ScriptLine,
+) -> anyhow::Result<()> {
+    let path = |rest: &str| format!("/conversations/{}/{rest}", chat.id);
+    match *speaker {
+        "Customer" => {
+            client.chat_post(Some(&chat.visitor_token), &path("messages"), message(text)).await.map(drop)
+        }
+        "Owner" => reply(client, StaffMember::Owner, chat, text).await,
+        "Agent" => reply(client, StaffMember::Agent, chat, text).await,
+        "Note" => {
+            let note = json!({ "client_note_id": ClientNoteId::mint(&SystemClock), "body": text });
+            client.admin_request(StaffMember::Agent, Method::POST, &path("notes"), Some(note)).await.map(drop)
+        }
+        "Closed" => client
+            .admin_request(StaffMember::Owner, Method::POST, &path("close"), Some(json!({})))
+            .await
+            .map(drop),
+        other => anyhow::bail!("chats.txt: expected Customer, Owner, Agent, Note, or Closed, not {other}"),
+    }
+}
+
+/// Claims the conversation first if it is unassigned.
+async fn reply(
+    client: &DemoClient,
+    speaker: StaffMember,
+    chat: &OngoingChat,
+    text: &str,
+) -> anyhow::Result<()> {
+    let path = format!("/conversations/{}", chat.id);
+    let conversation = client.admin_request(speaker, Method::GET, &path, None).await?;
+    if conversation["status"] == "waiting" && conversation["assignee"].is_null() {
+        client.admin_request(speaker, Method::POST, &format!("{path}/claim"), Some(json!({}))).await?;
+    }
+    client.admin_request(speaker, Method::POST, &format!("{path}/messages"), Some(message(text))).await?;
+    client.chat_get(&chat.visitor_token, &format!("{path}/messages")).await?;
+    Ok(())
+}
+
+fn message(text: &str) -> Value {
+    json!({ "client_message_id": ClientMessageId::mint(&SystemClock), "body": text })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn script_fits_start_offset_and_customers_speak_first() {
+        let lines = parse_script().unwrap();
+        assert!(Duration::from_secs(lines[0].minutes_ago * 60) < START_OFFSET);
+        for line in &lines {
+            let first = lines.iter().find(|first| first.customer == line.customer).unwrap();
+            assert_eq!(first.speaker, "Customer", "{}", line.customer);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! Opens the database for single-process mode.
+
+use std::ops::Deref;
+use std::path::PathBuf;
+use std::sync::Arc;
+
+use anyhow::{Context as _, anyhow};
+use deskbell_backup::{InUseError, Lock, NightlyBackups, SqliteFile};
+use deskbell_domain::Clock;
+use deskbell_relay::{open_store, open_store_unchecked};
+use deskbell_runtime::Settings;
+use deskbell_store::Store;
+use tokio_util::sync::CancellationToken;
+
+/// The store, plus the lock that keeps a second process off its SQLite file.
+#[derive(Debug)]
+pub struct OwnedStore {
+    store: Store,
+    pub(crate) lock: Option<Arc<Lock>>,
+    pub(crate) backups: Option<NightlyBackups>,
+    /// The attachments folder to include in backups.
+    pub(crate) files: Option<PathBuf>,
+}
+
+impl Deref for OwnedStore {
+    type Target = Store;
+
+    fn deref(&self) -> &Store {
+        &self.store
+    }
+}
+
+/// Opens the store. A SQLite database is locked and migrated, and the previous process's unfinished work is
+/// reclaimed. PostgreSQL is shared, so its migrations are left to `deskbell migrate`.
+///
+/// Fails if the database is unavailable, its schema is incompatible, or another process holds the lock.
+pub async fn open_owned_store(
+    settings: &Settings,
+    clock: &dyn Clock,
+    shutdown: &CancellationToken,
+) -> anyhow::Result<OwnedStore> {
+    let Some(file) = settings.database.file().map(SqliteFile::new) else {
+        return Ok(OwnedStore {
+            store: open_store(settings, shutdown).await?,
+            lock: None,
+            backups: None,
+            files: None,
+        });
+    };
+    let lock = file.lock().map_err(|error| match error.downcast::<InUseError>() {
+        Ok(in_use) => anyhow!("{in_use}, or use a different DATABASE_URL"),
+        Err(other) => other.context("DATABASE_URL"),
+    })?;
+    file.check_before_opening()?;
+    let backups = NightlyBackups::new(&file, settings.backup.folder.as_deref(), settings.backup.days.into());
+    let store = open_store_unchecked(settings, shutdown).await?;
+    let was_empty = store.migrations().await?.is_empty;
+    let migrations = store.migrate().await?.len();
+    store.check_schema().await?;
+    if was_empty {
+        tracing::info!("created a new, empty database");
+    } else if migrations > 0 {
+        tracing::info!(migrations, "applied database migrations; the previous release is still compatible");
+    }
+    if let Some(backups) = &backups {
+        if was_empty {
+            backups
+                .archive_existing()
+                .with_context(|| format!("couldn't write to {}", backups.folder().display()))?;
+        }
+        if let Some(earlier) = deskbell_doctor::check_archived_backups(backups) {
+            tracing::warn!("{}. {}", earlier.title, earlier.remedy.unwrap_or_default());
+        }
+    }
+    if settings.bus.is_memory() {
+        store.reclaim(clock.now()).await?;
+    }
+    Ok(OwnedStore { store, lock: Some(Arc::new(lock)), backups, files: settings.file_folder() })
+}

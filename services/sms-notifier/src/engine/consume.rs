@@ -1,0 +1,232 @@
+//! Turns events into deliveries, in the same transaction as their inbox entries.
+
+use std::collections::HashMap;
+use std::sync::Once;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::time::Duration;
+
+use deskbell_domain::delivery::{CALL, DRY_RUN, DeliveryReason, DeliveryRecipient, NewDelivery, PUSH};
+use deskbell_domain::notices::bundling::BATCH_DELAY;
+use deskbell_domain::notices::channels::plan_all_channels;
+use deskbell_domain::notices::recipients::{Disposition, RecipientPlan, plan};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
+use deskbell_live::hint::NoticeHint;
+use deskbell_store::model::claim::{NOTIFIER, PlanEvent};
+use deskbell_store::model::event::DeadLetter;
+use deskbell_store::{Claim, ClaimedAttempt};
+
+use super::claim::{self, claim_request};
+use super::hints::hint_for_claimed;
+use super::{Engine, StepError};
+use crate::events::{DecodedEvent, InvalidEvent, Notification, decode_event};
+use crate::fault_injection::FaultPoint;
+
+/// An event this old was held up by the broker or by this service.
+const LATE_THRESHOLD: Duration = Duration::from_secs(5);
+
+/// An undecoded broker message.
+#[derive(Clone, Copy, Debug)]
+pub struct RawEvent<'a> {
+    pub name: &'a str,
+    pub body: &'a [u8],
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct ConsumedBatch {
+    /// Attempts whose requests may start.
+    pub attempts: Vec<ClaimedAttempt>,
+    pub has_unclaimed: bool,
+}
+
+impl Engine {
+    /// Records a batch of events with their deliveries and claims at most `slots` due notices. Unreadable events
+    /// become dead letters. Acknowledge only on success; on error, retry the whole batch.
+    pub async fn consume(&self, batch: &[RawEvent<'_>], slots: usize) -> Result<ConsumedBatch, StepError> {
+        self.faults.check(FaultPoint::Received)?;
+        let mut decoded = Vec::with_capacity(batch.len());
+        for message in batch {
+            match decode_event(message.body) {
+                Ok(event) => decoded.push(event),
+                Err(invalid) => self.add_dead_letter(message, invalid).await?,
+            }
+        }
+        let consumed = self.record(&decoded, slots).await?;
+        self.faults.check(FaultPoint::Planned)?;
+        Ok(consumed)
+    }
+
+    /// Stores a message that the broker gave up on as a dead letter.
+    pub async fn dead_letter(&self, message: &RawEvent<'_>, reason: &str) -> Result<(), StepError> {
+        let event_id = match decode_event(message.body) {
+            Ok(event) => Some(event.event_id),
+            Err(invalid) => invalid.event_id,
+        };
+        self.add_dead_letter(message, InvalidEvent { event_id, reason: reason.to_owned() }).await
+    }
+
+    async fn add_dead_letter(&self, message: &RawEvent<'_>, invalid: InvalidEvent) -> Result<(), StepError> {
+        tracing::warn!(
+            event.name = message.name,
+            reason = invalid.reason,
+            "failed to process event; see Settings > Health > Failed events"
+        );
+        metrics::counter!("dead_letters_total").increment(1);
+        let letter = DeadLetter {
+            id: DeadLetterId::mint(self.clock()),
+            received_at: self.clock().now(),
+            event_id: invalid.event_id,
+            name: message.name.chars().filter(|letter| *letter != '\0').take(100).collect(),
+            reason: invalid.reason,
+            payload: message.body.to_vec(),
+            replayed_at: None,
+        };
+        Ok(self.store.add_dead_letter(NOTIFIER, &letter).await?)
+    }
+
+    async fn record(&self, events: &[DecodedEvent], slots: usize) -> Result<ConsumedBatch, StepError> {
+        if events.is_empty() {
+            return Ok(ConsumedBatch::default());
+        }
+        let now = self.clock().now();
+        let ids: Vec<EventId> = events.iter().map(|event| event.event_id).collect();
+        let notifications: HashMap<EventId, (&Notification, Timestamp)> = events
+            .iter()
+            .filter_map(|event| {
+                Some((event.event_id, (event.notification.as_ref()?, event.occurred_at.unwrap_or(now))))
+            })
+            .collect();
+        let provider = self.planning_provider().await?;
+        let has_push_or_call = AtomicBool::new(false);
+        let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
+            let Some((notification, occurred_at)) = notifications.get(&event_id) else { return Vec::new() };
+            let planned =
+                self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now));
+            has_push_or_call.fetch_or(
+                planned.iter().any(|planned| [PUSH, CALL].contains(&planned.provider)),
+                Ordering::Relaxed,
+            );
+            planned
+        };
+        let (recorded, claim) = if slots == 0 || notifications.is_empty() {
+            (self.store.record_events(NOTIFIER, &ids, now, plan).await?, Claim::default())
+        } else {
+            let request = claim_request!(self, slots, false);
+            self.store.record_and_claim(NOTIFIER, &ids, plan, &request).await?
+        };
+        if has_push_or_call.load(Ordering::Relaxed) {
+            self.push_or_call_planned.notify_waiters();
+        }
+        let planned_hints = recorded.iter().filter(|event| event.deliveries > 0).map(|event| {
+            let conversation_id =
+                notifications.get(&event.event_id).and_then(|(notification, _)| notification.conversation_id);
+            NoticeHint { conversation_id, event_id: event.event_id }
+        });
+        self.send_hints(planned_hints.chain(claim.attempts.iter().map(hint_for_claimed)));
+        claim::log_unsent(&claim);
+        let fresh = u64::try_from(recorded.len()).unwrap_or(u64::MAX);
+        metrics::counter!("events_recorded_total").increment(fresh);
+        let planned: usize = recorded.iter().map(|event| event.deliveries).sum();
+        let is_from_batch =
+            |claimed: &&ClaimedAttempt| notifications.contains_key(&claimed.delivery.event_id);
+        let started = claim.attempts.iter().filter(is_from_batch).count();
+        Ok(ConsumedBatch { has_unclaimed: started < planned, attempts: claim.attempts })
+    }
+
+    /// The provider to plan deliveries for: this notifier's, unless it cannot send and others can.
+    pub(super) async fn planning_provider(&self) -> Result<&'static str, StepError> {
+        match self.provider.defers_to() {
+            Some(others) if self.store.has_other_sender(self.provider.sender()).await? => {
+                static WARN_ONCE: Once = Once::new();
+                WARN_ONCE.call_once(|| {
+                    tracing::warn!(
+                        "leaving notifications to notifiers that have a provider account; give this instance \
+                         the same settings"
+                    );
+                });
+                Ok(others)
+            }
+            _ => Ok(self.provider.name()),
+        }
+    }
+
+    /// Plans texts for `provider`, plus the matching emails, pushes, and calls.
+    pub(super) fn plan(
+        &self,
+        (event_id, provider): (EventId, &'static str),
+        notification: &Notification,
+        settings: &NotificationSettings,
+        recipients: &[Recipient],
+        (occurred_at, now): (Timestamp, Timestamp),
+    ) -> Vec<NewDelivery> {
+        let text = |planned: &RecipientPlan<'_>| {
+            let mut text = self.delivery(event_id, notification, settings, planned, (occurred_at, now));
+            if let Some(to) = planned.recipient {
+                text.facts.recap_for(to, &notification.notice, recipients);
+            }
+            NewDelivery { provider, ..text }
+        };
+        let texts = |people: &[Recipient]| {
+            plan(&notification.notice, settings, people, now).iter().map(text).collect()
+        };
+        // Give calls the lower IDs: a release without call support would drop a text in favor of a later
+        // delivery.
+        let mut deliveries = Vec::new();
+        if notification.notice.kind.is_urgent() && settings.routing.urgent.call_after_min.is_some() {
+            let called = plan(&notification.notice, settings, recipients, now)
+                .into_iter()
+                .filter(|planned| planned.is_called);
+            // Suppress calls now: without an account, no notifier may be running to reject them.
+            let suppressed = (provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
+            deliveries.extend(called.map(|planned| NewDelivery {
+                provider: CALL,
+                suppressed,
+                ..text(&planned)
+            }));
+        }
+        deliveries.extend(plan_all_channels(recipients, self.plans_emails(), &texts));
+        if deliveries.iter().any(|delivery| delivery.recipient.is_none()) {
+            tracing::warn!(
+                "no one to text about this chat; add a phone number under Mobile Notifications > Recipients"
+            );
+        }
+        deliveries
+    }
+
+    fn delivery(
+        &self,
+        event_id: EventId,
+        notification: &Notification,
+        settings: &NotificationSettings,
+        planned: &RecipientPlan<'_>,
+        (occurred_at, now): (Timestamp, Timestamp),
+    ) -> NewDelivery {
+        let (kind, due_at, suppressed) = match planned.disposition {
+            Disposition::Send { kind, not_before } => (kind, not_before, None),
+            Disposition::Suppress(reason) => (notification.notice.kind, now, Some(reason)),
+        };
+        let late = now.since(occurred_at);
+        let mut facts = notification.facts.clone();
+        facts.waiting_s = facts.waiting_s.saturating_add(late.as_secs() / 60 * 60);
+        // Delay overdue or late notices briefly so that a backlog is sent as one bundle.
+        let is_backlog = self.options.flood.texts_max > 0 && (facts.is_overdue() || late >= LATE_THRESHOLD);
+        let due_at = if is_backlog { due_at.max(now.plus(BATCH_DELAY)) } else { due_at };
+        facts.on_duty = planned.on_call.map(|person| person.name.clone());
+        let back_at = planned.recipient.and_then(|person| person.away_until(now));
+        facts.waits_for_return = back_at.is_some_and(|at| now < at && at <= due_at);
+        facts.business_name.clone_from(&settings.business_name);
+        NewDelivery {
+            id: DeliveryId::mint(self.clock()),
+            event_id,
+            conversation_id: notification.conversation_id,
+            recipient: planned.recipient.map(DeliveryRecipient::from),
+            provider: self.provider.name(),
+            kind,
+            facts,
+            suppressed,
+            due_at,
+            text_after_s: 0,
+        }
+    }
+}

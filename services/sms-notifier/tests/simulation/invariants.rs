@@ -1,0 +1,236 @@
+//! Invariants, checked at every step and at the end of each seed.
+
+mod push_fallback;
+mod reminders;
+
+pub use push_fallback::check_fallback_deadline;
+
+use std::collections::HashMap;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::delivery::{Delivery, DeliveryReason, DeliveryState};
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::{DeliveryId, EventId};
+use deskbell_store::Store;
+use deskbell_store::model::conversation::Message;
+use deskbell_store::model::delivery::Attempt;
+
+use crate::flaky_provider::AcceptedMessage;
+use crate::world::{Chat, IDLE_PERIOD, World};
+
+/// More than any seed plans for one conversation.
+pub const PAGE_SIZE: i64 = 400;
+
+/// The last state seen for each delivery.
+#[derive(Default)]
+pub struct StateTracker(HashMap<DeliveryId, (DeliveryState, Option<DeliveryReason>)>);
+
+fn rank(state: DeliveryState) -> u8 {
+    match state {
+        DeliveryState::Accepted => 1,
+        DeliveryState::Sent => 2,
+        state if state.is_unsettled() || state == DeliveryState::Unknown => 0,
+        _ => 3,
+    }
+}
+
+impl StateTracker {
+    /// A status never regresses, unless the notice is flagged as resent or was in a bundle that was not sent.
+    pub fn record(&mut self, delivery: &Delivery) -> Result<(), String> {
+        let Some((before, reason)) = self.0.insert(delivery.id, (delivery.state, delivery.reason)) else {
+            return Ok(());
+        };
+        let may_regress = delivery.resend.is_some() || reason == Some(DeliveryReason::Overtaken);
+        if rank(delivery.state) < rank(before) && !may_regress {
+            return Err(format!("a delivery fell from {before:?} to {:?}", delivery.state));
+        }
+        Ok(())
+    }
+}
+
+pub async fn check_final_state(world: &mut World) -> Result<(), String> {
+    let accepted = world.provider.records.lock().unwrap().accepted.clone();
+    let mut counted = count_cap_warnings(&world.store, &accepted).await;
+    let (mut known, mut texts) = (HashMap::new(), reminders::SendTimes::new());
+    for Chat { event_id, conversation_id, is_external: stranger } in world.started.clone() {
+        let messages = world.store.messages(conversation_id, 0, 100).await.unwrap().messages;
+        let written = world.histories.get(&conversation_id).map_or(1, |history| history.messages);
+        if !stranger && !messages.iter().map(|message| message.seq).eq((1..).take(written)) {
+            return Err(format!("the acknowledged messages of {conversation_id} are not there once"));
+        }
+        let deliveries = world.store.conversation_deliveries(conversation_id, PAGE_SIZE).await.unwrap();
+        let (pushes, deliveries): (Vec<_>, Vec<_>) = deliveries.into_iter().partition(Delivery::is_push);
+        if let Some(push) = pushes.iter().find(|push| push.state.is_unsettled()) {
+            return Err(format!("an alert never ended: {push:?}"));
+        }
+        world.totals.failed_pushes +=
+            pushes.iter().filter(|push| push.state == DeliveryState::Failed).count();
+        check_one_per_recipient(&deliveries, event_id, world)?;
+        world.totals.customer_texts += check_replies_sent_once(&messages, &deliveries)?;
+        let attempts = world.store.delivery_attempts(&deliveries).await.unwrap();
+        for delivery in &deliveries {
+            let own: Vec<&Attempt> =
+                attempts.iter().filter(|attempt| attempt.delivery_id == delivery.id).collect();
+            let sent: Vec<&AcceptedMessage> = accepted
+                .iter()
+                .filter(|accepted| own.iter().any(|attempt| attempt.id == accepted.attempt_id))
+                .collect();
+            counted += sent.len();
+            check_delivery(delivery, &sent)?;
+            let sent_attempts =
+                own.iter().filter(|attempt| sent.iter().any(|accepted| accepted.attempt_id == attempt.id));
+            for attempt in sent_attempts {
+                texts.entry(delivery.id).or_default().push(attempt.started_at);
+                reminders::check_quiet_hours(world, delivery, attempt.started_at)?;
+            }
+            if push_fallback::is_canceled(world, delivery)? {
+                world.totals.canceled += 1;
+            } else {
+                known.insert(delivery.id, (delivery.state, delivery.told_with));
+            }
+            world.totals.emailed += usize::from(delivery.is_email() && !sent.is_empty());
+            world.totals.flagged += usize::from(delivery.resend.is_some());
+        }
+        world.totals.notices += deliveries.len();
+    }
+    let waits = world.histories.values().flat_map(|history| &history.waits);
+    world.totals.day_long_waits +=
+        waits.filter(|wait| wait.1.is_some_and(|end| end.since(wait.0) >= IDLE_PERIOD)).count();
+    for (id, history) in &world.histories {
+        let deliveries = world.store.conversation_deliveries(*id, PAGE_SIZE).await.unwrap();
+        reminders::check_wait_notices(world, history, &deliveries, &texts)?;
+    }
+    if world.histories.is_empty() {
+        world.totals.bundled += check_all_notified(&known)?;
+    }
+    if counted != accepted.len() {
+        return Err(format!("{} messages went out, {counted} are accounted for", accepted.len()));
+    }
+    check_daily_cap(world, &accepted)?;
+    let records = world.provider.records.lock().unwrap();
+    world.totals.texts += accepted.len();
+    world.totals.ambiguous += records.ambiguous;
+    world.totals.rate_limited += records.rate_limited;
+    world.totals.early_receipts += records.early_receipts;
+    world.totals.failed_lookups += records.failed_lookups;
+    Ok(())
+}
+
+fn check_one_per_recipient(deliveries: &[Delivery], event_id: EventId, world: &World) -> Result<(), String> {
+    for recipient in &world.recipients {
+        let own = deliveries
+            .iter()
+            .filter(|delivery| delivery.event_id == event_id && delivery.recipient_id == Some(recipient.id))
+            .count();
+        if own != 1 + usize::from(world.is_multi_day && recipient.notification_email().is_some()) {
+            return Err(format!("event {event_id} has {own} deliveries to one recipient"));
+        }
+    }
+    Ok(())
+}
+
+/// Returns how many texts to the customer were attempted.
+fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Result<usize, String> {
+    let texts = || deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::OfflineReply);
+    let receipts = deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerReceipt).count();
+    if receipts > messages.iter().filter(|message| message.by_text.is_some()).count() {
+        return Err(format!("{receipts} receipts are more than the customer has sent texts"));
+    }
+    for reply in messages.iter().filter(|message| message.author == Author::Agent) {
+        let matching = || texts().filter(|text| text.facts.preview.lines().any(|line| line == reply.body));
+        let (planned, live) = (
+            matching().count(),
+            matching().filter(|text| !text.is_email() && !text.is_definitely_undelivered()).count(),
+        );
+        if planned == 0 || live > 1 {
+            return Err(format!(
+                "{reply:?} stands in {planned} deliveries, of which {live} texts may arrive"
+            ));
+        }
+    }
+    for email in texts().filter(|email| email.is_email()) {
+        let same: Vec<_> =
+            texts().filter(|other| other.id != email.id && other.facts == email.facts).collect();
+        if !matches!(same[..], [text] if !text.is_email() && text.acknowledged_at.is_some()) {
+            return Err(format!("{email:?} does not follow one text that failed"));
+        }
+    }
+    if let Some(missed) = texts().find(|text| text.reason.is_some() && text.acknowledged_at.is_none()) {
+        return Err(format!("nobody has followed up {missed:?}"));
+    }
+    Ok(texts().filter(|text| text.attempts > 0).count())
+}
+
+/// Counts the texts about the daily cap, which belong to no conversation.
+async fn count_cap_warnings(store: &Store, accepted: &[AcceptedMessage]) -> usize {
+    let mut counted = 0;
+    for message in accepted {
+        let (_, delivery) = store.attempt(message.attempt_id).await.unwrap().unwrap();
+        counted += usize::from(delivery.kind == NoticeKind::DailyLimit);
+    }
+    counted
+}
+
+/// In a seed without replies, every notice must be sent alone or in a bundle. Returns how many were bundled.
+fn check_all_notified(
+    known: &HashMap<DeliveryId, (DeliveryState, Option<DeliveryId>)>,
+) -> Result<usize, String> {
+    let suppressed = known.values().filter(|(state, _)| *state == DeliveryState::Suppressed);
+    let mut bundled = 0;
+    for (_, bundled_with) in suppressed {
+        let carrier = bundled_with.and_then(|id| known.get(&id));
+        if carrier.is_none_or(|(state, _)| *state == DeliveryState::Suppressed) {
+            return Err(format!("no text tells of a customer; the one that should: {carrier:?}"));
+        }
+        bundled += 1;
+    }
+    Ok(bundled)
+}
+
+/// A delivery has a final state with a reason, at most one message unless flagged, and counts as sent only if it was.
+fn check_delivery(delivery: &Delivery, sent: &[&AcceptedMessage]) -> Result<(), String> {
+    let state = delivery.state;
+    if state.is_unsettled() {
+        return Err(format!("a delivery never ended: {state:?}"));
+    }
+    if sent.len() > 1 && delivery.resend.is_none() {
+        return Err(format!("{} messages for one notice, and nothing says so", sent.len()));
+    }
+    if sent.len() > 2 {
+        return Err(format!("{} messages for one notice", sent.len()));
+    }
+    let is_marked_sent = matches!(
+        state,
+        DeliveryState::Accepted | DeliveryState::Sent | DeliveryState::Delivered | DeliveryState::Undelivered
+    );
+    if is_marked_sent && sent.is_empty() {
+        return Err(format!("a delivery is {state:?}, and nothing was sent"));
+    }
+    let is_marked_unsent = matches!(state, DeliveryState::Suppressed | DeliveryState::Unknown);
+    if is_marked_unsent && delivery.resend.is_none() && !sent.is_empty() {
+        return Err(format!("a delivery is {state:?}, and a message went out"));
+    }
+    let needs_reason = matches!(
+        state,
+        DeliveryState::Failed
+            | DeliveryState::Undelivered
+            | DeliveryState::Suppressed
+            | DeliveryState::Unknown
+    );
+    if needs_reason && delivery.reason.is_none() {
+        return Err(format!("a delivery is {state:?} without a reason"));
+    }
+    Ok(())
+}
+
+/// No day exceeds its cap, regardless of concurrency.
+fn check_daily_cap(world: &World, accepted: &[AcceptedMessage]) -> Result<(), String> {
+    let mut days: HashMap<i64, u32> = HashMap::new();
+    for message in accepted {
+        *days.entry(message.at.as_micros().div_euclid(86_400 * 1_000_000)).or_default() += 1;
+    }
+    match days.values().find(|segments| **segments > world.cap) {
+        Some(segments) => Err(format!("{segments} segments in a day, the cap is {}", world.cap)),
+        None => Ok(()),
+    }
+}

@@ -1,0 +1,76 @@
+//! Checks notices about waiting customers, and quiet hours.
+
+use std::collections::HashMap;
+use std::time::Duration;
+
+use deskbell_domain::business::business_hours::is_quiet;
+use deskbell_domain::delivery::Delivery;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::{DeliveryId, Timestamp};
+
+use crate::world::{ChatHistory, IDLE_PERIOD, World};
+
+/// A text may already be in flight when someone replies.
+const IN_FLIGHT_GRACE: Duration = Duration::from_secs(5);
+
+/// Start times of each delivery's own texts.
+pub type SendTimes = HashMap<DeliveryId, Vec<Timestamp>>;
+
+/// Every recipient is notified of a day-long wait, and reminded if it's the conversation's first. No notice
+/// follows a reply.
+pub fn check_wait_notices(
+    world: &World,
+    history: &ChatHistory,
+    deliveries: &[Delivery],
+    texts: &SendTimes,
+) -> Result<(), String> {
+    for recipient in &world.recipients {
+        let own = deliveries
+            .iter()
+            .filter(|delivery| delivery.recipient_id == Some(recipient.id) && delivery.is_text());
+        let notified_at: Vec<Timestamp> = own
+            .filter(|delivery| matches!(delivery.kind, NoticeKind::Chat(_)))
+            .flat_map(|delivery| {
+                let texts = [Some(delivery.id), delivery.told_with]
+                    .into_iter()
+                    .flatten()
+                    .filter_map(|id| texts.get(&id));
+                // A resent text may bundle other notices too.
+                texts.flatten().copied().filter(|at| *at >= delivery.created_at)
+            })
+            .collect();
+        for (number, (since, until)) in history.waits.iter().enumerate() {
+            // For later waits, the first notice goes only to the recipient in the conversation.
+            let minimum = if number == 0 { 2 } else { 1 };
+            let until = until.expect("every wait has ended");
+            let times = notified_at.iter().filter(|at| **at >= *since && **at <= until).count();
+            if until.since(*since) >= IDLE_PERIOD && times < minimum {
+                return Err(format!("{} was told {times} times of who waited since {since}", recipient.name));
+            }
+        }
+        let is_waiting_at = |at: Timestamp| {
+            history.waits.iter().any(|(since, until)| {
+                at >= *since && until.is_none_or(|until| at < until.plus(IN_FLIGHT_GRACE))
+            })
+        };
+        if let Some(at) = notified_at.iter().find(|at| !is_waiting_at(**at)) {
+            return Err(format!(
+                "{} was told at {at} of a customer who did not wait: {:?}",
+                recipient.name, history.waits
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// During quiet hours, only urgent chats and active conversations may notify a recipient.
+pub fn check_quiet_hours(world: &World, delivery: &Delivery, sent_at: Timestamp) -> Result<(), String> {
+    let is_exempt = delivery.kind.is_urgent()
+        || delivery.is_to_customer()
+        || (delivery.kind == NoticeKind::ReplyUndelivered && delivery.facts.is_in_conversation)
+        || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
+    if !is_exempt && is_quiet(world.settings.quiet_hours.as_ref(), sent_at.minus(delivery.text_after())) {
+        return Err(format!("{:?}, planned at {}, rang at {sent_at}", delivery.kind, delivery.created_at));
+    }
+    Ok(())
+}

@@ -1,0 +1,121 @@
+//! Stores and reads customers' messages the way chat-api does.
+
+use std::sync::Arc;
+
+use deskbell_domain::conversations::TextPrivacy;
+use deskbell_domain::phone::Country;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
+use deskbell_events::v1::{ChatEvent, Envelope, Event};
+use deskbell_store::model::conversation::{Message, NewReply};
+use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
+
+use super::system::System;
+use super::{CUSTOMERS, EMERGENCY};
+
+impl System {
+    pub fn chat_of(&self, customer: usize) -> Option<ConversationId> {
+        self.chats.iter().find(|(owner, _)| *owner == customer).map(|(_, id)| *id)
+    }
+
+    pub async fn messages(&self, id: ConversationId) -> Vec<Message> {
+        self.store.messages(id, 0, 100).await.unwrap().messages
+    }
+
+    /// Sends a widget message with the customer's unverified phone number, then leaves the page.
+    pub async fn write(&mut self, customer: usize, body: &str) {
+        let token = TokenHash::from_bytes([1; 32]);
+        match self.chat_of(customer) {
+            Some(id) => self.append(id, token, None, body).await,
+            None => self.start(customer, token, body).await,
+        };
+    }
+
+    pub async fn customer_text(&mut self, customer: usize, body: &str) {
+        self.text(CUSTOMERS[customer].1.unwrap(), body).await;
+        let text = self.store.inbound_texts(1).await.unwrap().remove(0);
+        let id = match self.store.find_chat_for_text(&text, Country::US).await.unwrap() {
+            Some(chat) => self.append(chat.id, chat.token_hash, Some(chat.privacy), body).await,
+            None => self.start(customer, TokenHash::NONE, body).await,
+        };
+        let message = self.messages(id).await.pop().unwrap();
+        self.store.settle_text(&text, &message, self.clock.now()).await.unwrap();
+    }
+
+    pub async fn reply_in_panel(&self, customer: usize, body: &str) {
+        let Some(conversation_id) = self.chat_of(customer) else { return };
+        let reply = NewReply {
+            conversation_id,
+            id: MessageId::mint(&*self.clock),
+            client_message_id: ClientMessageId::mint(&*self.clock),
+            author_id: None,
+            recipient_id: None,
+            body: body.to_owned(),
+            files: Default::default(),
+            last_seen_seq: None,
+            now: self.clock.now(),
+        };
+        self.store.create_reply(&reply).await.unwrap();
+    }
+
+    async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {
+        let (clock, now, urgent) = (&*self.clock, self.clock.now(), body.contains(EMERGENCY));
+        let (id, event_id, (name, phone)) =
+            (ConversationId::mint(clock), EventId::mint(clock), CUSTOMERS[customer]);
+        let chat = ChatEvent {
+            conversation_id: id.to_string(),
+            seq: 1,
+            customer_name: name.to_owned(),
+            preview: body.to_owned(),
+            ..ChatEvent::default()
+        };
+        let event = if urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
+        let kind = event.name().as_str();
+        let bytes = Envelope::new(event_id.as_uuid(), now.as_micros(), event).encode_to_bytes().to_vec();
+        self.events.push(bytes.clone());
+        let start = StartConversation {
+            conversation_id: id,
+            message_id: MessageId::mint(clock),
+            client_message_id: ClientMessageId::mint(clock),
+            token_hash,
+            body: body.to_owned(),
+            files: Default::default(),
+            visitor: Visitor {
+                name: Some(name.to_owned()),
+                phone: phone.map(str::to_owned),
+                ..Visitor::default()
+            },
+            now,
+            unassigned_due_at: self.settings.new_chat_reminder_at(urgent, now),
+            urgent,
+            event: PendingEvent { event_id, name: kind, encode: Arc::new(move |_| bytes.clone()) },
+        };
+        self.store.start_conversation(start).await.unwrap();
+        self.chats.push((customer, id));
+        id
+    }
+
+    async fn append(
+        &self,
+        id: ConversationId,
+        token_hash: TokenHash,
+        by_text: Option<TextPrivacy>,
+        body: &str,
+    ) -> ConversationId {
+        let message = AppendMessage {
+            conversation_id: id,
+            message_id: MessageId::mint(&*self.clock),
+            client_message_id: ClientMessageId::mint(&*self.clock),
+            token_hash,
+            body: body.to_owned(),
+            files: Default::default(),
+            now: self.clock.now(),
+            by_text,
+            needs_reply: true,
+            ends_urgency: false,
+            urgent_event: None,
+        };
+        self.store.append_message(message).await.unwrap();
+        id
+    }
+}

@@ -1,0 +1,256 @@
+//! Checks that the routing preview predicts the actual recipients, times, and texts for random businesses.
+
+mod random_business;
+
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use async_trait::async_trait;
+use deskbell_chat_api::wait_monitor::check_wait;
+use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
+use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::first_message::{detect_urgency, notice_for_first_message};
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
+use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::routing::preview::{PreviewInput, preview_routing};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::{
+    ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, Timestamp,
+};
+use deskbell_events::v1::{ChatEvent, Envelope, Event};
+use deskbell_sms_notifier::engine::{Engine, RawEvent};
+use deskbell_sms_notifier::fault_injection::Faults;
+use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult};
+use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::conversation::ConversationChange;
+use deskbell_store::{PendingEvent, StartConversation, Store, StoreOptions, Visitor};
+use rand::rngs::StdRng;
+use rand::{RngExt as _, SeedableRng as _};
+
+use crate::world::setup::engine_options;
+
+const SEEDS_PER_SHARD: u64 = 100;
+const SEEDS_PER_DATABASE: u64 = 50;
+/// Covers a night and the next morning.
+const COMPARISON_WINDOW: Duration = Duration::from_secs(20 * 3_600);
+const DAY: Duration = Duration::from_secs(86_400);
+/// The same length as a real link.
+const LINK: &str = "https://chat.acme.example/r/Ab3dEf6hIj9lMn2pQr5tUv";
+
+/// Time, phone number, and body without the link.
+type NoticeLog = BTreeSet<(String, String, String)>;
+
+fn log_entry(at: Timestamp, phone: &str, body: &str) -> (String, String, String) {
+    (at.to_string(), phone.to_owned(), body.split(" https://").next().unwrap_or_default().to_owned())
+}
+
+#[derive(Debug)]
+struct RecordingProvider {
+    name: &'static [&'static str; 1],
+    clock: Arc<ManualClock>,
+    log: Arc<Mutex<NoticeLog>>,
+}
+
+#[async_trait]
+impl Provider for RecordingProvider {
+    fn name(&self) -> &'static str {
+        self.name[0]
+    }
+
+    fn sender(&self) -> &str {
+        self.name[0]
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
+    }
+
+    fn claims_for(&self) -> &'static [&'static str] {
+        self.name
+    }
+
+    async fn send(&self, text: &SendRequest<'_>) -> SendResult {
+        assert!(self.log.lock().unwrap().insert(log_entry(self.clock.now(), text.to, text.body)));
+        let outcome = SendOutcome::Accepted {
+            sid: text.attempt_id.to_string(),
+            report: ProviderStatus::Delivered.into(),
+        };
+        SendResult { outcome, status: None, code: None }
+    }
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn compare(shard: u64) {
+    let (mut calls, mut texts) = (0, 0);
+    for first in (0..SEEDS_PER_SHARD).step_by(SEEDS_PER_DATABASE.try_into().unwrap()) {
+        let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
+        store.migrate().await.unwrap();
+        let clock = Arc::new(ManualClock::new("2026-10-01T00:00:00Z".parse().unwrap()));
+        for seed in (first..first + SEEDS_PER_DATABASE).map(|seed| seed + shard * SEEDS_PER_SHARD) {
+            let mut rng = StdRng::seed_from_u64(seed);
+            clock.advance(DAY * 3 + Duration::from_secs(rng.random_range(0..86_400)));
+            let settings = random_business::generate(&store, &clock, &mut rng).await;
+            let scenario = PreviewInput {
+                at: clock.now(),
+                message: ["Burst pipe", "A new tap", "A socket", "The socket is on fire"]
+                    [rng.random_range(0..4)],
+                page_url: [None, Some("https://acme.example/electric")][rng.random_range(0..2)],
+                is_marked: rng.random_range(0..8) == 0,
+            };
+            let predicted = predict_notices(&store, &settings, scenario).await;
+            let actual = simulate_notices(&store, &clock, &settings, scenario).await;
+            let diff = (
+                predicted.difference(&actual).collect::<Vec<_>>(),
+                actual.difference(&predicted).collect::<Vec<_>>(),
+            );
+            assert!(predicted == actual, "seed {seed}: (only predicted, only sent): {diff:#?}\n{scenario:?}");
+            calls += actual.iter().filter(|(.., body)| body.starts_with("Urgent chat for")).count();
+            texts += actual.len();
+        }
+    }
+    assert!(calls > 40 && texts > 400, "sample too small: {calls} calls among {texts} notices");
+}
+
+async fn predict_notices(
+    store: &Store,
+    settings: &NotificationSettings,
+    scenario: PreviewInput<'_>,
+) -> NoticeLog {
+    let (recipients, mut all) = (store.recipients().await.unwrap(), NoticeLog::new());
+    for round in preview_routing(scenario, settings, &recipients).rounds {
+        let (business_name, preview) = (settings.business_name.clone(), scenario.message.to_owned());
+        let facts = NoticeFacts {
+            business_name,
+            preview,
+            waiting_s: round.notice.waited_s,
+            ..NoticeFacts::default()
+        };
+        let input = |kind, at: Timestamp| {
+            ComposeInput::new((kind, &facts), at.since(round.at), LINK, settings.other_scripts)
+        };
+        for outcome in &round.people {
+            let text =
+                outcome.text.ok().map(|(kind, at)| (at, SmsText::compose(&input(kind, at)).into_body()));
+            let call = outcome
+                .call_at
+                .map(|at| (at, CallScript::notice(&input(round.notice.kind, at), None).to_string()));
+            let in_time =
+                text.into_iter().chain(call).filter(|(at, _)| at.since(scenario.at) < COMPARISON_WINDOW);
+            all.extend(in_time.map(|(at, body)| log_entry(at, outcome.recipient.phone.as_e164(), &body)));
+        }
+    }
+    all
+}
+
+async fn simulate_notices(
+    store: &Store,
+    clock: &Arc<ManualClock>,
+    settings: &NotificationSettings,
+    scenario: PreviewInput<'_>,
+) -> NoticeLog {
+    let all = Arc::<Mutex<NoticeLog>>::default();
+    let provider =
+        |name| Arc::new(RecordingProvider { name, clock: Arc::clone(clock), log: Arc::clone(&all) });
+    let texts = Engine::new(
+        store.clone(),
+        Arc::clone(clock) as _,
+        provider(&[TWILIO]),
+        engine_options(false, 3),
+        Faults::default(),
+        rand::random(),
+    );
+    let calls = texts.for_calls(provider(&[CALL]));
+    let start = first_message(clock, settings, scenario);
+    let (id, mut events) = (start.conversation_id, vec![(start.event.encode)(1)]);
+    let next_wait_check = Mutex::new(start.unassigned_due_at);
+    store.start_conversation(start).await.unwrap();
+    while clock.now().since(scenario.at) < COMPARISON_WINDOW {
+        let now = clock.now();
+        if next_wait_check.lock().unwrap().is_some_and(|at| at <= now) {
+            let plan = |waiting: &_| {
+                let (event, again_at) = check_wait(waiting, settings, &**clock, now);
+                *next_wait_check.lock().unwrap() = again_at;
+                (event, again_at)
+            };
+            events.extend(
+                store.check_waits(now, now, 1, &plan).await.unwrap().into_iter().map(|event| event.payload),
+            );
+        }
+        for body in std::mem::take(&mut events) {
+            texts.consume(&[RawEvent { name: "", body: &body }], 0).await.unwrap();
+        }
+        while store.next_due_at(now, false).await.unwrap().is_some_and(|at| at <= now) {
+            send_due(&texts).await;
+            send_due(&calls).await;
+        }
+        let wait = *next_wait_check.lock().unwrap();
+        let Some(next) = store.next_due_at(now, false).await.unwrap().into_iter().chain(wait).min() else {
+            break;
+        };
+        clock.set(next.min(scenario.at.plus(COMPARISON_WINDOW)));
+    }
+    let entry = AuditEntry::new(&**clock, "owner", "conversation.close");
+    store
+        .change_conversation(id, ConversationChange::Close { seen: None, request_rating: true }, &entry)
+        .await
+        .unwrap();
+    all.lock().unwrap().clone()
+}
+
+pub async fn send_due(engine: &Engine) {
+    let mut completed = Vec::new();
+    for attempt in engine.claim(100, false).await.unwrap().attempts {
+        completed.push(engine.send(&attempt).await.unwrap());
+    }
+    if !completed.is_empty() {
+        engine.settle(&completed).await.unwrap();
+    }
+}
+
+/// Builds the first message the way chat-api does.
+fn first_message(
+    clock: &ManualClock,
+    settings: &NotificationSettings,
+    scenario: PreviewInput<'_>,
+) -> StartConversation {
+    let PreviewInput { at: now, message, page_url, is_marked } = scenario;
+    let raised = notice_for_first_message(detect_urgency(message, is_marked, settings), settings, now);
+    let group_id = settings.routing.group_for(page_url, message).map(|group| group.id);
+    let (conversation_id, message_id, event_id) =
+        (ConversationId::mint(clock), MessageId::mint(clock), EventId::mint(clock));
+    let chat = ChatEvent {
+        conversation_id: conversation_id.to_string(),
+        seq: 1,
+        preview: message.to_owned(),
+        group_id: group_id.map(|id| id.to_string()).unwrap_or_default(),
+        ..ChatEvent::default()
+    };
+    let event = match raised.kind {
+        NoticeType::UrgentChat => Event::UrgentChat(chat),
+        NoticeType::OfflineHours => Event::OfflineHours(chat),
+        _ => Event::NewChat(chat),
+    };
+    let bytes = Envelope::new(event_id.as_uuid(), now.as_micros(), event).encode_to_bytes().to_vec();
+    StartConversation {
+        conversation_id,
+        message_id,
+        client_message_id: ClientMessageId::mint(clock),
+        token_hash: TokenHash::from_bytes([1; 32]),
+        body: message.to_owned(),
+        files: Default::default(),
+        visitor: Visitor { group_id, ..Visitor::default() },
+        now,
+        unassigned_due_at: settings.new_chat_reminder_at(raised.urgency.is_some(), now),
+        urgent: raised.urgency.is_some(),
+        event: PendingEvent {
+            event_id,
+            name: raised.kind.as_str(),
+            encode: Arc::new(move |_| bytes.clone()),
+        },
+    }
+}
+
+shards!(compare);

@@ -1,0 +1,199 @@
+//! Replies reach a customer who has left the website, and no one else.
+
+use deskbell_e2e::{Admin, Deployment, FirstMessage, OWNER, SOON, Service, Setup, e2e_tests, eventually};
+use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
+use reqwest::Method;
+use serde_json::{Value, json};
+use uuid::Uuid;
+
+use crate::websocket_floods::open_socket;
+
+use crate::sms_replies::sms;
+
+const BORIS: &str = "+14155550101";
+
+e2e_tests! {
+    text_contains_reply_and_link_opens_chat,
+    entering_number_does_not_expose_its_texts,
+    blocked_numbers_accept_common_formats,
+    contact_form_sends_no_text_and_untextable_numbers_show_reason,
+    widget_does_not_offer_texts_when_sms_is_disabled with with_sms_disabled(),
+}
+
+fn with_sms_disabled() -> Setup {
+    Setup::standard()
+        .with("ENABLE_SMS_NOTIFICATIONS", "false")
+        .with("PUBLIC_CHAT_URL", "https://chat.example")
+}
+
+/// Sets the terms and privacy URLs that US carriers require, and waits until the widget has the settings.
+pub async fn enable_offline_replies(deskbell: &Deployment, channels: Value) -> Admin {
+    let admin = deskbell.admin().await;
+    let change = admin.change_settings(|settings| {
+        settings["business_name"] = "Miller <Plumbing>".into();
+        settings["customer_texts"]["terms_url"] = "https://miller.example/terms".into();
+        settings["customer_texts"]["privacy_url"] = "https://miller.example/privacy".into();
+    });
+    change.await;
+    eventually("the widget has the new settings", SOON, async || {
+        let info = deskbell.website.get("/api/v1/widget").await.ok()?.json();
+        (info["business_name"] == "Miller <Plumbing>" && info["answers_by"] == channels).then_some(())
+    })
+    .await;
+    admin
+}
+
+pub async fn wait_for_reply_state(admin: &Admin, id: Uuid, state: &str) -> Value {
+    eventually(&format!("the answer is {state}"), SOON, async || {
+        Some(admin.get(&format!("/api/v1/conversations/{id}")).await["reach"].take())
+            .filter(|reach| reach["state"] == state)
+    })
+    .await
+}
+
+pub fn link_token(text: &str) -> &str {
+    text.split([' ', '\n', '?']).find_map(|word| word.split_once("/c/")).expect("text has a link").1
+}
+
+async fn text_contains_reply_and_link_opens_chat(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Cheap watches").with_name("Boris")).await;
+    assert_eq!(chat.set_phone("415.555.0101, after five").await, "(415) 555-0101");
+    admin.reply_now(chat.id, "Tomorrow at ten.").await;
+
+    let text = deskbell.first_text(BORIS).await.body;
+    assert!(text.starts_with("Miller <Plumbing>: Tomorrow at ten.\n"), "{text}");
+    assert!(!["Boris", "watches", "five"].iter().any(|input| text.contains(input)), "{text}");
+    let page =
+        deskbell.website.get(&format!("/c/{}", link_token(&text))).await.expect("chat-api responds").text;
+    assert!(page.contains("Miller &lt;Plumbing&gt;"), "{page}");
+    assert!(!["Boris", "watches", "Tomorrow"].iter().any(|word| page.contains(word)), "{page}");
+    wait_for_reply_state(&admin, chat.id, "delivered").await;
+    assert_eq!(admin.get("/api/v1/notifications/spend").await["today"]["customer_segments"], 1);
+
+    let on_another_phone = deskbell.website.open_link(link_token(&text)).await.expect("link opens");
+    on_another_phone.send("Thanks!").await;
+    assert_eq!(on_another_phone.read().await.len(), 3);
+    assert_eq!(deskbell.database().tables_containing(link_token(&text)).await, [] as [String; 0]);
+    assert!(!deskbell.database().tables_containing(BORIS).await.contains(&"outbox".to_owned()));
+
+    let mut socket = open_socket(deskbell, &on_another_phone).await;
+
+    let path = format!("/api/v1/conversations/{}/contact", chat.id);
+    admin.send(Method::PUT, &path, Some(&json!({ "phone": "415 555 0102" }))).await.assert_success();
+    assert!(
+        deskbell.website.open_link(link_token(&text)).await.is_err(),
+        "changing the number revokes the link"
+    );
+
+    chat.send("The key is under the mat").await;
+    assert_eq!(socket.wait_for_close().await, Some(4401));
+}
+
+async fn entering_number_does_not_expose_its_texts(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["acknowledge_texts"] = false.into()).await;
+    deskbell.kill9(Service::ChatApi);
+    let first = NewInbound { times: Some(2), ..sms(BORIS, "My tap drips") };
+    deskbell.twilio.receive(first).await.expect("simulator accepts the text");
+    deskbell.start_all().await;
+    assert!(deskbell.first_text(OWNER).await.body.contains("New chat from Phone 0101: My tap drips"));
+    let listed = admin.get("/api/v1/conversations").await;
+    let id = serde_json::from_value(listed["conversations"][0]["id"].clone()).expect("chat exists");
+    admin.reply_now(id, "Which one?").await;
+    let own = deskbell.website.open_link(link_token(&deskbell.first_text(BORIS).await.body)).await;
+    let own = own.expect("link opens");
+    assert_eq!(own.read().await[0].1, "My tap drips");
+
+    let impostor = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    impostor.set_phone(BORIS).await;
+    admin.reply_now(impostor.id, "Hello?").await;
+
+    wait_for_reply_state(&admin, impostor.id, "delivered").await;
+    deskbell
+        .twilio
+        .receive(sms(BORIS, "The key is under the mat"))
+        .await
+        .expect("simulator accepts the text");
+    let shown =
+        eventually("the text is added to the chat", SOON, async || impostor.read().await.into_iter().nth(2))
+            .await;
+    assert_eq!(shown, ("visitor".to_owned(), String::new()));
+    let admin_view =
+        &admin.get(&format!("/api/v1/conversations/{}/messages", impostor.id)).await["messages"][2];
+    assert_eq!(
+        (&admin_view["body"], &admin_view["via"]),
+        (&json!("The key is under the mat"), &json!("text"))
+    );
+
+    let path = format!("/api/v1/conversations/{}", impostor.id);
+    admin
+        .post(
+            &format!("{path}/messages"),
+            &json!({ "client_message_id": Uuid::new_v4(), "body": "Found it" }),
+        )
+        .await;
+    impostor.read().await;
+    admin.post(&format!("{path}/send-now"), &json!({})).await;
+    eventually("the reply is texted even though the widget read it", SOON, async || {
+        deskbell.twilio.messages().into_iter().find(|text| text.to == BORIS && text.body.contains("Found it"))
+    })
+    .await;
+}
+
+async fn contact_form_sends_no_text_and_untextable_numbers_show_reason(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    // Otherwise the test would have to wait for the notices that ask recipients to call.
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let unanswered = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    unanswered.set_phone("415 555 0102").await;
+    unanswered.send("Hello again").await;
+    admin.post(&format!("/api/v1/conversations/{}/send-now", unanswered.id), &json!({})).await;
+    let landline = FaultSpec {
+        to: Some(BORIS.to_owned()),
+        status: Some(400),
+        code: Some(21_614),
+        ..FaultSpec::new(FaultKind::ApiError)
+    };
+    deskbell.twilio.inject_fault(landline);
+
+    for (number, reason) in [
+        ("1 900 555 0101", "This isn't a mobile number."),
+        ("+44 7400 123456", "Texts to this country are turned off."),
+        (OWNER, "Replies aren't texted to your team's own numbers."),
+        (BORIS, "This number can't receive texts."),
+    ] {
+        let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+        chat.set_phone(number).await;
+        admin.reply_now(chat.id, "At ten").await;
+        assert_eq!(wait_for_reply_state(&admin, chat.id, "not_reached").await["why"], reason);
+    }
+    deskbell.wait_until_settled().await;
+    assert!(deskbell.twilio.messages().iter().all(|text| text.to == OWNER && text.body.contains("New chat")));
+}
+
+async fn widget_does_not_offer_texts_when_sms_is_disabled(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    deskbell.wait_until_settled().await;
+    enable_offline_replies(deskbell, json!([])).await;
+    assert_eq!(chat.set_phone(BORIS).await, Value::Null);
+}
+
+async fn blocked_numbers_accept_common_formats(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    for (typed, status) in [
+        ("(800) 555-0199", 204),
+        ("%2B1 800%2F555.0199", 204),
+        ("415 555 0177, 415 555 0178", 422),
+        ("0199", 422),
+        (OWNER, 409),
+    ] {
+        assert_eq!(
+            admin.send(Method::PUT, &format!("/api/v1/silenced/{typed}"), None).await.status,
+            status,
+            "{typed}"
+        );
+    }
+    let listed = &admin.get("/api/v1/silenced").await["numbers"];
+    assert_eq!((&listed[0]["phone"], &listed[1]), (&json!("+18005550199"), &Value::Null));
+}

@@ -1,0 +1,103 @@
+//! Customer opt-outs are honored in any wording and survive a restore.
+
+use deskbell_e2e::{Deployment, FirstMessage, Mode, OWNER, SENDER, SOON, Setup, e2e_tests, eventually};
+use deskbell_twilio_sim::NewInbound;
+use reqwest::Method;
+use serde_json::json;
+
+use crate::offline_replies::enable_offline_replies;
+
+pub const BORIS: &str = "+14155550101";
+
+e2e_tests! {
+    plain_language_opt_out_is_honored_and_notifies_staff,
+}
+
+pub async fn text_from_boris(deskbell: &Deployment, body: &str) {
+    let text = NewInbound {
+        from: BORIS.into(),
+        to: Some(SENDER.into()),
+        body: body.into(),
+        ..NewInbound::default()
+    };
+    deskbell.twilio.receive(text).await.expect("simulator accepts the text");
+}
+
+async fn assert_boris_is_not_texted(deskbell: &Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    chat.set_phone(BORIS).await;
+    admin.reply_now(chat.id, "We can come at ten").await;
+    eventually("the reply is suppressed", SOON, async || {
+        admin.deliveries_for(&chat).await.into_iter().find(|delivery| delivery["reason"] == "silenced")
+    })
+    .await;
+    assert_eq!(deskbell.texts_to(BORIS).len(), 0);
+}
+
+async fn plain_language_opt_out_is_honored_and_notifies_staff(deskbell: &mut Deployment) {
+    text_from_boris(deskbell, "Don't text me again").await;
+    let text = deskbell.first_text(OWNER).await.body;
+    assert!(text.contains("(Opted out of texts) Don't text me"), "{text}");
+    assert_boris_is_not_texted(deskbell).await;
+
+    // The notification about the undelivered reply normally waits 15 minutes.
+    let database = deskbell.database();
+    eventually("the notification is planned", SOON, async || {
+        (database.count("deliveries WHERE kind = 'customer_unreached'").await > 0).then_some(())
+    })
+    .await;
+    database.execute("UPDATE deliveries SET next_at = created_at WHERE state = 'ready'").await;
+    assert!(
+        deskbell
+            .wait_for_texts(OWNER, 3)
+            .await
+            .iter()
+            .any(|text| text.body.contains("they opted out of texts"))
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_keeps_later_opt_outs_and_revocations() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let admin = deskbell.admin().await;
+    for name in ["Leaked", "Kept"] {
+        admin.post("/api/v1/tokens", &json!({ "name": name, "role": "agent", "days": 30 })).await;
+    }
+    admin.send(Method::PUT, "/api/v1/silenced/+14155550103", None).await.assert_success();
+    deskbell.run(&["backup", "copy.sqlite"]).unwrap();
+    admin.send(Method::DELETE, "/api/v1/silenced/+14155550103", None).await.assert_success();
+    let leaked = admin.get("/api/v1/tokens").await["tokens"][0]["id"].take();
+    admin
+        .send(Method::DELETE, &format!("/api/v1/tokens/{}", leaked.as_str().unwrap()), None)
+        .await
+        .assert_success();
+    admin.send(Method::PUT, "/api/v1/silenced/+14155550102", None).await.assert_success();
+    text_from_boris(&deskbell, "Opt out").await;
+    deskbell.first_text(OWNER).await;
+    deskbell.database().execute("UPDATE recipients SET disabled_reason = 'opted_out', opted_at = 1").await;
+    deskbell.stop();
+
+    deskbell.run(&["restore", "copy.sqlite"]).unwrap();
+    for rows in [
+        "api_tokens",
+        "api_tokens WHERE name = 'Kept'",
+        "blocked_numbers",
+        "blocked_numbers WHERE phone = '+14155550102'",
+        "recipients WHERE disabled_reason = 'opted_out'",
+    ] {
+        assert_eq!(deskbell.database().count(rows).await, 1, "{rows}");
+    }
+    deskbell.start_all().await;
+    assert_boris_is_not_texted(&deskbell).await;
+    deskbell.stop();
+
+    // This backup predates the opt-out table.
+    deskbell
+        .run(&["restore", concat!(env!("CARGO_MANIFEST_DIR"), "/releases/83f8bf2/deskbell.sqlite")])
+        .unwrap();
+    assert_eq!(deskbell.database().count("silenced").await, 1);
+    // Tokens missing from an unrelated database don't count as revoked.
+    assert!(deskbell.run(&["restore", "copy.sqlite"]).unwrap().contains("Warning: couldn't carry over"));
+    assert_eq!(deskbell.database().count("api_tokens").await, 2);
+}

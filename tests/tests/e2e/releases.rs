@@ -1,0 +1,227 @@
+//! Backward compatibility of stored data and the API, checked against the release snapshots in
+//! `tests/releases`.
+
+mod openapi_diff;
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use deskbell_e2e::{Admin, Database, Deployment, FirstMessage, Mode, Service, Setup};
+use deskbell_testkit::shared;
+use serde_json::Value;
+
+use crate::attachments::download;
+
+/// Data that must survive an upgrade: the table, the columns that the API returns unchanged, and the
+/// endpoint.
+const PRESERVED_TABLES: [(&str, &[&str], &str); 7] = [
+    ("conversations", &["id", "status"], "conversations/{id}"),
+    ("messages", &["id", "seq", "body"], "conversations/{id}/messages?limit=200"),
+    ("notes", &["id", "body"], "conversations/{id}/notes"),
+    ("deliveries", &["id", "kind"], "notifications/deliveries?conversation_id={id}"),
+    ("recipients", &["id", "name", "phone", "role"], "notifications/recipients"),
+    ("users", &["id", "email", "name", "role"], "users"),
+    ("audit", &["id", "action"], "audit?limit=200"),
+];
+
+fn releases() -> Vec<PathBuf> {
+    let folders =
+        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")).expect("releases folder exists");
+    let releases: Vec<PathBuf> = folders.flatten().map(|folder| folder.path()).collect();
+    assert!(!releases.is_empty());
+    releases
+}
+
+fn read_json(file: &Path) -> Value {
+    serde_json::from_slice(&fs::read(file).expect("file exists")).expect("valid JSON")
+}
+
+fn with_unlimited_retention() -> Setup {
+    let keep = |setup: Setup, what| setup.with(&format!("DESKBELL__RETENTION__{what}_DAYS"), "0");
+    ["CONVERSATIONS", "DELIVERIES", "AUDIT"].into_iter().fold(Setup::standard(), keep)
+}
+
+/// The release's file store, shared by both of its databases. The first release has none.
+fn release_files(release: &Path) -> Vec<PathBuf> {
+    fs::read_dir(release.join("files")).into_iter().flatten().flatten().map(|file| file.path()).collect()
+}
+
+fn install_files(release: &Path, deskbell: &Deployment) {
+    let store = deskbell.folder().join("files");
+    fs::create_dir_all(&store).expect("the folder is writable");
+    for file in release_files(release) {
+        fs::copy(&file, store.join(file.file_name().expect("file has a name")))
+            .expect("the file is readable");
+    }
+}
+
+/// Every attachment downloads as one of the release's files. Removes the signed URLs, which change over time.
+async fn assert_files_download(release: &Path, pages: &mut [Value]) {
+    let mut unclaimed: Vec<_> = release_files(release).iter().flat_map(fs::read).collect();
+    let stored = unclaimed.len();
+    let messages = pages.iter_mut().filter_map(|page| page["messages"].as_array_mut()).flatten();
+    for file in messages.filter_map(|message| message.get_mut("files")?.as_array_mut()).flatten() {
+        for url in [file["url"].take(), file["small_url"].take()].iter().filter(|url| url.is_string()) {
+            let bytes = download(url).await.bytes().await.expect("the download completes");
+            let found = unclaimed.iter().position(|stored| *stored == bytes);
+            unclaimed
+                .swap_remove(found.unwrap_or_else(|| panic!("{file} doesn't download as it was stored")));
+        }
+    }
+    assert_eq!(unclaimed.len(), stored / 2, "only the other database's files are left");
+}
+
+/// Reads each table's rows. Call before the current code migrates them.
+async fn read_tables(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
+    let mut stored = BTreeMap::new();
+    for (table, columns, _) in PRESERVED_TABLES {
+        let pair = |column: &&str| match *column {
+            "id" => format!("'id', {}", database.id_as_text("id")),
+            column => format!("'{column}', {column}"),
+        };
+        let pairs: Vec<String> = columns.iter().map(pair).collect();
+        let filter = if table == "deliveries" { " WHERE conversation_id IS NOT NULL" } else { "" };
+        let mut rows: Vec<Value> = database.rows(&pairs.join(", "), &format!("FROM {table}{filter}")).await;
+        for row in &mut rows {
+            let id: uuid::Uuid = row["id"].as_str().and_then(|id| id.parse().ok()).expect("row has an ID");
+            row["id"] = id.to_string().into();
+        }
+        assert!(!rows.is_empty(), "the release's {table} is empty");
+        stored.insert(table, rows);
+    }
+    stored
+}
+
+/// Whether any object in `response` has all the fields of `row`.
+fn contains_row(response: &Value, row: &Value) -> bool {
+    let is_match =
+        row.as_object().is_some_and(|row| row.iter().all(|(name, value)| response.get(name) == Some(value)));
+    is_match
+        || match response {
+            Value::Array(items) => items.iter().any(|item| contains_row(item, row)),
+            Value::Object(fields) => fields.values().any(|field| contains_row(field, row)),
+            _ => false,
+        }
+}
+
+/// Returns the API responses by table.
+async fn assert_api_returns(
+    deskbell: &Deployment,
+    release: &Path,
+    stored: &BTreeMap<&str, Vec<Value>>,
+) -> BTreeMap<&'static str, Value> {
+    let admin = Admin::log_in(deskbell.url(Service::AdminApi), &read_json(&release.join("login.json"))).await;
+    let mut shown = BTreeMap::new();
+    for (table, _, path) in PRESERVED_TABLES {
+        let mut responses = Vec::new();
+        for chat in stored["conversations"].iter().take(if path.contains("{id}") { usize::MAX } else { 1 }) {
+            let path = path.replace("{id}", chat["id"].as_str().unwrap_or_default());
+            responses.push(admin.get(&format!("/api/v1/{path}")).await);
+        }
+        if table == "messages" {
+            assert_files_download(release, &mut responses).await;
+        }
+        let responses = Value::Array(responses);
+        let missing: Vec<&Value> =
+            stored[table].iter().filter(|row| !contains_row(&responses, row)).collect();
+        assert!(missing.is_empty(), "{} of {table} are not shown: {missing:#?}", release.display());
+        shown.insert(table, responses);
+    }
+    for settings in ["notifications/settings", "quick-replies", "site"] {
+        shown.insert(settings, admin.get(&format!("/api/v1/{settings}")).await);
+    }
+    shown
+}
+
+async fn assert_notifies(deskbell: &Deployment) {
+    deskbell.website.start_chat(FirstMessage::new("After the upgrade").urgent()).await;
+    let is_texted =
+        async || deskbell.twilio.messages().into_iter().find(|text| text.body.contains("After the upgrade"));
+    deskbell_e2e::eventually("a recipient is texted", deskbell_e2e::EVENTUALLY, is_texted).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn released_sqlite_data_upgrades_and_moves_to_postgres() {
+    for release in releases() {
+        let mut deskbell = Deployment::prepare(Mode::Embedded, with_unlimited_retention()).await;
+        fs::copy(release.join("deskbell.sqlite"), deskbell.folder().join("deskbell.sqlite")).unwrap();
+        install_files(&release, &deskbell);
+        let stored = read_tables(&deskbell.database()).await;
+        deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
+        deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
+        deskbell.start_all().await;
+        let on_sqlite = assert_api_returns(&deskbell, &release, &stored).await;
+        deskbell.stop();
+
+        let target = shared::database();
+        deskbell.run(&["move", "--to", target.url()]).unwrap();
+        deskbell.use_database(target.url());
+        deskbell.start_all().await;
+        let on_postgres = assert_api_returns(&deskbell, &release, &stored).await;
+        for key in ["messages", "notes", "notifications/settings", "quick-replies", "site"] {
+            assert_eq!(on_postgres[key], on_sqlite[key], "{key}");
+        }
+        assert_notifies(&deskbell).await;
+        deskbell.stop();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn released_postgres_data_upgrades() {
+    for release in releases() {
+        let (database, vhost) = (shared::database(), shared::vhost());
+        database.execute_file(&release.join("postgres.sql")).unwrap();
+        let stored = read_tables(&Database::from_url(database.url())).await;
+        let mut deskbell = Deployment::prepare(
+            Mode::Services,
+            with_unlimited_retention().with_servers(database.url(), &vhost.url()),
+        )
+        .await;
+        install_files(&release, &deskbell);
+        deskbell.start_all().await;
+        assert_api_returns(&deskbell, &release, &stored).await;
+        assert_notifies(&deskbell).await;
+        deskbell.stop();
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn released_export_imports() {
+    let mut chats = 0;
+    for export in
+        releases().iter().map(|release| release.join("everything.jsonl")).filter(|file| file.exists())
+    {
+        let mut deskbell = Deployment::start(Mode::Embedded, with_unlimited_retention()).await;
+        deskbell.run(&["import", "--settings", export.to_str().unwrap()]).unwrap();
+        let admin = deskbell.admin().await;
+        for line in fs::read_to_string(export).unwrap().lines() {
+            let record: Value = serde_json::from_str(line).unwrap();
+            let (Some(id), Some(exported)) = (record["id"].as_str(), record["messages"].as_array()) else {
+                continue;
+            };
+            let page = admin.get(&format!("/api/v1/conversations/{id}/messages")).await;
+            for (index, message) in exported.iter().enumerate() {
+                let body = page["messages"][index]["body"].as_str().unwrap();
+                assert!(body.contains(message["text"].as_str().unwrap()), "{message} became {body}");
+            }
+            chats += 1;
+        }
+        deskbell.stop();
+    }
+    assert!(chats > 0);
+}
+
+#[test]
+fn api_is_backward_compatible() {
+    let current = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/api-client/openapi");
+    for release in releases() {
+        for document in ["chat-api.json", "admin-api.json"] {
+            let breaks = openapi_diff::breaking_changes(
+                &read_json(&release.join(document)),
+                &read_json(&current.join(document)),
+            );
+            assert!(breaks.is_empty(), "{document} of {}:\n{}", release.display(), breaks.join("\n"));
+        }
+    }
+}

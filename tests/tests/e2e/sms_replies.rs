@@ -1,0 +1,142 @@
+//! The owner replies to customers by text.
+
+use deskbell_e2e::{
+    Chat, Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Setup, e2e_tests, eventually,
+};
+use deskbell_twilio_sim::NewInbound;
+
+use crate::mms::media;
+
+e2e_tests! {
+    rate_limited_sender_is_notified,
+    sms_reply_reaches_customer_once,
+    non_replies_are_not_forwarded,
+    ambiguous_reply_prompts_for_customer,
+    texting_one_claims_chat with with_manager(),
+}
+
+fn with_manager() -> Setup {
+    Setup::standard().with("MANAGER_PHONE_NUMBERS", MANAGER)
+}
+
+pub fn sms(from: &str, body: &str) -> NewInbound {
+    NewInbound {
+        from: from.to_owned(),
+        to: Some(SENDER.to_owned()),
+        body: body.to_owned(),
+        ..NewInbound::default()
+    }
+}
+
+pub async fn deliver_sms(deskbell: &Deployment, sms: NewInbound) {
+    let calls = sms.times.unwrap_or(1);
+    let received = deskbell.twilio.receive(sms).await.expect("simulator accepts the text");
+    assert_eq!(received.answers, vec![Some(200); calls as usize]);
+    assert_eq!(
+        received.replies,
+        [] as [String; 0],
+        "what is said goes out as a notice, which is accounted for"
+    );
+}
+
+/// Waits until the customer sees exactly these replies.
+pub async fn wait_for_replies(chat: &Chat, replies: &[&str]) {
+    eventually("the customer sees the replies", SOON, async || {
+        let messages = chat.read().await;
+        let read: Vec<_> =
+            messages.iter().filter(|(author, _)| author == "agent").map(|(_, body)| body).collect();
+        (read == replies).then_some(())
+    })
+    .await;
+}
+
+async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
+    deskbell.first_text(OWNER).await;
+    deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;
+    let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
+    assert!(prompt.body.contains("send to Ada? Text 1 for yes"), "nobody types so fast: {}", prompt.body);
+    deliver_sms(deskbell, sms(OWNER, "1")).await;
+    wait_for_replies(&chat, &["On my way, 20 min"]).await;
+    deskbell.wait_for_texts(OWNER, 3).await;
+    deliver_sms(deskbell, sms(OWNER, "Yes")).await;
+    wait_for_replies(&chat, &["On my way, 20 min", "Yes"]).await;
+    let admin = deskbell.admin().await;
+    let path = format!("/api/v1/conversations/{}", chat.id);
+    let details = admin.get(&path).await;
+    assert_eq!((&details["status"], &details["waiting_since"]), (&"open".into(), &serde_json::Value::Null));
+    assert_eq!(deskbell.texts_to(OWNER).len(), 3, "no further receipt is sent");
+}
+
+async fn non_replies_are_not_forwarded(deskbell: &mut Deployment) {
+    deliver_sms(deskbell, sms(OWNER, "Anybody there?")).await;
+    let notice = deskbell.first_text(OWNER).await;
+    assert!(notice.body.contains("Your reply: not sent. No recent chat"), "{}", notice.body);
+
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
+    let text = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
+    for body in [&format!("Liked “{}”", text.body), "", "Help"] {
+        deliver_sms(deskbell, sms(OWNER, body)).await;
+    }
+    deliver_sms(
+        deskbell,
+        NewInbound { media: vec![media("audio/amr", b"#!AMR")], ..sms(OWNER, "This one?") },
+    )
+    .await;
+    let notice = deskbell.wait_for_texts(OWNER, 3).await.remove(2);
+    assert!(notice.body.contains("Your reply: not sent. Can't forward this attachment"), "{}", notice.body);
+    assert!(
+        notice.body.contains("in the chat with Ada: http") && notice.body.contains("/r/"),
+        "{}",
+        notice.body
+    );
+
+    deliver_sms(deskbell, sms(OWNER, "Ada: Now I write")).await;
+    wait_for_replies(&chat, &["Now I write"]).await;
+}
+
+async fn ambiguous_reply_prompts_for_customer(deskbell: &mut Deployment) {
+    let ada = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
+    deskbell.wait_for_texts(OWNER, 1).await;
+    let ben = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ben")).await;
+    deskbell.wait_for_texts(OWNER, 2).await;
+
+    deliver_sms(deskbell, sms(OWNER, "On my way")).await;
+    let prompt = deskbell.wait_for_texts(OWNER, 3).await.remove(2);
+    assert!(prompt.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", prompt.body);
+    deliver_sms(deskbell, sms(OWNER, "20 minutes")).await;
+    deliver_sms(deskbell, sms(OWNER, "ada")).await;
+    wait_for_replies(&ada, &["On my way", "20 minutes"]).await;
+    let confirmed = deskbell.wait_for_texts(OWNER, 4).await.remove(3);
+    assert!(confirmed.body.contains("Your reply: 2 texts sent to Ada"), "{}", confirmed.body);
+
+    deliver_sms(deskbell, sms(OWNER, "Tomorrow")).await;
+    let prompt = deskbell.wait_for_texts(OWNER, 5).await.remove(4);
+    assert!(prompt.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", prompt.body);
+    deliver_sms(deskbell, sms(OWNER, "1")).await;
+    wait_for_replies(&ben, &["Tomorrow"]).await;
+    wait_for_replies(&ada, &["On my way", "20 minutes"]).await;
+}
+
+async fn texting_one_claims_chat(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Burst pipe").with_name("Ada").urgent()).await;
+    deskbell.wait_for_texts(OWNER, 1).await;
+    deskbell.wait_for_texts(MANAGER, 1).await;
+
+    deliver_sms(deskbell, sms(OWNER, "1")).await;
+    let claimed = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
+    assert!(claimed.body.contains("Your reply: you claimed the chat with Ada"), "{}", claimed.body);
+    let notice = deskbell.wait_for_texts(MANAGER, 2).await.remove(1);
+    assert!(notice.body.contains("Owner claimed it"), "{}", notice.body);
+    wait_for_replies(&chat, &[]).await;
+}
+
+async fn rate_limited_sender_is_notified(deskbell: &mut Deployment) {
+    for _ in 0..20 {
+        deskbell.twilio.receive(sms(OWNER, "Hello")).await.expect("simulator accepts the text");
+    }
+    eventually("the sender is notified", SOON, async || {
+        deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("too many texts"))
+    })
+    .await;
+}
