@@ -9,10 +9,10 @@ methods! {
     in audit:
 
     /// For actions that change nothing else.
-    pub change write_audit(entry: &AuditEntry) -> () = write_audit;
+    pub change write_audit(entry: &AuditEntry) -> ();
     /// Newest first.
-    pub read audit_log(before: Option<AuditId>, limit: i64) -> Vec<AuditEntry> = audit_log;
-    pub read audit_for_target(target: &str, limit: i64) -> Vec<AuditEntry> = audit_for_target;
+    pub read audit_log(before: Option<AuditId>, limit: i64) -> Vec<AuditEntry>;
+    pub read audit_for_target(target: &str, limit: i64) -> Vec<AuditEntry>;
     /// A user's entries with these actions, newest first.
-    pub read audit_by_user(user: UserId, actions: &[&str], limit: i64) -> Vec<AuditEntry> = audit_by_user;
+    pub read audit_by_user(user: UserId, actions: &[&str], limit: i64) -> Vec<AuditEntry>;
 }

@@ -138,15 +138,15 @@ impl From<GetError> for StoreError {
     }
 }
 
-/// Generates a [`Store`] method per row: `read user(id: UserId) -> Option<User> = users::user;` calls
-/// `queries::SUBJECT::users::user` on the active backend.
+/// Defines a [`Store`] method for each row. `read user(id: UserId) -> Option<User> => users;` calls
+/// `queries::SUBJECT::users::user` on the configured database.
 ///
-/// `read` may get a read-only connection, `change` may write, and `purge` repeats a delete until no rows are
+/// `read` may get a read-only connection, `change` may write, and `purge` repeats a deletion until nothing is
 /// left and returns the total.
 macro_rules! methods {
     (
         in $subject:ident:
-        $($(#[$doc:meta])* $vis:vis $how:ident $name:ident($($arg:ident: $type:ty),* $(,)?) -> $result:ty = $($query:ident)::+;)+
+        $($(#[$doc:meta])* $vis:vis $how:ident $name:ident($($arg:ident: $type:ty),* $(,)?) -> $result:ty $(=> $module:ident)?;)+
     ) => {
         impl $crate::Store {$(
             $(#[$doc])*
@@ -159,7 +159,7 @@ macro_rules! methods {
                     arguments: &'a mut Option<($($type,)*)>,
                 ) -> futures_util::future::BoxFuture<'a, $crate::StoreResult<$result>> {
                     let ($($arg,)*) = arguments.take().expect("the caller always passes Some");
-                    Box::pin(async move { methods!(@$how store, $subject::$($query)::+($($arg),*)) })
+                    Box::pin(async move { methods!(@$how store, $subject$(::$module)?::$name($($arg),*)) })
                 }
                 boxed(self, &mut Some(($($arg,)*))).await
             }

@@ -21,30 +21,28 @@ methods! {
     in business:
 
     /// Also returns the auto-replies' version, which is 0 until they are first changed.
-    pub read auto_reply_rules(default_country: Country) -> (AutoReplyRules, i64) = auto_reply_rules::auto_reply_rules;
+    pub read auto_reply_rules(default_country: Country) -> (AutoReplyRules, i64) => auto_reply_rules;
     /// Returns the new version, or `None` if `version` is stale.
-    pub change update_auto_replies(replies: &AutoReplySettings, version: i64, entry: &AuditEntry) -> Option<i64>
-        = auto_reply_rules::update_auto_replies;
+    pub change update_auto_replies(replies: &AutoReplySettings, version: i64, entry: &AuditEntry) -> Option<i64> => auto_reply_rules;
     /// Does nothing if auto-replies are already stored.
-    pub change seed_auto_replies(replies: &AutoReplySettings, now: Timestamp) -> () = auto_reply_rules::seed_auto_replies;
+    pub change seed_auto_replies(replies: &AutoReplySettings, now: Timestamp) -> () => auto_reply_rules;
 
-    pub read quick_replies() -> VersionedReplies = quick_replies::quick_replies;
-    pub change seed_quick_replies(replies: &QuickReplies) -> () = quick_replies::seed_quick_replies;
-    pub change update_quick_replies(replies: &QuickReplies, version: i64, entry: &AuditEntry) -> Option<i64>
-        = quick_replies::update_quick_replies;
+    pub read quick_replies() -> VersionedReplies => quick_replies;
+    pub change seed_quick_replies(replies: &QuickReplies) -> () => quick_replies;
+    pub change update_quick_replies(replies: &QuickReplies, version: i64, entry: &AuditEntry) -> Option<i64> => quick_replies;
 
-    pub change update_settings(change: &SettingsChange<'_>) -> Option<i64> = settings::update_settings;
-    pub change seed_settings(settings: &NotificationSettings, recipients: &[Recipient], now: Timestamp) -> bool = settings::seed_settings;
-    pub read settings() -> VersionedSettings = settings::settings;
+    pub change update_settings(change: &SettingsChange<'_>) -> Option<i64> => settings;
+    pub change seed_settings(settings: &NotificationSettings, recipients: &[Recipient], now: Timestamp) -> bool => settings;
+    pub read settings() -> VersionedSettings => settings;
 
-    pub read widget_settings() -> VersionedWidgetSettings = widget_settings::site;
-    pub read widget_settings_section() -> (WidgetSettings, i64) = widget_settings::widget_settings_section;
-    pub change update_widget_settings(change: &WidgetSettingsChange<'_>) -> Option<i64> = widget_settings::update_widget_settings;
-    pub change record_installation(load: &WidgetLoad) -> () = widget_settings::record_installation;
-    pub read installations() -> Vec<Installation> = widget_settings::installations;
+    pub read widget_settings() -> VersionedWidgetSettings => widget_settings;
+    pub read widget_settings_section() -> (WidgetSettings, i64) => widget_settings;
+    pub change update_widget_settings(change: &WidgetSettingsChange<'_>) -> Option<i64> => widget_settings;
+    pub change record_installation(load: &WidgetLoad) -> () => widget_settings;
+    pub read installations() -> Vec<Installation> => widget_settings;
     /// Segments that the provider accepted or may have accepted, per day in the business's time zone (counted
     /// from 1970-01-01), starting at day `first`. Days without any are omitted.
     pub read segments_by_day(
         first: i64, only: Option<&[NoticeKind]>, settings: &NotificationSettings,
-    ) -> BTreeMap<i64, u64> = widget_settings::segments_by_day;
+    ) -> BTreeMap<i64, u64> => widget_settings;
 }

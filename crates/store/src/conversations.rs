@@ -34,114 +34,107 @@ methods! {
     in conversations:
 
     /// Most recently due first, since long-overdue auto-replies are skipped anyway.
-    pub read auto_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = auto_replies::auto_replies_due;
+    pub read auto_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> => auto_replies;
     /// Stores the auto-reply that is due, if any, and the time of the next check.
-    pub change send_due_auto_reply(id: ConversationId, rules: &AutoReplyRules, clock: &dyn Clock) -> Option<Message>
-        = auto_replies::send_due_auto_reply;
+    pub change send_due_auto_reply(id: ConversationId, rules: &AutoReplyRules, clock: &dyn Clock) -> Option<Message> => auto_replies;
 
     /// Each with the time it was blocked, newest first.
-    pub read blocked_numbers() -> Vec<(String, Timestamp)> = blocking::blocked_numbers;
-    pub read is_number_blocked(phone: &str) -> bool = blocking::is_number_blocked;
+    pub read blocked_numbers() -> Vec<(String, Timestamp)> => blocking;
+    pub read is_number_blocked(phone: &str) -> bool => blocking;
     /// Also blocks the chats that the number started by text, and returns them.
-    pub change block_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::block_number;
+    pub change block_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> => blocking;
     /// Also unblocks the number's chats and returns them. They stay closed until the next message.
-    pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> = blocking::unblock_number;
+    pub change unblock_number(phone: &str, entry: &AuditEntry) -> Vec<ConversationId> => blocking;
 
-    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome
-        = lifecycle::change_conversation;
+    pub change change_conversation(id: ConversationId, change: ConversationChange, entry: &AuditEntry) -> ChangeOutcome => lifecycle;
 
     /// The caller must check that the chat belongs to the customer.
-    pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome
-        = contacts::update_contact_as_visitor;
+    pub change update_contact_as_visitor(id: ConversationId, contact: &ContactChange, author: ContactAuthor) -> ContactChangeOutcome => contacts;
     /// `None` if there is no such chat.
-    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation>
-        = contacts::update_contact_as_staff;
+    pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation> => contacts;
 
-    pub read conversation(id: ConversationId) -> Option<Conversation> = conversation::conversation;
-    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool = conversation::visitor_may_read;
-    pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage = conversation::messages;
+    pub read conversation(id: ConversationId) -> Option<Conversation> => conversation;
+    pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool => conversation;
+    pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage => conversation;
     /// Also opens the conversation and ends the wait.
-    pub change create_reply(reply: &NewReply) -> ReplyOutcome = conversation::reply;
+    pub change create_reply(reply: &NewReply) -> ReplyOutcome => conversation;
 
-    change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize = erase::erase_once;
+    change erase_once(ids: &[ConversationId], now: Timestamp, entry: &AuditEntry) -> usize => erase;
 
     /// Earliest first.
-    pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> = follow_ups::follow_ups;
+    pub read follow_ups(user: UserId, limit: i64) -> Vec<FollowUp> => follow_ups;
     /// Replaces the user's previous follow-up. False if there is no such conversation.
-    pub change set_follow_up(follow_up: FollowUp) -> bool = follow_ups::set_follow_up;
-    pub change remove_follow_up(id: ConversationId, user: UserId) -> usize = follow_ups::remove_follow_up;
+    pub change set_follow_up(follow_up: FollowUp) -> bool => follow_ups;
+    pub change remove_follow_up(id: ConversationId, user: UserId) -> usize => follow_ups;
     /// Removes the follow-up of the person who handled the conversation, if it is due.
-    pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize = follow_ups::settle_follow_up;
+    pub change settle_follow_up(id: ConversationId, by: Assignee, now: Timestamp) -> usize => follow_ups;
     /// Excludes follow-ups whose notice is already planned.
-    pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> = follow_ups::follow_ups_due;
+    pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> => follow_ups;
     /// Plans the notice, once, unless the follow-up was changed meanwhile.
-    pub change plan_follow_up_reminder(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> ()
-        = follow_ups::plan_follow_up_reminder;
+    pub change plan_follow_up_reminder(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> () => follow_ups;
 
     /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
     pub change assign_conversation(
         id: ConversationId, assignment: Assignment<'_>, entry: &AuditEntry, clock: &dyn Clock, default_country: Country,
-    ) -> Option<Conversation> = assignment::assign_conversation;
+    ) -> Option<Conversation> => assignment;
 
-    pub(crate) change commit_batch(batch: Batch) -> CommittedBatch = ingest::commit_batch;
+    pub(crate) change commit_batch(batch: Batch) -> CommittedBatch => ingest;
 
     /// Message search covers the 2,000 latest conversations. On PostgreSQL it also covers older ones, matching
     /// whole words and exact accents.
-    pub read conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> = list::conversations;
+    pub read conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> => list;
     /// Unordered; unknown ids are skipped.
-    pub read conversations_by_ids(ids: &[ConversationId]) -> Vec<Conversation> = list::conversations_by_ids;
-    pub read previews(ids: &[ConversationId]) -> HashMap<ConversationId, Preview> = list::previews;
-    pub read first_message_previews(ids: &[ConversationId]) -> Vec<(ConversationId, String)> = list::first_message_previews;
+    pub read conversations_by_ids(ids: &[ConversationId]) -> Vec<Conversation> => list;
+    pub read previews(ids: &[ConversationId]) -> HashMap<ConversationId, Preview> => list;
+    pub read first_message_previews(ids: &[ConversationId]) -> Vec<(ConversationId, String)> => list;
     /// Excludes closed conversations.
-    pub read conversation_counts(user: UserId) -> ConversationCounts = list::conversation_counts;
+    pub read conversation_counts(user: UserId) -> ConversationCounts => list;
 
     /// Returns the secret of the day ending at `ends_at`, storing `new` if that day has none yet.
-    pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret = network_quotas::daily_secret;
-    pub change purge_daily_secrets(now: Timestamp) -> usize = network_quotas::purge_daily_secrets;
-    pub purge purge_urgent_marks(before: Timestamp) -> usize = network_quotas::purge_urgent_marks;
+    pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret => network_quotas;
+    pub change purge_daily_secrets(now: Timestamp) -> usize => network_quotas;
+    pub purge purge_urgent_marks(before: Timestamp) -> usize => network_quotas;
     /// Counts an urgent chat unless its networks' quota is used up. Returns the quota's previous state.
-    pub change record_urgent_mark(mark: &NewUrgentMark) -> UrgentQuotaUsage = network_quotas::record_urgent_mark;
+    pub change record_urgent_mark(mark: &NewUrgentMark) -> UrgentQuotaUsage => network_quotas;
     /// Undoes the count for a message that was a duplicate or was not stored.
-    pub change cancel_urgent_mark(message_id: MessageId) -> usize = network_quotas::cancel_urgent_mark;
+    pub change cancel_urgent_mark(message_id: MessageId) -> usize => network_quotas;
 
-    pub change add_note(note: &Note) -> NoteOutcome = notes::add_note;
-    pub read notes(id: ConversationId, limit: i64) -> Vec<Note> = notes::notes;
+    pub change add_note(note: &Note) -> NoteOutcome => notes;
+    pub read notes(id: ConversationId, limit: i64) -> Vec<Note> => notes;
 
     /// `None` unless the token grants access to the conversation.
-    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> = live_views::live_view;
+    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> => live_views;
     /// The message that introduces a chat to a teammate: the urgent one, or else the first.
-    pub read topic_message(chat: &Conversation) -> Option<Message> = conversation::topic_message;
+    pub read topic_message(chat: &Conversation) -> Option<Message> => conversation;
     /// Returns false if the message was already seen or does not exist.
-    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool = live_views::mark_seen;
+    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool => live_views;
     /// Newest first.
-    pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply> = live_views::first_replies;
+    pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply> => live_views;
     /// Epoch of the sequence numbers. A different one means that a backup was restored.
-    pub read epoch() -> String = live_views::epoch;
-    read live_views_chunk(ids: Vec<ConversationId>) -> Vec<LiveView> = live_views::live_views_chunk;
+    pub read epoch() -> String => live_views;
+    read live_views_chunk(ids: Vec<ConversationId>) -> Vec<LiveView> => live_views;
 
     /// Omits customers who never had the chat open or left long ago.
-    pub read visitors_online_until(ids: &[ConversationId]) -> HashMap<ConversationId, Timestamp>
-        = presence::visitors_online_until;
-    pub purge purge_presence(before: Timestamp) -> usize = presence::purge_presence;
-    change set_online_chunk(ids: Vec<ConversationId>, until: Timestamp) -> () = presence::set_online_chunk;
-    change record_left_chunk(ids: Vec<ConversationId>, left_at: Timestamp, recorded_until: Timestamp) -> usize
-        = presence::record_left_chunk;
+    pub read visitors_online_until(ids: &[ConversationId]) -> HashMap<ConversationId, Timestamp> => presence;
+    pub purge purge_presence(before: Timestamp) -> usize => presence;
+    change set_online_chunk(ids: Vec<ConversationId>, until: Timestamp) -> () => presence;
+    change record_left_chunk(ids: Vec<ConversationId>, left_at: Timestamp, recorded_until: Timestamp) -> usize => presence;
 
     /// Only matches contacts stored by [`Self::index_customers`].
-    pub read related_conversations(contact: &Contact, limit: i64) -> Vec<Conversation> = customer_matching::related_conversations;
-    pub read unindexed_customers(limit: i64) -> Vec<Contact> = customer_matching::unindexed_customers;
-    pub change index_customers(contacts: &[Contact]) -> () = customer_matching::index_customers;
+    pub read related_conversations(contact: &Contact, limit: i64) -> Vec<Conversation> => customer_matching;
+    pub read unindexed_customers(limit: i64) -> Vec<Contact> => customer_matching;
+    pub change index_customers(contacts: &[Contact]) -> () => customer_matching;
 
-    pub read search_hit(id: ConversationId, text: &str) -> Option<SearchMatch> = search::search_hit;
+    pub read search_hit(id: ConversationId, text: &str) -> Option<SearchMatch> => search;
 
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub change check_waits(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &WaitPlan<'_>,
-    ) -> Vec<OutboxEvent> = waiting_chats::check_waits;
+    ) -> Vec<OutboxEvent> => waiting_chats;
     /// Like [`Self::check_waits`], for messages added during a wait.
     pub change check_added_messages(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &AddedPlan<'_>,
-    ) -> Vec<OutboxEvent> = waiting_chats::check_added_messages;
+    ) -> Vec<OutboxEvent> => waiting_chats;
 }
 
 impl Store {

@@ -13,35 +13,34 @@ use crate::model::event::{DeadLetter, OutboxEvent};
 methods! {
     in events:
 
-    pub change claim_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent> = claim_outbox;
+    pub change claim_outbox(now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboxEvent>;
     /// Returns false if the dead letter was already replayed.
-    pub change replay_dead_letter(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool = replay_dead_letter;
+    pub change replay_dead_letter(message: &DeadLetter, event: &OutboxEvent, entry: &AuditEntry) -> bool;
     /// Deletes a dead letter. Returns false if it is gone or was replayed.
-    pub change dismiss_dead_letter(id: DeadLetterId, entry: &AuditEntry) -> bool = dismiss_dead_letter;
+    pub change dismiss_dead_letter(id: DeadLetterId, entry: &AuditEntry) -> bool;
     /// Returns false if the event already exists.
-    pub change write_event_once(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> bool
-        = write_event_once;
-    pub change write_event(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> () = write_event;
+    pub change write_event_once(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> bool;
+    pub change write_event(event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp) -> ();
     pub change record_events(
         consumer: &str, events: &[EventId], now: Timestamp, plan: &PlanEvent<'_>,
-    ) -> Vec<RecordedEvent> = record_events;
+    ) -> Vec<RecordedEvent>;
     /// The message's event counts as recorded afterwards.
-    pub change add_dead_letter(consumer: &str, message: &DeadLetter) -> () = add_dead_letter;
+    pub change add_dead_letter(consumer: &str, message: &DeadLetter) -> ();
     /// Returns false if the event already exists.
-    pub change write_unaudited_event(event: &OutboxEvent, now: Timestamp, lease_until: Timestamp) -> bool = write_unaudited_event;
+    pub change write_unaudited_event(event: &OutboxEvent, now: Timestamp, lease_until: Timestamp) -> bool;
     /// Recovers a dead process's work: leases on events and attempts, and events published to its in-process
     /// bus. Only for a process that has the database to itself.
-    pub change reclaim(now: Timestamp) -> () = reclaim;
-    pub change mark_published(ids: &[EventId], now: Timestamp) -> () = mark_published;
+    pub change reclaim(now: Timestamp) -> ();
+    pub change mark_published(ids: &[EventId], now: Timestamp) -> ();
     /// Lets sweepers claim these events after `lease_until`.
-    pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> () = release_outbox;
-    pub change republish_unrecorded(republish_after: Duration, now: Timestamp) -> usize = republish_unrecorded;
-    pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp> = oldest_unrecorded;
-    pub read dead_letters(limit: i64) -> Vec<DeadLetter> = dead_letters;
-    pub read dead_letter(id: DeadLetterId) -> Option<DeadLetter> = dead_letter;
-    pub read event_name(id: EventId) -> Option<String> = event_name;
-    purge purge_recorded(before: Timestamp) -> usize = purge_recorded;
-    purge purge_inbox(before: Timestamp) -> usize = purge_inbox;
+    pub change release_outbox(ids: &[EventId], lease_until: Timestamp) -> ();
+    pub change republish_unrecorded(republish_after: Duration, now: Timestamp) -> usize;
+    pub read oldest_unrecorded(before: Timestamp) -> Option<Timestamp>;
+    pub read dead_letters(limit: i64) -> Vec<DeadLetter>;
+    pub read dead_letter(id: DeadLetterId) -> Option<DeadLetter>;
+    pub read event_name(id: EventId) -> Option<String>;
+    purge purge_recorded(before: Timestamp) -> usize;
+    purge purge_inbox(before: Timestamp) -> usize;
 }
 
 impl Store {

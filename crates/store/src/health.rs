@@ -15,12 +15,12 @@ const HEARTBEAT_TIMEOUT: Duration = Duration::from_secs(5);
 methods! {
     in health:
 
-    pub read ping() -> () = ping;
+    pub read ping() -> ();
     /// The time on the database's machine.
-    pub read time() -> Timestamp = time;
+    pub read time() -> Timestamp;
     /// When each service was last able to write.
-    pub read heartbeats() -> Vec<(String, Timestamp)> = heartbeats;
-    change write_heartbeat(service: &str, now: Timestamp) -> () = write_heartbeat;
+    pub read heartbeats() -> Vec<(String, Timestamp)>;
+    change write_heartbeat(service: &str, now: Timestamp) -> ();
 }
 
 impl Store {

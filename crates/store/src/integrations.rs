@@ -22,50 +22,48 @@ methods! {
     in integrations:
 
     /// Also returns the version, which is 0 until the first change.
-    pub read post_chat_settings() -> (PostChatSettings, i64) = settings_sections::post_chat_settings;
+    pub read post_chat_settings() -> (PostChatSettings, i64) => settings_sections;
     /// False if `version` is stale.
-    pub change update_post_chat_settings(settings: &PostChatSettings, version: i64, entry: &AuditEntry) -> bool = settings_sections::update_post_chat_settings;
+    pub change update_post_chat_settings(settings: &PostChatSettings, version: i64, entry: &AuditEntry) -> bool => settings_sections;
     /// The secrets that sign customers' identity tokens, and their version.
-    pub read identity_secrets() -> (Secrets, i64) = settings_sections::identity_secrets;
-    pub change update_identity_secrets(secrets: &Secrets, version: i64, entry: &AuditEntry) -> bool = settings_sections::update_identity_secrets;
+    pub read identity_secrets() -> (Secrets, i64) => settings_sections;
+    pub change update_identity_secrets(secrets: &Secrets, version: i64, entry: &AuditEntry) -> bool => settings_sections;
 
     /// Conversations without any are omitted.
-    pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> = chat_extras::extras_by_conversation;
+    pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;
     /// A `comment` of `None` keeps the existing one.
-    pub change rate_conversation(id: ConversationId, rating: Rating, comment: Option<&str>, now: Timestamp) -> RatingOutcome = chat_extras::rate_conversation;
+    pub change rate_conversation(id: ConversationId, rating: Rating, comment: Option<&str>, now: Timestamp) -> RatingOutcome => chat_extras;
     /// False if the chat belongs to a different verified customer.
-    pub change set_verified_customer(id: ConversationId, customer: &VerifiedCustomer) -> bool = chat_extras::set_verified_customer;
+    pub change set_verified_customer(id: ConversationId, customer: &VerifiedCustomer) -> bool => chat_extras;
 
-    pub read webhooks() -> Vec<Webhook> = webhooks::webhooks;
+    pub read webhooks() -> Vec<Webhook> => webhooks;
     /// False if there are too many.
-    pub change add_webhook(webhook: &Webhook, entry: &AuditEntry) -> bool = webhooks::add_webhook;
-    pub change edit_webhook(id: WebhookId, edit: &EditWebhook<'_>) -> Option<Webhook> = webhooks::edit_webhook;
-    pub change remove_webhook(id: WebhookId, entry: &AuditEntry) -> () = webhooks::remove_webhook;
-    pub change enqueue_test_webhook(id: WebhookId, now: Timestamp) -> OutboundJobId = enqueue::enqueue_test_webhook;
+    pub change add_webhook(webhook: &Webhook, entry: &AuditEntry) -> bool => webhooks;
+    pub change edit_webhook(id: WebhookId, edit: &EditWebhook<'_>) -> Option<Webhook> => webhooks;
+    pub change remove_webhook(id: WebhookId, entry: &AuditEntry) -> () => webhooks;
+    pub change enqueue_test_webhook(id: WebhookId, now: Timestamp) -> OutboundJobId => enqueue;
 
-    pub change enqueue_transcript(id: ConversationId, address: &str, entry: &AuditEntry) -> () = enqueue::enqueue_transcript;
-    pub change request_transcript(id: ConversationId, address: &str, now: Timestamp) -> TranscriptRequestOutcome = enqueue::request_transcript;
+    pub change enqueue_transcript(id: ConversationId, address: &str, entry: &AuditEntry) -> () => enqueue;
+    pub change request_transcript(id: ConversationId, address: &str, now: Timestamp) -> TranscriptRequestOutcome => enqueue;
 
     /// Newest first.
-    pub read outbound_jobs(filter: &OutboundJobFilter, limit: i64) -> Vec<OutboundJob> = outbound_jobs::outbound_jobs;
+    pub read outbound_jobs(filter: &OutboundJobFilter, limit: i64) -> Vec<OutboundJob> => outbound_jobs;
     /// The webhooks that have due jobs; `None` means transcripts.
-    pub read due_outbound_targets(now: Timestamp) -> Vec<Option<WebhookId>> = outbound_jobs::due_outbound_targets;
+    pub read due_outbound_targets(now: Timestamp) -> Vec<Option<WebhookId>> => outbound_jobs;
     /// Counts an attempt for each job. Jobs not settled by `lease_until` become due again.
-    pub change claim_outbound_jobs(webhook: Option<WebhookId>, now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboundJob>
-        = outbound_jobs::claim_outbound_jobs;
+    pub change claim_outbound_jobs(webhook: Option<WebhookId>, now: Timestamp, lease_until: Timestamp, limit: i64) -> Vec<OutboundJob> => outbound_jobs;
     /// Returns the body that was stored first; `None` if the row is gone.
-    pub change init_outbound_job_body(id: OutboundJobId, body: &str) -> Option<String> = outbound_jobs::init_outbound_job_body;
+    pub change init_outbound_job_body(id: OutboundJobId, body: &str) -> Option<String> => outbound_jobs;
     /// Also disables a webhook whose endpoint is gone or keeps failing, and notifies the owner.
-    pub change settle_outbound_job(job: &OutboundJob, result: &AttemptResult, clock: &dyn Clock, default_country: Country) -> ()
-        = outbound_jobs::settle_outbound_job;
+    pub change settle_outbound_job(job: &OutboundJob, result: &AttemptResult, clock: &dyn Clock, default_country: Country) -> () => outbound_jobs;
     /// False if the job doesn't exist.
-    pub change retry_outbound_job(id: OutboundJobId, entry: &AuditEntry) -> bool = outbound_jobs::retry_outbound_job;
-    pub purge purge_outbound_jobs(before: Timestamp) -> usize = outbound_jobs::purge_outbound_jobs;
+    pub change retry_outbound_job(id: OutboundJobId, entry: &AuditEntry) -> bool => outbound_jobs;
+    pub purge purge_outbound_jobs(before: Timestamp) -> usize => outbound_jobs;
 
-    pub read api_tokens() -> Vec<ApiToken> = api_tokens::api_tokens;
-    pub read api_token(hash: TokenHash) -> Option<ApiToken> = api_tokens::api_token;
+    pub read api_tokens() -> Vec<ApiToken> => api_tokens;
+    pub read api_token(hash: TokenHash) -> Option<ApiToken> => api_tokens;
     /// False if there are too many.
-    pub change add_api_token(token: &ApiToken, hash: TokenHash, entry: &AuditEntry) -> bool = api_tokens::add_api_token;
-    pub change record_api_token_use(id: ApiTokenId, now: Timestamp) -> usize = api_tokens::record_api_token_use;
-    pub change remove_api_token(id: ApiTokenId, entry: &AuditEntry) -> () = api_tokens::remove_api_token;
+    pub change add_api_token(token: &ApiToken, hash: TokenHash, entry: &AuditEntry) -> bool => api_tokens;
+    pub change record_api_token_use(id: ApiTokenId, now: Timestamp) -> usize => api_tokens;
+    pub change remove_api_token(id: ApiTokenId, entry: &AuditEntry) -> () => api_tokens;
 }

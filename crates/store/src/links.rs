@@ -12,14 +12,14 @@ methods! {
 
     pub change open_link(
         token: TokenHash, browser: TokenHash, now: Timestamp, entry: &DescribeLinkOpened<'_>,
-    ) -> OpenLinkOutcome = open_link;
+    ) -> OpenLinkOutcome;
     /// Also revokes access for browsers that opened the links. Returns how many links were still valid.
-    pub change revoke_links(id: ConversationId, entry: &AuditEntry) -> usize = revoke_links;
-    pub read peek_link(token: TokenHash) -> Option<Link> = peek_link;
-    pub read other_linked_chats(token: TokenHash) -> Vec<ConversationId> = other_linked_chats;
+    pub change revoke_links(id: ConversationId, entry: &AuditEntry) -> usize;
+    pub read peek_link(token: TokenHash) -> Option<Link>;
+    pub read other_linked_chats(token: TokenHash) -> Vec<ConversationId>;
     pub read count_opened_chats(
         browser: TokenHash, recipient: RecipientId, chats: &[ConversationId], now: Timestamp,
-    ) -> usize = count_opened_chats;
-    pub read opened_chat(browser: TokenHash, id: ConversationId, now: Timestamp) -> Option<OpenedChat> = opened_chat;
-    pub read opened_chats(browser: TokenHash, now: Timestamp) -> Vec<OpenedChat> = opened_chats;
+    ) -> usize;
+    pub read opened_chat(browser: TokenHash, id: ConversationId, now: Timestamp) -> Option<OpenedChat>;
+    pub read opened_chats(browser: TokenHash, now: Timestamp) -> Vec<OpenedChat>;
 }

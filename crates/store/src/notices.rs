@@ -21,93 +21,91 @@ methods! {
     in notices:
 
     /// `None` if the notifier has no SMTP server.
-    pub read email_audience() -> Option<EmailAudience> = budgets::announced;
+    pub read email_audience() -> Option<EmailAudience> => budgets;
     /// None if the notifier has no number to call from.
-    pub read calling() -> Option<CallCapability> = budgets::announced;
-    pub change announce_calling(calling: Option<CallCapability>) -> () = calls::announce_calling;
+    pub read call_capability() -> Option<CallCapability> => budgets;
+    pub change announce_calling(calling: Option<CallCapability>) -> () => calls;
     /// Also returns the call's script.
-    pub read call(attempt: AttemptId) -> Option<(Delivery, String)> = calls::call;
+    pub read call(attempt: AttemptId) -> Option<(Delivery, String)> => calls;
     /// Records that the recipient pressed 1. Idempotent.
-    pub change record_keypress(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () = calls::record_keypress;
+    pub change record_keypress(attempt: AttemptId, call: &Delivery, now: Timestamp) -> () => calls;
     /// Whether another sender has used this database or is about to.
-    pub read has_other_sender(sender: &str) -> bool = budgets::has_other_sender;
-    pub change budget(sender: &str) -> SenderBudget = budgets::budget;
+    pub read has_other_sender(sender: &str) -> bool => budgets;
+    pub change budget(sender: &str) -> SenderBudget => budgets;
     /// Records a sender's capabilities for texting customers. `is_only_sender` clears those of other senders.
-    pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_only_sender: bool) -> () = budgets::announce_sender;
+    pub change announce_sender(sender: &str, kind: Option<SenderKind>, is_only_sender: bool) -> () => budgets;
     /// `None` if the notifier cannot text customers.
-    pub read sender_kind() -> Option<SenderKind> = budgets::announced;
+    pub read sender_kind() -> Option<SenderKind> => budgets;
     /// The number that customers can text, in E.164 form. Unknown for a Messaging Service.
-    pub read business_number() -> Option<String> = budgets::business_number;
+    pub read business_number() -> Option<String> => budgets;
 
     /// Chat numbers whose text failed but then got through from the main number, with error codes; newest first.
-    pub read chat_number_failures(since: Timestamp) -> Vec<(String, i32)> = chat_numbers::chat_number_failures;
+    pub read chat_number_failures(since: Timestamp) -> Vec<(String, i32)> => chat_numbers;
 
-    pub change claim(request: &ClaimRequest<'_>) -> Claim = claim::claim;
+    pub change claim(request: &ClaimRequest<'_>) -> Claim => claim;
     pub change record_and_claim(
         consumer: &str, events: &[EventId], plan: &PlanEvent<'_>, request: &ClaimRequest<'_>,
-    ) -> (Vec<RecordedEvent>, Claim) = claim::record_and_claim;
+    ) -> (Vec<RecordedEvent>, Claim) => claim;
 
     /// Returns false unless the delivery exists and ended as unknown.
-    pub change acknowledge_delivery(id: DeliveryId, now: Timestamp, entry: &AuditEntry) -> bool
-        = deliveries::acknowledge_delivery;
+    pub change acknowledge_delivery(id: DeliveryId, now: Timestamp, entry: &AuditEntry) -> bool => deliveries;
     /// Attempts whose lease expired while their request was in flight.
-    pub read lost_attempts(now: Timestamp, limit: i64) -> Vec<AttemptId> = deliveries::lost_attempts;
+    pub read lost_attempts(now: Timestamp, limit: i64) -> Vec<AttemptId> => deliveries;
     /// Returns a past time if something is due now.
-    pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> = deliveries::next_due_at;
-    pub read notice_health(now: Timestamp) -> NoticeHealth = deliveries::notice_health;
-    pub read staff_channels(now: Timestamp) -> ChannelStatus = staff_reachability::staff_channels;
+    pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> => deliveries;
+    pub read notice_health(now: Timestamp) -> NoticeHealth => deliveries;
+    pub read staff_channels(now: Timestamp) -> ChannelStatus => staff_reachability;
     /// Whether an urgent chat would notify anyone, as of admin-api's last check.
-    pub read can_notify() -> bool = staff_reachability::can_notify;
-    pub change set_can_notify(urgent: bool, now: Timestamp) -> () = staff_reachability::set_can_notify;
+    pub read can_notify() -> bool => staff_reachability;
+    pub change set_can_notify(urgent: bool, now: Timestamp) -> () => staff_reachability;
     /// Recipients notified of this urgent chat since `since`, each with their latest notice. Excludes those
     /// later notified that the chat was claimed.
-    pub read urgent_notice_recipients(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> = deliveries::urgent_notice_recipients;
-    pub read attempt(id: AttemptId) -> Option<(Attempt, Delivery)> = deliveries::attempt;
-    pub read deliveries(filter: &DeliveryFilter, limit: i64) -> Vec<Delivery> = deliveries::deliveries;
-    pub read conversation_deliveries(id: ConversationId, limit: i64) -> Vec<Delivery> = deliveries::conversation_deliveries;
-    pub read delivery_attempts(deliveries: &[Delivery]) -> Vec<Attempt> = deliveries::delivery_attempts;
-    pub read event_deliveries(event: EventId, limit: i64) -> Vec<Delivery> = deliveries::event_deliveries;
+    pub read urgent_notice_recipients(id: ConversationId, since: Timestamp) -> Vec<(RecipientId, DeliveryId)> => deliveries;
+    pub read attempt(id: AttemptId) -> Option<(Attempt, Delivery)> => deliveries;
+    pub read deliveries(filter: &DeliveryFilter, limit: i64) -> Vec<Delivery> => deliveries;
+    pub read conversation_deliveries(id: ConversationId, limit: i64) -> Vec<Delivery> => deliveries;
+    pub read delivery_attempts(deliveries: &[Delivery]) -> Vec<Attempt> => deliveries;
+    pub read event_deliveries(event: EventId, limit: i64) -> Vec<Delivery> => deliveries;
 
     /// Stores an SMS until it is settled. Returns false if it is a duplicate or belongs to no chat.
-    pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool = inbound_sms::store_inbound_sms;
+    pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool => inbound_sms;
     /// Applies a keyword such as STOP, unless the sender has sent a later one.
-    pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome = inbound_sms::apply_sms_keyword;
+    pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome => inbound_sms;
     /// When recording of SMS ids began; `None` if that was long ago.
-    pub read inbound_sms_recorded_since() -> Option<Timestamp> = inbound_sms::inbound_sms_recorded_since;
-    pub change purge_inbound_sms(before: Timestamp) -> usize = inbound_sms::purge_inbound_sms;
+    pub read inbound_sms_recorded_since() -> Option<Timestamp> => inbound_sms;
+    pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_sms;
 
-    pub change reschedule(now: Timestamp) -> usize = reschedule::reschedule;
+    pub change reschedule(now: Timestamp) -> usize => reschedule;
 
     /// Each notifier calls this every few seconds with the audience it can email. Returns whether any
     /// notifier can send email; if none can, pending emails are abandoned.
-    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool = email::announce_email;
+    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool => email;
     /// Reschedules emails that were rejected under a notifier's earlier configuration.
-    pub change retry_rejected_emails(now: Timestamp) -> () = email::retry_rejected_emails;
+    pub change retry_rejected_emails(now: Timestamp) -> () => email;
     /// Prefers emails to recipients. Includes the server's last response.
-    pub read oldest_overdue_email(due_before: Timestamp) -> Option<(Delivery, Option<String>)> = email::oldest_overdue_email;
+    pub read oldest_overdue_email(due_before: Timestamp) -> Option<(Delivery, Option<String>)> => email;
     /// The names of recipients whose latest email failed.
-    pub read recipients_with_failing_email() -> Vec<String> = email::recipients_with_failing_email;
+    pub read recipients_with_failing_email() -> Vec<String> => email;
 
     /// Ids of the oldest unprocessed SMS.
-    pub read pending_sms_replies(limit: i64) -> Vec<String> = sms_replies::pending_sms_replies;
+    pub read pending_sms_replies(limit: i64) -> Vec<String> => sms_replies;
     /// Acts on an SMS in one transaction with its effects. `None` if it is already settled.
-    pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)>
-        = sms_replies::settle_sms_reply;
+    pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)> => sms_replies;
     /// Deletes settled SMS and those still held for a choice; never unprocessed ones.
-    pub change purge_sms_replies(before: Timestamp) -> usize = sms_replies::purge_sms_replies;
+    pub change purge_sms_replies(before: Timestamp) -> usize => sms_replies;
 
-    change apply_transitions(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> = transitions::apply_transitions;
+    change apply_transitions(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> => transitions;
 
     /// Ambiguous deliveries due for a lookup, with their latest attempts. Leased until `lease_until`, so that
     /// only one process looks each up.
     pub change claim_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
-    ) -> Vec<(Delivery, Attempt)> = unconfirmed::claim_ambiguous;
+    ) -> Vec<(Delivery, Attempt)> => unconfirmed;
     /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Schedules
     /// each one's next poll, with backoff.
     pub change claim_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
-    ) -> Vec<Attempt> = unconfirmed::claim_unconfirmed;
+    ) -> Vec<Attempt> => unconfirmed;
 }
 
 impl Store {

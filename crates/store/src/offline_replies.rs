@@ -16,40 +16,36 @@ methods! {
     in offline_replies:
 
     /// Customers' texts not yet added to a chat, oldest first.
-    pub read inbound_texts(limit: i64) -> Vec<InboundText> = customer_texts::inbound_texts;
+    pub read inbound_texts(limit: i64) -> Vec<InboundText> => customer_texts;
     /// `None` if the text starts a new chat.
-    pub read find_chat_for_text(text: &InboundText, default_country: Country) -> Option<TextedChat> = customer_texts::find_chat_for_text;
-    pub change discard_text(text: &InboundText) -> () = customer_texts::discard_text;
+    pub read find_chat_for_text(text: &InboundText, default_country: Country) -> Option<TextedChat> => customer_texts;
+    pub change discard_text(text: &InboundText) -> () => customer_texts;
     /// Records that a text was added to a chat.
-    pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () = customer_texts::settle_text;
+    pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () => customer_texts;
 
-    pub read customer_reachability(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<OfflineReplyStatus> = reachability::customer_reachability;
+    pub read customer_reachability(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<OfflineReplyStatus> => reachability;
     /// Returns the channels that have failed for this chat. Other chats don't count, so visitors can't probe
     /// for opt-outs.
-    pub read visitor_reachability(id: ConversationId) -> VisitorChannels = reachability::visitor_reachability;
+    pub read visitor_reachability(id: ConversationId) -> VisitorChannels => reachability;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
-    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64>
-        = privacy::mark_seen_by_visitor;
+    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => privacy;
 
     /// Failed texts to customers that have not been followed up yet.
-    pub read undelivered_replies(limit: i64) -> Vec<Delivery> = undelivered::undelivered_replies;
+    pub read undelivered_replies(limit: i64) -> Vec<Delivery> => undelivered;
     /// Falls back to email, or marks the reply undelivered and plans staff notices. Idempotent.
-    pub change follow_up_undelivered(text: &Delivery, clock: &dyn Clock, default_country: Country) -> ()
-        = undelivered::follow_up_undelivered;
+    pub change follow_up_undelivered(text: &Delivery, clock: &dyn Clock, default_country: Country) -> () => undelivered;
 
-    pub read unseen_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> = unseen_replies::unseen_replies_due;
+    pub read unseen_replies_due(now: Timestamp, limit: i64) -> Vec<ConversationId> => unseen_replies;
     /// Sends a chat's unseen replies if they're due or `send_now` is set. Otherwise returns the next check
     /// time.
     pub change check_unseen_replies(
         id: ConversationId, clock: &dyn Clock, default_country: Country, send_now: Option<&AuditEntry>,
-    ) -> Option<Timestamp> = unseen_replies::check_unseen_replies;
+    ) -> Option<Timestamp> => unseen_replies;
 
     /// Makes `key` a visitor token for the link's chat. `None` if the link is invalid.
-    pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation>
-        = visitor_keys::open_customer_link;
+    pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation> => visitor_keys;
     /// Opts out the number or address that got the link. `None` if the link is invalid.
-    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId>
-        = visitor_keys::decline_customer_link;
+    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => visitor_keys;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
-    pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> = visitor_keys::original_token_for;
+    pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => visitor_keys;
 }

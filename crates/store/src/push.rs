@@ -13,27 +13,27 @@ methods! {
     in push:
 
     /// Does nothing if a key is already stored.
-    pub change init_push_key(private: &[u8], public: &[u8], now: Timestamp) -> () = devices::init_push_key;
-    pub read public_push_key() -> Option<Vec<u8>> = devices::public_push_key;
+    pub change init_push_key(private: &[u8], public: &[u8], now: Timestamp) -> () => devices;
+    pub read public_push_key() -> Option<Vec<u8>> => devices;
 
     /// Oldest first.
-    pub read user_devices(user: UserId) -> Vec<Device> = devices::user_devices;
+    pub read user_devices(user: UserId) -> Vec<Device> => devices;
     /// Replaces any other device with the same session or endpoint. `None` if the user has too many.
-    pub change save_device(user: UserId, device: &Device, entry: &AuditEntry) -> Option<Device> = devices::save_device;
-    pub change remove_device(id: DeviceId, entry: &AuditEntry) -> () = devices::remove_device;
-    pub change record_device_outcome(id: DeviceId, outcome: DevicePushResult, now: Timestamp) -> () = devices::record_device_outcome;
+    pub change save_device(user: UserId, device: &Device, entry: &AuditEntry) -> Option<Device> => devices;
+    pub change remove_device(id: DeviceId, entry: &AuditEntry) -> () => devices;
+    pub change record_device_outcome(id: DeviceId, outcome: DevicePushResult, now: Timestamp) -> () => devices;
     /// Includes each device's recipient id and name.
-    pub read failing_devices() -> Vec<(Device, RecipientId, String)> = devices::failing_devices;
-    pub change purge_failing_devices(before: Timestamp) -> usize = devices::purge_failing_devices;
+    pub read failing_devices() -> Vec<(Device, RecipientId, String)> => devices;
+    pub change purge_failing_devices(before: Timestamp) -> usize => devices;
     /// `None` if the recipient is gone or has no user, or there is no key.
-    pub read push_target(recipient: RecipientId) -> Option<PushTarget> = devices::push_target;
+    pub read push_target(recipient: RecipientId) -> Option<PushTarget> => devices;
 
     /// Plans a test push or test call, neither of which has an event.
-    pub change plan_test_delivery(delivery: &Delivery) -> () = push_deliveries::plan_test_delivery;
+    pub change plan_test_delivery(delivery: &Delivery) -> () => push_deliveries;
     /// Ignores a device or delivery that doesn't belong to the user.
-    pub change record_push_shown(user: UserId, device: DeviceId, delivery: DeliveryId, now: Timestamp) -> () = push_deliveries::record_push_shown;
+    pub change record_push_shown(user: UserId, device: DeviceId, delivery: DeliveryId, now: Timestamp) -> () => push_deliveries;
     /// Cancels this person's pending fallback texts, unless the chat has a message after `seq`.
-    pub change record_chat_viewed(chat: ConversationId, by: Assignee, seq: i64, now: Timestamp) -> () = push_deliveries::record_chat_viewed;
+    pub change record_chat_viewed(chat: ConversationId, by: Assignee, seq: i64, now: Timestamp) -> () => push_deliveries;
     /// Cancels everyone's pending fallback texts for the chat.
-    pub change record_chat_claimed(chat: ConversationId, by: Assignee, now: Timestamp) -> () = push_deliveries::record_chat_claimed;
+    pub change record_chat_claimed(chat: ConversationId, by: Assignee, now: Timestamp) -> () => push_deliveries;
 }

@@ -8,7 +8,7 @@ use crate::model::report::ReportBucket;
 methods! {
     in reports:
 
-    pub read report_buckets(filter: &ReportFilter) -> Vec<ReportBucket> = report_buckets;
+    pub read report_buckets(filter: &ReportFilter) -> Vec<ReportBucket>;
     /// Ordered by chat count, descending.
-    pub read top_pages(filter: &ReportFilter, limit: u8) -> Vec<(String, i64)> = top_pages;
+    pub read top_pages(filter: &ReportFilter, limit: u8) -> Vec<(String, i64)>;
 }

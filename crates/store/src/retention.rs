@@ -7,11 +7,11 @@ use crate::backend::methods;
 methods! {
     in retention:
 
-    pub purge purge_conversations(before: Timestamp) -> usize = purge_conversations;
-    pub purge purge_deliveries(before: Timestamp) -> usize = purge_deliveries;
-    pub purge purge_audit_log(before: Timestamp) -> usize = purge_audit_log;
-    pub purge purge_links(before: Timestamp) -> usize = purge_links;
-    pub purge purge_replayed_dead_letters(before: Timestamp) -> usize = purge_replayed_dead_letters;
+    pub purge purge_conversations(before: Timestamp) -> usize;
+    pub purge purge_deliveries(before: Timestamp) -> usize;
+    pub purge purge_audit_log(before: Timestamp) -> usize;
+    pub purge purge_links(before: Timestamp) -> usize;
+    pub purge purge_replayed_dead_letters(before: Timestamp) -> usize;
     /// Includes dead letters that were never replayed, because they contain customer messages.
-    pub purge purge_dead_letters(before: Timestamp) -> usize = purge_dead_letters;
+    pub purge purge_dead_letters(before: Timestamp) -> usize;
 }

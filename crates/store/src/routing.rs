@@ -16,27 +16,27 @@ methods! {
     in routing:
 
     /// Whether [`Self::notify_on_call`] has anything to do.
-    pub read has_on_call_changed(now: Timestamp) -> bool = on_call::has_on_call_changed;
+    pub read has_on_call_changed(now: Timestamp) -> bool => on_call;
     /// Plans one notice for each person whose shift has started or is now covered by someone else.
-    pub change notify_on_call(clock: &dyn Clock, default_country: Country) -> () = on_call::notify_on_call;
+    pub change notify_on_call(clock: &dyn Clock, default_country: Country) -> () => on_call;
     /// Notifies people who gain or lose an upcoming shift because `author` changed time off. `before` is the
     /// previous recipient list.
     pub change notify_substitutes(
         before: &[Recipient], author: UserId, clock: &dyn Clock, default_country: Country,
-    ) -> () = on_call::notify_substitutes;
+    ) -> () => on_call;
 
     /// Returns the skipped texts to send because a waiting chat's notice failed for everyone on call.
-    pub read fail_over(now: Timestamp) -> Vec<DeliveryId> = failover::fail_over;
-    pub change schedule_failover(ids: &[DeliveryId], now: Timestamp) -> usize = failover::schedule_failover;
+    pub read fail_over(now: Timestamp) -> Vec<DeliveryId> => failover;
+    pub change schedule_failover(ids: &[DeliveryId], now: Timestamp) -> usize => failover;
 
     /// Unassigns the conversation and writes the event that notifies the group. Returns `None` if it's closed
     /// or missing.
     pub change transfer_to_group(
         id: ConversationId, group: GroupId, event: &OutboxEvent, entry: &AuditEntry, lease_until: Timestamp,
-    ) -> Option<Conversation> = groups::transfer_to_group;
+    ) -> Option<Conversation> => groups;
 
     /// Returns the conversations whose offer has changed.
-    pub change auto_assign(routing: &Routing, online_users: &[UserId], now: Timestamp) -> Vec<ConversationId> = auto_assignment::auto_assign;
+    pub change auto_assign(routing: &Routing, online_users: &[UserId], now: Timestamp) -> Vec<ConversationId> => auto_assignment;
     /// Returns the user each conversation is offered to, and since when.
-    pub read open_offers() -> HashMap<ConversationId, (UserId, Timestamp)> = auto_assignment::open_offers;
+    pub read open_offers() -> HashMap<ConversationId, (UserId, Timestamp)> => auto_assignment;
 }

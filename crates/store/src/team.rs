@@ -25,87 +25,77 @@ use crate::model::user::{Session, Teammate, User};
 methods! {
     in team:
 
-    pub read totp(user: UserId) -> Option<Totp> = credentials::totp;
-    pub change begin_totp(user: UserId, secret: &[u8], now: Timestamp) -> bool = credentials::begin_totp;
-    pub change confirm_totp(confirmation: &TotpConfirmation<'_>, entry: &AuditEntry) -> bool
-        = credentials::confirm_totp;
-    pub change use_totp_step(user: UserId, step: i64) -> bool = credentials::use_totp_step;
-    pub change use_recovery_code(user: UserId, code: TokenHash, entry: &AuditEntry) -> bool
-        = credentials::use_recovery_code;
-    pub change disable_totp(user: UserId, entry: &AuditEntry) -> bool = credentials::disable_totp;
-    pub change add_challenge(challenge: &NewChallenge<'_>, now: Timestamp) -> bool = credentials::add_challenge;
-    pub change consume_challenge(id: ChallengeId, user: Option<UserId>, now: Timestamp) -> Option<Value>
-        = credentials::consume_challenge;
-    pub change purge_challenges(before: Timestamp) -> usize = credentials::purge_challenges;
-    pub change add_passkey(passkey: &Passkey, entry: &AuditEntry) -> AddPasskeyOutcome = credentials::add_passkey;
-    pub read user_passkeys(user: UserId) -> Vec<Passkey> = credentials::user_passkeys;
-    pub read passkey(credential_id: &[u8]) -> Option<Passkey> = credentials::passkey;
-    pub change record_passkey_use(id: PasskeyId, credential: &Value, now: Timestamp) -> ()
-        = credentials::record_passkey_use;
+    pub read totp(user: UserId) -> Option<Totp> => credentials;
+    pub change begin_totp(user: UserId, secret: &[u8], now: Timestamp) -> bool => credentials;
+    pub change confirm_totp(confirmation: &TotpConfirmation<'_>, entry: &AuditEntry) -> bool => credentials;
+    pub change use_totp_step(user: UserId, step: i64) -> bool => credentials;
+    pub change use_recovery_code(user: UserId, code: TokenHash, entry: &AuditEntry) -> bool => credentials;
+    pub change disable_totp(user: UserId, entry: &AuditEntry) -> bool => credentials;
+    pub change add_challenge(challenge: &NewChallenge<'_>, now: Timestamp) -> bool => credentials;
+    pub change consume_challenge(id: ChallengeId, user: Option<UserId>, now: Timestamp) -> Option<Value> => credentials;
+    pub change purge_challenges(before: Timestamp) -> usize => credentials;
+    pub change add_passkey(passkey: &Passkey, entry: &AuditEntry) -> AddPasskeyOutcome => credentials;
+    pub read user_passkeys(user: UserId) -> Vec<Passkey> => credentials;
+    pub read passkey(credential_id: &[u8]) -> Option<Passkey> => credentials;
+    pub change record_passkey_use(id: PasskeyId, credential: &Value, now: Timestamp) -> () => credentials;
     /// Returns false if the user has no such passkey.
-    pub change remove_passkey(user: UserId, id: PasskeyId, entry: &AuditEntry) -> bool = credentials::remove_passkey;
+    pub change remove_passkey(user: UserId, id: PasskeyId, entry: &AuditEntry) -> bool => credentials;
 
-    pub change add_invitation(invitation: &Invitation, token: TokenHash, entry: &AuditEntry) -> InviteOutcome
-        = invitations::add_invitation;
-    pub read invitations() -> Vec<Invitation> = invitations::invitations;
-    pub read peek_invitation(token: TokenHash) -> Option<Invitation> = invitations::peek_invitation;
-    pub change revoke_invitation(id: InvitationId, entry: &AuditEntry) -> bool = invitations::revoke_invitation;
-    pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> AcceptInvitationOutcome
-        = invitations::accept_invitation;
-    pub change purge_invitations(before: Timestamp) -> usize = invitations::purge_invitations;
+    pub change add_invitation(invitation: &Invitation, token: TokenHash, entry: &AuditEntry) -> InviteOutcome => invitations;
+    pub read invitations() -> Vec<Invitation> => invitations;
+    pub read peek_invitation(token: TokenHash) -> Option<Invitation> => invitations;
+    pub change revoke_invitation(id: InvitationId, entry: &AuditEntry) -> bool => invitations;
+    pub change accept_invitation(accept: &AcceptInvitation<'_>, describe: &DescribeAccepted<'_>) -> AcceptInvitationOutcome => invitations;
+    pub change purge_invitations(before: Timestamp) -> usize => invitations;
 
     /// Returns false if the number is taken.
-    pub change add_recipient(recipient: &Recipient, entry: &AuditEntry) -> bool = recipients::add_recipient;
+    pub change add_recipient(recipient: &Recipient, entry: &AuditEntry) -> bool => recipients;
     /// Changing the number revokes the links sent to the old one.
-    pub change edit_recipient(id: RecipientId, edit: &EditRecipient<'_>, now: Timestamp) -> RecipientEditOutcome
-        = recipients::edit_recipient;
+    pub change edit_recipient(id: RecipientId, edit: &EditRecipient<'_>, now: Timestamp) -> RecipientEditOutcome => recipients;
     /// `None` unless `ids` are exactly the existing recipients.
-    pub change reorder_recipients(ids: &[RecipientId], entry: &AuditEntry) -> Option<Vec<Recipient>>
-        = recipients::reorder_recipients;
+    pub change reorder_recipients(ids: &[RecipientId], entry: &AuditEntry) -> Option<Vec<Recipient>> => recipients;
     /// Also revokes their links. Returns false if there is no such recipient.
-    pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool = recipients::remove_recipient;
-    pub change plan_unreachable_notices(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize
-        = recipients::plan_unreachable_notices;
+    pub change remove_recipient(id: RecipientId, entry: &AuditEntry) -> bool => recipients;
+    pub change plan_unreachable_notices(now: Timestamp, plan: &PlanUnreachable<'_>) -> usize => recipients;
     /// The owner comes first.
-    pub read recipients() -> Vec<Recipient> = recipients::recipients;
+    pub read recipients() -> Vec<Recipient> => recipients;
 
-    pub change add_session(token: TokenHash, session: &Session, entry: &AuditEntry) -> () = sessions::add_session;
-    pub read session(token: TokenHash, now: Timestamp) -> Option<(Session, User)> = sessions::session;
-    pub change end_session(token: TokenHash) -> () = sessions::end_session;
-    pub change purge_sessions(before: Timestamp) -> usize = sessions::purge_sessions;
-    pub change confirm_session(token: TokenHash, now: Timestamp) -> () = sessions::confirm_session;
-    pub change extend_session(token: TokenHash, until: Timestamp) -> () = sessions::extend_session;
-    pub read user_sessions(id: UserId, now: Timestamp, limit: i64) -> Vec<OpenSession> = sessions::user_sessions;
+    pub change add_session(token: TokenHash, session: &Session, entry: &AuditEntry) -> () => sessions;
+    pub read session(token: TokenHash, now: Timestamp) -> Option<(Session, User)> => sessions;
+    pub change end_session(token: TokenHash) -> () => sessions;
+    pub change purge_sessions(before: Timestamp) -> usize => sessions;
+    pub change confirm_session(token: TokenHash, now: Timestamp) -> () => sessions;
+    pub change extend_session(token: TokenHash, until: Timestamp) -> () => sessions;
+    pub read user_sessions(id: UserId, now: Timestamp, limit: i64) -> Vec<OpenSession> => sessions;
     /// Returns false if the user has no such session.
-    pub change revoke_session(id: UserId, token: TokenHash, entry: &AuditEntry) -> bool = sessions::revoke_session;
+    pub change revoke_session(id: UserId, token: TokenHash, entry: &AuditEntry) -> bool => sessions;
     /// Returns how many sessions ended.
-    pub change revoke_all_sessions(id: UserId, entry: &AuditEntry) -> usize = sessions::revoke_all_sessions;
+    pub change revoke_all_sessions(id: UserId, entry: &AuditEntry) -> usize => sessions;
 
-    pub change add_setup_code(code: TokenHash, now: Timestamp) -> () = setup::add_setup_code;
-    pub read is_valid_setup_code(code: TokenHash) -> bool = setup::is_valid_setup_code;
-    pub change set_up(setup: &Setup<'_>) -> SetupOutcome = setup::set_up;
+    pub change add_setup_code(code: TokenHash, now: Timestamp) -> () => setup;
+    pub read is_valid_setup_code(code: TokenHash) -> bool => setup;
+    pub change set_up(setup: &Setup<'_>) -> SetupOutcome => setup;
 
-    pub change add_user(user: &User, entry: &AuditEntry) -> bool = users::add_user;
-    pub change change_password(user: &User, hash: &str, entry: &AuditEntry) -> () = users::change_password;
+    pub change add_user(user: &User, entry: &AuditEntry) -> bool => users;
+    pub change change_password(user: &User, hash: &str, entry: &AuditEntry) -> () => users;
     /// All users, oldest first.
-    pub read teammates(limit: i64) -> Vec<Teammate> = users::teammates;
+    pub read teammates(limit: i64) -> Vec<Teammate> => users;
     /// False if the recipient has too many.
-    pub change add_time_off(recipient: RecipientId, time_off: &TimeOff, entry: &AuditEntry) -> bool = time_off::add_time_off;
-    pub change remove_time_off(id: TimeOffId, entry: &AuditEntry) -> () = time_off::remove_time_off;
-    pub change purge_time_off(before: Timestamp) -> usize = time_off::purge_time_off;
+    pub change add_time_off(recipient: RecipientId, time_off: &TimeOff, entry: &AuditEntry) -> bool => time_off;
+    pub change remove_time_off(id: TimeOffId, entry: &AuditEntry) -> () => time_off;
+    pub change purge_time_off(before: Timestamp) -> usize => time_off;
     /// Also records time off for the user's recipient, if they have one.
-    pub change set_away(id: UserId, until: Option<Timestamp>, clock: &dyn Clock) -> () = time_off::set_away;
-    pub read count_users() -> i64 = users::count_users;
+    pub change set_away(id: UserId, until: Option<Timestamp>, clock: &dyn Clock) -> () => time_off;
+    pub read count_users() -> i64 => users;
     /// Oldest first.
-    pub read users(limit: i64) -> Vec<User> = users::users;
+    pub read users(limit: i64) -> Vec<User> => users;
     /// `email` must be lower case.
-    pub read user_by_email(email: &str) -> Option<User> = users::user_by_email;
-    pub read user(id: UserId) -> Option<User> = users::user;
-    pub read browser_key(id: UserId) -> Option<String> = users::browser_key;
-    pub read sign_in_statuses() -> SignInStatuses = users::sign_in_statuses;
-    pub read sign_in_status(id: UserId) -> (SignInStatus, Option<Timestamp>) = users::sign_in_status;
-    change edit_team_member(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome
-        = users::edit_team_member;
+    pub read user_by_email(email: &str) -> Option<User> => users;
+    pub read user(id: UserId) -> Option<User> => users;
+    pub read browser_key(id: UserId) -> Option<String> => users;
+    pub read sign_in_statuses() -> SignInStatuses => users;
+    pub read sign_in_status(id: UserId) -> (SignInStatus, Option<Timestamp>) => users;
+    change edit_team_member(id: UserId, user: &EditUser<'_>, recipient: Option<&EditRecipient<'_>>) -> UserEditOutcome => users;
 }
 
 impl Store {

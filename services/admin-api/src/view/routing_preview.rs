@@ -94,7 +94,7 @@ impl RoutingPreviewView {
         let channels = staff_reachability::channels(state).await?;
         let can_notify = channels.reachability(settings, &state.store.recipients().await?).urgent;
         let builder =
-            StepBuilder { settings, channels, scenario, link, calling: state.store.calling().await? };
+            StepBuilder { settings, channels, scenario, link, calling: state.store.call_capability().await? };
         let is_alerted = can_notify
             && result.rounds[0]
                 .people

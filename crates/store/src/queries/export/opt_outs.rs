@@ -7,7 +7,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-pub(crate) use super::conversations::blocking::add as import_blocked;
+pub(crate) use super::conversations::blocking::add as import_blocked_number;
 use crate::model::offline_reply::OptOutReason;
 use crate::schema::{blocked_numbers, recipients, silenced};
 

@@ -5,7 +5,8 @@ use std::str::FromStr;
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{CALL, EMAIL, PUSH};
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
-use deskbell_domain::offline_replies::SenderKind;
+use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -120,4 +121,16 @@ pub(crate) async fn business_number(conn: &mut Conn) -> QueryResult<Option<Strin
     let in_use = dsl::sender_budgets.filter(dsl::kind.eq(SenderKind::TwoWay.as_str()));
     let sender: Option<String> = in_use.select(dsl::sender).first(conn).await.optional()?;
     Ok(sender.filter(|sender| sender.starts_with('+')))
+}
+
+pub(crate) async fn sender_kind(conn: &mut Conn) -> QueryResult<Option<SenderKind>> {
+    announced(conn).await
+}
+
+pub(crate) async fn email_audience(conn: &mut Conn) -> QueryResult<Option<EmailAudience>> {
+    announced(conn).await
+}
+
+pub(crate) async fn call_capability(conn: &mut Conn) -> QueryResult<Option<CallCapability>> {
+    announced(conn).await
 }

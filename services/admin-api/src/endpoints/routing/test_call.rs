@@ -29,7 +29,7 @@ pub(crate) async fn handle(
     let recipient =
         store.recipients().await.map_err(store_problem)?.into_iter().find(|person| person.id == *id);
     let recipient = recipient.ok_or_else(|| Problem::not_found("recipient not found"))?;
-    if store.calling().await.map_err(store_problem)?.is_none() {
+    if store.call_capability().await.map_err(store_problem)?.is_none() {
         return Err(Problem::conflict(
             "no_caller",
             "Calls aren't set up. Ask your server administrator to set TWILIO_CALL_NUMBER.",
