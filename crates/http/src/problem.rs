@@ -12,6 +12,7 @@ use std::time::Duration;
 use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderValue};
 use actix_web::{HttpResponse, ResponseError};
+use deskbell_store::StoreError;
 use serde::Serialize;
 use utoipa::ToSchema;
 
@@ -246,6 +247,15 @@ impl fmt::Display for Problem {
 }
 
 impl Error for Problem {}
+
+impl From<StoreError> for Problem {
+    fn from(error: StoreError) -> Self {
+        if error.is_transient() {
+            return Self::unavailable("the database is unavailable; try again in a moment", error);
+        }
+        Self::internal(error)
+    }
+}
 
 impl ResponseError for Problem {
     fn status_code(&self) -> StatusCode {

@@ -23,7 +23,6 @@ use deskbell_store::model::user::Session;
 
 use crate::link_pages;
 use crate::login::cookies::SessionCookie;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// An active session is extended after this interval or this fraction of its TTL, whichever is shorter.
@@ -98,9 +97,9 @@ async fn authorize(access: Access, request: &ServiceRequest) -> Result<(), Probl
 async fn authenticate_session(state: &AppState, request: &ServiceRequest) -> Result<CurrentUser, Problem> {
     let unauthorized = || Problem::unauthorized("log in first: POST /api/v1/session");
     let token = SessionCookie::Panel.token(&state.site, request.request()).ok_or_else(unauthorized)?.hash();
-    match state.store.session(token, state.now()).await.map_err(store_problem)? {
+    match state.store.session(token, state.now()).await? {
         Some((session, _)) if state.now() >= session.created_at.plus(state.site.session_lifetime) => {
-            state.store.end_session(token).await.map_err(store_problem)?;
+            state.store.end_session(token).await?;
             Err(unauthorized())
         }
         Some((session, user)) => {
@@ -129,7 +128,7 @@ async fn authenticate_link(state: &AppState, request: &ServiceRequest) -> Result
     let id = match request.match_info().get("id") {
         Some(id) => id.parse().ok(),
         None => {
-            let opened = state.store.opened_chats(browser, state.now()).await.map_err(store_problem)?;
+            let opened = state.store.opened_chats(browser, state.now()).await?;
             opened.first().map(|latest| latest.conversation_id)
         }
     };
@@ -142,6 +141,6 @@ pub(crate) async fn find_link_holder(
     browser: TokenHash,
     id: ConversationId,
 ) -> Result<Option<LinkHolder>, Problem> {
-    let opened = state.store.opened_chat(browser, id, state.now()).await.map_err(store_problem)?;
+    let opened = state.store.opened_chat(browser, id, state.now()).await?;
     Ok(opened.map(|opened| LinkHolder { browser, conversation_id: id, recipient_id: opened.recipient_id }))
 }

@@ -8,7 +8,6 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::business::clock::BusinessClock;
 use deskbell_http::Problem;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 mod chat_view;
@@ -34,7 +33,7 @@ pub(crate) use layout::problem_page;
 pub(crate) use show_link::not_found_page;
 
 async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let settings = state.store.settings().await?.settings;
     Ok(settings.clock(state.site.default_country, state.now()))
 }
 

@@ -8,7 +8,6 @@ use deskbell_http::Problem;
 use jiff::civil::Date;
 use uuid::Uuid;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 pub(crate) const DEFAULT_LIMIT: u16 = 50;
@@ -84,7 +83,7 @@ pub(crate) async fn date_range_filter(
     if from.or(to).is_none() {
         return Ok(None);
     }
-    let zone = state.store.settings().await.map_err(store_problem)?.settings.local_time_zone();
+    let zone = state.store.settings().await?.settings.local_time_zone();
     let period = from.zip(to).and_then(|(from, to)| Period::new(from, to, zone));
     let period = period.ok_or_else(|| {
         invalid_param("from", "and to must both be dates between 2000 and 2099, with the earlier date first")

@@ -2,14 +2,6 @@
 
 use actix_web::http::StatusCode;
 use deskbell_http::Problem;
-use deskbell_store::StoreError;
-
-pub(crate) fn store_problem(error: StoreError) -> Problem {
-    if error.is_transient() {
-        return Problem::unavailable("the database is unavailable; try again in a moment", error);
-    }
-    Problem::internal(error)
-}
 
 pub(crate) fn no_such_conversation() -> Problem {
     Problem::new(StatusCode::NOT_FOUND, "conversation_not_found", "Chat not found")

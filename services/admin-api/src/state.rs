@@ -18,7 +18,6 @@ use crate::live::Live;
 use crate::login::credentials::Credentials;
 use crate::login::known_browser::Nonce;
 use crate::outbound::OutboundClients;
-use crate::problems::store_problem;
 
 /// Shared by all unrecognized browsers, to limit an attacker with many IP addresses.
 const LOGINS_PER_ACCOUNT_PER_HOUR: u32 = 60;
@@ -59,7 +58,7 @@ impl AppState {
 
     /// The country assumed for phone numbers without a country code.
     pub(crate) async fn country(&self) -> Result<Country, Problem> {
-        let settings = self.store.settings().await.map_err(store_problem)?.settings;
+        let settings = self.store.settings().await?.settings;
         Ok(settings.country.unwrap_or(self.site.default_country))
     }
 

@@ -7,7 +7,6 @@ use deskbell_domain::team::token::ApiSecret;
 use deskbell_http::Problem;
 
 use super::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Lets secret scanners detect leaked tokens, and distinguishes them from an auth proxy's bearer tokens.
@@ -25,11 +24,11 @@ pub(super) async fn authenticate(state: &AppState, secret: &str) -> Result<Curre
     };
     let unknown = || reject("this token is invalid or was revoked");
     let (hash, now) = (ApiSecret::parse(secret).map_err(|_| unknown())?.hash(), state.now());
-    let token = state.store.api_token(hash).await.map_err(store_problem)?.ok_or_else(unknown)?;
+    let token = state.store.api_token(hash).await?.ok_or_else(unknown)?;
     if now >= token.expires_at {
         return Err(reject("this token has expired"));
     }
-    let user = state.store.user(token.user_id).await.map_err(store_problem)?;
+    let user = state.store.user(token.user_id).await?;
     let user = user
         .filter(|user| user.disabled_at.is_none())
         .ok_or_else(|| reject("the user who created this token was disabled"))?;

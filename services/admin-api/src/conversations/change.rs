@@ -9,7 +9,6 @@ use serde_json::Value;
 use super::notify_teammates::notify_teammates;
 use super::{cancel_texts, follow_up};
 use crate::audit::{self, Actor};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Applies the change with its audit entry, and broadcasts it on success.
@@ -21,7 +20,7 @@ pub(crate) async fn change(
     detail: Value,
 ) -> Result<ChangeOutcome, Problem> {
     let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);
-    let changed = state.store.change_conversation(id, change, &entry).await.map_err(store_problem)?;
+    let changed = state.store.change_conversation(id, change, &entry).await?;
     if let ChangeOutcome::Done(_) = changed {
         broadcast(state, id, change, by).await;
     }

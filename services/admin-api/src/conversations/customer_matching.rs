@@ -7,7 +7,6 @@ use deskbell_store::model::conversation::{Contact, Conversation};
 use deskbell_store::{Store, StoreResult};
 
 use crate::login::identity::normalize_email;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The maximum number of one customer's conversations to read or delete at a time.
@@ -23,7 +22,7 @@ pub(crate) async fn other_conversations(
     let country = state.country().await?;
     let Conversation { id, email, phone, .. } = conversation.clone();
     let contact = normalize_contact(Contact { conversation_id: id, email, phone }, country);
-    let extras = state.store.extras_by_conversation(&[id]).await.map_err(store_problem)?;
+    let extras = state.store.extras_by_conversation(&[id]).await?;
     if contact.email.is_none()
         && contact.phone.is_none()
         && extras.values().all(|extra| extra.customer_id.is_none())
@@ -34,7 +33,7 @@ pub(crate) async fn other_conversations(
         index_customers(&state.store, country).await?;
         state.store.related_conversations(&contact, CONVERSATIONS_MAX as i64).await
     };
-    others.await.map_err(store_problem)
+    Ok(others.await?)
 }
 
 /// Indexes contact details that are not indexed yet: those of new conversations, and all of them after an

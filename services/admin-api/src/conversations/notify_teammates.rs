@@ -8,7 +8,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::Assignee;
 
 use crate::events;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::user::Names;
 
@@ -24,12 +24,12 @@ pub(super) async fn notify_teammates(state: &AppState, id: ConversationId, claim
 
 async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> Result<(), Problem> {
     let since = state.now().minus(NOTIFIED_WITHIN);
-    let notified = state.store.urgent_notice_recipients(id, since).await.map_err(store_problem)?;
+    let notified = state.store.urgent_notice_recipients(id, since).await?;
     if notified.is_empty() {
         return Ok(());
     }
-    let names = Names::read(&state.store).await?;
-    let conversation = state.store.conversation(id).await.map_err(store_problem)?;
+    let names = Names::load(&state.store).await?;
+    let conversation = state.store.conversation(id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     // A teammate's reply doesn't reassign the chat.
     let assignee = conversation.assignee().filter(|_| conversation.status != ConversationStatus::Closed);
@@ -45,7 +45,7 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
     for (recipient, delivery_id) in other_recipients(&notified, claimer, &names) {
         let event = events::chat_claimed(&*state.clock, delivery_id, recipient, &conversation, claimer_name);
         let lease_until = state.lease_until();
-        if state.store.write_unaudited_event(&event, state.now(), lease_until).await.map_err(store_problem)? {
+        if state.store.write_unaudited_event(&event, state.now(), lease_until).await? {
             state.publish(event);
         }
     }

@@ -12,7 +12,6 @@ use serde_json::json;
 use super::notify_teammates::notify_teammates;
 use super::{cancel_texts, follow_up};
 use crate::audit::{self, Actor};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 pub(crate) fn new_reply(
@@ -45,7 +44,7 @@ pub(crate) async fn send_reply(
     by: Assignee,
     reply: &NewReply,
 ) -> Result<ReplyOutcome, Problem> {
-    let outcome = state.store.create_reply(reply).await.map_err(store_problem)?;
+    let outcome = state.store.create_reply(reply).await?;
     if let ReplyOutcome::Created(message) = &outcome {
         broadcast(state, reply.conversation_id, std::slice::from_ref(message), by).await;
     }

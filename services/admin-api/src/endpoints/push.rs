@@ -15,11 +15,10 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 async fn own_recipient(state: &AppState, user: &CurrentUser) -> Result<Recipient, Problem> {
-    let own = state.store.recipient_for_user(user.id).await.map_err(store_problem)?;
+    let own = state.store.recipient_for_user(user.id).await?;
     own.ok_or_else(|| {
         Problem::conflict("no_recipient", "ask an admin to link your phone number to your account")
     })

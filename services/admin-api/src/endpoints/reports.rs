@@ -13,7 +13,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::cost::Cost;
 
@@ -123,7 +122,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<Report>, Problem> {
     let guard = tokio::time::timeout(LOCK_TIMEOUT, state.limits.report_lock.lock()).await;
     let (store, _guard) = (&state.store, guard.map_err(|_| Problem::too_many_requests(LOCK_TIMEOUT))?);
-    let settings = store.settings().await.map_err(store_problem)?.settings;
+    let settings = store.settings().await?.settings;
     let period = Period::last_days(days.unwrap_or(30), settings.local_time_zone(), state.now());
     let filter = ReportFilter::all(
         period.ok_or_else(|| Problem::internal("system time is out of range"))?,
@@ -134,8 +133,7 @@ pub(crate) async fn handle(
         store.report_buckets(&filter),
         store.top_pages(&filter, TOP_PAGES),
         store.segments_by_day(first_day, None, &settings)
-    )
-    .map_err(store_problem)?;
+    )?;
     let sum = |predicate: &dyn Fn(&ReportBucket) -> bool| {
         tally.iter().filter(|row| predicate(row)).map(|row| row.chats).sum()
     };

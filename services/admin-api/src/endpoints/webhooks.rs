@@ -17,18 +17,11 @@ use deskbell_store::model::admin::AuditEntry;
 use serde_json::json;
 
 use crate::audit::{self, Actor};
-use crate::problems::{no_such_webhook, store_problem};
+use crate::problems::no_such_webhook;
 use crate::state::AppState;
 
 async fn find(state: &AppState, id: WebhookId) -> Result<Webhook, Problem> {
-    state
-        .store
-        .webhooks()
-        .await
-        .map_err(store_problem)?
-        .into_iter()
-        .find(|webhook| webhook.id == id)
-        .ok_or_else(no_such_webhook)
+    state.store.webhooks().await?.into_iter().find(|webhook| webhook.id == id).ok_or_else(no_such_webhook)
 }
 
 async fn validate_url(state: &AppState, input: &str) -> Result<String, Problem> {

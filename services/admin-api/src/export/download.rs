@@ -17,7 +17,6 @@ use tokio::sync::mpsc;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// How long to wait for a running export to finish.
@@ -86,7 +85,7 @@ pub(crate) async fn start(
     let days = filter.as_ref().map(|filter| (filter.period.from, filter.period.to));
     let detail = json!({ "file": file, "from": days.map(|days| days.0), "to": days.map(|days| days.1) });
     let entry = audit::entry(&*state.clock, &admin.actor(), "export.download", "export", detail);
-    state.store.write_audit(&entry).await.map_err(store_problem)?;
+    state.store.write_audit(&entry).await?;
     let (stem, extension) = file.split_once('.').expect("the file name has an extension");
     let days =
         days.map_or_else(|| entry.at.to_string()[..10].to_owned(), |(from, to)| format!("{from}-to-{to}"));

@@ -12,7 +12,7 @@ use super::{chat_path, form};
 use crate::access::LinkHolder;
 use crate::audit::Actor;
 use crate::conversations::{change, reply};
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 pub(crate) async fn claim(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
@@ -52,12 +52,12 @@ pub(crate) async fn reopen(state: Data<AppState>, holder: LinkHolder) -> HttpRes
 pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
     let id = holder.conversation_id;
     let sent =
-        async { reply::send_now(&state, &actor(&state, holder).await?, id).await.map_err(store_problem) };
+        async { reply::send_now(&state, &actor(&state, holder).await?, id).await.map_err(Problem::from) };
     sent.await.map_or_else(|problem| problem_page(&problem), |()| see_other(&chat_path(id)))
 }
 
 async fn actor(state: &AppState, holder: LinkHolder) -> Result<Actor, Problem> {
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     let recipient = recipients.iter().find(|recipient| recipient.id == holder.recipient_id);
     Ok(Actor::link_recipient(recipient.map_or("a former recipient", |recipient| &recipient.name)))
 }

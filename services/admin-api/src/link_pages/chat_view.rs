@@ -1,7 +1,5 @@
 use std::time::Duration;
 
-mod delivery_status;
-
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
@@ -25,11 +23,13 @@ use super::status_line::{customer_name, is_waiting, status_line, texted_summary}
 use super::{CHAT_LIST_PATH, business_clock, chat_path, files};
 use crate::access::LinkHolder;
 use crate::conversations::cancel_texts::on_view;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::Presence;
 use crate::view::reachability::ReachabilityView;
 use crate::view::user::Names;
+
+mod delivery_status;
 
 /// Older messages are only in the inbox.
 const MESSAGES_MAX: u16 = 200;
@@ -54,22 +54,20 @@ pub(super) async fn show(
 ) -> Result<HttpResponse, Problem> {
     let id = holder.conversation_id;
     let store = &state.store;
-    let conversation =
-        store.conversation(id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let conversation = store.conversation(id).await?.ok_or_else(no_such_conversation)?;
     if is_visible {
         mark_seen(state, &conversation).await?;
         on_view(state, id, Assignee::Recipient(holder.recipient_id), conversation.last_seq).await;
     }
     let earlier = (conversation.last_seq - i64::from(MESSAGES_MAX)).max(0);
-    let messages = store.messages(id, earlier, MESSAGES_MAX).await.map_err(store_problem)?.messages;
-    let online_until = store.visitors_online_until(&[id]).await.map_err(store_problem)?;
+    let messages = store.messages(id, earlier, MESSAGES_MAX).await?.messages;
+    let online_until = store.visitors_online_until(&[id]).await?;
     let reach = store
         .customer_reachability(std::slice::from_ref(&conversation), state.site.default_country, state.now())
         .await;
     let mut texted = None;
     if conversation.first_reply_at.is_none() {
-        let deliveries =
-            store.conversation_deliveries(id, MESSAGES_MAX.into()).await.map_err(store_problem)?;
+        let deliveries = store.conversation_deliveries(id, MESSAGES_MAX.into()).await?;
         texted = texted_summary(&deliveries, holder.recipient_id);
     }
     let chat = ChatPage {
@@ -77,12 +75,12 @@ pub(super) async fn show(
         files: &state.files,
         holder,
         others: OtherChats::read(state, holder).await?,
-        names: Names::read(store).await?,
+        names: Names::load(store).await?,
         clock: business_clock(state).await?,
         form_id: ClientMessageId::mint(&*state.clock),
-        quick_replies: store.quick_replies().await.map_err(store_problem)?.replies.into_vec(),
+        quick_replies: store.quick_replies().await?.replies.into_vec(),
         presence: Presence::at(state.now(), online_until.get(&id).copied()),
-        reach: ReachabilityView::new(reach.map_err(store_problem)?[0], state.now()),
+        reach: ReachabilityView::new(reach?[0], state.now()),
         conversation,
         messages,
     };
@@ -91,7 +89,7 @@ pub(super) async fn show(
 
 async fn mark_seen(state: &AppState, chat: &Conversation) -> Result<(), Problem> {
     if chat.seen_by_agent < chat.last_seq
-        && state.store.mark_seen(chat.id, Author::Agent, chat.last_seq).await.map_err(store_problem)?
+        && state.store.mark_seen(chat.id, Author::Agent, chat.last_seq).await?
     {
         let seen = ConversationActivity::Seen { author: Author::Agent, seq: chat.last_seq };
         hint::publish_activity(&state.bus, chat.id, seen);
@@ -107,9 +105,9 @@ struct OtherChats {
 
 impl OtherChats {
     async fn read(state: &AppState, holder: LinkHolder) -> Result<Self, Problem> {
-        let opened = state.store.opened_chats(holder.browser, state.now()).await.map_err(store_problem)?;
+        let opened = state.store.opened_chats(holder.browser, state.now()).await?;
         let ids: Vec<_> = opened.iter().map(|opened| opened.conversation_id).collect();
-        let mut chats = state.store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+        let mut chats = state.store.conversations_by_ids(&ids).await?;
         chats.retain(|chat| chat.id != holder.conversation_id);
         Ok(Self { count: chats.len(), waiting: chats.iter().filter(|chat| is_waiting(chat)).count() })
     }

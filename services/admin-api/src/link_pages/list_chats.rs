@@ -12,7 +12,6 @@ use super::layout::{list_page, problem_page, see_other};
 use super::status_line::{customer_name, is_waiting, status_line};
 use super::{business_clock, chat_path, is_background_refresh};
 use crate::access::LinkHolder;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::user::Names;
 
@@ -22,7 +21,7 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, request: H
 }
 
 async fn respond(state: &AppState, holder: LinkHolder, is_background: bool) -> Result<HttpResponse, Problem> {
-    let opened = state.store.opened_chats(holder.browser, state.now()).await.map_err(store_problem)?;
+    let opened = state.store.opened_chats(holder.browser, state.now()).await?;
     // Redirecting an unattended page would mark the chat as seen.
     if opened.len() > 1 || is_background {
         list(state, &opened).await
@@ -34,10 +33,10 @@ async fn respond(state: &AppState, holder: LinkHolder, is_background: bool) -> R
 async fn list(state: &AppState, opened: &[OpenedChat]) -> Result<HttpResponse, Problem> {
     let store = &state.store;
     let ids: Vec<ConversationId> = opened.iter().map(|opened| opened.conversation_id).collect();
-    let mut chats = store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+    let mut chats = store.conversations_by_ids(&ids).await?;
     chats.sort_by_key(sort_key);
-    let previews = store.previews(&ids).await.map_err(store_problem)?;
-    let names = Names::read(store).await?;
+    let previews = store.previews(&ids).await?;
+    let names = Names::load(store).await?;
     let clock = business_clock(state).await?;
     let reader_of = |chat: &Conversation| opened.iter().find(|opened| opened.conversation_id == chat.id);
     let waiting = chats.iter().filter(|chat| is_waiting(chat)).count();

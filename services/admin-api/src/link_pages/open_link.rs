@@ -21,7 +21,6 @@ use super::show_link::{
 use crate::audit;
 use crate::audit::Actor;
 use crate::login::cookies::SessionCookie;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 #[derive(Deserialize)]
@@ -57,7 +56,7 @@ async fn respond(
         audit::entry(&*state.clock, &actor, "link.open", target, json!({ "recipient_id": link.recipient_id }))
     };
     let used = state.store.open_link(token.hash(), browser.hash(), now, &entry).await;
-    Ok(match used.map_err(store_problem)? {
+    Ok(match used? {
         OpenLinkOutcome::Spent(link) => {
             let chats = chats_of(state, &token, &link).await?;
             redirect_to_chats(state, &chats, &link, &browser).await?
@@ -75,7 +74,7 @@ async fn reopen_used_link(
     token: &LinkToken,
     browser: &SessionToken,
 ) -> Result<HttpResponse, Problem> {
-    let link = state.store.peek_link(token.hash()).await.map_err(store_problem)?;
+    let link = state.store.peek_link(token.hash()).await?;
     let Some(link) = link else { return Ok(not_found_page()) };
     let chats = chats_of(state, token, &link).await?;
     match count_open(state, browser, &link, &chats).await? {
@@ -92,7 +91,7 @@ async fn redirect_to_chats(
     browser: &SessionToken,
 ) -> Result<HttpResponse, Problem> {
     let now = state.now();
-    let opened = state.store.opened_chats(browser.hash(), now).await.map_err(store_problem)?;
+    let opened = state.store.opened_chats(browser.hash(), now).await?;
     let until = opened.iter().map(|opened| opened.expires_at).max().unwrap_or(link.expires_at);
     let seconds = i64::try_from(until.since(now).as_secs()).unwrap_or(i64::MAX);
     let cookie = SessionCookie::Chats.with_token(&state.site, browser, Some(seconds));

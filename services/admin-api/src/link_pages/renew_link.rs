@@ -16,7 +16,7 @@ use super::layout::{error_page, page, problem_page};
 use super::show_link::{not_found_page, parse_token, revoked_page};
 use crate::audit::{self, Actor};
 use crate::events;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 #[derive(Deserialize)]
@@ -43,27 +43,27 @@ async fn respond(
 ) -> Result<HttpResponse, Problem> {
     let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
     let RenewForm { request_id } = form::parse(body)?;
-    let link = state.store.peek_link(token.hash()).await.map_err(store_problem)?;
+    let link = state.store.peek_link(token.hash()).await?;
     let Some(link) = link else { return Ok(not_found_page()) };
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     let recipient = recipients.iter().find(|recipient| recipient.id == link.recipient_id);
     let Some(recipient) = recipient.filter(|_| link.revoked_at.is_none()) else { return Ok(revoked_page()) };
     if recipient.disabled_reason.is_some() && recipient.notification_email().is_none() {
         return Ok(cannot_text_page());
     }
-    if state.store.event_name(request_id).await.map_err(store_problem)?.is_some() {
+    if state.store.event_name(request_id).await?.is_some() {
         return Ok(link_sent_page(recipient));
     }
     if state.limits.new_links.check(&recipient.id).is_err() {
         return Ok(rate_limited_page());
     }
-    let conversation = state.store.conversation(link.conversation_id).await.map_err(store_problem)?;
+    let conversation = state.store.conversation(link.conversation_id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
     let event = events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
     let actor = Actor::link_recipient(&recipient.name);
     let target = audit::conversation_target(conversation.id);
     let entry = audit::entry(&*state.clock, &actor, "link.renew", target, json!({}));
-    if state.store.write_event_once(&event, &entry, state.lease_until()).await.map_err(store_problem)? {
+    if state.store.write_event_once(&event, &entry, state.lease_until()).await? {
         state.publish(event);
     }
     Ok(link_sent_page(recipient))

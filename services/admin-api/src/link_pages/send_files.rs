@@ -20,7 +20,6 @@ use super::form;
 use super::layout::problem_page;
 use super::reply::{ReplyForm, submit};
 use crate::access::LinkHolder;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
@@ -123,7 +122,7 @@ impl Form {
         for (file, (_, received)) in
             attachments.iter().zip(&self.files).filter(|_| page.status().is_redirection())
         {
-            let location = state.store.announced_file(chat, file.id, None).await.map_err(store_problem)?;
+            let location = state.store.announced_file(chat, file.id, None).await?;
             if let Some(location) = location.filter(|location| location.file.content.accepts_upload()) {
                 state.files.save(&location, state.files.sanitize(received, Some(file.kind)).await?).await?;
             }

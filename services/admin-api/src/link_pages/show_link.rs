@@ -16,7 +16,6 @@ use super::layout::{error_page, page, problem_page, see_other};
 use super::status_line::is_waiting;
 use super::{CHAT_LIST_PATH, business_clock, chat_path};
 use crate::login::cookies::SessionCookie;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 pub(crate) async fn handle(state: Data<AppState>, request: HttpRequest, token: Path<String>) -> HttpResponse {
@@ -25,7 +24,7 @@ pub(crate) async fn handle(state: Data<AppState>, request: HttpRequest, token: P
 
 async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result<HttpResponse, Problem> {
     let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
-    let Some(link) = state.store.peek_link(token.hash()).await.map_err(store_problem)? else {
+    let Some(link) = state.store.peek_link(token.hash()).await? else {
         return Ok(not_found_page());
     };
     let chats = chats_of(state, &token, &link).await?;
@@ -46,14 +45,14 @@ async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result
     if let Some(rejection) = rejection {
         return Ok(rejection);
     }
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let settings = state.store.settings().await?.settings;
     Ok(landing_page(&settings.business_name, waiting_label(state, &chats).await?, open, chats.len() - open))
 }
 
 /// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
 /// no one is waiting.
 async fn waiting_label(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
-    let mut waiting = state.store.conversations_by_ids(chats).await.map_err(store_problem)?;
+    let mut waiting = state.store.conversations_by_ids(chats).await?;
     waiting.retain(is_waiting);
     let clock = business_clock(state).await?;
     let first = waiting.iter().filter_map(Conversation::needs_reply_since).min();
@@ -74,7 +73,7 @@ pub(super) async fn chats_of(
     token: &LinkToken,
     link: &Link,
 ) -> Result<Vec<ConversationId>, Problem> {
-    let others = state.store.other_linked_chats(token.hash()).await.map_err(store_problem)?;
+    let others = state.store.other_linked_chats(token.hash()).await?;
     Ok(std::iter::once(link.conversation_id).chain(others).collect())
 }
 
@@ -86,7 +85,7 @@ pub(super) async fn count_open(
     chats: &[ConversationId],
 ) -> Result<usize, Problem> {
     let open = state.store.count_opened_chats(browser.hash(), link.recipient_id, chats, state.now()).await;
-    open.map_err(store_problem)
+    Ok(open?)
 }
 
 pub(super) fn destination(chats: &[ConversationId]) -> String {

@@ -15,7 +15,6 @@ use super::encoder::error_frame;
 use super::frames::{ClientFrame, ServerFrame};
 use super::panels::PanelGuard;
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::user::Person;
 use subscriptions::FollowedConversation;

@@ -5,7 +5,7 @@ use deskbell_store::model::user::User;
 use crate::access::CurrentUser;
 use crate::login::passkeys::Passkeys;
 use crate::login::passwords::{Caller, Password, Passwords};
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 
 /// Cheap to clone.
@@ -30,7 +30,7 @@ pub(crate) async fn confirm_password(
     field: &'static str,
 ) -> Result<User, Problem> {
     state.limits.confirmations.check(&user.id)?;
-    let account = state.store.user(user.id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    let account = state.store.user(user.id).await?.ok_or_else(no_such_user)?;
     if !state.credentials.passwords.verify(password, Some(&account.password_hash), Caller::Known).await? {
         return Err(Problem::invalid_field(field, "must match your current password"));
     }

@@ -14,7 +14,7 @@ use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
 use crate::login::cookies;
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 
 const NONCE_BYTES: usize = 16;
@@ -42,7 +42,7 @@ pub(crate) async fn recognize(
 }
 
 async fn mac(state: &AppState, user: UserId, nonce: &Nonce) -> Result<Hmac<Sha256>, Problem> {
-    let key = state.store.browser_key(user).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    let key = state.store.browser_key(user).await?.ok_or_else(no_such_user)?;
     let mut mac = Hmac::<Sha256>::new_from_slice(key.as_bytes()).expect("HMAC accepts keys of any length");
     mac.update(b"known browser");
     mac.update(nonce);

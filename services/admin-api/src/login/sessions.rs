@@ -13,7 +13,6 @@ use crate::audit;
 use crate::audit::Actor;
 use crate::login::cookies::SessionCookie;
 use crate::login::known_browser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Recorded in the audit log.
@@ -44,7 +43,7 @@ pub(crate) async fn begin(
     method: LoginMethod,
 ) -> Result<HttpResponse, Problem> {
     if let Some(previous) = SessionCookie::Panel.token(&state.site, request) {
-        state.store.end_session(previous.hash()).await.map_err(store_problem)?;
+        state.store.end_session(previous.hash()).await?;
     }
     let token = SessionToken::generate(&mut rand::rng());
     let now = state.now();
@@ -57,7 +56,7 @@ pub(crate) async fn begin(
     let detail = json!({ "with": method.as_str(), "address": client.0 });
     let actor = Actor::user(user.id, &user.email);
     let entry = audit::entry(&*state.clock, &actor, "user.log_in", audit::user_target(user.id), detail);
-    state.store.add_session(token.hash(), &session, &entry).await.map_err(store_problem)?;
+    state.store.add_session(token.hash(), &session, &entry).await?;
     Ok(HttpResponse::NoContent()
         .cookie(SessionCookie::Panel.with_token(&state.site, &token, None))
         .cookie(known_browser::new_cookie(state, user.id).await?)

@@ -15,7 +15,6 @@ use totp_rs::{Builder, Secret, Totp};
 use crate::audit;
 use crate::audit::Actor;
 use crate::login::sessions;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The output size of SHA-1 (RFC 4226 §4, R6).
@@ -57,11 +56,11 @@ pub(crate) async fn check(
     user: &User,
     code: Option<&str>,
 ) -> Result<(), Problem> {
-    let totp = state.store.totp(user.id).await.map_err(store_problem)?;
+    let totp = state.store.totp(user.id).await?;
     let Some(totp) = totp.filter(|totp| totp.confirmed_at.is_some()) else { return Ok(()) };
     let code = code.map(without_spaces).filter(|code| !code.is_empty()).ok_or_else(code_required)?;
     let accepted = match matching_step(&totp.secret, &code, state.now()) {
-        Some(step) => state.store.use_totp_step(user.id, step).await.map_err(store_problem)?,
+        Some(step) => state.store.use_totp_step(user.id, step).await?,
         None => use_recovery_code(state, user, &code).await?,
     };
     if accepted {
@@ -77,7 +76,7 @@ async fn use_recovery_code(state: &AppState, user: &User, code: &str) -> Result<
     let actor = Actor::user(user.id, &user.email);
     let entry =
         audit::entry(&*state.clock, &actor, "user.recovery_code", audit::user_target(user.id), json!({}));
-    state.store.use_recovery_code(user.id, code.hash(), &entry).await.map_err(store_problem)
+    Ok(state.store.use_recovery_code(user.id, code.hash(), &entry).await?)
 }
 
 /// Codes are displayed in groups, so users type spaces.

@@ -1,6 +1,5 @@
 use std::collections::HashMap;
 
-use deskbell_domain::GroupId;
 use deskbell_domain::conversations::body::mailto_uri;
 use deskbell_domain::conversations::files::{FileUrlSigner, FileView};
 use deskbell_domain::conversations::rating::Rating;
@@ -8,7 +7,7 @@ use deskbell_domain::conversations::search::SearchMatch;
 use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, Via};
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::{ClientMessageId, ConversationId, EventId, MessageId, Timestamp};
+use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
 use deskbell_store::{Store, StoreResult};
@@ -17,7 +16,6 @@ use utoipa::ToSchema;
 
 use super::reachability::ReachabilityView;
 use super::user::{Names, Person};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// A chat with a customer.
@@ -205,10 +203,10 @@ impl ConversationView {
     }
 
     pub(crate) async fn load(state: &AppState, conversation: Conversation) -> Result<Self, Problem> {
-        let names = Names::read(&state.store).await?;
+        let names = Names::load(&state.store).await?;
         let country = state.site.default_country;
         let views = Self::load_all(&state.store, vec![conversation], &names, state.now(), country).await;
-        Ok(views.map_err(store_problem)?.remove(0))
+        Ok(views?.remove(0))
     }
 
     fn new(

@@ -6,15 +6,13 @@ use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 use deskbell_store::Store;
 
-use crate::problems::store_problem;
-
 /// Falls back from the name to the email address, the phone number, then an empty string. Omits deleted
 /// conversations.
 pub(crate) async fn load_customer_names(
     store: &Store,
     ids: impl Iterator<Item = ConversationId>,
 ) -> Result<HashMap<ConversationId, String>, Problem> {
-    let chats = store.conversations_by_ids(&ids.collect::<Vec<_>>()).await.map_err(store_problem)?;
+    let chats = store.conversations_by_ids(&ids.collect::<Vec<_>>()).await?;
     Ok(chats
         .into_iter()
         .map(|chat| (chat.id, chat.name.or(chat.email).or(chat.phone).unwrap_or_default()))

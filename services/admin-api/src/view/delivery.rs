@@ -18,8 +18,6 @@ use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
-
 pub(crate) use step::{Step, step};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -148,7 +146,7 @@ pub(crate) async fn with_attempts(
     detail: DetailLevel,
 ) -> Result<Vec<DeliveryView>, Problem> {
     let mut by_delivery: HashMap<DeliveryId, Vec<Attempt>> = HashMap::new();
-    for attempt in store.delivery_attempts(&deliveries).await.map_err(store_problem)? {
+    for attempt in store.delivery_attempts(&deliveries).await? {
         by_delivery.entry(attempt.delivery_id).or_default().push(attempt);
     }
     Ok(deliveries

@@ -6,7 +6,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 
 /// The authenticated user.
 #[derive(Serialize, ToSchema)]
@@ -25,7 +24,7 @@ pub(crate) struct Me {
 
 impl Me {
     pub(crate) async fn read(store: &Store, user: CurrentUser) -> Result<Self, Problem> {
-        let (status, away_until) = store.sign_in_status(user.id).await.map_err(store_problem)?;
+        let (status, away_until) = store.sign_in_status(user.id).await?;
         Ok(Self {
             id: user.id,
             email: user.email,

@@ -6,7 +6,6 @@ use serde_json::Value;
 use utoipa::ToSchema;
 
 use crate::login::passkeys::{CHALLENGE_TTL, PasskeyCeremony};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// A passkey registered to your account.
@@ -52,7 +51,7 @@ impl PasskeyChallenge {
         let id = ChallengeId::mint(&*state.clock);
         let challenge =
             NewChallenge { id, user, state: &ceremony.state, expires_at: now.plus(CHALLENGE_TTL) };
-        if !state.store.add_challenge(&challenge, now).await.map_err(store_problem)? {
+        if !state.store.add_challenge(&challenge, now).await? {
             return Err(Problem::too_many_requests(CHALLENGE_TTL));
         }
         Ok(Self { challenge_id: id, options: ceremony.options })

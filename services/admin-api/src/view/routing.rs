@@ -21,7 +21,7 @@ pub(crate) struct RoutingBody {
 impl RoutingBody {
     /// `pointer` is the JSON pointer to this object in the request body.
     pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
-        let recipients = state.store.recipients().await.map_err(crate::problems::store_problem)?;
+        let recipients = state.store.recipients().await?;
         let Self { groups, urgent, share } = self;
         let invalid = |InvalidRouting { field, message: must }| {
             Problem::invalid_field(format!("{pointer}{field}"), must)

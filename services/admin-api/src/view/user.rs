@@ -3,7 +3,6 @@ use std::collections::HashMap;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{RecipientId, Timestamp, UserId};
-use deskbell_http::Problem;
 use deskbell_store::model::account::SignInStatus;
 use deskbell_store::model::conversation::{Assignee, Conversation};
 use deskbell_store::model::user::{Teammate, User};
@@ -11,7 +10,6 @@ use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::SiteConfig;
 
 /// The maximum number of users listed. Deskbell isn't designed for larger teams.
@@ -80,10 +78,6 @@ pub(crate) struct Names {
 }
 
 impl Names {
-    pub(crate) async fn read(store: &Store) -> Result<Self, Problem> {
-        Self::load(store).await.map_err(store_problem)
-    }
-
     pub(crate) async fn load(store: &Store) -> StoreResult<Self> {
         let teammates = store.teammates(USERS_MAX).await?;
         let recipients = store.recipients().await?;

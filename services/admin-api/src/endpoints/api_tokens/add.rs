@@ -13,7 +13,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::{AdminUser, api_token};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The API token to create.
@@ -70,7 +69,7 @@ pub(crate) async fn handle(
         ApiSecret::generate(&mut rand::rng()),
         super::audit_entry(&state, &admin.actor(), "token.add", &new),
     );
-    if !state.store.add_api_token(&new, secret.hash(), &entry).await.map_err(store_problem)? {
+    if !state.store.add_api_token(&new, secret.hash(), &entry).await? {
         return Err(Problem::conflict(
             "too_many_tokens",
             "You can have up to 20 API tokens. Revoke one first.",

@@ -3,7 +3,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::api_token::TokenView;
 
@@ -19,8 +18,8 @@ pub(crate) struct ApiTokens {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<ApiTokens>, Problem> {
     let mut tokens = Vec::new();
-    for token in state.store.api_tokens().await.map_err(store_problem)? {
-        let creator = state.store.user(token.user_id).await.map_err(store_problem)?;
+    for token in state.store.api_tokens().await? {
+        let creator = state.store.user(token.user_id).await?;
         tokens.extend(creator.map(|creator| TokenView::new(token, creator, state.now())));
     }
     Ok(Json(ApiTokens { tokens }))

@@ -4,7 +4,6 @@ use deskbell_domain::ApiTokenId;
 use deskbell_http::Problem;
 
 use crate::access::AdminUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Revoke an API token
@@ -16,11 +15,9 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<ApiTokenId>,
 ) -> Result<HttpResponse, Problem> {
-    if let Some(token) =
-        state.store.api_tokens().await.map_err(store_problem)?.iter().find(|token| token.id == *id)
-    {
+    if let Some(token) = state.store.api_tokens().await?.iter().find(|token| token.id == *id) {
         let entry = super::audit_entry(&state, &admin.actor(), "token.remove", token);
-        state.store.remove_api_token(*id, &entry).await.map_err(store_problem)?;
+        state.store.remove_api_token(*id, &entry).await?;
     }
     Ok(HttpResponse::NoContent().finish())
 }

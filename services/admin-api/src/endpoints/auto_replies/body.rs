@@ -10,7 +10,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Auto-replies: while the business is `closed`, when a chat is `urgent`, when a reply is `late`, and for `safety`.
@@ -56,8 +55,7 @@ struct AutoReplyBody {
 
 impl AutoRepliesBody {
     pub(super) async fn load(state: &AppState) -> Result<Self, Problem> {
-        let (rules, version) =
-            state.store.auto_reply_rules(state.site.default_country).await.map_err(store_problem)?;
+        let (rules, version) = state.store.auto_reply_rules(state.site.default_country).await?;
         let to_body = |kind: AutoReplyKind| {
             let AutoReplyTemplate { on, texts } = rules.replies.for_kind(kind).clone();
             let standard = language_tags().map(|tag| (tag.to_owned(), kind.default_template(tag)));

@@ -5,7 +5,6 @@ use serde_json::json;
 use super::body::AutoRepliesBody;
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Update auto-replies
@@ -20,8 +19,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<AutoRepliesBody>,
 ) -> Result<Json<AutoRepliesBody>, Problem> {
     let version = body.version;
-    let (stored, _) =
-        state.store.auto_reply_rules(state.site.default_country).await.map_err(store_problem)?;
+    let (stored, _) = state.store.auto_reply_rules(state.site.default_country).await?;
     let replies = body.apply_to(stored.replies)?;
     let entry = audit::entry(
         &*state.clock,
@@ -30,7 +28,7 @@ pub(crate) async fn handle(
         "settings:auto_answers",
         json!(replies),
     );
-    if state.store.update_auto_replies(&replies, version, &entry).await.map_err(store_problem)?.is_none() {
+    if state.store.update_auto_replies(&replies, version, &entry).await?.is_none() {
         return Err(Problem::conflict(
             "auto_answers_changed",
             "Someone else changed the auto-replies. Reload and try again.",

@@ -6,7 +6,6 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Block a number
@@ -24,8 +23,7 @@ pub(crate) async fn handle(
     input: Path<String>,
 ) -> Result<HttpResponse, Problem> {
     let phone = super::parse_number(&state, &input).await?;
-    if state.store.recipients().await.map_err(store_problem)?.iter().any(|recipient| recipient.phone == phone)
-    {
+    if state.store.recipients().await?.iter().any(|recipient| recipient.phone == phone) {
         return Err(Problem::conflict(
             "number_taken",
             "This number belongs to a recipient. Remove the recipient before blocking it.",
@@ -38,7 +36,7 @@ pub(crate) async fn handle(
         "settings:blocked_numbers",
         json!({ "phone": phone.masked() }),
     );
-    for id in state.store.block_number(phone.as_e164(), &entry).await.map_err(store_problem)? {
+    for id in state.store.block_number(phone.as_e164(), &entry).await? {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     }
     Ok(HttpResponse::NoContent().finish())

@@ -4,7 +4,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 #[derive(Serialize, ToSchema)]
@@ -25,7 +24,7 @@ pub(crate) struct BlockedNumber {
         body = BlockedNumbers))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<BlockedNumbers>, Problem> {
-    let numbers = state.store.blocked_numbers().await.map_err(store_problem)?;
+    let numbers = state.store.blocked_numbers().await?;
     let numbers =
         numbers.into_iter().map(|(phone, blocked_at)| BlockedNumber { phone, blocked_at }).collect();
     Ok(Json(BlockedNumbers { numbers }))

@@ -6,7 +6,6 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Unblock a number
@@ -30,7 +29,7 @@ pub(crate) async fn handle(
         "settings:blocked_numbers",
         json!({ "phone": phone.masked() }),
     );
-    for id in state.store.unblock_number(phone.as_e164(), &entry).await.map_err(store_problem)? {
+    for id in state.store.unblock_number(phone.as_e164(), &entry).await? {
         hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     }
     Ok(HttpResponse::NoContent().finish())

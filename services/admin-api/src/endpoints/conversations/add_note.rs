@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
@@ -54,8 +54,8 @@ pub(crate) async fn handle(
         body: text.into_string(),
         created_at: state.now(),
     };
-    let outcome = state.store.add_note(&note).await.map_err(store_problem)?;
-    let names = Names::read(&state.store).await?;
+    let outcome = state.store.add_note(&note).await?;
+    let names = Names::load(&state.store).await?;
     match outcome {
         NoteOutcome::Created(note) => {
             hint::publish_activity(&state.bus, *id, ConversationActivity::Noted);

@@ -23,7 +23,7 @@ pub(super) async fn apply(
     match change::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
         ChangeOutcome::Done(conversation) => ConversationView::load(state, *conversation).await.map(Json),
         ChangeOutcome::ClaimedBy(other) => {
-            let names = Names::read(&state.store).await?;
+            let names = Names::load(&state.store).await?;
             Err(Problem::conflict(
                 "already_claimed",
                 format!("{} has already claimed this chat", names.assignee(other)),

@@ -11,7 +11,7 @@ use super::apply_change;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::conversations::change;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -62,7 +62,7 @@ pub(crate) async fn handle(
         .store
         .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)
         .await;
-    let conversation = result.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let conversation = result?.ok_or_else(no_such_conversation)?;
     change::broadcast(&state, id, change, me).await;
     ConversationView::load(&state, conversation).await.map(Json)
 }
@@ -80,13 +80,13 @@ impl Assign {
             (Some(None), None) => return Ok(None),
             (Some(user), None) => (user, None),
             (_, Some(id)) => {
-                let all = state.store.recipients().await.map_err(store_problem)?;
+                let all = state.store.recipients().await?;
                 let phone = all.into_iter().find(|phone| phone.id == id);
                 (phone.as_ref().and_then(|phone| phone.user_id), phone)
             }
         };
         if let Some(id) = user
-            && let Some(user) = state.store.user(id).await.map_err(store_problem)?
+            && let Some(user) = state.store.user(id).await?
             && user.disabled_at.is_none()
         {
             return Ok(Some((Assignee::User(id), user.email)));

@@ -4,7 +4,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Chat counts, excluding closed chats.
@@ -29,7 +28,7 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     user: CurrentUser,
 ) -> Result<Json<ConversationCounts>, Problem> {
-    let counts = state.store.conversation_counts(user.id).await.map_err(store_problem)?;
+    let counts = state.store.conversation_counts(user.id).await?;
     Ok(Json(ConversationCounts {
         waiting: counts.waiting,
         answered: counts.answered,

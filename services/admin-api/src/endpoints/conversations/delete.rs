@@ -12,7 +12,7 @@ use validator::Validate;
 use crate::access::AdminUser;
 use crate::audit;
 use crate::conversations::customer_matching::{CONVERSATIONS_MAX, other_conversations};
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 /// Options for deleting a chat.
@@ -41,8 +41,7 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
     QueryParams(query): QueryParams<DeleteConversation>,
 ) -> Result<HttpResponse, Problem> {
-    let conversation =
-        state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     if !query.same_customer {
         let entry = audit::entry(
             &*state.clock,
@@ -76,7 +75,7 @@ pub(crate) async fn handle(
 }
 
 async fn erase(state: &AppState, ids: &[ConversationId], entry: &AuditEntry) -> Result<(), Problem> {
-    if state.store.erase_conversations(ids, state.now(), entry).await.map_err(store_problem)? == 0 {
+    if state.store.erase_conversations(ids, state.now(), entry).await? == 0 {
         return Err(no_such_conversation());
     }
     for id in ids {

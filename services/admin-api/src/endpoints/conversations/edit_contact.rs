@@ -12,7 +12,7 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -57,7 +57,7 @@ pub(crate) async fn handle(
         audit::conversation_target(*id),
         json!({}),
     );
-    let changed = state.store.update_contact_as_staff(*id, &change, &entry).await.map_err(store_problem)?;
+    let changed = state.store.update_contact_as_staff(*id, &change, &entry).await?;
     let conversation = changed.ok_or_else(no_such_conversation)?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     ConversationView::load(&state, conversation).await.map(Json)

@@ -11,7 +11,7 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::{email_not_configured, no_such_conversation, store_problem};
+use crate::problems::{email_not_configured, no_such_conversation};
 use crate::state::AppState;
 
 /// The email address to send the transcript to.
@@ -40,14 +40,14 @@ pub(crate) async fn handle(
     let address = normalize_email(&body.address).ok_or_else(|| {
         Problem::invalid_field("/address", "must be an email address, such as office@example.com")
     })?;
-    state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     if !state.outbound.has_email() {
         return Err(email_not_configured());
     }
     state.limits.transcripts.check(&user.id)?;
     let (target, detail) = (audit::conversation_target(*id), json!({ "to": mask_email(&address) }));
     let entry = audit::entry(&*state.clock, &user.actor(), "conversation.mail", target, detail);
-    state.store.enqueue_transcript(*id, &address, &entry).await.map_err(store_problem)?;
+    state.store.enqueue_transcript(*id, &address, &entry).await?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     Ok(HttpResponse::Accepted().finish())
 }

@@ -17,7 +17,6 @@ use crate::pagination::{
     DEFAULT_LIMIT, date_range_filter, decode_cursor, encode_cursor, invalid_param, limit_plus_one,
     search_text, split_page,
 };
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
@@ -110,17 +109,16 @@ pub(crate) async fn handle(
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     let filter =
         ConversationFilter { report_filter: query.report_filter(&state).await?, ..query.filter(user.id)? };
-    let rows = state.store.conversations(&filter, limit_plus_one(limit)).await.map_err(store_problem)?;
+    let rows = state.store.conversations(&filter, limit_plus_one(limit)).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| encode_cursor(filter.order.sort_key(last)));
-    let names = Names::read(&state.store).await?;
+    let names = Names::load(&state.store).await?;
     let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
     let mut conversations =
         ConversationView::load_all(&state.store, rows, &names, state.now(), state.site.default_country)
-            .await
-            .map_err(store_problem)?;
+            .await?;
     if let Some(text) = &filter.text {
         for (conversation, id) in conversations.iter_mut().zip(ids) {
-            conversation.hit = state.store.search_hit(id, text).await.map_err(store_problem)?;
+            conversation.hit = state.store.search_hit(id, text).await?;
         }
     }
     Ok(Json(ConversationPage { conversations, next_cursor }))

@@ -6,7 +6,7 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::pagination::DEFAULT_LIMIT;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
@@ -43,12 +43,12 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ListMessages>,
 ) -> Result<Json<Messages>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
-    let page = state.store.messages(*id, query.after_seq.unwrap_or(0), limit).await.map_err(store_problem)?;
+    let page = state.store.messages(*id, query.after_seq.unwrap_or(0), limit).await?;
     // Every conversation has a message, so only an empty page needs the existence check.
-    if page.messages.is_empty() && state.store.conversation(*id).await.map_err(store_problem)?.is_none() {
+    if page.messages.is_empty() && state.store.conversation(*id).await?.is_none() {
         return Err(no_such_conversation());
     }
-    let names = Names::read(&state.store).await?;
+    let names = Names::load(&state.store).await?;
     let messages = page
         .messages
         .iter()

@@ -4,7 +4,7 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::note::NoteView;
 use crate::view::user::Names;
@@ -24,11 +24,11 @@ pub(crate) struct Notes {
     responses((status = 200, description = "The 500 most recent notes, oldest first.", body = Notes))
 )]
 pub(crate) async fn handle(state: Data<AppState>, id: Path<ConversationId>) -> Result<Json<Notes>, Problem> {
-    let notes = state.store.notes(*id, NOTES_MAX).await.map_err(store_problem)?;
-    if notes.is_empty() && state.store.conversation(*id).await.map_err(store_problem)?.is_none() {
+    let notes = state.store.notes(*id, NOTES_MAX).await?;
+    if notes.is_empty() && state.store.conversation(*id).await?.is_none() {
         return Err(no_such_conversation());
     }
-    let names = Names::read(&state.store).await?;
+    let names = Names::load(&state.store).await?;
     let notes = notes.into_iter().map(|note| NoteView::new(note, &names)).collect();
     Ok(Json(Notes { notes }))
 }

@@ -9,7 +9,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::conversations::customer_matching::other_conversations;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
@@ -32,16 +32,14 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     id: Path<ConversationId>,
 ) -> Result<Json<SameCustomer>, Problem> {
-    let conversation =
-        state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     let others = other_conversations(&state, &conversation).await?;
-    let names = Names::read(&state.store).await?;
+    let names = Names::load(&state.store).await?;
     let country = state.site.default_country;
     let ids: Vec<_> = others.iter().map(|other| other.id).collect();
-    let mut first_messages =
-        HashMap::<_, _>::from_iter(state.store.first_message_previews(&ids).await.map_err(store_problem)?);
+    let mut first_messages = HashMap::<_, _>::from_iter(state.store.first_message_previews(&ids).await?);
     let views = ConversationView::load_all(&state.store, others, &names, state.now(), country).await;
-    let mut conversations = views.map_err(store_problem)?;
+    let mut conversations = views?;
     for (conversation, id) in conversations.iter_mut().zip(&ids) {
         conversation.first_words = first_messages.remove(id);
     }

@@ -9,7 +9,6 @@ use serde_json::json;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Delete a file
@@ -29,7 +28,7 @@ pub(crate) async fn handle(
     // A customer may have reused the ID of an agent's file, so there can be two matches.
     let mut locations = Vec::new();
     for by in [None, Some(Author::Visitor)] {
-        locations.extend(state.store.announced_file(id, file, by).await.map_err(store_problem)?);
+        locations.extend(state.store.announced_file(id, file, by).await?);
     }
     locations.dedup();
     if locations.is_empty() {
@@ -44,11 +43,7 @@ pub(crate) async fn handle(
             audit::conversation_target(id),
             detail,
         );
-        state
-            .store
-            .remove_file(location, FileId::mint(&*state.clock), &entry)
-            .await
-            .map_err(store_problem)?;
+        state.store.remove_file(location, FileId::mint(&*state.clock), &entry).await?;
         state.files.publish_update(id, location.seq);
     }
     Ok(HttpResponse::NoContent().finish())

@@ -16,7 +16,7 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::conversations::change::change;
 use crate::conversations::reply::{new_reply, send_reply};
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::user::Names;
@@ -66,7 +66,7 @@ pub(crate) async fn handle(
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/body", error.to_string()))?;
     let by = Assignee::User(user.id);
     let reply = NewReply {
-        recipient_id: recipient_for_current_phone(&state, &user).await.map_err(store_problem)?,
+        recipient_id: recipient_for_current_phone(&state, &user).await?,
         last_seen_seq: body.last_seen_seq,
         ..new_reply(&state, *id, by, body.client_message_id, (text, files))
     };
@@ -74,7 +74,7 @@ pub(crate) async fn handle(
     if body.claim && matches!(outcome, ReplyOutcome::Created(_)) {
         change(&state, *id, ConversationChange::Claim(user.id), (by, &user.actor()), json!({})).await?;
     }
-    let names = Names::read(&state.store).await?;
+    let names = Names::load(&state.store).await?;
     match outcome {
         ReplyOutcome::Created(message) => {
             Ok(HttpResponse::Created().json(MessageView::new(&message, &names, &state.files.addresses)))

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
 /// The result of revoking a chat's links.
@@ -29,11 +29,11 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<Json<RevokedLinks>, Problem> {
-    if state.store.conversation(*id).await.map_err(store_problem)?.is_none() {
+    if state.store.conversation(*id).await?.is_none() {
         return Err(no_such_conversation());
     }
     let target = audit::conversation_target(*id);
     let entry = audit::entry(&*state.clock, &user.actor(), "conversation.revoke_links", target, json!({}));
-    let revoked = state.store.revoke_links(*id, &entry).await.map_err(store_problem)?;
+    let revoked = state.store.revoke_links(*id, &entry).await?;
     Ok(Json(RevokedLinks { revoked }))
 }

@@ -7,7 +7,6 @@ use deskbell_http::Problem;
 use super::show;
 use crate::access::CurrentUser;
 use crate::conversations::reply;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -23,6 +22,6 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
-    reply::send_now(&state, &user.actor(), *id).await.map_err(store_problem)?;
+    reply::send_now(&state, &user.actor(), *id).await?;
     show::handle(state, id).await
 }

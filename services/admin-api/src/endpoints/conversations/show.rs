@@ -2,7 +2,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 
@@ -14,7 +14,6 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
-    let conversation =
-        state.store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
+    let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     ConversationView::load(&state, conversation).await.map(Json)
 }

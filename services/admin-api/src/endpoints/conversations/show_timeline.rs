@@ -11,7 +11,7 @@ use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;
 use crate::view::delivery::{DeliveryView, DetailLevel, with_attempts};
@@ -70,18 +70,14 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
 ) -> Result<Json<Timeline>, Problem> {
     let store = &state.store;
-    let conversation =
-        store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    let names = Names::read(store).await?;
+    let conversation = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
+    let names = Names::load(store).await?;
     let earlier = (conversation.last_seq - i64::from(ENTRIES_PER_KIND_MAX)).max(0);
-    let page = store.messages(*id, earlier, ENTRIES_PER_KIND_MAX).await.map_err(store_problem)?;
-    let planned =
-        store.conversation_deliveries(*id, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
-    let changes = store
-        .audit_for_target(&audit::conversation_target(*id), ENTRIES_PER_KIND_MAX.into())
-        .await
-        .map_err(store_problem)?;
-    let notes = store.notes(*id, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
+    let page = store.messages(*id, earlier, ENTRIES_PER_KIND_MAX).await?;
+    let planned = store.conversation_deliveries(*id, ENTRIES_PER_KIND_MAX.into()).await?;
+    let changes =
+        store.audit_for_target(&audit::conversation_target(*id), ENTRIES_PER_KIND_MAX.into()).await?;
+    let notes = store.notes(*id, ENTRIES_PER_KIND_MAX.into()).await?;
     let is_full = |count| count == usize::from(ENTRIES_PER_KIND_MAX);
     let truncated = earlier > 0
         || page.has_more
@@ -110,7 +106,7 @@ pub(crate) async fn handle(
     entries.sort_by_key(|entry| entry.at);
     let emailed =
         OutboundJobFilter { webhook: Some(None), conversation: Some(*id), ..OutboundJobFilter::default() };
-    let emailed = store.outbound_jobs(&emailed, ENTRIES_PER_KIND_MAX.into()).await.map_err(store_problem)?;
+    let emailed = store.outbound_jobs(&emailed, ENTRIES_PER_KIND_MAX.into()).await?;
     let transcripts =
         emailed.into_iter().map(|one| OutboundJobView::new(one, conversation.name.clone())).collect();
     Ok(Json(Timeline { entries, transcripts, truncated }))

@@ -6,7 +6,6 @@ use utoipa::ToSchema;
 
 use super::FOLLOW_UPS_MAX;
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
@@ -32,21 +31,21 @@ struct FollowUpView {
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<FollowUps>, Problem> {
     let store = &state.store;
-    let own = store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await.map_err(store_problem)?;
+    let own = store.follow_ups(user.id, FOLLOW_UPS_MAX.into()).await?;
     // Fast path: the admin panel refetches this list whenever a conversation changes.
     if own.is_empty() {
         return Ok(Json(FollowUps { follow_ups: Vec::new() }));
     }
     let ids: Vec<_> = own.iter().map(|follow_up| follow_up.conversation_id).collect();
-    let chats = store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+    let chats = store.conversations_by_ids(&ids).await?;
     let with_chat = own.iter().filter_map(|follow_up| {
         Some((follow_up.due_at, chats.iter().find(|chat| chat.id == follow_up.conversation_id)?.clone()))
     });
     let (times, chats): (Vec<_>, Vec<_>) = with_chat.unzip();
-    let names = Names::read(store).await?;
+    let names = Names::load(store).await?;
     let views =
         ConversationView::load_all(store, chats, &names, state.now(), state.site.default_country).await;
-    let views = times.into_iter().zip(views.map_err(store_problem)?);
+    let views = times.into_iter().zip(views?);
     let follow_ups = views.map(|(due_at, conversation)| FollowUpView { due_at, conversation }).collect();
     Ok(Json(FollowUps { follow_ups }))
 }

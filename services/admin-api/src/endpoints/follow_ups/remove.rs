@@ -5,7 +5,6 @@ use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Remove a follow-up
@@ -18,7 +17,7 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<ConversationId>,
 ) -> Result<HttpResponse, Problem> {
-    if state.store.remove_follow_up(*id, user.id).await.map_err(store_problem)? > 0 {
+    if state.store.remove_follow_up(*id, user.id).await? > 0 {
         hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     }
     Ok(HttpResponse::NoContent().finish())

@@ -6,7 +6,7 @@ use serde_json::json;
 use super::show_post_chat::{self, PostChatBody};
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::{email_not_configured, store_problem};
+use crate::problems::email_not_configured;
 use crate::state::AppState;
 
 /// Update rating and transcript settings
@@ -26,7 +26,7 @@ pub(crate) async fn handle(
         .map_err(|error| {
             Problem::invalid_field(format!("/{}", error.field), format!("must be {}", error.expected))
         })?;
-    let (old, _) = state.store.post_chat_settings().await.map_err(store_problem)?;
+    let (old, _) = state.store.post_chat_settings().await?;
     let has_new_address = new.copies_to.is_some() && new.copies_to != old.copies_to;
     if (has_new_address || (new.customer_transcripts && !old.customer_transcripts))
         && !state.outbound.has_email()
@@ -39,7 +39,7 @@ pub(crate) async fn handle(
     let detail = audit::diff(&json!(old), &json!(new));
     let entry =
         audit::entry(&*state.clock, &admin.actor(), "after_chat.update", "settings:after_chat", detail);
-    if !state.store.update_post_chat_settings(&new, version, &entry).await.map_err(store_problem)? {
+    if !state.store.update_post_chat_settings(&new, version, &entry).await? {
         return Err(Problem::conflict(
             "settings_changed",
             "Someone else changed these settings. Reload and try again.",

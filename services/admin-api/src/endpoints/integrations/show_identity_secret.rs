@@ -8,7 +8,6 @@ use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The secret your website uses to sign customer identity tokens.
@@ -25,7 +24,7 @@ pub(crate) struct Identity {
     responses((status = 200, description = "The secret.", body = Identity))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Identity>, Problem> {
-    let (secrets, _) = state.store.identity_secrets().await.map_err(store_problem)?;
+    let (secrets, _) = state.store.identity_secrets().await?;
     Ok(Json(Identity { old_secret_until: secrets.previous_expires_at(state.now()), secret: secrets.current }))
 }
 
@@ -35,9 +34,9 @@ pub(super) async fn update_secrets(
     action: &'static str,
     change: impl FnOnce(Secrets) -> Secrets,
 ) -> Result<Json<Identity>, Problem> {
-    let (secrets, version) = state.store.identity_secrets().await.map_err(store_problem)?;
+    let (secrets, version) = state.store.identity_secrets().await?;
     let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:identity", json!({}));
-    if !state.store.update_identity_secrets(&change(secrets), version, &entry).await.map_err(store_problem)? {
+    if !state.store.update_identity_secrets(&change(secrets), version, &entry).await? {
         return Err(Problem::conflict(
             "settings_changed",
             "Someone else changed the secret. Reload and try again.",

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Rating and transcript settings.
@@ -35,7 +34,7 @@ pub(crate) struct PostChatBody {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<PostChatBody>, Problem> {
     let (PostChatSettings { ask_rating, review_url, customer_transcripts, copies_to }, version) =
-        state.store.post_chat_settings().await.map_err(store_problem)?;
+        state.store.post_chat_settings().await?;
     let has_email = state.outbound.has_email();
     Ok(Json(PostChatBody {
         version,

@@ -21,7 +21,7 @@ use crate::login::identity::PersonName;
 use crate::login::passwords::NewPassword;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
-use crate::problems::{email_taken, store_problem};
+use crate::problems::email_taken;
 use crate::state::AppState;
 
 /// The invitation token and account details.
@@ -62,7 +62,7 @@ pub(crate) async fn handle(
         now: state.now(),
     };
     let describe = |invitation: &Invitation, user: &User| describe(&state, invitation, user);
-    match state.store.accept_invitation(&accept, &describe).await.map_err(store_problem)? {
+    match state.store.accept_invitation(&accept, &describe).await? {
         AcceptInvitationOutcome::Done(user) => {
             hint::publish_team_changed(&state.bus);
             sessions::begin(&state, &request, client, &user, LoginMethod::Link).await

@@ -1,12 +1,12 @@
 //! A new invitation replaces any older one for the same address.
 
-use deskbell_domain::team::user::UserRole;
 use std::time::Duration;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::InvitationId;
 use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::user::UserRole;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::invitation::{INVITATIONS_MAX, Invitation, InviteOutcome};
 use serde::Deserialize;
@@ -17,7 +17,7 @@ use validator::Validate;
 use crate::access::AdminUser;
 use crate::audit;
 use crate::login::identity::{EmailAddress, PersonName};
-use crate::problems::{email_taken, store_problem};
+use crate::problems::email_taken;
 use crate::state::AppState;
 use crate::view::invitation::InvitationLink;
 
@@ -61,7 +61,7 @@ pub(crate) async fn handle(
         json!({ "email": invitation.email, "name": invitation.name, "role": invitation.role.as_str() });
     let target = audit::invitation_target(invitation.id);
     let entry = audit::entry(&*state.clock, &admin.actor(), "user.invite", target, detail);
-    match state.store.add_invitation(&invitation, token.hash(), &entry).await.map_err(store_problem)? {
+    match state.store.add_invitation(&invitation, token.hash(), &entry).await? {
         InviteOutcome::Done => {
             Ok(HttpResponse::Created().json(InvitationLink::new(&state.site, &token, &invitation)))
         }

@@ -3,7 +3,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::invitation::InvitationView;
 
@@ -19,6 +18,6 @@ pub(crate) struct Invitations {
     (status = 200, description = "Invitations that haven't been accepted.", body = Invitations)
 ))]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Invitations>, Problem> {
-    let invitations = state.store.invitations().await.map_err(store_problem)?;
+    let invitations = state.store.invitations().await?;
     Ok(Json(Invitations { invitations: invitations.into_iter().map(InvitationView::from).collect() }))
 }

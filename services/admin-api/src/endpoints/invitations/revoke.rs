@@ -7,7 +7,6 @@ use serde_json::json;
 use super::show::invitation_not_found;
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Revoke an invitation
@@ -21,7 +20,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let target = audit::invitation_target(*id);
     let entry = audit::entry(&*state.clock, &admin.actor(), "invitation.withdraw", target, json!({}));
-    if !state.store.revoke_invitation(*id, &entry).await.map_err(store_problem)? {
+    if !state.store.revoke_invitation(*id, &entry).await? {
         return Err(invitation_not_found());
     }
     Ok(HttpResponse::NoContent().finish())

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The token that follows `/invite#` in the link.
@@ -52,7 +51,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<InvitationDetails>, Problem> {
     state.limits.logins_by_network.check(client.network())?;
     let (_, invitation) = usable_invitation(&state, &body.token).await?;
-    let business_name = state.store.settings().await.map_err(store_problem)?.settings.business_name;
+    let business_name = state.store.settings().await?.settings.business_name;
     let purpose =
         if invitation.user_id.is_some() { InvitationPurpose::Reset } else { InvitationPurpose::Invitation };
     Ok(Json(InvitationDetails { email: invitation.email, name: invitation.name, business_name, purpose }))
@@ -63,7 +62,7 @@ pub(super) async fn usable_invitation(
     token: &str,
 ) -> Result<(InvitationToken, Invitation), Problem> {
     let token = InvitationToken::parse(token.trim()).map_err(|_| invitation_not_found())?;
-    let invitation = state.store.peek_invitation(token.hash()).await.map_err(store_problem)?;
+    let invitation = state.store.peek_invitation(token.hash()).await?;
     let invitation = invitation.ok_or_else(invitation_not_found)?;
     if invitation.used_at.is_some() {
         return Err(Problem::new(StatusCode::GONE, "invitation_used", "This link has already been used")

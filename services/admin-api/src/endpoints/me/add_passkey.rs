@@ -12,7 +12,7 @@ use webauthn_rs::prelude::RegisterPublicKeyCredential;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::identity::PersonName;
-use crate::problems::{challenge_gone, store_problem};
+use crate::problems::challenge_gone;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;
 
@@ -39,7 +39,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<AddPasskey>,
 ) -> Result<HttpResponse, Problem> {
     let challenge = state.store.consume_challenge(body.challenge_id, Some(user.id), state.now()).await;
-    let challenge = challenge.map_err(store_problem)?.ok_or_else(challenge_gone)?;
+    let challenge = challenge?.ok_or_else(challenge_gone)?;
     let added = state.credentials.passkeys.finish_registration(&body.credential, challenge)?;
     let passkey = Passkey {
         id: PasskeyId::mint(&*state.clock),
@@ -53,7 +53,7 @@ pub(crate) async fn handle(
     let detail = json!({ "passkey": passkey.id, "name": passkey.name });
     let entry =
         audit::entry(&*state.clock, &user.actor(), "passkey.add", audit::user_target(user.id), detail);
-    match state.store.add_passkey(&passkey, &entry).await.map_err(store_problem)? {
+    match state.store.add_passkey(&passkey, &entry).await? {
         AddPasskeyOutcome::Done => Ok(HttpResponse::Created().json(PasskeyView::from(passkey))),
         AddPasskeyOutcome::AlreadyRegistered => {
             Err(Problem::conflict("passkey_known", "this passkey has already been added"))

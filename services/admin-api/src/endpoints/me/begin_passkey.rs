@@ -9,7 +9,6 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::login::credentials::confirm_password;
 use crate::login::passwords::Password;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyChallenge;
 
@@ -33,7 +32,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<BeginPasskey>,
 ) -> Result<Json<PasskeyChallenge>, Problem> {
     confirm_password(&state, &user, body.password, "/password").await?;
-    let existing = state.store.user_passkeys(user.id).await.map_err(store_problem)?;
+    let existing = state.store.user_passkeys(user.id).await?;
     let challenge =
         state.credentials.passkeys.start_registration(user.id, &user.email, &user.name, &existing)?;
     PasskeyChallenge::issue(&state, Some(user.id), challenge).await.map(Json)

@@ -7,7 +7,6 @@ use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
 use crate::login::two_factor;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Setup details for an authenticator app.
@@ -27,13 +26,13 @@ pub(crate) struct TotpSecret {
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<TotpSecret>, Problem> {
     user.require_recent_auth(state.now())?;
     let secret = two_factor::new_secret();
-    if !state.store.begin_totp(user.id, &secret, state.now()).await.map_err(store_problem)? {
+    if !state.store.begin_totp(user.id, &secret, state.now()).await? {
         return Err(Problem::conflict(
             "totp_on",
             "Two-factor authentication is already on. Turn it off before setting up a new app.",
         ));
     }
-    let business = state.store.settings().await.map_err(store_problem)?.settings.business_name;
+    let business = state.store.settings().await?.settings.business_name;
     let (secret, otpauth_url) = two_factor::secret_and_url(secret, &business, &user.email);
     Ok(Json(TotpSecret { secret, otpauth_url }))
 }

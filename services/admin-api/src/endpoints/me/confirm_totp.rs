@@ -11,7 +11,6 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::two_factor;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// A code from your authenticator app.
@@ -42,7 +41,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<ConfirmTotp>,
 ) -> Result<Json<RecoveryCodes>, Problem> {
     state.limits.confirmations.check(&user.id)?;
-    let pending = state.store.totp(user.id).await.map_err(store_problem)?;
+    let pending = state.store.totp(user.id).await?;
     let pending = pending.filter(|totp| totp.confirmed_at.is_none()).ok_or_else(nothing_to_confirm)?;
     let code = two_factor::without_spaces(&body.code);
     let step = two_factor::matching_step(&pending.secret, &code, state.now());
@@ -62,7 +61,7 @@ pub(crate) async fn handle(
         audit::user_target(user.id),
         json!({ "on": true }),
     );
-    if !state.store.confirm_totp(&confirmation, &entry).await.map_err(store_problem)? {
+    if !state.store.confirm_totp(&confirmation, &entry).await? {
         return Err(nothing_to_confirm());
     }
     Ok(Json(RecoveryCodes { recovery_codes: codes.iter().map(RecoveryCode::reveal).collect() }))

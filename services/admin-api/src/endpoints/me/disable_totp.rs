@@ -12,7 +12,6 @@ use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::credentials::confirm_password;
 use crate::login::passwords::Password;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Your current password.
@@ -37,6 +36,6 @@ pub(crate) async fn handle(
     confirm_password(&state, &user, body.password, "/password").await?;
     let detail = json!({ "on": false });
     let entry = audit::entry(&*state.clock, &user.actor(), "user.totp", audit::user_target(user.id), detail);
-    state.store.disable_totp(user.id, &entry).await.map_err(store_problem)?;
+    state.store.disable_totp(user.id, &entry).await?;
     Ok(HttpResponse::NoContent().finish())
 }

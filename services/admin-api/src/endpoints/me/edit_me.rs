@@ -10,7 +10,7 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::identity::PersonName;
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::me::Me;
 
@@ -39,7 +39,7 @@ pub(crate) async fn handle(
         let detail = audit::diff(&before, &audit::user_detail(edited));
         audit::entry(&*state.clock, &actor, "user.update", audit::user_target(edited.id), detail)
     };
-    match state.store.edit_user(user.id, &edit).await.map_err(store_problem)? {
+    match state.store.edit_user(user.id, &edit).await? {
         UserEditOutcome::Done(edited) => user.name = edited.name,
         UserEditOutcome::NotFound | UserEditOutcome::LastAdmin => return Err(no_such_user()),
     }

@@ -9,7 +9,6 @@ use uuid::Uuid;
 use super::list_sessions::{SESSIONS_MAX, public_id};
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// End a session
@@ -21,11 +20,11 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<Uuid>,
 ) -> Result<HttpResponse, Problem> {
-    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
+    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await?;
     let session = open.iter().find(|session| public_id(session) == *id).ok_or_else(no_such_session)?;
     let target = audit::user_target(user.id);
     let entry = audit::entry(&*state.clock, &user.actor(), "user.log_out_browser", target, json!({}));
-    if !state.store.revoke_session(user.id, session.token, &entry).await.map_err(store_problem)? {
+    if !state.store.revoke_session(user.id, session.token, &entry).await? {
         return Err(no_such_session());
     }
     hint::publish_team_changed(&state.bus);

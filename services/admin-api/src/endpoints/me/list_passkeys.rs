@@ -4,7 +4,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;
 
@@ -20,6 +19,6 @@ pub(crate) struct PasskeyList {
     (status = 200, description = "Your passkeys.", body = PasskeyList)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<PasskeyList>, Problem> {
-    let passkeys = state.store.user_passkeys(user.id).await.map_err(store_problem)?;
+    let passkeys = state.store.user_passkeys(user.id).await?;
     Ok(Json(PasskeyList { passkeys: passkeys.into_iter().map(PasskeyView::from).collect() }))
 }

@@ -7,7 +7,6 @@ use utoipa::ToSchema;
 use uuid::Uuid;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 pub(super) const SESSIONS_MAX: i64 = 100;
@@ -37,7 +36,7 @@ struct SessionView {
     (status = 200, description = "Your active sessions.", body = Sessions)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Sessions>, Problem> {
-    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await.map_err(store_problem)?;
+    let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await?;
     let view = |session: OpenSession| SessionView {
         id: public_id(&session),
         created_at: session.created_at,

@@ -7,7 +7,6 @@ use serde_json::json;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::cookies::SessionCookie;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Log out everywhere
@@ -17,7 +16,7 @@ use crate::state::AppState;
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
     let entry =
         audit::entry(&*state.clock, &user.actor(), "user.log_out", audit::user_target(user.id), json!({}));
-    state.store.revoke_all_sessions(user.id, &entry).await.map_err(store_problem)?;
+    state.store.revoke_all_sessions(user.id, &entry).await?;
     hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

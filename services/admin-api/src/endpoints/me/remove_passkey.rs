@@ -7,7 +7,6 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Remove a passkey
@@ -23,7 +22,7 @@ pub(crate) async fn handle(
     let detail = json!({ "passkey": *id });
     let entry =
         audit::entry(&*state.clock, &user.actor(), "passkey.remove", audit::user_target(user.id), detail);
-    if !state.store.remove_passkey(user.id, *id, &entry).await.map_err(store_problem)? {
+    if !state.store.remove_passkey(user.id, *id, &entry).await? {
         return Err(Problem::new(StatusCode::NOT_FOUND, "passkey_not_found", "Passkey not found"));
     }
     Ok(HttpResponse::NoContent().finish())

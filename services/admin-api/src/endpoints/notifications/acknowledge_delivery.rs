@@ -7,7 +7,6 @@ use serde_json::json;
 
 use crate::access::CurrentUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Acknowledge a delivery
@@ -24,7 +23,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let target = format!("delivery:{id}");
     let entry = audit::entry(&*state.clock, &user.actor(), "delivery.acknowledge", target, json!({}));
-    if !state.store.acknowledge_delivery(*id, state.now(), &entry).await.map_err(store_problem)? {
+    if !state.store.acknowledge_delivery(*id, state.now(), &entry).await? {
         let title = "This text wasn't found or doesn't need to be resolved";
         return Err(Problem::new(StatusCode::NOT_FOUND, "delivery_not_found", title));
     }

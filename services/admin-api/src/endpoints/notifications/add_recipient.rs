@@ -18,7 +18,7 @@ use validator::{Validate, ValidationError};
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::{no_such_user, number_taken, store_problem};
+use crate::problems::{no_such_user, number_taken};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
@@ -68,7 +68,7 @@ pub(crate) async fn handle(
         admin.require_recent_auth(state.now())?;
     }
     let phone = parse_phone(&state, &body.phone).await?;
-    let existing = state.store.recipients().await.map_err(store_problem)?;
+    let existing = state.store.recipients().await?;
     if existing.len() >= RECIPIENTS_MAX {
         return Err(Problem::conflict(
             "too_many_recipients",
@@ -103,7 +103,7 @@ pub(crate) async fn handle(
         target,
         audit::recipient_detail(&recipient),
     );
-    if !state.store.add_recipient(&recipient, &entry).await.map_err(store_problem)? {
+    if !state.store.add_recipient(&recipient, &entry).await? {
         return Err(number_taken());
     }
     Ok(HttpResponse::Created().json(RecipientView::from(recipient)))
@@ -111,13 +111,13 @@ pub(crate) async fn handle(
 
 pub(super) async fn require_user(state: &AppState, id: Option<UserId>) -> Result<Option<UserId>, Problem> {
     let Some(id) = id else { return Ok(None) };
-    let user = state.store.user(id).await.map_err(store_problem)?;
+    let user = state.store.user(id).await?;
     user.map(|user| Some(user.id)).ok_or_else(no_such_user)
 }
 
 /// Numbers without a leading `+` use the business's country.
 pub(super) async fn parse_phone(state: &AppState, raw: &str) -> Result<PhoneNumber, Problem> {
-    let configured = state.store.settings().await.map_err(store_problem)?.settings.country;
+    let configured = state.store.settings().await?.settings.country;
     let country = configured.unwrap_or(state.site.default_country);
     PhoneNumber::parse(raw, country)
         .map_err(|error| Problem::invalid(error.to_string()).with_field("/phone", error.to_string()))

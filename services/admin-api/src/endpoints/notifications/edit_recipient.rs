@@ -18,7 +18,7 @@ use validator::{Validate, ValidationError};
 use super::add_recipient::{one_line, parse_email, parse_phone, require_user};
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::{no_such_recipient, number_taken, store_problem};
+use crate::problems::{no_such_recipient, number_taken};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
@@ -72,7 +72,7 @@ pub(crate) async fn handle(
     };
     require_user(&state, body.user_id.flatten()).await?;
     let now = state.now();
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     body.check_email(recipients.iter().find(|existing| existing.id == *id).ok_or_else(no_such_recipient)?)?;
     let grants_access = |existing: &Recipient| {
         let has_new_number = phone.as_ref().is_some_and(|phone| *phone != existing.phone);
@@ -83,12 +83,7 @@ pub(crate) async fn handle(
     let user_id = |existing: &Recipient| body.user_id.unwrap_or(existing.user_id);
     if let Some(user_id) = recipients.iter().find(|existing| existing.id == *id).and_then(user_id)
         && body.verified == Some(true)
-        && state
-            .store
-            .user(user_id)
-            .await
-            .map_err(store_problem)?
-            .is_some_and(|user| user.disabled_at.is_some())
+        && state.store.user(user_id).await?.is_some_and(|user| user.disabled_at.is_some())
     {
         let detail = "This number belongs to a disabled teammate. Remove it, or enable them in \
                       Settings > Team.";
@@ -105,7 +100,7 @@ pub(crate) async fn handle(
         let target = format!("recipient:{}", recipient.id);
         audit::entry(&*state.clock, &admin.actor(), "recipient.update", target, detail)
     };
-    match state.store.edit_recipient(*id, &edit, now).await.map_err(store_problem)? {
+    match state.store.edit_recipient(*id, &edit, now).await? {
         RecipientEditOutcome::Done(recipient) => Ok(Json(RecipientView::from(*recipient))),
         RecipientEditOutcome::NumberTaken => Err(number_taken()),
         RecipientEditOutcome::NotFound => Err(no_such_recipient()),

@@ -10,7 +10,6 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, search_text, split_page};
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::customer_names::load_customer_names;
 use crate::view::delivery::{DeliveryView, DetailLevel, Step, step, with_attempts};
@@ -65,8 +64,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<DeliveryPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     let filter = query.filter()?;
-    let rows =
-        state.store.deliveries(&filter, i64::from(limit_plus_one(limit))).await.map_err(store_problem)?;
+    let rows = state.store.deliveries(&filter, i64::from(limit_plus_one(limit))).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last: &Delivery| last.id.to_string());
     let customers =
         load_customer_names(&state.store, rows.iter().filter_map(|row| row.conversation_id)).await?;

@@ -12,7 +12,6 @@ use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
 use crate::background::staff_reachability;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 
@@ -41,8 +40,8 @@ pub(crate) struct Recipients {
     responses((status = 200, description = "All recipients, starting with the owner.", body = Recipients))
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Recipients>, Problem> {
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
-    let failing = state.store.failing_devices().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
+    let failing = state.store.failing_devices().await?;
     let recipients = recipients.into_iter().map(|recipient| {
         let away_until = recipient.away_until(state.now());
         let alerts_fail = failing.iter().any(|(_, owner, _)| *owner == recipient.id);
@@ -55,10 +54,10 @@ pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<J
     });
     Ok(Json(Recipients {
         recipients: recipients.collect(),
-        staff_reach: Some(staff_reachability::read(&state).await.map_err(store_problem)?),
-        can_mail: Some(state.store.email_audience().await.map_err(store_problem)?.is_some()),
-        can_text: Some(can_text(&state).await.map_err(store_problem)?),
-        company_number: state.store.business_number().await.map_err(store_problem)?,
+        staff_reach: Some(staff_reachability::read(&state).await?),
+        can_mail: Some(state.store.email_audience().await?.is_some()),
+        can_text: Some(can_text(&state).await?),
+        company_number: state.store.business_number().await?,
     }))
 }
 

@@ -9,7 +9,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::cost::Cost;
 
@@ -60,7 +59,7 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     JsonBody(request): JsonBody<PreviewRequest>,
 ) -> Result<Json<PreviewResponse>, Problem> {
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let settings = state.store.settings().await?.settings;
     let kind = request.kind.unwrap_or(NoticeKind::Chat(NoticeType::NewChat));
     let waiting_s = u64::from(settings.unassigned_after_s);
     let path = if kind == NoticeKind::Test { "?test=" } else { "r/" };

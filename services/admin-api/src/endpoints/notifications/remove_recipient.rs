@@ -7,7 +7,7 @@ use deskbell_http::Problem;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::{no_such_recipient, store_problem};
+use crate::problems::no_such_recipient;
 use crate::state::AppState;
 
 /// Remove a recipient
@@ -20,7 +20,7 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<RecipientId>,
 ) -> Result<HttpResponse, Problem> {
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     let recipient = recipients.iter().find(|recipient| recipient.id == *id).ok_or_else(no_such_recipient)?;
     let target = format!("recipient:{id}");
     let entry = audit::entry(
@@ -30,7 +30,7 @@ pub(crate) async fn handle(
         target,
         audit::recipient_detail(recipient),
     );
-    if !state.store.remove_recipient(*id, &entry).await.map_err(store_problem)? {
+    if !state.store.remove_recipient(*id, &entry).await? {
         return Err(no_such_recipient());
     }
     Ok(HttpResponse::NoContent().finish())

@@ -11,7 +11,6 @@ use validator::Validate;
 use super::list_recipients::Recipients;
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The IDs of all recipients, in the new order.
@@ -34,7 +33,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<Recipients>, Problem> {
     let detail = json!({ "ids": body.ids });
     let entry = audit::entry(&*state.clock, &admin.actor(), "recipients.order", "recipients", detail);
-    let ordered = state.store.reorder_recipients(&body.ids, &entry).await.map_err(store_problem)?;
+    let ordered = state.store.reorder_recipients(&body.ids, &entry).await?;
     let ordered = ordered.ok_or_else(|| {
         Problem::conflict(
             "recipients_changed",

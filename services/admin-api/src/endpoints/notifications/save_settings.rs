@@ -7,7 +7,6 @@ use serde_json::Value;
 
 use super::settings_body::SettingsBody;
 use crate::access::{AdminUser, CurrentUser};
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
@@ -24,7 +23,7 @@ pub(crate) async fn handle(
     JsonBody(mut body): JsonBody<SettingsBody>,
 ) -> Result<Json<SettingsBody>, Problem> {
     let version = body.version;
-    let before = state.store.settings().await.map_err(store_problem)?;
+    let before = state.store.settings().await?;
     body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
     body.mail_customers.get_or_insert(before.settings.mail_customers);
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
@@ -50,7 +49,7 @@ pub(crate) async fn change_settings(
     let event = events::settings_changed(&*state.clock, trace);
     let (now, lease_until) = (state.now(), state.lease_until());
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
-    let saved = state.store.update_settings(&change).await.map_err(store_problem)?;
+    let saved = state.store.update_settings(&change).await?;
     let version = saved.ok_or_else(|| version_conflict(version.saturating_add(1)))?;
     state.publish(event);
     hint::publish_settings_changed(&state.bus);

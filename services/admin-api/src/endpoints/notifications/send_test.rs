@@ -10,7 +10,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::AdminUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
@@ -39,7 +38,7 @@ pub(crate) async fn handle(
     trace: RequestTrace,
     JsonBody(body): JsonBody<SendTest>,
 ) -> Result<HttpResponse, Problem> {
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     if let Some(id) = body.recipient_id
         && !recipients.iter().any(|recipient| recipient.id == id)
     {
@@ -56,7 +55,7 @@ pub(crate) async fn handle(
         format!("event:{event_id}"),
         detail,
     );
-    state.store.write_event(&event, &entry, state.lease_until()).await.map_err(store_problem)?;
+    state.store.write_event(&event, &entry, state.lease_until()).await?;
     state.publish(event);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }

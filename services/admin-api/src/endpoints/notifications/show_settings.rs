@@ -2,7 +2,6 @@ use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
 use super::settings_body::SettingsBody;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Get notification settings
@@ -10,6 +9,6 @@ use crate::state::AppState;
     responses((status = 200, description = "The current settings.", body = SettingsBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SettingsBody>, Problem> {
-    let stored = state.store.settings().await.map_err(store_problem)?;
+    let stored = state.store.settings().await?;
     Ok(Json(SettingsBody::new(stored.settings, stored.version, state.site.default_country)))
 }

@@ -6,7 +6,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::delivery::{DeliveryView, DetailLevel, with_attempts};
 
@@ -31,10 +30,10 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     event_id: Path<EventId>,
 ) -> Result<Json<TestStatus>, Problem> {
-    let mut planned = state.store.event_deliveries(*event_id, DELIVERIES_MAX).await.map_err(store_problem)?;
+    let mut planned = state.store.event_deliveries(*event_id, DELIVERIES_MAX).await?;
     planned.retain(|delivery| delivery.kind == NoticeKind::Test);
     if planned.is_empty() {
-        let name = state.store.event_name(*event_id).await.map_err(store_problem)?;
+        let name = state.store.event_name(*event_id).await?;
         if name.as_deref() != Some(EventName::TestNotification.as_str()) {
             return Err(Problem::not_found("test notification not found"));
         }

@@ -10,7 +10,6 @@ use jiff::tz::TimeZone;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::cost::Cost;
 
@@ -68,17 +67,13 @@ pub(crate) struct DayUsage {
         body = Usage))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Usage>, Problem> {
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let settings = state.store.settings().await?.settings;
     let today = settings.day_at(state.now()).number;
     let month_start = today + 1 - i64::from(date_of(today).map_err(Problem::internal)?.day());
     let listed_from = today + 1 - DAYS;
-    let sent = state
-        .store
-        .segments_by_day(month_start.min(listed_from), None, &settings)
-        .await
-        .map_err(store_problem)?;
+    let sent = state.store.segments_by_day(month_start.min(listed_from), None, &settings).await?;
     let to_customers = state.store.segments_by_day(month_start, Some(&NoticeKind::TO_CUSTOMERS), &settings);
-    let to_customers = to_customers.await.map_err(store_problem)?;
+    let to_customers = to_customers.await?;
     let segments_on = |day| sent.get(&day).copied().unwrap_or(0);
     let in_month = sent.range(month_start..).map(|(_, segments)| segments).sum();
     let usage_on = |day| -> Result<DayUsage, jiff::Error> {

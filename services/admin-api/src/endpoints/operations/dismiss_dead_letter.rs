@@ -7,7 +7,6 @@ use serde_json::json;
 use super::replay_dead_letter::{audit_target, no_such_dead_letter};
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Dismiss a failed event
@@ -19,12 +18,11 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<DeadLetterId>,
 ) -> Result<HttpResponse, Problem> {
-    let letter =
-        state.store.dead_letter(*id).await.map_err(store_problem)?.ok_or_else(no_such_dead_letter)?;
+    let letter = state.store.dead_letter(*id).await?.ok_or_else(no_such_dead_letter)?;
     let detail = json!({ "event_id": letter.event_id, "name": letter.name, "reason": letter.reason });
     let (actor, target) = (admin.actor(), audit_target(*id));
     let entry = audit::entry(&*state.clock, &actor, "dead_letter.dismiss", target, detail);
-    if !state.store.dismiss_dead_letter(*id, &entry).await.map_err(store_problem)? {
+    if !state.store.dismiss_dead_letter(*id, &entry).await? {
         return Err(no_such_dead_letter());
     }
     Ok(HttpResponse::NoContent().finish())

@@ -9,7 +9,6 @@ use validator::Validate;
 
 use crate::audit;
 use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, split_page};
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::customer_names::load_customer_names;
 
@@ -66,8 +65,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<AuditPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
     let before = parse_id_cursor(query.cursor.as_deref())?;
-    let rows =
-        state.store.audit_log(before, i64::from(limit_plus_one(limit))).await.map_err(store_problem)?;
+    let rows = state.store.audit_log(before, i64::from(limit_plus_one(limit))).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last: &AuditEntry| last.id.to_string());
     let customers =
         load_customer_names(&state.store, rows.iter().filter_map(audit::target_conversation_id)).await?;

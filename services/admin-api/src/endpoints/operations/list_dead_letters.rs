@@ -5,7 +5,6 @@ use deskbell_store::model::event;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 const RESULTS_MAX: i64 = 200;
@@ -36,7 +35,7 @@ struct DeadLetter {
         body = DeadLetters))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<DeadLetters>, Problem> {
-    let letters = state.store.dead_letters(RESULTS_MAX).await.map_err(store_problem)?;
+    let letters = state.store.dead_letters(RESULTS_MAX).await?;
     Ok(Json(DeadLetters { dead_letters: letters.into_iter().map(DeadLetter::from).collect() }))
 }
 

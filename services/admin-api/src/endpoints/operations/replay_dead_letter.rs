@@ -8,7 +8,6 @@ use serde_json::json;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Retry a failed event
@@ -20,7 +19,7 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<DeadLetterId>,
 ) -> Result<HttpResponse, Problem> {
-    let letter = state.store.dead_letter(*id).await.map_err(store_problem)?;
+    let letter = state.store.dead_letter(*id).await?;
     let letter = letter.ok_or_else(no_such_dead_letter)?;
     // The name is the routing key: an unknown one has no binding, so the event would be lost.
     let name = letter.name.parse::<EventName>().map_err(|error| {
@@ -33,7 +32,7 @@ pub(crate) async fn handle(
     };
     let detail = json!({ "event_id": event.id, "name": event.name });
     let entry = audit::entry(&*state.clock, &admin.actor(), "dead_letter.replay", audit_target(*id), detail);
-    if !state.store.replay_dead_letter(&letter, &event, &entry).await.map_err(store_problem)? {
+    if !state.store.replay_dead_letter(&letter, &event, &entry).await? {
         return Err(Problem::conflict("already_replayed", "this event has already been retried"));
     }
     state.publish(event);

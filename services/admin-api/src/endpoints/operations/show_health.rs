@@ -9,7 +9,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::background::staff_reachability;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::health::{HealthItem, HealthSnapshot};
 
@@ -68,32 +67,30 @@ struct FileStorage {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let now = state.now();
-    let mut notices = state.store.notice_health(now).await.map_err(store_problem)?;
-    let staff_reach = staff_reachability::read(&state).await.map_err(store_problem)?;
+    let mut notices = state.store.notice_health(now).await?;
+    let staff_reach = staff_reachability::read(&state).await?;
     notices.is_dry_run = staff_reach.by_text == 0 && (notices.is_dry_run || state.site.doctor.is_dry_run());
     let age = notices.oldest_due_at.map(|due| now.since(due));
     let broker = state.bus.health();
     let broker_ready = broker.is_ready();
     let late = age.filter(|age| *age > state.site.overdue_threshold);
-    let unrecorded =
-        state.store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await.map_err(store_problem)?;
+    let unrecorded = state.store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await?;
     let unrecorded = unrecorded.filter(|_| broker_ready).map(|written_at| now.since(written_at));
     let is_on_hold = notices.circuit_until.is_some() || notices.over_cap > 0 || notices.is_nobody_reachable;
     let is_writable = state.store.check_writes().is_ok();
     let services = state.site.doctor.check_services(&state.store, now).await;
     let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
-    let emails =
-        deskbell_doctor::check_email_queue(&state.store, &notices, now).await.map_err(store_problem)?;
-    let chat_numbers = deskbell_doctor::check_chat_numbers(&state.store, now).await.map_err(store_problem)?;
+    let emails = deskbell_doctor::check_email_queue(&state.store, &notices, now).await?;
+    let chat_numbers = deskbell_doctor::check_chat_numbers(&state.store, now).await?;
     let is_late = late.is_some()
         || unrecorded.is_some()
         || emails.as_ref().is_some_and(|emails| emails.status == Status::Failed);
     let config_check = state.site.doctor.first_settings_issue();
     let is_misconfigured = config_check.as_ref().is_some_and(|check| check.status == Status::Failed);
     let alarm = is_late || is_on_hold || !broker_ready || !is_writable || is_missing || is_misconfigured;
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    let integrations = deskbell_doctor::check_integrations(&state.store, now).await.map_err(store_problem)?;
-    let used = state.store.file_usage(None).await.map_err(store_problem)?;
+    let settings = state.store.settings().await?.settings;
+    let integrations = deskbell_doctor::check_integrations(&state.store, now).await?;
+    let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
     let push =

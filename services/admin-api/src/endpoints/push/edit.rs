@@ -10,7 +10,6 @@ use super::own_recipient;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::endpoints::notifications::edit_recipient::given;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::push::PushSettings;
 
@@ -50,6 +49,6 @@ pub(crate) async fn handle(
         let detail = audit::diff(&before, &audit::recipient_detail(recipient));
         audit::entry(&*state.clock, &user.actor(), "recipient.update", format!("recipient:{id}"), detail)
     };
-    state.store.edit_recipient(id, &edit, state.now()).await.map_err(store_problem)?;
-    PushSettings::read(&state, &user).await.map(Json).map_err(store_problem)
+    state.store.edit_recipient(id, &edit, state.now()).await?;
+    Ok(Json(PushSettings::read(&state, &user).await?))
 }

@@ -7,7 +7,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The delivery and device IDs from the push notification's payload.
@@ -32,10 +31,6 @@ pub(crate) async fn handle(
     user: CurrentUser,
     JsonBody(body): JsonBody<PushShown>,
 ) -> Result<HttpResponse, Problem> {
-    state
-        .store
-        .record_push_shown(user.id, body.device, body.delivery, state.now())
-        .await
-        .map_err(store_problem)?;
+    state.store.record_push_shown(user.id, body.device, body.delivery, state.now()).await?;
     Ok(HttpResponse::NoContent().finish())
 }

@@ -4,7 +4,6 @@ use deskbell_domain::DeviceId;
 use deskbell_http::Problem;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Remove a device
@@ -17,10 +16,10 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<DeviceId>,
 ) -> Result<HttpResponse, Problem> {
-    let devices = state.store.user_devices(user.id).await.map_err(store_problem)?;
+    let devices = state.store.user_devices(user.id).await?;
     if let Some(device) = devices.iter().find(|device| device.id == *id) {
         let entry = super::device_audit_entry(&state, &user, "device.remove", device);
-        state.store.remove_device(*id, &entry).await.map_err(store_problem)?;
+        state.store.remove_device(*id, &entry).await?;
     }
     Ok(HttpResponse::NoContent().finish())
 }

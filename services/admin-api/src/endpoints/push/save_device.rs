@@ -11,7 +11,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::push::DeviceView;
 
@@ -69,7 +68,7 @@ pub(crate) async fn handle(
         failing_since: None,
     };
     let entry = super::device_audit_entry(&state, &user, "device.add", &device);
-    let saved = state.store.save_device(user.id, &device, &entry).await.map_err(store_problem)?;
+    let saved = state.store.save_device(user.id, &device, &entry).await?;
     let too_many =
         || Problem::conflict("too_many_devices", "You can have up to 10 devices. Remove one first.");
     Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))

@@ -13,7 +13,6 @@ use validator::Validate;
 
 use super::own_recipient;
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Options for a test push notification.
@@ -70,6 +69,6 @@ pub(crate) async fn handle(
         due_at,
         text_after_s: 0,
     };
-    state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await.map_err(store_problem)?;
+    state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await?;
     Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))
 }

@@ -2,7 +2,6 @@ use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::push::PushSettings;
 
@@ -12,5 +11,5 @@ use crate::view::push::PushSettings;
         body = PushSettings))
 )]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<PushSettings>, Problem> {
-    PushSettings::read(&state, &user).await.map(Json).map_err(store_problem)
+    Ok(Json(PushSettings::read(&state, &user).await?))
 }

@@ -7,7 +7,6 @@ use serde_json::json;
 use super::body::RepliesBody;
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Update quick replies
@@ -31,7 +30,7 @@ pub(crate) async fn handle(
         "settings:quick_replies",
         json!({ "titles": titles }),
     );
-    let saved = state.store.update_quick_replies(&replies, version, &entry).await.map_err(store_problem)?;
+    let saved = state.store.update_quick_replies(&replies, version, &entry).await?;
     let version = saved.ok_or_else(|| {
         Problem::conflict(
             "quick_replies_changed",

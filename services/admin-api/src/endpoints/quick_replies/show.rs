@@ -2,7 +2,6 @@ use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
 use super::body::RepliesBody;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// List quick replies
@@ -10,6 +9,6 @@ use crate::state::AppState;
     responses((status = 200, description = "All quick replies, in display order.", body = RepliesBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<RepliesBody>, Problem> {
-    let stored = state.store.quick_replies().await.map_err(store_problem)?;
+    let stored = state.store.quick_replies().await?;
     Ok(Json(stored.into()))
 }

@@ -14,7 +14,6 @@ use validator::Validate;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::background::shift_notifications;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::on_call::{ShiftView, TimeOffView};
 
@@ -67,7 +66,7 @@ pub(crate) async fn handle(
         until,
         created_by: Some(user.id),
     };
-    let before = store.recipients().await.map_err(store_problem)?;
+    let before = store.recipients().await?;
     let view = TimeOffView::new(body.check(&before, from, now)?, &absence, &before);
     let entry = audit::entry(
         &*state.clock,
@@ -76,7 +75,7 @@ pub(crate) async fn handle(
         format!("recipient:{}", body.recipient_id),
         view.audit_detail(),
     );
-    if !store.add_time_off(body.recipient_id, &absence, &entry).await.map_err(store_problem)? {
+    if !store.add_time_off(body.recipient_id, &absence, &entry).await? {
         return Err(Problem::conflict(
             "too_many_absences",
             "Each recipient can have up to 50 upcoming time off entries. Remove one first.",
@@ -84,10 +83,9 @@ pub(crate) async fn handle(
     }
     hint::publish_team_changed(&state.bus);
     shift_notifications::notify_time_off_change(&state, &before, user.id).await;
-    let settings = store.settings().await.map_err(store_problem)?.settings;
+    let settings = store.settings().await?.settings;
     let unchanged = ShiftView::all(&settings, &before, from, until);
-    let mut shifts =
-        ShiftView::all(&settings, &store.recipients().await.map_err(store_problem)?, from, until);
+    let mut shifts = ShiftView::all(&settings, &store.recipients().await?, from, until);
     shifts.retain(|shift| !unchanged.contains(shift));
     Ok(HttpResponse::Created().json(TimeOffAdded { absence: view, shifts }))
 }

@@ -5,7 +5,6 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::routing::RoutingBody;
 use crate::view::routing_preview::RoutingPreviewView;
@@ -43,7 +42,7 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     JsonBody(body): JsonBody<RoutingPreviewRequest>,
 ) -> Result<Json<RoutingPreviewView>, Problem> {
-    let mut settings = state.store.settings().await.map_err(store_problem)?.settings;
+    let mut settings = state.store.settings().await?.settings;
     if let Some(routing) = body.routing {
         settings.routing = routing.into_validated(&state, "/routing").await?;
     }
@@ -51,7 +50,7 @@ pub(crate) async fn handle(
     let at = body.at.map_or(Some(state.now()), |at| clock.parse_local(&at));
     let at =
         at.ok_or_else(|| Problem::invalid_field("/at", "must be a date and time, such as 2026-12-27T03:00"))?;
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     let input = PreviewInput {
         at,
         message: &body.message,
@@ -59,5 +58,5 @@ pub(crate) async fn handle(
         is_marked: body.urgent,
     };
     let result = preview_routing(input, &settings, &recipients);
-    RoutingPreviewView::read(&state, &settings, input, &result).await.map(Json).map_err(store_problem)
+    Ok(Json(RoutingPreviewView::read(&state, &settings, input, &result).await?))
 }

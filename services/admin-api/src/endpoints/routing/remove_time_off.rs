@@ -7,7 +7,6 @@ use deskbell_live::hint;
 use crate::access::CurrentUser;
 use crate::audit;
 use crate::background::shift_notifications;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::on_call::TimeOffView;
 
@@ -22,7 +21,7 @@ pub(crate) async fn handle(
     user: CurrentUser,
     id: Path<TimeOffId>,
 ) -> Result<HttpResponse, Problem> {
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let recipients = state.store.recipients().await?;
     let found = recipients.iter().find_map(|recipient| {
         Some((recipient, recipient.time_off.iter().find(|time_off| time_off.id == *id)?))
     });
@@ -35,7 +34,7 @@ pub(crate) async fn handle(
             format!("recipient:{}", recipient.id),
             detail,
         );
-        state.store.remove_time_off(*id, &entry).await.map_err(store_problem)?;
+        state.store.remove_time_off(*id, &entry).await?;
         hint::publish_team_changed(&state.bus);
         shift_notifications::notify_time_off_change(&state, &recipients, user.id).await;
     }

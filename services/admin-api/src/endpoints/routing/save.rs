@@ -9,7 +9,6 @@ use validator::Validate;
 use crate::access::AdminUser;
 use crate::background::shift_notifications;
 use crate::endpoints::notifications::save_settings::change_settings;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::routing::{RoutingBody, StoredRouting};
 
@@ -38,14 +37,14 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<SaveRouting>,
 ) -> Result<Json<StoredRouting>, Problem> {
     let mut routing = body.routing.into_validated(&state, "/routing").await?;
-    let before = state.store.settings().await.map_err(store_problem)?;
+    let before = state.store.settings().await?;
     if body.keep_current_shift != Some(false) {
-        let recipients = state.store.recipients().await.map_err(store_problem)?;
+        let recipients = state.store.recipients().await?;
         routing.keep_current_shifts(&before.settings, &recipients, state.now());
     }
     let settings = NotificationSettings { routing, ..before.settings.clone() };
     change_settings(&state, (&admin, trace), "routing.update", &before, (&settings, body.version)).await?;
     hint::publish_team_changed(&state.bus);
     shift_notifications::check_now(&state).await;
-    StoredRouting::read(&state).await.map(Json).map_err(store_problem)
+    Ok(Json(StoredRouting::read(&state).await?))
 }

@@ -1,7 +1,6 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::routing::StoredRouting;
 
@@ -11,5 +10,5 @@ use crate::view::routing::StoredRouting;
         body = StoredRouting))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<StoredRouting>, Problem> {
-    StoredRouting::read(&state).await.map(Json).map_err(store_problem)
+    Ok(Json(StoredRouting::read(&state).await?))
 }

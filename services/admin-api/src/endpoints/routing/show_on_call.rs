@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::on_call::{ShiftView, TimeOffView};
 
@@ -40,8 +39,8 @@ pub(crate) async fn handle(
 ) -> Result<Json<OnCallSchedule>, Problem> {
     let from = range.from.unwrap_or_else(|| state.now());
     let until = range.until.unwrap_or(from.plus(SCHEDULE_HORIZON)).min(from.plus(SCHEDULE_HORIZON));
-    let settings = state.store.settings().await.map_err(store_problem)?.settings;
-    let recipients = state.store.recipients().await.map_err(store_problem)?;
+    let settings = state.store.settings().await?.settings;
+    let recipients = state.store.recipients().await?;
     let mut absences: Vec<_> = recipients
         .iter()
         .flat_map(|recipient| recipient.time_off.iter().map(move |time_off| (recipient, time_off)))

@@ -10,7 +10,6 @@ use serde_json::json;
 use crate::access::AdminUser;
 use crate::audit;
 use crate::endpoints::notifications::send_test::TestSent;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Place a test call
@@ -26,18 +25,16 @@ pub(crate) async fn handle(
     id: Path<RecipientId>,
 ) -> Result<HttpResponse, Problem> {
     let (store, clock, now) = (&state.store, &*state.clock, state.now());
-    let recipient =
-        store.recipients().await.map_err(store_problem)?.into_iter().find(|person| person.id == *id);
+    let recipient = store.recipients().await?.into_iter().find(|person| person.id == *id);
     let recipient = recipient.ok_or_else(|| Problem::not_found("recipient not found"))?;
-    if store.call_capability().await.map_err(store_problem)?.is_none() {
+    if store.call_capability().await?.is_none() {
         return Err(Problem::conflict(
             "no_caller",
             "Calls aren't set up. Ask your server administrator to set TWILIO_CALL_NUMBER.",
         ));
     }
     state.limits.tests.check(&())?;
-    let (event_id, business_name) =
-        (EventId::mint(clock), store.settings().await.map_err(store_problem)?.settings.business_name);
+    let (event_id, business_name) = (EventId::mint(clock), store.settings().await?.settings.business_name);
     let call = NewDelivery {
         id: DeliveryId::mint(clock),
         event_id,
@@ -53,7 +50,7 @@ pub(crate) async fn handle(
     let detail = json!({ "event_id": event_id, "recipient_id": recipient.id });
     let entry =
         audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);
-    store.write_audit(&entry).await.map_err(store_problem)?;
-    store.plan_test_delivery(&Delivery::planned(call, now)).await.map_err(store_problem)?;
+    store.write_audit(&entry).await?;
+    store.plan_test_delivery(&Delivery::planned(call, now)).await?;
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))
 }

@@ -8,7 +8,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::CurrentUser;
-use crate::problems::{no_such_conversation, store_problem};
+use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::{audit, events};
@@ -37,15 +37,15 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<Transfer>,
 ) -> Result<Json<ConversationView>, Problem> {
     let (store, clock) = (&state.store, &*state.clock);
-    let chat = store.conversation(*id).await.map_err(store_problem)?.ok_or_else(no_such_conversation)?;
-    let routing = store.settings().await.map_err(store_problem)?.settings.routing;
+    let chat = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
+    let routing = store.settings().await?.settings.routing;
     let group = routing.groups.iter().find(|group| group.id == body.group_id);
     let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "must be an existing group"))?;
     if routing.group(chat.group_id) == Some(group) {
         return ConversationView::load(&state, chat).await.map(Json);
     }
     state.limits.transfers.check(&user.id)?;
-    let first = store.topic_message(&chat).await.map_err(store_problem)?;
+    let first = store.topic_message(&chat).await?;
     let event =
         events::chat_transferred(clock, &chat, &first.ok_or_else(no_such_conversation)?, group.id, trace);
     let entry = audit::entry(
@@ -55,10 +55,7 @@ pub(crate) async fn handle(
         audit::conversation_target(*id),
         json!({ "group": group.name }),
     );
-    let transferred = store
-        .transfer_to_group(*id, group.id, &event, &entry, state.lease_until())
-        .await
-        .map_err(store_problem)?;
+    let transferred = store.transfer_to_group(*id, group.id, &event, &entry, state.lease_until()).await?;
     let transferred = transferred
         .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
     state.publish(event);

@@ -14,7 +14,6 @@ use crate::audit;
 use crate::login::cookies::SessionCookie;
 use crate::login::credentials::confirm_password;
 use crate::login::passwords::{NewPassword, Password};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Your current and new passwords.
@@ -42,7 +41,7 @@ pub(crate) async fn handle(
     let hash = state.credentials.passwords.hash(body.new, "/new").await?;
     let entry =
         audit::entry(&*state.clock, &user.actor(), "user.password", audit::user_target(user.id), json!({}));
-    state.store.change_password(&account, &hash, &entry).await.map_err(store_problem)?;
+    state.store.change_password(&account, &hash, &entry).await?;
     hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

@@ -13,7 +13,6 @@ use crate::access::CurrentUser;
 use crate::login::credentials::confirm_password;
 use crate::login::passkeys::wrong_passkey;
 use crate::login::passwords::Password;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Provide either `password` or `passkey`.
@@ -47,6 +46,6 @@ pub(crate) async fn handle(
         }
         _ => return Err(Problem::invalid("provide either a password or a passkey, but not both")),
     }
-    state.store.confirm_session(user.session, state.now()).await.map_err(store_problem)?;
+    state.store.confirm_session(user.session, state.now()).await?;
     Ok(HttpResponse::NoContent().finish())
 }

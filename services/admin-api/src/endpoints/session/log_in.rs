@@ -15,7 +15,6 @@ use crate::login::identity::EmailAddress;
 use crate::login::passwords::{Caller, Password};
 use crate::login::sessions::LoginMethod;
 use crate::login::{known_browser, sessions, two_factor};
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Login credentials.
@@ -77,7 +76,7 @@ pub(crate) async fn handle(
 async fn find_active_user(state: &AppState, email: Option<&EmailAddress>) -> Result<Option<User>, Problem> {
     let spellings = email.into_iter().flat_map(EmailAddress::stored_forms);
     for spelling in spellings {
-        if let Some(user) = state.store.user_by_email(&spelling).await.map_err(store_problem)? {
+        if let Some(user) = state.store.user_by_email(&spelling).await? {
             return Ok(Some(user).filter(|user| user.disabled_at.is_none()));
         }
     }

@@ -13,7 +13,7 @@ use webauthn_rs::prelude::PublicKeyCredential;
 use crate::login::passkeys::wrong_passkey;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
-use crate::problems::{challenge_gone, store_problem};
+use crate::problems::challenge_gone;
 use crate::state::AppState;
 
 /// The result of `navigator.credentials.get()`.
@@ -47,14 +47,14 @@ pub(super) async fn authenticate_passkey(
     LogInWithPasskey { challenge_id, credential: response }: LogInWithPasskey,
 ) -> Result<User, Problem> {
     let challenge = state.store.consume_challenge(challenge_id, None, state.now()).await;
-    let challenge = challenge.map_err(store_problem)?.ok_or_else(challenge_gone)?;
+    let challenge = challenge?.ok_or_else(challenge_gone)?;
     let passkeys = &state.credentials.passkeys;
     let claim = passkeys.identify(&response)?;
-    let stored = state.store.passkey(claim.credential_id).await.map_err(store_problem)?;
+    let stored = state.store.passkey(claim.credential_id).await?;
     let stored = stored.filter(|stored| stored.user_id == claim.user).ok_or_else(wrong_passkey)?;
     let credential = passkeys.verify(&response, challenge, &stored)?;
-    let user = state.store.user(stored.user_id).await.map_err(store_problem)?;
+    let user = state.store.user(stored.user_id).await?;
     let user = user.filter(|user| user.disabled_at.is_none()).ok_or_else(wrong_passkey)?;
-    state.store.record_passkey_use(stored.id, &credential, state.now()).await.map_err(store_problem)?;
+    state.store.record_passkey_use(stored.id, &credential, state.now()).await?;
     Ok(user)
 }

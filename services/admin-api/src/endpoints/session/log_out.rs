@@ -5,7 +5,6 @@ use deskbell_live::hint;
 
 use crate::access::CurrentUser;
 use crate::login::cookies::SessionCookie;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Log out
@@ -13,7 +12,7 @@ use crate::state::AppState;
     (status = 204, description = "Logged out.")
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
-    state.store.end_session(user.session).await.map_err(store_problem)?;
+    state.store.end_session(user.session).await?;
     hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())
 }

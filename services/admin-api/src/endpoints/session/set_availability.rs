@@ -8,7 +8,6 @@ use validator::Validate;
 
 use crate::access::CurrentUser;
 use crate::background::shift_notifications;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::me::Me;
 
@@ -35,8 +34,8 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<SetAvailability>,
 ) -> Result<Json<Me>, Problem> {
     let until = body.away_until.filter(|until| *until > state.now());
-    let before = state.store.recipients().await.map_err(store_problem)?;
-    state.store.set_away(user.id, until, &*state.clock).await.map_err(store_problem)?;
+    let before = state.store.recipients().await?;
+    state.store.set_away(user.id, until, &*state.clock).await?;
     hint::publish_team_changed(&state.bus);
     shift_notifications::notify_time_off_change(&state, &before, user.id).await;
     Me::read(&state.store, user).await.map(Json)

@@ -24,7 +24,6 @@ use crate::login::identity::{EmailAddress, PersonName};
 use crate::login::passwords::NewPassword;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, bootstrap, events};
 
@@ -66,14 +65,14 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<FinishSetup>,
 ) -> Result<HttpResponse, Problem> {
     state.limits.logins_by_network.check(client.network())?;
-    if state.store.count_users().await.map_err(store_problem)? > 0 {
+    if state.store.count_users().await? > 0 {
         return Err(already_set_up());
     }
     let code = SetupCode::parse(body.code.trim()).map_err(|_| wrong_code())?;
-    if !state.store.is_valid_setup_code(code.hash()).await.map_err(store_problem)? {
+    if !state.store.is_valid_setup_code(code.hash()).await? {
         return Err(wrong_code());
     }
-    let before = state.store.settings().await.map_err(store_problem)?;
+    let before = state.store.settings().await?;
     let settings = NotificationSettings {
         business_name: body.business_name.trim().to_owned(),
         time_zone: body.time_zone.or(before.settings.time_zone.clone()),
@@ -107,7 +106,7 @@ pub(crate) async fn handle(
         lease_until: state.lease_until(),
     };
     let setup = Setup { code: code.hash(), user: &user, entry: &entry, settings: change };
-    match state.store.set_up(&setup).await.map_err(store_problem)? {
+    match state.store.set_up(&setup).await? {
         SetupOutcome::Done => {}
         SetupOutcome::Rejected => return Err(wrong_code()),
         SetupOutcome::SettingsChanged => {
@@ -120,7 +119,7 @@ pub(crate) async fn handle(
     state.publish(event);
     hint::publish_settings_changed(&state.bus);
     tracing::info!("created the first user");
-    bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await.map_err(store_problem)?;
+    bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await?;
     sessions::begin(&state, &request, client, &user, LoginMethod::Link).await
 }
 

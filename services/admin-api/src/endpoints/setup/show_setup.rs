@@ -3,7 +3,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// The setup status and business name.
@@ -19,7 +18,7 @@ pub(crate) struct SetupState {
     (status = 200, description = "The setup status and business name.", body = SetupState)
 ))]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<SetupState>, Problem> {
-    let needed = state.store.count_users().await.map_err(store_problem)? == 0;
-    let business_name = state.store.settings().await.map_err(store_problem)?.settings.business_name;
+    let needed = state.store.count_users().await? == 0;
+    let business_name = state.store.settings().await?.settings.business_name;
     Ok(Json(SetupState { needed, business_name }))
 }

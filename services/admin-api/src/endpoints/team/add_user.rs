@@ -12,7 +12,7 @@ use crate::access::AdminUser;
 use crate::audit;
 use crate::login::identity::{EmailAddress, PersonName};
 use crate::login::passwords::NewPassword;
-use crate::problems::{email_taken, store_problem};
+use crate::problems::email_taken;
 use crate::state::AppState;
 use crate::view::user::UserView;
 
@@ -51,7 +51,7 @@ pub(crate) async fn handle(
     };
     let (target, detail) = (audit::user_target(user.id), audit::user_detail(&user));
     let entry = audit::entry(&*state.clock, &admin.actor(), "user.create", target, detail);
-    if !state.store.add_user(&user, &entry).await.map_err(store_problem)? {
+    if !state.store.add_user(&user, &entry).await? {
         return Err(email_taken());
     }
     Ok(HttpResponse::Created().json(UserView::from(user)))

@@ -15,7 +15,7 @@ use validator::Validate;
 use crate::access::AdminUser;
 use crate::audit;
 use crate::login::identity::PersonName;
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::user::UserView;
 
@@ -77,10 +77,10 @@ pub(crate) async fn handle(
     } else {
         state.store.edit_user(*id, &edit).await
     };
-    match edited.map_err(store_problem)? {
+    match edited? {
         UserEditOutcome::Done(user) => {
             hint::publish_team_changed(&state.bus);
-            let statuses = state.store.sign_in_statuses().await.map_err(store_problem)?;
+            let statuses = state.store.sign_in_statuses().await?;
             let mut view = UserView::from(*user);
             view.set_sign_in_status(statuses.get(&view.id).copied().unwrap_or_default(), &state.site);
             Ok(Json(view))

@@ -4,7 +4,6 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::access::CurrentUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::user::{Names, USERS_MAX, UserView};
 
@@ -19,14 +18,14 @@ pub(crate) struct Users {
     (status = 200, description = "All users, oldest first.", body = Users)
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<Json<Users>, Problem> {
-    let users = state.store.users(USERS_MAX).await.map_err(store_problem)?;
-    let names = Names::read(&state.store).await?;
+    let users = state.store.users(USERS_MAX).await?;
+    let names = Names::load(&state.store).await?;
     let mut users: Vec<UserView> = users.into_iter().map(UserView::from).collect();
     for view in &mut users {
         view.away_until = names.away_until(view.id);
     }
     if user.is_admin() {
-        let statuses = state.store.sign_in_statuses().await.map_err(store_problem)?;
+        let statuses = state.store.sign_in_statuses().await?;
         for view in &mut users {
             view.set_sign_in_status(statuses.get(&view.id).copied().unwrap_or_default(), &state.site);
         }

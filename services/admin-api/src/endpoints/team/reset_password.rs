@@ -4,7 +4,7 @@ use deskbell_http::Problem;
 
 use crate::access::AdminUser;
 use crate::login::reset;
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::invitation::ResetLink;
 
@@ -26,11 +26,10 @@ pub(crate) async fn handle(
             "change your own password in your profile, or ask another admin",
         ));
     }
-    let user = state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
+    let user = state.store.user(*id).await?.ok_or_else(no_such_user)?;
     if user.disabled_at.is_some() {
         return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
     }
-    let (token, expires_at) =
-        reset::begin(&state.store, &*state.clock, user, &admin.actor()).await.map_err(store_problem)?;
+    let (token, expires_at) = reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
     Ok(Json(ResetLink::new(&state.site, &token, expires_at)))
 }

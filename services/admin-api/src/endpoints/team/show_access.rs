@@ -6,7 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::audit;
-use crate::problems::{no_such_user, store_problem};
+use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 use crate::view::user::{USERS_MAX, UserView};
@@ -54,8 +54,8 @@ struct WebhookHost {
     responses((status = 200, description = "The user's tokens and destinations.", body = UserAccess))
 )]
 pub(crate) async fn handle(state: Data<AppState>, id: Path<UserId>) -> Result<Json<UserAccess>, Problem> {
-    state.store.user(*id).await.map_err(store_problem)?.ok_or_else(no_such_user)?;
-    load_access(&state.store, *id).await.map(Json).map_err(store_problem)
+    state.store.user(*id).await?.ok_or_else(no_such_user)?;
+    Ok(Json(load_access(&state.store, *id).await?))
 }
 
 async fn load_access(store: &Store, user: UserId) -> StoreResult<UserAccess> {

@@ -11,7 +11,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::AdminUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;
 
@@ -48,15 +47,14 @@ pub(crate) async fn handle(
         off_reason: None,
         created_at: now,
     };
-    if state.store.webhooks().await.map_err(store_problem)?.iter().any(|existing| existing.url == webhook.url)
-    {
+    if state.store.webhooks().await?.iter().any(|existing| existing.url == webhook.url) {
         return Err(Problem::conflict(
             "hook_exists",
             "A webhook with this URL already exists. Edit that one instead.",
         ));
     }
     let entry = super::audit_entry(&state, &admin.actor(), "hook.add", &webhook);
-    if !state.store.add_webhook(&webhook, &entry).await.map_err(store_problem)? {
+    if !state.store.add_webhook(&webhook, &entry).await? {
         return Err(Problem::conflict("too_many_hooks", "You can have up to 10 webhooks. Remove one first."));
     }
     Ok(HttpResponse::Created().json(WebhookView::new(webhook, now)))

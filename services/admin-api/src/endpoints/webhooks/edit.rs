@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::access::AdminUser;
-use crate::problems::{no_such_webhook, store_problem};
+use crate::problems::no_such_webhook;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;
 
@@ -57,7 +57,6 @@ pub(crate) async fn handle(
         }
         super::audit_entry(&state, &admin.actor(), "hook.update", webhook)
     };
-    let webhook =
-        state.store.edit_webhook(*id, &edit).await.map_err(store_problem)?.ok_or_else(no_such_webhook)?;
+    let webhook = state.store.edit_webhook(*id, &edit).await?.ok_or_else(no_such_webhook)?;
     Ok(Json(WebhookView::new(webhook, state.now())))
 }

@@ -3,7 +3,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;
 
@@ -19,7 +18,7 @@ pub(crate) struct Webhooks {
     responses((status = 200, description = "All webhooks, oldest first.", body = Webhooks))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Webhooks>, Problem> {
-    let webhooks = state.store.webhooks().await.map_err(store_problem)?;
+    let webhooks = state.store.webhooks().await?;
     Ok(Json(Webhooks {
         hooks: webhooks.into_iter().map(|webhook| WebhookView::new(webhook, state.now())).collect(),
     }))

@@ -7,7 +7,6 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, split_page};
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::view::webhook::OutboundJobView;
 
@@ -55,11 +54,10 @@ pub(crate) async fn handle(
         failed: query.failed == Some(true),
         before: parse_id_cursor(query.cursor.as_deref())?,
     };
-    let rows =
-        state.store.outbound_jobs(&filter, limit_plus_one(limit).into()).await.map_err(store_problem)?;
+    let rows = state.store.outbound_jobs(&filter, limit_plus_one(limit).into()).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| last.id.to_string());
     let ids: Vec<_> = rows.iter().filter_map(|row| row.conversation_id).collect();
-    let chats = state.store.conversations_by_ids(&ids).await.map_err(store_problem)?;
+    let chats = state.store.conversations_by_ids(&ids).await?;
     let views = rows.into_iter().map(|row| {
         let name =
             chats.iter().find(|chat| Some(chat.id) == row.conversation_id).and_then(|chat| chat.name.clone());

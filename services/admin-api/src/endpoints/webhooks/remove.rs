@@ -4,7 +4,6 @@ use deskbell_domain::WebhookId;
 use deskbell_http::Problem;
 
 use crate::access::AdminUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Delete a webhook
@@ -19,6 +18,6 @@ pub(crate) async fn handle(
     id: Path<WebhookId>,
 ) -> Result<HttpResponse, Problem> {
     let entry = super::audit_entry(&state, &admin.actor(), "hook.remove", &super::find(&state, *id).await?);
-    state.store.remove_webhook(*id, &entry).await.map_err(store_problem)?;
+    state.store.remove_webhook(*id, &entry).await?;
     Ok(HttpResponse::NoContent().finish())
 }

@@ -6,7 +6,6 @@ use serde_json::json;
 
 use crate::access::AdminUser;
 use crate::audit;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Resend a webhook or transcript
@@ -22,7 +21,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let entry =
         audit::entry(&*state.clock, &admin.actor(), "outgoing.again", format!("outgoing:{id}"), json!({}));
-    if !state.store.retry_outbound_job(*id, &entry).await.map_err(store_problem)? {
+    if !state.store.retry_outbound_job(*id, &entry).await? {
         return Err(Problem::not_found(
             "this delivery is more than 30 days old, or its chat or webhook was deleted",
         ));

@@ -4,7 +4,7 @@ use deskbell_domain::integrations::webhooks::{SECRET_PREFIX, Webhook};
 use deskbell_http::Problem;
 
 use crate::access::AdminUser;
-use crate::problems::{no_such_webhook, store_problem};
+use crate::problems::no_such_webhook;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;
 
@@ -24,7 +24,6 @@ pub(crate) async fn handle(
         webhook.secrets = webhook.secrets.clone().rotate(SECRET_PREFIX, &mut rand::rng(), state.now());
         super::audit_entry(&state, &admin.actor(), "hook.renew_secret", webhook)
     };
-    let webhook =
-        state.store.edit_webhook(*id, &rotate).await.map_err(store_problem)?.ok_or_else(no_such_webhook)?;
+    let webhook = state.store.edit_webhook(*id, &rotate).await?.ok_or_else(no_such_webhook)?;
     Ok(Json(WebhookView::new(webhook, state.now())))
 }

@@ -5,7 +5,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// A queued test event.
@@ -26,6 +25,6 @@ pub(crate) struct WebhookTest {
 pub(crate) async fn handle(state: Data<AppState>, id: Path<WebhookId>) -> Result<HttpResponse, Problem> {
     super::find(&state, *id).await?;
     state.limits.webhook_tests.check(&())?;
-    let id = state.store.enqueue_test_webhook(*id, state.now()).await.map_err(store_problem)?;
+    let id = state.store.enqueue_test_webhook(*id, state.now()).await?;
     Ok(HttpResponse::Accepted().json(WebhookTest { id }))
 }

@@ -6,7 +6,6 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Up to 100 websites where the chat widget was detected.
@@ -33,7 +32,7 @@ struct InstallationView {
     responses((status = 200, description = "Websites, most recently detected first.", body = Installations))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Installations>, Problem> {
-    let rows = state.store.installations().await.map_err(store_problem)?;
+    let rows = state.store.installations().await?;
     let installations = rows
         .into_iter()
         .map(|row| InstallationView {

@@ -7,7 +7,6 @@ use serde_json::{Value, json};
 
 use super::body::WidgetSettingsBody;
 use crate::access::AdminUser;
-use crate::problems::store_problem;
 use crate::state::AppState;
 use crate::{audit, events};
 
@@ -23,7 +22,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<WidgetSettingsBody>,
 ) -> Result<Json<WidgetSettingsBody>, Problem> {
     let requested = VersionedWidgetSettings::try_from(body)?;
-    let before = state.store.widget_settings().await.map_err(store_problem)?;
+    let before = state.store.widget_settings().await?;
     if before.version != requested.version {
         return Err(version_conflict());
     }
@@ -41,7 +40,7 @@ pub(crate) async fn handle(
         event: &event,
         lease_until: state.lease_until(),
     };
-    let saved = state.store.update_widget_settings(&change).await.map_err(store_problem)?;
+    let saved = state.store.update_widget_settings(&change).await?;
     let version = saved.ok_or_else(version_conflict)?;
     state.publish(event);
     hint::publish_settings_changed(&state.bus);

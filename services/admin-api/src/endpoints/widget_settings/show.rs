@@ -2,7 +2,6 @@ use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
 use super::body::WidgetSettingsBody;
-use crate::problems::store_problem;
 use crate::state::AppState;
 
 /// Get widget settings
@@ -10,5 +9,5 @@ use crate::state::AppState;
     responses((status = 200, description = "The current settings.", body = WidgetSettingsBody))
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<WidgetSettingsBody>, Problem> {
-    Ok(Json(state.store.widget_settings().await.map_err(store_problem)?.into()))
+    Ok(Json(state.store.widget_settings().await?.into()))
 }

@@ -7,7 +7,7 @@ use deskbell_live::{CloseCode, Disconnect, Interrupted, QueuedFrame, Transcript,
 use deskbell_store::model::conversation::Assignee;
 use tokio::time::Instant;
 
-use super::{Session, store_problem};
+use super::Session;
 use crate::conversations::cancel_texts::on_view;
 use crate::live::encoder::seen_frame;
 
@@ -51,7 +51,7 @@ impl Session {
         let view = match self.context.state.store.live_views(&[id]).await {
             Ok(mut views) => views.pop(),
             Err(error) => {
-                self.send_problem(&store_problem(error), id);
+                self.send_problem(&error.into(), id);
                 return Err(Disconnect::Close(CloseCode::TRY_LATER));
             }
         };
@@ -77,7 +77,7 @@ impl Session {
             Ok(()) => Ok(()),
             Err(Interrupted::Disconnect(end)) => Err(end),
             Err(Interrupted::Store(error)) => {
-                self.send_problem(&store_problem(error), id);
+                self.send_problem(&error.into(), id);
                 Err(Disconnect::Close(CloseCode::TRY_LATER))
             }
         }
@@ -110,7 +110,7 @@ impl Session {
                 id,
                 ConversationActivity::Seen { author: Author::Agent, seq },
             ),
-            Err(error) => self.send_problem(&store_problem(error), id),
+            Err(error) => self.send_problem(&error.into(), id),
         }
     }
 
