@@ -42,4 +42,9 @@ report 'This page of the manual does not exist.' "$(
   git grep --untracked -ohIP '(?<!\w/)docs/[\w-]+\.md' -- . ':!tests/releases' | sort -u |
     while read -r page; do [ -f "$page" ] || echo "$page"; done
 )"
+report "admin-api's top-level modules import each other in a cycle. Move the shared part to a lower module." "$(
+  cd services/admin-api/src && grep -roP 'crate::\K(\w+|\{[^}]*)' . |
+    awk -F : '{ split($1, path, /[.\/]+/); split($2, used, /[{, ]+/); for (i in used) if (used[i]) print path[2], used[i] }' |
+    tsort 2>&1 >/dev/null
+)"
 exit $status

@@ -3,26 +3,22 @@
 
 pub(crate) mod api_token;
 mod origin;
-mod principal;
 
 pub(crate) use origin::require_same_origin;
-pub(crate) use principal::{AdminUser, CurrentUser, LinkHolder};
 
 use std::time::Duration;
 
-use actix_web::body::BoxBody;
-use actix_web::dev::{ServiceRequest, ServiceResponse};
-use actix_web::middleware::Next;
+use actix_web::dev::ServiceRequest;
 use actix_web::web::Data;
-use actix_web::{Error, FromRequest as _, HttpMessage as _};
+use actix_web::{FromRequest as _, HttpMessage as _};
 use deskbell_domain::ConversationId;
 use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::Session;
 
-use crate::link_pages;
 use crate::login::cookies::SessionCookie;
+use crate::principal::{CurrentUser, LinkHolder};
 use crate::state::AppState;
 
 /// An active session is extended after this interval or this fraction of its TTL, whichever is shorter.
@@ -43,23 +39,7 @@ pub enum Access {
     Link,
 }
 
-/// Rejects with a JSON problem under `/api/`, and with an HTML page elsewhere.
-pub(crate) async fn require_access(
-    access: Access,
-    request: ServiceRequest,
-    next: Next<BoxBody>,
-) -> Result<ServiceResponse, Error> {
-    match authorize(access, &request).await {
-        Ok(()) => next.call(request).await,
-        Err(problem) if request.path().starts_with("/api/") => Ok(request.error_response(problem)),
-        Err(problem) => {
-            let page = link_pages::problem_page(&problem);
-            Ok(request.into_response(page))
-        }
-    }
-}
-
-async fn authorize(access: Access, request: &ServiceRequest) -> Result<(), Problem> {
+pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Result<(), Problem> {
     let state = request
         .app_data::<Data<AppState>>()
         .ok_or_else(|| Problem::internal("application state is missing"))?;

@@ -19,11 +19,13 @@ use crate::background::{
     auto_assignment, auto_replies, file_maintenance, follow_ups, offline_replies, outbound_jobs,
     shift_notifications, sms_replies, staff_reachability,
 };
+use crate::credentials::Credentials;
 use crate::live::Live;
-use crate::login::credentials::Credentials;
-use crate::outbound::OutboundClients;
+use crate::outbound_clients::OutboundClients;
+use crate::rate_limits::Limits;
 use crate::readiness::probes;
-use crate::state::{AppState, Limits, SiteConfig};
+use crate::site_config::SiteConfig;
+use crate::state::AppState;
 use crate::{admin_panel, bootstrap, routes};
 
 /// How long to keep publishing events after the last request. Any left over stay in the outbox.

@@ -23,8 +23,8 @@ use serde_json::json;
 
 use crate::audit;
 use crate::audit::Actor;
-use crate::login::identity::EmailAddress;
-use crate::login::passwords::{NewPassword, Passwords};
+use crate::credentials::identity::EmailAddress;
+use crate::credentials::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";
 /// Excludes look-alike characters. A 20-character password has 115 bits of entropy.

@@ -6,3 +6,16 @@ pub(crate) mod customer_matching;
 mod follow_up;
 pub(crate) mod notify_teammates;
 pub(crate) mod reply;
+
+use deskbell_http::Problem;
+use deskbell_store::model::conversation::Conversation;
+
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+use crate::view::user::Names;
+
+pub(crate) async fn load_view(state: &AppState, chat: Conversation) -> Result<ConversationView, Problem> {
+    let (store, country) = (&state.store, state.site.default_country);
+    let names = Names::load(store).await?;
+    Ok(ConversationView::load_all(store, vec![chat], &names, state.now(), country).await?.remove(0))
+}

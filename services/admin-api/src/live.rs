@@ -4,13 +4,12 @@
 //! frames (changed conversations, delivery updates, presence) are best effort: they may be lost, so panels also
 //! reload their lists periodically.
 
-mod encoder;
+pub(crate) mod encoder;
 pub(crate) mod frames;
 mod name_cache;
 mod panel_notifier;
-mod panels;
+pub(crate) mod panels;
 mod presence;
-mod session;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -27,8 +26,6 @@ use name_cache::NameCache;
 use panel_notifier::PanelNotifier;
 use panels::Panels;
 
-pub(crate) use session::{SessionContext, serve_connection};
-
 /// Per process.
 const PANELS_MAX: usize = 2_000;
 /// Allows for a whole office behind one IP address.
@@ -40,8 +37,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(10);
 pub(crate) struct Live {
     pub(crate) rooms: Arc<Rooms>,
     pub(crate) registry: Arc<ConnectionRegistry>,
-    panels: Arc<Panels>,
-    name_cache: NameCache,
+    pub(crate) panels: Arc<Panels>,
+    pub(crate) name_cache: NameCache,
 }
 
 pub(crate) struct BackgroundTasks {

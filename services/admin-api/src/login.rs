@@ -1,11 +1,9 @@
-//! Authentication: passwords, passkeys, two-factor codes, sessions, and cookies.
+//! Login flows: sessions, cookies, two-factor codes, and password resets.
 
 pub(crate) mod cookies;
-pub(crate) mod credentials;
-pub(crate) mod identity;
 pub(crate) mod known_browser;
-pub(crate) mod passkeys;
-pub(crate) mod passwords;
+pub(crate) mod passkey_challenge;
+pub(crate) mod reauthentication;
 pub(crate) mod reset;
 pub(crate) mod sessions;
 pub(crate) mod two_factor;

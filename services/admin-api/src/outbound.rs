@@ -3,13 +3,7 @@
 mod transcript;
 mod webhook;
 
-use std::sync::OnceLock;
-use std::time::Duration;
-
 use deskbell_domain::ConversationId;
-use deskbell_http::ssrf::SsrfGuard;
-use deskbell_mail::{Mailer, SendError};
-use deskbell_runtime::Settings;
 use deskbell_store::StoreResult;
 use deskbell_store::model::export::{ChatSelection, FullConversation};
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
@@ -17,29 +11,6 @@ use deskbell_store::model::integration::{AttemptResult, OutboundJob};
 use crate::state::AppState;
 
 pub(crate) use webhook::WebhookPayload;
-
-const TIMEOUT: Duration = Duration::from_secs(15);
-
-pub(crate) struct OutboundClients {
-    pub(crate) guard: SsrfGuard,
-    /// Built lazily, because it loads all root certificates.
-    http: OnceLock<reqwest::Result<reqwest::Client>>,
-    mailer: Option<Result<Mailer, SendError>>,
-}
-
-impl OutboundClients {
-    pub(crate) fn new(settings: &Settings) -> Self {
-        Self {
-            guard: SsrfGuard::new(settings.outgoing.private_hosts.iter().cloned()),
-            http: OnceLock::new(),
-            mailer: settings.email.account().map(|account| Mailer::new(account, TIMEOUT)),
-        }
-    }
-
-    pub(crate) const fn has_email(&self) -> bool {
-        self.mailer.is_some()
-    }
-}
 
 pub(crate) async fn attempt(state: &AppState, job: &OutboundJob) -> StoreResult<AttemptResult> {
     match job.hook_id {

@@ -1,20 +1,21 @@
 //! Every route with its access level, except for the probes that all services have.
 
-use actix_web::Route;
+use Access::{Admin, AdminSession, Anyone, Link, User, UserSession};
+use actix_web::body::BoxBody;
+use actix_web::dev::{ServiceRequest, ServiceResponse};
 use actix_web::http::Method;
-use actix_web::middleware::from_fn;
+use actix_web::middleware::{Next, from_fn};
 use actix_web::web::{self, ServiceConfig};
+use actix_web::{Error, Route};
 use deskbell_http::{DocumentedRoute, get_or_head};
 
-use crate::access::{Access, require_access};
+use crate::access::{Access, authorize};
 use crate::endpoints::{
     api_tokens, auto_replies, blocked_numbers, conversations, export, follow_ups, integrations, invitations,
     live_events, me, notifications, operations, push, quick_replies, reports, routing, session, setup, team,
     webhooks, widget_settings,
 };
 use crate::{admin_panel, link_pages};
-
-use Access::{Admin, AdminSession, Anyone, Link, User, UserSession};
 
 /// The catch-all route, for paths that no other route matches. GET and HEAD only.
 const CATCH_ALL: &str = "/{place:.*}";
@@ -234,5 +235,21 @@ impl Endpoint {
             (self.handler)().method(self.method.clone())
         };
         route.wrap(from_fn(move |request, next| require_access(access, request, next)))
+    }
+}
+
+/// Rejects with a JSON problem under `/api/`, and with an HTML page elsewhere.
+async fn require_access(
+    access: Access,
+    request: ServiceRequest,
+    next: Next<BoxBody>,
+) -> Result<ServiceResponse, Error> {
+    match authorize(access, &request).await {
+        Ok(()) => next.call(request).await,
+        Err(problem) if request.path().starts_with("/api/") => Ok(request.error_response(problem)),
+        Err(problem) => {
+            let page = link_pages::problem_page(&problem);
+            Ok(request.into_response(page))
+        }
     }
 }

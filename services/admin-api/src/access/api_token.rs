@@ -6,7 +6,7 @@ use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use deskbell_domain::team::token::ApiSecret;
 use deskbell_http::Problem;
 
-use super::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Lets secret scanners detect leaked tokens, and distinguishes them from an auth proxy's bearer tokens.

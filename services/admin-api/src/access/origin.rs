@@ -9,7 +9,7 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::{self, HeaderMap};
 use deskbell_http::{Origins, Problem};
 
-use crate::state::SiteConfig;
+use crate::site_config::SiteConfig;
 
 const SEC_FETCH_SITE: &str = "sec-fetch-site";
 

@@ -6,7 +6,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Contact, Conversation};
 use deskbell_store::{Store, StoreResult};
 
-use crate::login::identity::normalize_email;
+use crate::credentials::identity::normalize_email;
 use crate::state::AppState;
 
 /// The maximum number of one customer's conversations to read or delete at a time.

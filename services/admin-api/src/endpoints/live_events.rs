@@ -1,9 +1,12 @@
+mod session;
+
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_http::{ClientIp, Problem};
 
-use crate::access::{CurrentUser, require_same_origin};
-use crate::live::{SessionContext, serve_connection};
+use self::session::{SessionContext, serve_connection};
+use crate::access::require_same_origin;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Stream live events

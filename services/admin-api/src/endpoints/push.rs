@@ -1,5 +1,6 @@
 //! The current user's push notification devices and text delay.
 
+mod body;
 pub(crate) mod edit;
 pub(crate) mod record_shown;
 pub(crate) mod remove_device;
@@ -13,8 +14,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::admin::AuditEntry;
 use serde_json::json;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 async fn own_recipient(state: &AppState, user: &CurrentUser) -> Result<Recipient, Problem> {

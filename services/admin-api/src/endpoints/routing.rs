@@ -1,7 +1,9 @@
 //! Notification routing: groups, rotations, time off, calls, and the routing preview.
 
 pub(crate) mod add_time_off;
+mod body;
 pub(crate) mod preview;
+mod preview_response;
 pub(crate) mod remove_time_off;
 pub(crate) mod save;
 pub(crate) mod show;

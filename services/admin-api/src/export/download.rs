@@ -15,8 +15,8 @@ use deskbell_store::model::export::{ChatSelection, FullConversation};
 use serde_json::json;
 use tokio::sync::mpsc;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// How long to wait for a running export to finish.

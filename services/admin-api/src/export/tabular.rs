@@ -1,11 +1,13 @@
 //! CSV and JSON exports with one row per chat or message.
 
 use deskbell_domain::integrations::csv::CsvFormat;
+use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::{Conversation, Message};
 use deskbell_store::model::export::FullConversation;
 use serde_json::{Value, json};
 
 use super::download::{Download, MESSAGE_PAGE_SIZE};
+use crate::state::AppState;
 use crate::view::conversation_summary::{ConversationFormatter, MESSAGES_MAX};
 
 /// The fields of `ConversationSummary`, most useful first.
@@ -19,7 +21,7 @@ const MESSAGE_COLUMNS: &[&str] =
     &["sent_local", "customer_name", "author", "by", "text", "sent_at", "chat_id", "seq"];
 
 pub(crate) async fn chats_as_json(download: &mut Download) -> anyhow::Result<()> {
-    let (formatter, mut delimiter) = (ConversationFormatter::load(&download.state).await?, "");
+    let (formatter, mut delimiter) = (load_formatter(&download.state).await?, "");
     download.send("[").await?;
     while let Some(chats) = download.next_chats(MESSAGES_MAX).await? {
         for chat in chats {
@@ -83,7 +85,7 @@ async fn write_csv(
         FullConversation,
     ) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    let (formatter, mut has_rows) = (ConversationFormatter::load(&download.state).await?, false);
+    let (formatter, mut has_rows) = (load_formatter(&download.state).await?, false);
     let table = CsvFormat { columns, separator, country: formatter.clock.country() };
     download.send(&table.header()).await?;
     while let Some(chats) = download.next_chats(messages_max).await? {
@@ -93,4 +95,8 @@ async fn write_csv(
         has_rows = true;
     }
     download.send(CsvFormat::footer(has_rows)).await
+}
+
+async fn load_formatter(state: &AppState) -> StoreResult<ConversationFormatter> {
+    ConversationFormatter::load(&state.store, &state.site, state.now()).await
 }

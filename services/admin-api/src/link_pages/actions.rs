@@ -9,9 +9,9 @@ use serde_json::json;
 
 use super::layout::{problem_page, see_other};
 use super::{chat_path, form};
-use crate::access::LinkHolder;
 use crate::audit::Actor;
 use crate::conversations::{change, reply};
+use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 

@@ -6,7 +6,7 @@ use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
 use maud::{DOCTYPE, Markup, html};
 
-use crate::state::SiteConfig;
+use crate::site_config::SiteConfig;
 
 /// Appended to [`POLICY`] for live pages. Their scripts never turn text into markup.
 const LIVE_POLICY: &str =

@@ -11,7 +11,7 @@ use maud::html;
 use super::layout::{list_page, problem_page, see_other};
 use super::status_line::{customer_name, is_waiting, status_line};
 use super::{business_clock, chat_path, is_background_refresh};
-use crate::access::LinkHolder;
+use crate::principal::LinkHolder;
 use crate::state::AppState;
 use crate::view::user::Names;
 

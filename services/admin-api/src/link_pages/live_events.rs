@@ -15,7 +15,8 @@ use deskbell_live::{CloseCode, Connection, Disconnect, Event, hint, reject_conne
 use tokio::net::TcpStream;
 use tokio::time::Instant;
 
-use crate::access::{LinkHolder, find_link_holder, require_same_origin};
+use crate::access::{find_link_holder, require_same_origin};
+use crate::principal::LinkHolder;
 use crate::state::AppState;
 
 /// Minimum time between typing hints.

@@ -13,8 +13,8 @@ use serde::Deserialize;
 use super::chat_view::{Draft, show};
 use super::layout::{problem_page, see_other};
 use super::{chat_path, form};
-use crate::access::LinkHolder;
 use crate::conversations::reply;
+use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 

@@ -19,7 +19,7 @@ use super::chat_view::{Draft, show};
 use super::form;
 use super::layout::problem_page;
 use super::reply::{ReplyForm, submit};
-use crate::access::LinkHolder;
+use crate::principal::LinkHolder;
 use crate::state::AppState;
 
 const READ_TIMEOUT: Duration = Duration::from_secs(30);

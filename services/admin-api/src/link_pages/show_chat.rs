@@ -5,7 +5,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use super::chat_view::{Draft, show};
 use super::is_background_refresh;
 use super::layout::problem_page;
-use crate::access::LinkHolder;
+use crate::principal::LinkHolder;
 use crate::state::AppState;
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, request: HttpRequest) -> HttpResponse {

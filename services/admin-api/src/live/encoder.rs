@@ -9,7 +9,7 @@ use super::frames::ServerFrame;
 use super::name_cache::NameCache;
 use crate::view::conversation::MessageView;
 
-pub(super) fn agent_encoder(name_cache: NameCache, addresses: FileUrlSigner) -> Box<FrameEncoder> {
+pub(crate) fn agent_encoder(name_cache: NameCache, addresses: FileUrlSigner) -> Box<FrameEncoder> {
     Box::new(move |conversation_id, event| match event {
         RoomEvent::Message(message) => {
             let message = &MessageView::new(message, &name_cache.names(), &addresses);
@@ -29,10 +29,10 @@ pub(super) fn agent_encoder(name_cache: NameCache, addresses: FileUrlSigner) -> 
     })
 }
 
-pub(super) fn seen_frame(conversation_id: ConversationId, author: Author, seq: i64) -> Frame {
+pub(crate) fn seen_frame(conversation_id: ConversationId, author: Author, seq: i64) -> Frame {
     Frame::json(&ServerFrame::Seen { conversation_id, author, seq })
 }
 
-pub(super) fn error_frame(code: &str, detail: &str, conversation_id: Option<ConversationId>) -> Frame {
+pub(crate) fn error_frame(code: &str, detail: &str, conversation_id: Option<ConversationId>) -> Frame {
     Frame::json(&ServerFrame::Error { code, detail, conversation_id })
 }

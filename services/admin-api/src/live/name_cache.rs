@@ -6,24 +6,24 @@ use crate::view::user::Names;
 
 /// A cache of users' names for code that cannot await. Cheap to clone.
 #[derive(Clone)]
-pub(super) struct NameCache {
+pub(crate) struct NameCache {
     store: Store,
     names: Arc<Mutex<Arc<Names>>>,
 }
 
 impl NameCache {
-    pub(super) async fn load(store: Store) -> StoreResult<Self> {
+    pub(crate) async fn load(store: Store) -> StoreResult<Self> {
         let names = Names::load(&store).await?;
         Ok(Self { store, names: Arc::new(Mutex::new(Arc::new(names))) })
     }
 
-    pub(super) async fn refresh(&self) -> StoreResult<()> {
+    pub(crate) async fn refresh(&self) -> StoreResult<()> {
         let names = Names::load(&self.store).await?;
         *self.names.lock().expect("the names lock is not poisoned") = Arc::new(names);
         Ok(())
     }
 
-    pub(super) fn names(&self) -> Arc<Names> {
+    pub(crate) fn names(&self) -> Arc<Names> {
         Arc::clone(&self.names.lock().expect("the names lock is not poisoned"))
     }
 }

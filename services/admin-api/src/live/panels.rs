@@ -10,10 +10,10 @@ use deskbell_live::{CloseCode, Frame, Mailbox, QueuedFrame};
 use tokio::sync::Notify;
 
 use super::frames::{PresentAgent, ServerFrame};
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 
 #[derive(Default)]
-pub(super) struct Panels {
+pub(crate) struct Panels {
     inner: Mutex<Inner>,
     changed: Notify,
 }
@@ -37,13 +37,13 @@ struct Panel {
 }
 
 /// Unregisters the panel when dropped.
-pub(super) struct PanelGuard {
+pub(crate) struct PanelGuard {
     panels: Arc<Panels>,
     key: u64,
 }
 
 impl Panels {
-    pub(super) fn open(self: &Arc<Self>, mailbox: &Arc<Mailbox>, user: &CurrentUser) -> PanelGuard {
+    pub(crate) fn open(self: &Arc<Self>, mailbox: &Arc<Mailbox>, user: &CurrentUser) -> PanelGuard {
         let mut inner = self.lock();
         let key = inner.next_key;
         inner.next_key += 1;
@@ -59,16 +59,16 @@ impl Panels {
     }
 
     /// Waits until a panel opens, closes or switches conversation.
-    pub(super) async fn changed(&self) {
+    pub(crate) async fn changed(&self) {
         self.changed.notified().await;
     }
 
-    pub(super) fn broadcast(&self, frame: &Frame) {
+    pub(crate) fn broadcast(&self, frame: &Frame) {
         self.lock().broadcast(frame);
     }
 
     /// Sends presence to all panels, and keeps it for panels that open later.
-    pub(super) fn broadcast_presence(&self, agents: &[PresentAgent]) {
+    pub(crate) fn broadcast_presence(&self, agents: &[PresentAgent]) {
         let frame = Frame::json(&ServerFrame::Presence { agents });
         let mut inner = self.lock();
         inner.available =
@@ -77,17 +77,17 @@ impl Panels {
         inner.presence = Some(frame);
     }
 
-    pub(super) fn available(&self) -> Vec<UserId> {
+    pub(crate) fn available(&self) -> Vec<UserId> {
         self.lock().available.clone()
     }
 
-    pub(super) fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.lock().open.is_empty()
     }
 
     /// Returns one entry per user. If several of their panels are viewing a conversation, the newest panel
     /// wins.
-    pub(super) fn present(&self) -> Vec<PresentUser> {
+    pub(crate) fn present(&self) -> Vec<PresentUser> {
         let inner = self.lock();
         let mut present: BTreeMap<UserId, Option<ConversationId>> = BTreeMap::new();
         for panel in inner.open.values() {
@@ -97,12 +97,12 @@ impl Panels {
         present.into_iter().map(|(user_id, looking_at)| PresentUser { user_id, looking_at }).collect()
     }
 
-    pub(super) fn sessions(&self) -> HashSet<TokenHash> {
+    pub(crate) fn sessions(&self) -> HashSet<TokenHash> {
         self.lock().open.values().map(|panel| panel.session).collect()
     }
 
     /// Closes the panels of an ended session.
-    pub(super) fn log_out(&self, session: TokenHash) {
+    pub(crate) fn log_out(&self, session: TokenHash) {
         for panel in self.lock().open.values().filter(|panel| panel.session == session) {
             panel.mailbox.close(CloseCode::UNAUTHORIZED);
         }
@@ -122,7 +122,7 @@ impl Inner {
 }
 
 impl PanelGuard {
-    pub(super) fn set_viewing(&self, conversation_id: Option<ConversationId>) {
+    pub(crate) fn set_viewing(&self, conversation_id: Option<ConversationId>) {
         let mut inner = self.panels.lock();
         let Some(panel) = inner.open.get_mut(&self.key) else { return };
         if panel.looking_at != conversation_id {

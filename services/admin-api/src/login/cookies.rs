@@ -10,7 +10,7 @@ use actix_web::cookie::{Cookie, SameSite};
 use deskbell_domain::UserId;
 use deskbell_domain::team::token::SessionToken;
 
-use crate::state::SiteConfig;
+use crate::site_config::SiteConfig;
 
 /// The longest lifetime that browsers allow. The store decides when a session expires.
 const MAX_AGE_S: i64 = 400 * 86_400;

@@ -15,14 +15,13 @@ use sha2::Sha256;
 
 use crate::login::cookies;
 use crate::problems::no_such_user;
+use crate::rate_limits::BrowserNonce;
 use crate::state::AppState;
 
-const NONCE_BYTES: usize = 16;
-
-pub(crate) type Nonce = [u8; NONCE_BYTES];
+const NONCE_BYTES: usize = size_of::<BrowserNonce>();
 
 pub(crate) async fn new_cookie(state: &AppState, user: UserId) -> Result<Cookie<'static>, Problem> {
-    let nonce: Nonce = rand::random();
+    let nonce: BrowserNonce = rand::random();
     let mut proof = nonce.to_vec();
     proof.extend_from_slice(&mac(state, user, &nonce).await?.finalize().into_bytes());
     Ok(cookies::known_browser(&state.site, user, URL_SAFE_NO_PAD.encode(proof)))
@@ -33,7 +32,7 @@ pub(crate) async fn recognize(
     state: &AppState,
     request: &HttpRequest,
     user: UserId,
-) -> Result<Option<Nonce>, Problem> {
+) -> Result<Option<BrowserNonce>, Problem> {
     let cookie = request.cookie(&cookies::known_browser_name(&state.site, user));
     let proof = cookie.and_then(|cookie| URL_SAFE_NO_PAD.decode(cookie.value()).ok()).unwrap_or_default();
     let Some((nonce, code)) = proof.split_first_chunk::<NONCE_BYTES>() else { return Ok(None) };
@@ -41,7 +40,7 @@ pub(crate) async fn recognize(
     Ok(is_valid.then_some(*nonce))
 }
 
-async fn mac(state: &AppState, user: UserId, nonce: &Nonce) -> Result<Hmac<Sha256>, Problem> {
+async fn mac(state: &AppState, user: UserId, nonce: &BrowserNonce) -> Result<Hmac<Sha256>, Problem> {
     let key = state.store.browser_key(user).await?.ok_or_else(no_such_user)?;
     let mut mac = Hmac::<Sha256>::new_from_slice(key.as_bytes()).expect("HMAC accepts keys of any length");
     mac.update(b"known browser");

@@ -13,9 +13,9 @@ use deskbell_store::model::user::User;
 use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
-use super::identity::EmailAddress;
 use crate::audit::{self, Actor};
-use crate::state::SiteConfig;
+use crate::credentials::identity::EmailAddress;
+use crate::site_config::SiteConfig;
 use crate::view::invitation::invitation_url;
 
 const LINK_TTL: Duration = Duration::from_secs(86_400);

@@ -12,7 +12,8 @@ use serde::Serialize;
 use serde_json::{Value, json};
 use utoipa::ToSchema;
 
-use super::{TIMEOUT, chat_deleted, failed, failed_permanently, load_chat};
+use super::{chat_deleted, failed, failed_permanently, load_chat};
+use crate::outbound_clients::TIMEOUT;
 use crate::state::AppState;
 use crate::view::conversation_summary::{ConversationFormatter, ConversationSummary, MESSAGES_MAX};
 
@@ -22,7 +23,7 @@ const QUOTED_MAX: usize = 300;
 #[derive(Serialize, ToSchema)]
 #[schema(as = Webhook)]
 pub(crate) struct WebhookPayload<'a> {
-    /// The event type: a `WebhookEvent` value or `test`.
+    /// The event type: a `HookEvent` value or `test`.
     r#type: &'a str,
     /// When the event occurred. Webhooks can arrive out of order.
     timestamp: Timestamp,
@@ -64,7 +65,7 @@ async fn body(state: &AppState, job: &OutboundJob) -> StoreResult<Option<String>
     if job.body.is_some() {
         return Ok(job.body.clone());
     }
-    let formatter = ConversationFormatter::load(state).await?;
+    let formatter = ConversationFormatter::load(&state.store, &state.site, state.now()).await?;
     let data = match load_chat(state, job.conversation_id, MESSAGES_MAX).await? {
         Some(chat) => formatter.summary(&chat),
         None if job.event == TEST_EVENT => formatter.sample(job.created_at),

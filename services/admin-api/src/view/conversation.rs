@@ -8,7 +8,6 @@ use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, V
 use deskbell_domain::phone::{Country, tel_uri};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
-use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, Conversation, Message, Preview};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
@@ -16,7 +15,6 @@ use utoipa::ToSchema;
 
 use super::reachability::ReachabilityView;
 use super::user::{Names, Person};
-use crate::state::AppState;
 
 /// A chat with a customer.
 #[derive(Debug, Serialize, ToSchema)]
@@ -200,13 +198,6 @@ impl ConversationView {
             }
         });
         Ok(views.collect())
-    }
-
-    pub(crate) async fn load(state: &AppState, conversation: Conversation) -> Result<Self, Problem> {
-        let names = Names::load(&state.store).await?;
-        let country = state.site.default_country;
-        let views = Self::load_all(&state.store, vec![conversation], &names, state.now(), country).await;
-        Ok(views?.remove(0))
     }
 
     fn new(

@@ -7,15 +7,15 @@ use deskbell_domain::integrations::transcript::{Transcript, TranscriptEntry};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reports::FunnelStep;
 use deskbell_domain::{ConversationId, Timestamp};
-use deskbell_store::StoreResult;
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::export::FullConversation;
+use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
 use super::user::Names;
-use crate::state::AppState;
+use crate::site_config::SiteConfig;
 
 /// The number of messages to load for a summary.
 pub(crate) const MESSAGES_MAX: i64 = 500;
@@ -71,13 +71,13 @@ pub(crate) struct ConversationFormatter {
 }
 
 impl ConversationFormatter {
-    pub(crate) async fn load(state: &AppState) -> StoreResult<Self> {
-        let settings = state.store.settings().await?.settings;
+    pub(crate) async fn load(store: &Store, site: &SiteConfig, now: Timestamp) -> StoreResult<Self> {
+        let settings = store.settings().await?.settings;
         Ok(Self {
-            names: Names::load(&state.store).await?,
-            clock: settings.clock(state.site.default_country, state.now()),
+            names: Names::load(store).await?,
+            clock: settings.clock(site.default_country, now),
             business_name: settings.business_name,
-            panel_url: state.site.url.clone(),
+            panel_url: site.url.clone(),
         })
     }
 

@@ -7,7 +7,7 @@ use deskbell_store::model::invitation::Invitation;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::state::SiteConfig;
+use crate::site_config::SiteConfig;
 
 /// An invitation to join the team.
 #[derive(Serialize, ToSchema)]

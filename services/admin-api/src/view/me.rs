@@ -5,7 +5,7 @@ use deskbell_store::Store;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 
 /// The authenticated user.
 #[derive(Serialize, ToSchema)]

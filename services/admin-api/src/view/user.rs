@@ -10,7 +10,7 @@ use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::state::SiteConfig;
+use crate::site_config::SiteConfig;
 
 /// The maximum number of users listed. Deskbell isn't designed for larger teams.
 pub(crate) const USERS_MAX: i64 = 1_000;

@@ -12,7 +12,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::{AdminUser, api_token};
+use crate::access::api_token;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// The API token to create.

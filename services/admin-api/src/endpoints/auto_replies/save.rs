@@ -3,8 +3,8 @@ use deskbell_http::{JsonBody, Problem};
 use serde_json::json;
 
 use super::body::AutoRepliesBody;
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Update auto-replies

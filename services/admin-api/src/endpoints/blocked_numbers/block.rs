@@ -4,8 +4,8 @@ use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use serde_json::json;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Block a number

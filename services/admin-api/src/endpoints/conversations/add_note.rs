@@ -12,7 +12,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::note::NoteView;

@@ -6,8 +6,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde_json::Value;
 
-use crate::access::CurrentUser;
-use crate::conversations::change;
+use crate::conversations::{change, load_view};
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -21,7 +21,7 @@ pub(super) async fn apply(
     detail: Value,
 ) -> Result<Json<ConversationView>, Problem> {
     match change::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
-        ChangeOutcome::Done(conversation) => ConversationView::load(state, *conversation).await.map(Json),
+        ChangeOutcome::Done(conversation) => load_view(state, *conversation).await.map(Json),
         ChangeOutcome::ClaimedBy(other) => {
             let names = Names::load(&state.store).await?;
             Err(Problem::conflict(

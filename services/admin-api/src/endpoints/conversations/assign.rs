@@ -8,9 +8,9 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::apply_change;
-use crate::access::CurrentUser;
 use crate::audit;
-use crate::conversations::change;
+use crate::conversations::{change, load_view};
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -64,7 +64,7 @@ pub(crate) async fn handle(
         .await;
     let conversation = result?.ok_or_else(no_such_conversation)?;
     change::broadcast(&state, id, change, me).await;
-    ConversationView::load(&state, conversation).await.map(Json)
+    load_view(&state, conversation).await.map(Json)
 }
 
 impl Assign {

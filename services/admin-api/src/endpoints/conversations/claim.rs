@@ -7,7 +7,7 @@ use deskbell_store::model::conversation::ConversationChange;
 use serde_json::json;
 
 use super::apply_change;
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

@@ -10,7 +10,7 @@ use utoipa::IntoParams;
 use validator::Validate;
 
 use super::apply_change;
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

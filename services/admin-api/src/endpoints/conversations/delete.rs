@@ -9,9 +9,9 @@ use serde_json::json;
 use utoipa::IntoParams;
 use validator::Validate;
 
-use crate::access::AdminUser;
 use crate::audit;
 use crate::conversations::customer_matching::{CONVERSATIONS_MAX, other_conversations};
+use crate::principal::AdminUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 

@@ -10,8 +10,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::conversations::load_view;
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -60,5 +61,5 @@ pub(crate) async fn handle(
     let changed = state.store.update_contact_as_staff(*id, &change, &entry).await?;
     let conversation = changed.ok_or_else(no_such_conversation)?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-    ConversationView::load(&state, conversation).await.map(Json)
+    load_view(&state, conversation).await.map(Json)
 }

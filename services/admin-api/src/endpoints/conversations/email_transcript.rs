@@ -9,8 +9,8 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::problems::{email_not_configured, no_such_conversation};
 use crate::state::AppState;
 

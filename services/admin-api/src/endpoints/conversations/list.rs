@@ -12,11 +12,11 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::pagination::{
     DEFAULT_LIMIT, date_range_filter, decode_cursor, encode_cursor, invalid_param, limit_plus_one,
     search_text, split_page,
 };
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;
@@ -48,7 +48,7 @@ pub(crate) struct ListConversations {
     /// The last day of the date range, inclusive.
     #[param(value_type = Option<String>, format = Date)]
     to: Option<Date>,
-    /// A comma-separated list of response time buckets. See the `WaitBucket` schema for values.
+    /// A comma-separated list of response time buckets. See the `Waited` schema for values.
     #[param(example = "minute,five_minutes")]
     waited: Option<String>,
     /// The day of the week the chat started, where 1 is Monday. Use with `hour`.

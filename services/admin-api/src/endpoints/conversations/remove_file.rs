@@ -7,8 +7,8 @@ use deskbell_domain::{ConversationId, FileId};
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Delete a file

@@ -13,9 +13,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::conversations::change::change;
 use crate::conversations::reply::{new_reply, send_reply};
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::MessageView;

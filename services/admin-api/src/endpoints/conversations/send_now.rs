@@ -5,8 +5,8 @@ use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 
 use super::show;
-use crate::access::CurrentUser;
 use crate::conversations::reply;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 

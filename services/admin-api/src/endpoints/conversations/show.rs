@@ -2,6 +2,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 
+use crate::conversations::load_view;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -15,5 +16,5 @@ pub(crate) async fn handle(
     id: Path<ConversationId>,
 ) -> Result<Json<ConversationView>, Problem> {
     let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
-    ConversationView::load(&state, conversation).await.map(Json)
+    load_view(&state, conversation).await.map(Json)
 }

@@ -2,9 +2,9 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_http::Problem;
 
-use crate::access::AdminUser;
 use crate::export::all_data;
 use crate::export::download::start;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Export all data

@@ -7,10 +7,10 @@ use utoipa::IntoParams;
 use validator::Validate;
 
 use super::{Separator, separator};
-use crate::access::AdminUser;
 use crate::export::download::start;
 use crate::export::tabular;
 use crate::pagination::date_range_filter;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 #[derive(Deserialize, IntoParams, Validate)]

@@ -5,7 +5,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use super::FOLLOW_UPS_MAX;
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::view::user::Names;

@@ -4,7 +4,7 @@ use deskbell_domain::ConversationId;
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Remove a follow-up

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::FOLLOW_UPS_MAX;
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 

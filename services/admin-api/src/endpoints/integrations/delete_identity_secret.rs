@@ -3,7 +3,7 @@ use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_http::Problem;
 
 use super::show_identity_secret::{Identity, update_secrets};
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Delete the identity secret

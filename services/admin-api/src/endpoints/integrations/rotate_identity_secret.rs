@@ -2,7 +2,7 @@ use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
 use super::show_identity_secret::{Identity, update_secrets};
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Generate an identity secret

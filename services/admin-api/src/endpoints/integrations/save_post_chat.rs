@@ -4,8 +4,8 @@ use deskbell_http::{JsonBody, Problem};
 use serde_json::json;
 
 use super::show_post_chat::{self, PostChatBody};
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::problems::email_not_configured;
 use crate::state::AppState;
 

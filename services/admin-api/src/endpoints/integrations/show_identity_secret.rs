@@ -6,8 +6,8 @@ use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// The secret your website uses to sign customer identity tokens.

@@ -14,9 +14,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
 use crate::audit;
-use crate::login::identity::{EmailAddress, PersonName};
+use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::principal::AdminUser;
 use crate::problems::email_taken;
 use crate::state::AppState;
 use crate::view::invitation::InvitationLink;

@@ -5,8 +5,8 @@ use deskbell_http::Problem;
 use serde_json::json;
 
 use super::show::invitation_not_found;
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Revoke an invitation

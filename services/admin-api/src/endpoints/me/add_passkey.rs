@@ -9,9 +9,9 @@ use utoipa::ToSchema;
 use validator::Validate;
 use webauthn_rs::prelude::RegisterPublicKeyCredential;
 
-use crate::access::CurrentUser;
 use crate::audit;
-use crate::login::identity::PersonName;
+use crate::credentials::identity::PersonName;
+use crate::principal::CurrentUser;
 use crate::problems::challenge_gone;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;

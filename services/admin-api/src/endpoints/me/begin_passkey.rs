@@ -6,11 +6,11 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
-use crate::login::credentials::confirm_password;
-use crate::login::passwords::Password;
+use crate::credentials::passwords::Password;
+use crate::login::passkey_challenge::PasskeyChallenge;
+use crate::login::reauthentication::confirm_password;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::passkey::PasskeyChallenge;
 
 /// Your current password.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -5,8 +5,8 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
 use crate::login::two_factor;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Setup details for an authenticator app.

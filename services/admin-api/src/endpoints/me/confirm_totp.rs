@@ -8,9 +8,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::two_factor;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// A code from your authenticator app.

@@ -8,10 +8,10 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
-use crate::login::credentials::confirm_password;
-use crate::login::passwords::Password;
+use crate::credentials::passwords::Password;
+use crate::login::reauthentication::confirm_password;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Your current password.

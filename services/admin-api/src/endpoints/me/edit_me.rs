@@ -7,9 +7,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
-use crate::login::identity::PersonName;
+use crate::credentials::identity::PersonName;
+use crate::principal::CurrentUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::me::Me;

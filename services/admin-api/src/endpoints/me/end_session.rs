@@ -7,8 +7,8 @@ use serde_json::json;
 use uuid::Uuid;
 
 use super::list_sessions::{SESSIONS_MAX, public_id};
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// End a session

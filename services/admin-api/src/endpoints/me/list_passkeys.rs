@@ -3,7 +3,7 @@ use deskbell_http::Problem;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::passkey::PasskeyView;
 

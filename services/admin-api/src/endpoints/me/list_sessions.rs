@@ -6,7 +6,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use uuid::Uuid;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 pub(super) const SESSIONS_MAX: i64 = 100;

@@ -4,9 +4,9 @@ use deskbell_http::Problem;
 use deskbell_live::hint;
 use serde_json::json;
 
-use crate::access::CurrentUser;
 use crate::audit;
 use crate::login::cookies::SessionCookie;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Log out everywhere

@@ -5,8 +5,8 @@ use deskbell_domain::DeliveryId;
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Acknowledge a delivery

@@ -16,8 +16,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::{Validate, ValidationError};
 
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::problems::{no_such_user, number_taken};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;

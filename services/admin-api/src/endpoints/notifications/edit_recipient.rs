@@ -16,8 +16,8 @@ use utoipa::ToSchema;
 use validator::{Validate, ValidationError};
 
 use super::add_recipient::{one_line, parse_email, parse_phone, require_user};
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::problems::{no_such_recipient, number_taken};
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;

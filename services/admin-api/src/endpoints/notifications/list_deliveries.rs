@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::pagination::{DEFAULT_LIMIT, limit_plus_one, parse_id_cursor, search_text, split_page};
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::customer_names::load_customer_names;
 use crate::view::delivery::{DeliveryView, DetailLevel, Step, step, with_attempts};

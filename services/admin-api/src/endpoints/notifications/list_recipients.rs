@@ -10,8 +10,8 @@ use deskbell_store::StoreResult;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
 use crate::background::staff_reachability;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::recipient::RecipientView;
 

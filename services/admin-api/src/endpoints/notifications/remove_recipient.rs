@@ -5,8 +5,8 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::RecipientId;
 use deskbell_http::Problem;
 
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::problems::no_such_recipient;
 use crate::state::AppState;
 

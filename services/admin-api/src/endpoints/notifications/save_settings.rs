@@ -6,7 +6,7 @@ use deskbell_store::model::admin::{SettingsChange, VersionedSettings};
 use serde_json::Value;
 
 use super::settings_body::SettingsBody;
-use crate::access::{AdminUser, CurrentUser};
+use crate::principal::{AdminUser, CurrentUser};
 use crate::state::AppState;
 use crate::{audit, events};
 

@@ -9,7 +9,7 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 use crate::{audit, events};
 

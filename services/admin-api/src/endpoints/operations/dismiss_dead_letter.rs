@@ -5,8 +5,8 @@ use deskbell_http::Problem;
 use serde_json::json;
 
 use super::replay_dead_letter::{audit_target, no_such_dead_letter};
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Dismiss a failed event

@@ -6,8 +6,8 @@ use deskbell_http::Problem;
 use deskbell_store::model::event::OutboxEvent;
 use serde_json::json;
 
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Retry a failed event

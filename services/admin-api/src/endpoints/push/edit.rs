@@ -6,12 +6,12 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use super::body::PushSettings;
 use super::own_recipient;
-use crate::access::CurrentUser;
 use crate::audit;
 use crate::endpoints::notifications::edit_recipient::given;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::push::PushSettings;
 
 /// The fields to update. Omitted fields are unchanged.
 #[derive(Deserialize, Validate, ToSchema)]

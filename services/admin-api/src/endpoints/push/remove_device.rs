@@ -3,7 +3,7 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::DeviceId;
 use deskbell_http::Problem;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Remove a device

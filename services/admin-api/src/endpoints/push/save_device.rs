@@ -10,9 +10,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
+use super::body::DeviceView;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::push::DeviceView;
 
 /// A push subscription, as returned by the browser.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -12,7 +12,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::own_recipient;
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Options for a test push notification.

@@ -1,9 +1,9 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
-use crate::access::CurrentUser;
+use super::body::PushSettings;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::push::PushSettings;
 
 /// Get your notification preferences
 #[utoipa::path(get, path = "/api/v1/me/alerts", operation_id = "show_alerts", tag = "me",

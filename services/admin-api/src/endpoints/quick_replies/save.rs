@@ -5,8 +5,8 @@ use deskbell_store::model::admin::VersionedReplies;
 use serde_json::json;
 
 use super::body::RepliesBody;
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Update quick replies

@@ -11,9 +11,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
 use crate::background::shift_notifications;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::on_call::{ShiftView, TimeOffView};
 

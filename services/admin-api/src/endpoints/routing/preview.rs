@@ -5,9 +5,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use super::body::RoutingBody;
+use super::preview_response::RoutingPreviewView;
 use crate::state::AppState;
-use crate::view::routing::RoutingBody;
-use crate::view::routing_preview::RoutingPreviewView;
 
 /// A simulated chat that never gets a reply.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -4,9 +4,9 @@ use deskbell_domain::TimeOffId;
 use deskbell_http::Problem;
 use deskbell_live::hint;
 
-use crate::access::CurrentUser;
 use crate::audit;
 use crate::background::shift_notifications;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::on_call::TimeOffView;
 

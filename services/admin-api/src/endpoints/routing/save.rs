@@ -6,11 +6,11 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
+use super::body::{RoutingBody, StoredRouting};
 use crate::background::shift_notifications;
 use crate::endpoints::notifications::save_settings::change_settings;
+use crate::principal::AdminUser;
 use crate::state::AppState;
-use crate::view::routing::{RoutingBody, StoredRouting};
 
 /// The routing settings to save.
 #[derive(Deserialize, Validate, ToSchema)]

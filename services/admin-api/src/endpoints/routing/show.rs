@@ -1,8 +1,8 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
+use super::body::StoredRouting;
 use crate::state::AppState;
-use crate::view::routing::StoredRouting;
 
 /// Get routing settings
 #[utoipa::path(get, path = "/api/v1/routing", operation_id = "show_routing", tag = "notifications",

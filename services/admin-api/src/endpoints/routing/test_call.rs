@@ -7,9 +7,9 @@ use deskbell_domain::{DeliveryId, EventId, RecipientId};
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::access::AdminUser;
 use crate::audit;
 use crate::endpoints::notifications::send_test::TestSent;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Place a test call

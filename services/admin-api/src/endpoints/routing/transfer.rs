@@ -7,7 +7,8 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
+use crate::conversations::load_view;
+use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
@@ -42,7 +43,7 @@ pub(crate) async fn handle(
     let group = routing.groups.iter().find(|group| group.id == body.group_id);
     let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "must be an existing group"))?;
     if routing.group(chat.group_id) == Some(group) {
-        return ConversationView::load(&state, chat).await.map(Json);
+        return load_view(&state, chat).await.map(Json);
     }
     state.limits.transfers.check(&user.id)?;
     let first = store.topic_message(&chat).await?;
@@ -60,5 +61,5 @@ pub(crate) async fn handle(
         .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
     state.publish(event);
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
-    ConversationView::load(&state, transferred).await.map(Json)
+    load_view(&state, transferred).await.map(Json)
 }

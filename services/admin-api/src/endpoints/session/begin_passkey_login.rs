@@ -1,8 +1,8 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::{ClientIp, Problem};
 
+use crate::login::passkey_challenge::PasskeyChallenge;
 use crate::state::AppState;
-use crate::view::passkey::PasskeyChallenge;
 
 /// Start a passkey login
 #[utoipa::path(post, path = "/api/v1/session/passkey/begin", operation_id = "begin_passkey_login", tag = "session",

@@ -9,11 +9,11 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::audit;
+use crate::credentials::passwords::{NewPassword, Password};
 use crate::login::cookies::SessionCookie;
-use crate::login::credentials::confirm_password;
-use crate::login::passwords::{NewPassword, Password};
+use crate::login::reauthentication::confirm_password;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Your current and new passwords.

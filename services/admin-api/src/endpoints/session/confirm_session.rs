@@ -9,10 +9,10 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::log_in_with_passkey::{LogInWithPasskey, authenticate_passkey};
-use crate::access::CurrentUser;
-use crate::login::credentials::confirm_password;
-use crate::login::passkeys::wrong_passkey;
-use crate::login::passwords::Password;
+use crate::credentials::passkeys::wrong_passkey;
+use crate::credentials::passwords::Password;
+use crate::login::reauthentication::confirm_password;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Provide either `password` or `passkey`.

@@ -11,8 +11,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::login::identity::EmailAddress;
-use crate::login::passwords::{Caller, Password};
+use crate::credentials::identity::EmailAddress;
+use crate::credentials::passwords::{Caller, Password};
 use crate::login::sessions::LoginMethod;
 use crate::login::{known_browser, sessions, two_factor};
 use crate::state::AppState;

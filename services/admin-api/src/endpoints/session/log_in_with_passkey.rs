@@ -10,7 +10,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 use webauthn_rs::prelude::PublicKeyCredential;
 
-use crate::login::passkeys::wrong_passkey;
+use crate::credentials::passkeys::wrong_passkey;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
 use crate::problems::challenge_gone;

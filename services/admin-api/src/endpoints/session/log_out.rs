@@ -3,8 +3,8 @@ use actix_web::web::Data;
 use deskbell_http::Problem;
 use deskbell_live::hint;
 
-use crate::access::CurrentUser;
 use crate::login::cookies::SessionCookie;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Log out

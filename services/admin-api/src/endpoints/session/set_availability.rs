@@ -6,8 +6,8 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::CurrentUser;
 use crate::background::shift_notifications;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::me::Me;
 

@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_http::Problem;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::me::Me;
 

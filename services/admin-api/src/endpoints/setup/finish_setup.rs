@@ -20,8 +20,8 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit::Actor;
-use crate::login::identity::{EmailAddress, PersonName};
-use crate::login::passwords::NewPassword;
+use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::credentials::passwords::NewPassword;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
 use crate::state::AppState;

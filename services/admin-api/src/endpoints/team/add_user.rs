@@ -8,10 +8,10 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
 use crate::audit;
-use crate::login::identity::{EmailAddress, PersonName};
-use crate::login::passwords::NewPassword;
+use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::credentials::passwords::NewPassword;
+use crate::principal::AdminUser;
 use crate::problems::email_taken;
 use crate::state::AppState;
 use crate::view::user::UserView;

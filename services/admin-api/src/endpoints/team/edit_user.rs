@@ -12,9 +12,9 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
 use crate::audit;
-use crate::login::identity::PersonName;
+use crate::credentials::identity::PersonName;
+use crate::principal::AdminUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::user::UserView;

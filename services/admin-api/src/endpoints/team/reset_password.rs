@@ -2,8 +2,8 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::UserId;
 use deskbell_http::Problem;
 
-use crate::access::AdminUser;
 use crate::login::reset;
+use crate::principal::AdminUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::invitation::ResetLink;

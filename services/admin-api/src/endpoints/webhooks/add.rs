@@ -10,7 +10,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;
 

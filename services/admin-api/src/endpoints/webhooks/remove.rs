@@ -3,7 +3,7 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::WebhookId;
 use deskbell_http::Problem;
 
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Delete a webhook

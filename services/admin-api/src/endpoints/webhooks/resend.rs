@@ -4,8 +4,8 @@ use deskbell_domain::OutboundJobId;
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::access::AdminUser;
 use crate::audit;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 
 /// Resend a webhook or transcript

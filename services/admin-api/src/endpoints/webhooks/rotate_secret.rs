@@ -3,7 +3,7 @@ use deskbell_domain::WebhookId;
 use deskbell_domain::integrations::webhooks::{SECRET_PREFIX, Webhook};
 use deskbell_http::Problem;
 
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::problems::no_such_webhook;
 use crate::state::AppState;
 use crate::view::webhook::WebhookView;

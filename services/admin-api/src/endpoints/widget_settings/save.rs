@@ -6,7 +6,7 @@ use deskbell_store::model::widget_settings::{VersionedWidgetSettings, WidgetSett
 use serde_json::{Value, json};
 
 use super::body::WidgetSettingsBody;
-use crate::access::AdminUser;
+use crate::principal::AdminUser;
 use crate::state::AppState;
 use crate::{audit, events};
 

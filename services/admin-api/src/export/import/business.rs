@@ -23,9 +23,9 @@ use serde_json::Value;
 use super::{ImportOptions, check_times};
 use crate::audit::{self, Actor};
 use crate::bootstrap::generate_password;
+use crate::credentials::identity::EmailAddress;
+use crate::credentials::passwords::{NewPassword, Passwords};
 use crate::export::format::{RecipientLine, TimeOffLine, UserLine};
-use crate::login::identity::EmailAddress;
-use crate::login::passwords::{NewPassword, Passwords};
 
 const NAME_MAX: usize = 100;
 

@@ -1,25 +1,10 @@
 use deskbell_http::Problem;
-use deskbell_runtime::Settings;
 use deskbell_store::model::user::User;
 
-use crate::access::CurrentUser;
-use crate::login::passkeys::Passkeys;
-use crate::login::passwords::{Caller, Password, Passwords};
+use crate::credentials::passwords::{Caller, Password};
+use crate::principal::CurrentUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
-
-/// Cheap to clone.
-#[derive(Clone)]
-pub(crate) struct Credentials {
-    pub(crate) passwords: Passwords,
-    pub(crate) passkeys: Passkeys,
-}
-
-impl Credentials {
-    pub(crate) fn new(settings: &Settings) -> anyhow::Result<Self> {
-        Ok(Self { passwords: Passwords::new(), passkeys: Passkeys::new(&settings.public.admin_url)? })
-    }
-}
 
 /// Re-checks a logged-in user's password, so that an unattended browser is not enough. Rate limited; a wrong
 /// password is reported at the JSON pointer `field`.

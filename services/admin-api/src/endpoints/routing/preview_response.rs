@@ -13,10 +13,10 @@ use deskbell_store::StoreResult;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::on_call::NamedRecipient;
 use crate::background::staff_reachability;
 use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
 use crate::state::AppState;
+use crate::view::on_call::NamedRecipient;
 
 /// A preview of the notifications sent until someone replies, claims the chat, or presses 1 on a call.
 #[derive(Serialize, ToSchema)]

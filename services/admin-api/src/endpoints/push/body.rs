@@ -7,7 +7,7 @@ use deskbell_store::StoreResult;
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use crate::access::CurrentUser;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 
 /// Your notification preferences and registered devices.

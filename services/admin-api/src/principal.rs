@@ -58,7 +58,7 @@ impl CurrentUser {
     }
 
     /// `session` is set to the token's hash, which never matches a real session.
-    pub(super) fn from_api_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
+    pub(crate) fn from_api_token(user: User, token: ApiToken, hash: TokenHash, now: Timestamp) -> Self {
         let User { id, email, name, role, .. } = user;
         Self {
             id,

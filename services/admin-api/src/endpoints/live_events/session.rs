@@ -9,15 +9,15 @@ use bytes::Bytes;
 use deskbell_domain::ConversationId;
 use deskbell_http::{NetworkKey, Problem};
 use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, QueuedFrame, hint, reject_connection};
+use subscriptions::FollowedConversation;
 use tokio::net::TcpStream;
 
-use super::encoder::error_frame;
-use super::frames::{ClientFrame, ServerFrame};
-use super::panels::PanelGuard;
-use crate::access::CurrentUser;
+use crate::live::encoder::error_frame;
+use crate::live::frames::{ClientFrame, ServerFrame};
+use crate::live::panels::PanelGuard;
+use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::user::Person;
-use subscriptions::FollowedConversation;
 
 /// Captured during the WebSocket handshake.
 pub(crate) struct SessionContext {
