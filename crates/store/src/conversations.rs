@@ -71,7 +71,7 @@ methods! {
     /// Excludes follow-ups whose notice is already planned.
     pub read follow_ups_due(now: Timestamp, limit: i64) -> Vec<FollowUp> => follow_ups;
     /// Plans the notice, once, unless the follow-up was changed meanwhile.
-    pub change plan_follow_up_reminder(follow_up: FollowUp, is_at_desk: bool, clock: &dyn Clock, default_country: Country) -> () => follow_ups;
+    pub change plan_follow_up_reminder(follow_up: FollowUp, is_online: bool, clock: &dyn Clock, default_country: Country) -> () => follow_ups;
 
     /// Also plans the teammate's notice, unless they are already the assignee. `None` if not found.
     pub change assign_conversation(

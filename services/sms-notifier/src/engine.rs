@@ -15,7 +15,7 @@ mod reconcile;
 mod send;
 mod settle;
 mod status_report;
-mod warnings;
+mod unreachable_recipients;
 
 use std::fmt;
 use std::sync::atomic::AtomicBool;

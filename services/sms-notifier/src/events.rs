@@ -8,8 +8,9 @@ use deskbell_domain::integrations::webhooks::WebhookEvent;
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::network::{NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::notices::planner::Notification;
 use deskbell_domain::notices::recipients::Notice;
-use deskbell_domain::{ConversationId, EventId, Timestamp};
+use deskbell_domain::{EventId, Timestamp};
 use deskbell_events::DecodeError;
 use deskbell_events::v1::{self, ChatEvent, Envelope, Event, UrgentReason};
 
@@ -20,14 +21,6 @@ pub struct DecodedEvent {
     pub occurred_at: Option<Timestamp>,
     /// `None` for events that don't notify anyone.
     pub notification: Option<Notification>,
-}
-
-#[derive(Clone, Debug)]
-pub struct Notification {
-    pub notice: Notice,
-    pub conversation_id: Option<ConversationId>,
-    /// The business name is filled in during planning.
-    pub facts: NoticeFacts,
 }
 
 /// A message that can't be decoded, so retrying won't help.

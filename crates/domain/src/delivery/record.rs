@@ -119,16 +119,9 @@ impl Delivery {
         let now = clock.now();
         let waiting_s = self.facts.waiting_s.saturating_add(now.since(self.created_at).as_secs() / 60 * 60);
         let new = NewDelivery {
-            id: DeliveryId::mint(clock),
-            event_id: EventId::mint(clock),
             conversation_id: self.conversation_id,
-            recipient: None,
-            provider: "",
-            kind: self.kind,
-            facts: NoticeFacts { waiting_s, ..self.facts },
-            suppressed: None,
             due_at: now.plus(BATCH_DELAY),
-            text_after_s: 0,
+            ..NewDelivery::new("", self.kind, NoticeFacts { waiting_s, ..self.facts }, clock)
         };
         let Self { recipient_id, recipient_name, recipient_role, phone, provider, .. } = self;
         Self { recipient_id, recipient_name, recipient_role, phone, provider, ..Self::planned(new, now) }
@@ -242,6 +235,24 @@ pub struct NewDelivery {
     pub due_at: Timestamp,
     /// See [`Delivery::text_after_s`].
     pub text_after_s: i32,
+}
+
+impl NewDelivery {
+    /// A delivery that's due now, with its own event ID and no chat or recipient.
+    pub fn new(provider: &'static str, kind: NoticeKind, facts: NoticeFacts, clock: &dyn Clock) -> Self {
+        Self {
+            id: DeliveryId::mint(clock),
+            event_id: EventId::mint(clock),
+            conversation_id: None,
+            recipient: None,
+            provider,
+            kind,
+            facts,
+            suppressed: None,
+            due_at: clock.now(),
+            text_after_s: 0,
+        }
+    }
 }
 
 /// A snapshot of the recipient at planning time.

@@ -265,7 +265,7 @@ pub struct Assignment<'a> {
     pub by: (UserId, &'a str),
     pub to: Assignee,
     /// Whether the new assignee has the panel open and is not away.
-    pub is_at_desk: bool,
+    pub is_online: bool,
 }
 
 /// A user's reminder about a conversation. Lasts until they remove it, or handle the chat once it is due.

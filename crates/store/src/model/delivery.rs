@@ -38,8 +38,6 @@ pub(crate) fn delivery_columns() -> _ {
     )
 }
 
-pub(crate) const CUSTOMER_ROLE: &str = "customer";
-
 /// One request to the provider.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = attempts)]

@@ -3,12 +3,13 @@
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
+use deskbell_domain::notices::planner::Planner;
 use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::token::TokenHash;
-use deskbell_domain::{ClientMessageId, ConversationId, DeliveryId, Timestamp};
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::prelude::*;
 
 use super::conversation::Conversation;
@@ -34,8 +35,8 @@ pub(crate) struct OfflineReplyRow {
     pub(crate) phone_since_seq: i64,
 }
 
-/// The data that a [`Texting`] borrows, read in one transaction.
-pub(crate) struct TextingSetup {
+/// The inputs of [`Planner`] and [`OfflineReplyPolicy`], read in one transaction.
+pub(crate) struct PlanningContext {
     pub(crate) settings: NotificationSettings,
     pub(crate) default_country: Country,
     pub(crate) sender: Option<SenderKind>,
@@ -43,7 +44,7 @@ pub(crate) struct TextingSetup {
     pub(crate) recipients: Vec<Recipient>,
 }
 
-impl TextingSetup {
+impl PlanningContext {
     pub(crate) fn rules(&self) -> OfflineReplyPolicy<'_> {
         let Self { settings, default_country, sender, email, recipients } = self;
         OfflineReplyPolicy {
@@ -55,11 +56,14 @@ impl TextingSetup {
         }
     }
 
-    pub(crate) const fn provider(&self) -> &'static str {
-        match self.sender {
+    pub(crate) fn planner<'a>(&'a self, clock: &'a dyn Clock) -> Planner<'a> {
+        let sms_provider = match self.sender {
             Some(SenderKind::OneWay | SenderKind::TwoWay) => TWILIO,
             Some(SenderKind::Simulated) | None => DRY_RUN,
-        }
+        };
+        let Self { settings, recipients, email, .. } = self;
+        let (has_email, now) = (email.is_some(), clock.now());
+        Planner { settings, recipients, sms_provider, has_email, bundles_backlog: false, clock, now }
     }
 }
 

@@ -11,6 +11,7 @@ pub(crate) mod deliveries;
 pub(crate) mod dispatch_context;
 pub(crate) mod due;
 pub(crate) mod email;
+pub(crate) mod enqueue;
 mod forwarding;
 pub(crate) mod inbound_sms;
 pub(crate) mod known_chats;

@@ -1,8 +1,11 @@
 //! A fake notifier: plans deliveries, creates attempts with links, and records their outcomes.
 
+use std::sync::Mutex;
+use std::time::Duration;
+
 use deskbell_domain::delivery::{
-    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, DeliveryRecipient, DeliveryState, Jitter, Lookup,
-    NewAttempt, NewDelivery, ProviderStatus, SendOutcome, StatusReport,
+    AttemptEvent, AttemptOutcome, Delivery, DeliveryPolicy, DeliveryState, Jitter, Lookup, NewAttempt,
+    NewDelivery, ProviderStatus, SendOutcome, StatusReport,
 };
 use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
 use deskbell_domain::notices::dispatch::ClaimRequest;
@@ -11,10 +14,8 @@ use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::token::LinkToken;
-use deskbell_domain::{AttemptId, Clock as _, ConversationId, DeliveryId, EventId};
+use deskbell_domain::{AttemptId, Clock as _, ConversationId, EventId};
 use deskbell_store::{AttemptEnd, DeliveryChange};
-use std::sync::Mutex;
-use std::time::Duration;
 
 use crate::harness::TestApp;
 
@@ -77,26 +78,14 @@ async fn plan(
 ) {
     let now = app.clock.now();
     let plan = |event_id: EventId, _: &_, recipients: &[Recipient]| {
+        let (business_name, preview) = ("Acme".to_owned(), "Hello".to_owned());
+        let facts = NoticeFacts { business_name, preview, ..NoticeFacts::default() };
         let to = |recipient: &Recipient| NewDelivery {
-            id: DeliveryId::mint(&*app.clock),
             event_id,
             conversation_id: chat,
-            recipient: Some(DeliveryRecipient {
-                id: recipient.id,
-                name: recipient.name.clone(),
-                role: recipient.role,
-                phone: recipient.phone.as_e164().to_owned(),
-            }),
-            provider: "twilio",
-            kind,
-            facts: NoticeFacts {
-                business_name: "Acme".to_owned(),
-                preview: "Hello".to_owned(),
-                ..NoticeFacts::default()
-            },
-            suppressed: None,
+            recipient: Some(recipient.into()),
             due_at: now.plus(delay),
-            text_after_s: 0,
+            ..NewDelivery::new("twilio", kind, facts.clone(), &*app.clock)
         };
         recipients.iter().map(to).collect()
     };

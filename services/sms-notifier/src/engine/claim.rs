@@ -30,7 +30,7 @@ macro_rules! claim_request {
             default_country: $engine.options.default_country,
             prepare: &|delivery, summary, settings| $engine.prepare(delivery, summary, settings),
             plan_cap_warning: &|warning, settings, recipients| {
-                $engine.plan_cap_warning(warning, settings, recipients)
+                $engine.planner($engine.provider.name(), settings, recipients).daily_limit(warning)
             },
         }
     };

@@ -3,15 +3,12 @@
 use std::collections::HashMap;
 use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::Duration;
 
-use deskbell_domain::delivery::{CALL, DRY_RUN, DeliveryReason, DeliveryRecipient, NewDelivery, PUSH};
-use deskbell_domain::notices::bundling::BATCH_DELAY;
-use deskbell_domain::notices::channels::plan_all_channels;
-use deskbell_domain::notices::recipients::{Disposition, RecipientPlan, plan};
+use deskbell_domain::delivery::{CALL, PUSH};
+use deskbell_domain::notices::planner::{Notification, Planner};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{DeadLetterId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;
 use deskbell_store::model::claim::{NOTIFIER, PlanEvent};
 use deskbell_store::model::event::DeadLetter;
@@ -20,11 +17,8 @@ use deskbell_store::{Claim, ClaimedAttempt};
 use super::claim::{self, claim_request};
 use super::hints::hint_for_claimed;
 use super::{Engine, StepError};
-use crate::events::{DecodedEvent, InvalidEvent, Notification, decode_event};
+use crate::events::{DecodedEvent, InvalidEvent, decode_event};
 use crate::fault_injection::FaultPoint;
-
-/// An event this old was held up by the broker or by this service.
-const LATE_THRESHOLD: Duration = Duration::from_secs(5);
 
 /// An undecoded broker message.
 #[derive(Clone, Copy, Debug)]
@@ -101,8 +95,13 @@ impl Engine {
         let has_push_or_call = AtomicBool::new(false);
         let plan: &PlanEvent<'_> = &|event_id, settings, recipients| {
             let Some((notification, occurred_at)) = notifications.get(&event_id) else { return Vec::new() };
-            let planned =
-                self.plan((event_id, provider), notification, settings, recipients, (*occurred_at, now));
+            let planner = Planner { now, ..self.planner(provider, settings, recipients) };
+            let planned = planner.event(event_id, notification, *occurred_at);
+            if planned.iter().any(|delivery| delivery.recipient.is_none()) {
+                tracing::warn!(
+                    "no one to text about this chat; add a number under Mobile Notifications > Recipients"
+                );
+            }
             has_push_or_call.fetch_or(
                 planned.iter().any(|planned| [PUSH, CALL].contains(&planned.provider)),
                 Ordering::Relaxed,
@@ -151,82 +150,14 @@ impl Engine {
         }
     }
 
-    /// Plans texts for `provider`, plus the matching emails, pushes, and calls.
-    pub(super) fn plan(
-        &self,
-        (event_id, provider): (EventId, &'static str),
-        notification: &Notification,
-        settings: &NotificationSettings,
-        recipients: &[Recipient],
-        (occurred_at, now): (Timestamp, Timestamp),
-    ) -> Vec<NewDelivery> {
-        let text = |planned: &RecipientPlan<'_>| {
-            let mut text = self.delivery(event_id, notification, settings, planned, (occurred_at, now));
-            if let Some(to) = planned.recipient {
-                text.facts.recap_for(to, &notification.notice, recipients);
-            }
-            NewDelivery { provider, ..text }
-        };
-        let texts = |people: &[Recipient]| {
-            plan(&notification.notice, settings, people, now).iter().map(text).collect()
-        };
-        // Give calls the lower IDs: a release without call support would drop a text in favor of a later
-        // delivery.
-        let mut deliveries = Vec::new();
-        if notification.notice.kind.is_urgent() && settings.routing.urgent.call_after_min.is_some() {
-            let called = plan(&notification.notice, settings, recipients, now)
-                .into_iter()
-                .filter(|planned| planned.is_called);
-            // Suppress calls now: without an account, no notifier may be running to reject them.
-            let suppressed = (provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
-            deliveries.extend(called.map(|planned| NewDelivery {
-                provider: CALL,
-                suppressed,
-                ..text(&planned)
-            }));
-        }
-        deliveries.extend(plan_all_channels(recipients, self.plans_emails(), &texts));
-        if deliveries.iter().any(|delivery| delivery.recipient.is_none()) {
-            tracing::warn!(
-                "no one to text about this chat; add a phone number under Mobile Notifications > Recipients"
-            );
-        }
-        deliveries
-    }
-
-    fn delivery(
-        &self,
-        event_id: EventId,
-        notification: &Notification,
-        settings: &NotificationSettings,
-        planned: &RecipientPlan<'_>,
-        (occurred_at, now): (Timestamp, Timestamp),
-    ) -> NewDelivery {
-        let (kind, due_at, suppressed) = match planned.disposition {
-            Disposition::Send { kind, not_before } => (kind, not_before, None),
-            Disposition::Suppress(reason) => (notification.notice.kind, now, Some(reason)),
-        };
-        let late = now.since(occurred_at);
-        let mut facts = notification.facts.clone();
-        facts.waiting_s = facts.waiting_s.saturating_add(late.as_secs() / 60 * 60);
-        // Delay overdue or late notices briefly so that a backlog is sent as one bundle.
-        let is_backlog = self.options.flood.texts_max > 0 && (facts.is_overdue() || late >= LATE_THRESHOLD);
-        let due_at = if is_backlog { due_at.max(now.plus(BATCH_DELAY)) } else { due_at };
-        facts.on_duty = planned.on_call.map(|person| person.name.clone());
-        let back_at = planned.recipient.and_then(|person| person.away_until(now));
-        facts.waits_for_return = back_at.is_some_and(|at| now < at && at <= due_at);
-        facts.business_name.clone_from(&settings.business_name);
-        NewDelivery {
-            id: DeliveryId::mint(self.clock()),
-            event_id,
-            conversation_id: notification.conversation_id,
-            recipient: planned.recipient.map(DeliveryRecipient::from),
-            provider: self.provider.name(),
-            kind,
-            facts,
-            suppressed,
-            due_at,
-            text_after_s: 0,
-        }
+    pub(super) fn planner<'a>(
+        &'a self,
+        sms_provider: &'static str,
+        settings: &'a NotificationSettings,
+        recipients: &'a [Recipient],
+    ) -> Planner<'a> {
+        let (clock, has_email) = (self.clock(), self.plans_emails());
+        let bundles_backlog = self.options.flood.texts_max > 0;
+        Planner { settings, recipients, sms_provider, has_email, bundles_backlog, clock, now: clock.now() }
     }
 }

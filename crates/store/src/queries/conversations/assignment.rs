@@ -1,17 +1,15 @@
 //! Assigns a conversation to a teammate and queues their notification in one transaction.
 
-use deskbell_domain::delivery::{Delivery, NewDelivery};
 use deskbell_domain::notices::assignment::AssignmentNotice;
-use deskbell_domain::notices::channels::plan_all_channels;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId};
+use deskbell_domain::{Clock, ConversationId, EventId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::reachability;
-use super::{Conn, audit, conversation, events, lifecycle};
+use super::notices::enqueue::{enqueue, planning_context};
+use super::{Conn, audit, conversation, lifecycle};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
 use crate::schema::conversations;
@@ -41,8 +39,7 @@ pub(crate) async fn assign_conversation(
             .await?;
         audit::write_audit(conn, entry).await?;
         let occasion = AssignmentNotice::Assigned { assigner: assignment.by.1 };
-        let notice =
-            DirectNotice { to: assignment.to, is_at_desk: assignment.is_at_desk, occasion, event_id };
+        let notice = DirectNotice { to: assignment.to, is_online: assignment.is_online, occasion, event_id };
         notify(conn, &chat, notice, clock, default_country).await?;
         conversation::conversation(conn, id).await
     })
@@ -52,7 +49,7 @@ pub(crate) async fn assign_conversation(
 #[derive(Clone, Copy)]
 pub(super) struct DirectNotice<'a> {
     pub(super) to: Assignee,
-    pub(super) is_at_desk: bool,
+    pub(super) is_online: bool,
     pub(super) occasion: AssignmentNotice<'a>,
     /// The notices are only sent if the assignment or follow-up still has this ID when they're due.
     pub(super) event_id: EventId,
@@ -62,11 +59,11 @@ pub(super) struct DirectNotice<'a> {
 pub(super) async fn notify(
     conn: &mut Conn,
     chat: &Conversation,
-    DirectNotice { to, is_at_desk, occasion, event_id }: DirectNotice<'_>,
+    DirectNotice { to, is_online, occasion, event_id }: DirectNotice<'_>,
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
-    let setup = reachability::setup(conn, default_country).await?;
+    let setup = planning_context(conn, default_country).await?;
     let is_target = |person: &&Recipient| match to {
         Assignee::User(user) => person.user_id == Some(user),
         Assignee::Recipient(id) => person.id == id,
@@ -75,23 +72,9 @@ pub(super) async fn notify(
     let first = conversation::topic_message(conn, chat).await?;
     let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
     let now = clock.now();
-    let notice = |person: &Recipient| {
-        let due_at = occasion.due_at(person, is_at_desk, &setup.settings, now);
-        NewDelivery {
-            id: DeliveryId::mint(clock),
-            event_id,
-            conversation_id: Some(chat.id),
-            recipient: Some(person.into()),
-            provider: setup.provider(),
-            kind: occasion.kind(),
-            facts: occasion.facts(chat.name.as_deref(), preview, &setup.settings),
-            suppressed: due_at.err(),
-            due_at: due_at.unwrap_or(now),
-            text_after_s: 0,
-        }
-    };
-    let texts = |people: &[Recipient]| people.iter().map(notice).collect();
-    let notices = plan_all_channels(std::slice::from_ref(person), setup.email.is_some(), &texts);
-    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
-    events::insert_deliveries(conn, &notices).await
+    let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
+    let planned = setup.planner(clock).direct(event_id, chat.id, (occasion.kind(), &facts), |to| {
+        (to.id == person.id).then(|| occasion.due_at(to, is_online, &setup.settings, now))
+    });
+    enqueue(conn, planned, now).await
 }

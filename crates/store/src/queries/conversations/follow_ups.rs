@@ -73,7 +73,7 @@ pub(crate) async fn follow_ups_due(
 pub(crate) async fn plan_follow_up_reminder(
     conn: &mut Conn,
     follow_up: FollowUp,
-    is_at_desk: bool,
+    is_online: bool,
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
@@ -91,7 +91,7 @@ pub(crate) async fn plan_follow_up_reminder(
         let Some(chat) = conversation::conversation(conn, id).await? else { return Ok(()) };
         let notice = DirectNotice {
             to: Assignee::User(user_id),
-            is_at_desk,
+            is_online,
             occasion: AssignmentNotice::FollowUp,
             event_id,
         };

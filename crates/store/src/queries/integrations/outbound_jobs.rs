@@ -1,18 +1,15 @@
 //! Job queue for webhooks and transcripts. Delivery is at least once, with a stable ID.
 
-use deskbell_domain::integrations::webhooks::{RETRY_DELAY_MAX, TEST_EVENT, WebhookDisabledReason, retry_at};
-use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::integrations::webhooks::{RETRY_DELAY_MAX, TEST_EVENT, retry_at};
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock, OutboundJobId, Timestamp, WebhookId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::reachability;
-use super::routing::on_call::plan_system_notice;
-use super::{Conn, audit, events, webhooks};
+use super::notices::enqueue::{enqueue, planning_context};
+use super::{Conn, audit, webhooks};
 use crate::model::admin::AuditEntry;
 use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
 use crate::schema::outgoing as table;
@@ -126,30 +123,15 @@ pub(crate) async fn settle_outbound_job(
         let Some(webhook) = webhook.filter(|webhook| before.as_ref() != Some(webhook)) else { return Ok(()) };
         webhooks::save(conn, &webhook).await?;
         match disable_reason {
-            Some(reason) => notify_owner(conn, &webhook.host(), reason, clock, default_country).await,
+            Some(reason) => {
+                let setup = planning_context(conn, default_country).await?;
+                enqueue(conn, setup.planner(clock).webhook_disabled(&webhook.host(), reason), clock.now())
+                    .await
+            }
             None => Ok(()),
         }
     })
     .await
-}
-
-async fn notify_owner(
-    conn: &mut Conn,
-    host: &str,
-    reason: WebhookDisabledReason,
-    clock: &dyn Clock,
-    default_country: Country,
-) -> QueryResult<()> {
-    let setup = reachability::setup(conn, default_country).await?;
-    let by_rank = setup.recipients.iter().min_by_key(|person| {
-        (person.is_sms_unreachable(), person.role != RecipientRole::Owner, person.position)
-    });
-    let Some(owner) = by_rank else { return Ok(()) };
-    let cause =
-        if reason == WebhookDisabledReason::Gone { "returned 410 Gone" } else { "has failed for 5 days" };
-    let planned =
-        plan_system_notice(&setup, NoticeKind::WebhookDisabled, owner.id, &format!("{host} {cause}."), clock);
-    events::insert_deliveries(conn, &planned).await
 }
 
 pub(crate) async fn retry_outbound_job(

@@ -9,9 +9,10 @@ use deskbell_domain::{AttemptId, ConversationId, EventId, Timestamp};
 use diesel::QueryResult;
 
 use super::business::settings;
+use super::enqueue::{enqueue, planning_context};
 use super::events::{insert_deliveries, insert_inbox};
 use super::integrations::{enqueue, webhooks};
-use super::offline_replies::{reachability, send_checks, visitor_keys};
+use super::offline_replies::{send_checks, visitor_keys};
 use super::team::recipients;
 use super::transitions::write_deliveries;
 use super::{Conn, PipelinedConn, budgets, chat_numbers, dispatch_context, due};
@@ -95,7 +96,7 @@ async fn grant(
         attempt.chat_number = chat_numbers::assign(conn, text, request).await?;
     }
     if !customer_replies.is_empty() {
-        let setup = reachability::setup(conn, request.default_country).await?;
+        let setup = planning_context(conn, request.default_country).await?;
         let checks = send_checks::load(conn, &customer_replies, setup.rules(), request).await?;
         dispatch.dispatch_to_customers(customer_replies, checks);
         for (text, attempt) in dispatch.granted.iter().filter(|(text, _)| text.delivery.is_to_customer()) {
@@ -115,9 +116,7 @@ async fn grant(
     )?;
     if let Some(warning) = warning {
         let planned = (request.plan_cap_warning)(warning, &business.settings, &business.recipients);
-        let planned: Vec<_> =
-            planned.into_iter().map(|notice| Delivery::planned(notice, request.now)).collect();
-        insert_deliveries(conn, &planned).await?;
+        enqueue(conn, planned, request.now).await?;
     }
     Ok(Claim::from_dispatch(dispatch, request.now.plus(request.policy.lease)))
 }

@@ -1,25 +1,23 @@
 //! Tracks whether a customer can be reached by text or email.
 
 use deskbell_domain::conversations::Via;
-use deskbell_domain::delivery::{Delivery, DeliveryReason, EMAIL, NewDelivery};
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::fits_in_text;
-use deskbell_domain::offline_replies::{Destination, EmailAudience, SenderKind};
+use deskbell_domain::offline_replies::Destination;
 use deskbell_domain::phone::Country;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::business::settings;
-use super::notices::budgets;
-use super::team::recipients;
+use super::notices::enqueue::planning_context;
 use super::{Conn, events, privacy, send_checks, suppressions};
 use crate::model::conversation::Conversation;
-use crate::model::delivery::{CUSTOMER_ROLE, delivery_columns};
+use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{
-    OfflineReplyProgress, OfflineReplyRow, OfflineReplyStatus, TextingSetup, VisitorChannels,
+    OfflineReplyProgress, OfflineReplyRow, OfflineReplyStatus, PlanningContext, VisitorChannels,
 };
 use crate::schema::{conversations, customer_reach, deliveries};
 
@@ -95,21 +93,10 @@ pub(crate) async fn confirm_phone(
         .map(drop)
 }
 
-pub(crate) async fn setup(conn: &mut Conn, default_country: Country) -> QueryResult<TextingSetup> {
-    let (stored, sender, email, recipients) = run_all!(
-        conn,
-        settings::settings(conn),
-        budgets::announced::<SenderKind>(conn),
-        budgets::announced::<EmailAudience>(conn),
-        recipients::recipients(conn)
-    )?;
-    Ok(TextingSetup { settings: stored.settings, default_country, sender, email, recipients })
-}
-
 /// Resolves the entered phone number and email address to a reply destination, or the reason there is none.
 pub(crate) async fn destination(
     conn: &mut Conn,
-    setup: &TextingSetup,
+    setup: &PlanningContext,
     phone: Option<&str>,
     email: Option<&str>,
 ) -> QueryResult<Result<Destination, DeliveryReason>> {
@@ -117,43 +104,25 @@ pub(crate) async fn destination(
     Ok(setup.rules().destination(phone, email, &silenced))
 }
 
-/// Inserts a delivery to a chat's customer. One without a destination is stored with its reason, so that it is
-/// logged and followed up like a failed text.
+/// Queues a text or email to a chat's customer.
 pub(crate) async fn enqueue_delivery(
     conn: &mut Conn,
     chat: &Conversation,
-    (kind, facts): (NoticeKind, NoticeFacts),
+    notice: (NoticeKind, NoticeFacts),
     to: Result<Destination, DeliveryReason>,
-    setup: &TextingSetup,
+    setup: &PlanningContext,
     clock: &dyn Clock,
 ) -> QueryResult<DeliveryId> {
-    let (now, mut provider) = (clock.now(), setup.provider());
     match &to {
-        Ok(Destination { via: Via::Text, address }) => bind_phone(conn, chat.id, address, now).await?,
+        Ok(Destination { via: Via::Text, address }) => {
+            bind_phone(conn, chat.id, address, clock.now()).await?;
+        }
         Ok(Destination { via: Via::Mail, address }) => {
             diesel::update(row(chat.id)).set(customer_reach::email.eq(address)).execute(conn).await?;
-            provider = EMAIL;
         }
         Err(_) => {}
     }
-    let planned = NewDelivery {
-        id: DeliveryId::mint(clock),
-        event_id: EventId::mint(clock),
-        conversation_id: Some(chat.id),
-        recipient: None,
-        provider,
-        kind,
-        facts: NoticeFacts { business_name: setup.settings.business_name.clone(), ..facts },
-        suppressed: to.as_ref().err().copied(),
-        due_at: now,
-        text_after_s: 0,
-    };
-    let delivery = Delivery {
-        recipient_name: chat.name.clone().unwrap_or_else(|| "Customer".to_owned()),
-        recipient_role: CUSTOMER_ROLE.to_owned(),
-        phone: to.map(|to| to.address).unwrap_or_default(),
-        ..Delivery::planned(planned, now)
-    };
+    let delivery = setup.planner(clock).for_customer((chat.id, chat.name.as_deref()), notice, to);
     events::insert_deliveries(conn, [&delivery]).await?;
     Ok(delivery.id)
 }
@@ -165,7 +134,7 @@ pub(crate) async fn customer_reachability(
     default_country: Country,
     now: Timestamp,
 ) -> QueryResult<Vec<OfflineReplyStatus>> {
-    let setup = setup(conn, default_country).await?;
+    let setup = planning_context(conn, default_country).await?;
     let rules = setup.rules();
     let addresses: Vec<String> =
         chats.iter().flat_map(|chat| rules.addresses(chat.phone.as_deref(), chat.email.as_deref())).collect();

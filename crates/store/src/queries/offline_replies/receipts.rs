@@ -16,6 +16,7 @@ use diesel_async::RunQueryDsl;
 
 use super::business::auto_reply_rules;
 use super::conversations::{auto_replies, conversation};
+use super::notices::enqueue::planning_context;
 use super::{Conn, reachability};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::OfflineReplyRow;
@@ -66,7 +67,7 @@ pub(crate) async fn plan(
         return Ok(());
     }
 
-    let setup = reachability::setup(conn, default_country).await?;
+    let setup = planning_context(conn, default_country).await?;
     if !setup.rules().texts_enabled() {
         return Ok(());
     }

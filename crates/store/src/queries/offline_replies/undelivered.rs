@@ -3,14 +3,10 @@
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::courtesy::needs_no_reply;
-use deskbell_domain::delivery::{Delivery, DeliveryReason, NewDelivery};
-use deskbell_domain::notices::channels::plan_all_channels;
-use deskbell_domain::notices::facts::NoticeFacts;
-use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::offline_replies::{OfflineReplyPolicy, UndeliveredReply};
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
+use deskbell_domain::offline_replies::UndeliveredReply;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, Timestamp};
+use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -18,7 +14,8 @@ use diesel::sql_types::Bool;
 use diesel_async::RunQueryDsl;
 
 use super::conversations::conversation;
-use super::{Conn, events, reachability, suppressions};
+use super::notices::enqueue::{enqueue, planning_context};
+use super::{Conn, reachability, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OptOutReason;
@@ -86,7 +83,7 @@ async fn fall_back_to_email(
     if text.is_email() || text.phone.is_empty() || text.facts.is_text_only() {
         return Ok(false);
     }
-    let setup = reachability::setup(conn, default_country).await?;
+    let setup = planning_context(conn, default_country).await?;
     let to @ Ok(_) = reachability::destination(conn, &setup, None, chat.email.as_deref()).await? else {
         return Ok(false);
     };
@@ -142,8 +139,8 @@ pub(crate) async fn notify_staff(
         return Ok(());
     };
     let first = conversation::messages(conn, chat.id, 0, 1).await?.messages.pop();
-    let setup = reachability::setup(conn, default_country).await?;
-    let (now, event_id) = (clock.now(), EventId::mint(clock));
+    let setup = planning_context(conn, default_country).await?;
+    let now = clock.now();
     let urgent =
         conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
     let undelivered = UndeliveredReply {
@@ -158,22 +155,5 @@ pub(crate) async fn notify_staff(
         has_email: chat.email.is_some(),
         urgent_message: urgent.as_deref().filter(|_| chat.is_urgent(now)),
     };
-    let notice = |facts: &NoticeFacts, person: &Recipient, due_at| NewDelivery {
-        id: DeliveryId::mint(clock),
-        event_id,
-        conversation_id: Some(chat.id),
-        recipient: Some(person.into()),
-        provider: setup.provider(),
-        kind: NoticeKind::ReplyUndelivered,
-        facts: facts.clone(),
-        suppressed: None,
-        due_at,
-        text_after_s: 0,
-    };
-    let notices = plan_all_channels(&setup.recipients, setup.email.is_some(), &|recipients| {
-        let (facts, targets) = undelivered.notices(&OfflineReplyPolicy { recipients, ..setup.rules() }, now);
-        targets.into_iter().map(|(person, due_at)| notice(&facts, person, due_at)).collect()
-    });
-    let notices: Vec<_> = notices.into_iter().map(|notice| Delivery::planned(notice, now)).collect();
-    events::insert_deliveries(conn, &notices).await
+    enqueue(conn, setup.planner(clock).undelivered_reply(chat.id, &undelivered, setup.rules()), now).await
 }

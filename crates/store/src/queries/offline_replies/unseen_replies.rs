@@ -16,11 +16,12 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::conversations::presence;
+use super::notices::enqueue::planning_context;
 use super::{Conn, audit, reachability, receipts, undelivered};
 use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::delivery_columns;
-use crate::model::offline_reply::{OfflineReplyRow, TextingSetup};
+use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
 use crate::schema::{customer_reach, deliveries, messages};
 
 /// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
@@ -117,7 +118,7 @@ pub(crate) async fn outlook(
 /// Replies that were neither seen nor sent yet.
 struct PendingReplies {
     row: OfflineReplyRow,
-    setup: TextingSetup,
+    setup: PlanningContext,
     replies: Vec<Message>,
     seen: i64,
     to: Result<Destination, DeliveryReason>,
@@ -140,7 +141,7 @@ impl PendingReplies {
         let ([first, ..], [.., last], false) = (&replies[..], &replies[..], chat.is_blocked) else {
             return Ok(None);
         };
-        let setup = reachability::setup(conn, default_country).await?;
+        let setup = planning_context(conn, default_country).await?;
         let text_only = replies.iter().find(|reply| reply.is_text_only_reply());
         let to = match text_only {
             Some(reply) if reply.seq <= row.phone_since_seq => Err(DeliveryReason::WrongNumber),
@@ -285,7 +286,7 @@ async fn plan_delivery(
     body: &str,
     facts: ReplyFacts,
     to: Result<Destination, DeliveryReason>,
-    setup: &TextingSetup,
+    setup: &PlanningContext,
     clock: &dyn Clock,
 ) -> QueryResult<()> {
     let phone = to.as_ref().map_or("", |to| &to.address);

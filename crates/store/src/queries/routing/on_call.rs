@@ -3,25 +3,20 @@
 
 use std::time::Duration;
 
-use deskbell_domain::delivery::{Delivery, NewDelivery};
-use deskbell_domain::notices::channels::plan_all_channels;
-use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::recipients::{Disposition, Notice, RecipientPlan, plan};
 use deskbell_domain::phone::Country;
 use deskbell_domain::routing::on_call::Rotation;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{Clock, DeliveryId, EventId, GroupId, RecipientId, Timestamp, UserId};
+use deskbell_domain::{Clock, GroupId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::Conn;
 use super::business::settings;
 use super::conversations::waiting_chats;
-use super::offline_replies::reachability;
+use super::notices::enqueue::{enqueue, planning_context};
 use super::team::recipients;
-use super::{Conn, events};
-use crate::model::offline_reply::TextingSetup;
 use crate::schema::duties;
 
 type ShiftRow = (GroupId, Option<RecipientId>, Timestamp);
@@ -51,7 +46,7 @@ pub(crate) async fn notify_on_call(
 ) -> QueryResult<()> {
     in_transaction!(conn, async |conn| {
         settings::lock(conn).await?;
-        let (setup, now) = (reachability::setup(conn, default_country).await?, clock.now());
+        let (setup, now) = (planning_context(conn, default_country).await?, clock.now());
         let (settings, notified) = (&setup.settings, duties::table.load::<ShiftRow>(conn).await?);
         for group in &settings.routing.groups {
             let Some(rotation) = Rotation::for_group(group, &setup.recipients, settings.local_time_zone())
@@ -73,11 +68,7 @@ pub(crate) async fn notify_on_call(
                 waiting_chats::recheck_urgent(conn, now).await?;
             }
             for (to, body) in updates {
-                events::insert_deliveries(
-                    conn,
-                    &plan_system_notice(&setup, NoticeKind::OnCall, to, &body, clock),
-                )
-                .await?;
+                enqueue(conn, setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body), now).await?;
             }
         }
         Ok(())
@@ -93,7 +84,7 @@ pub(crate) async fn notify_substitutes(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<()> {
-    let (setup, now) = (reachability::setup(conn, default_country).await?, clock.now());
+    let (setup, now) = (planning_context(conn, default_country).await?, clock.now());
     let (settings, people) = (&setup.settings, &setup.recipients);
     let author = people.iter().find(|person| person.user_id == Some(author));
     let mut planned = Vec::new();
@@ -104,47 +95,11 @@ pub(crate) async fn notify_substitutes(
         for (to, body) in new.schedule_change_messages(&old, name, &settings.clock(default_country, now), now)
         {
             if author.is_none_or(|author| author.id != to) {
-                planned.extend(plan_system_notice(&setup, NoticeKind::OnCall, to, &body, clock));
+                planned.extend(setup.planner(clock).system_notice(NoticeKind::OnCall, to, &body));
             }
         }
     }
-    in_transaction!(conn, async |conn| events::insert_deliveries(conn, &planned).await).await
+    in_transaction!(conn, async |conn| enqueue(conn, planned, now).await).await
 }
 
 const STALE_AFTER: Duration = Duration::from_secs(3_600);
-
-/// Plans a system-generated notice on all channels.
-pub(crate) fn plan_system_notice(
-    setup: &TextingSetup,
-    kind: NoticeKind,
-    to: RecipientId,
-    body: &str,
-    clock: &dyn Clock,
-) -> Vec<Delivery> {
-    let (event_id, now) = (EventId::mint(clock), clock.now());
-    let notice = Notice { only: Some(to), ..Notice::new(kind) };
-    let business_name = setup.settings.business_name.clone();
-    let facts = NoticeFacts { business_name, preview: body.to_owned(), ..NoticeFacts::default() };
-    let text = |planned: RecipientPlan<'_>| {
-        let (due_at, suppressed) = match planned.disposition {
-            Disposition::Send { not_before, .. } => (not_before, None),
-            Disposition::Suppress(reason) => (now, Some(reason)),
-        };
-        NewDelivery {
-            id: DeliveryId::mint(clock),
-            event_id,
-            conversation_id: None,
-            recipient: planned.recipient.map(Into::into),
-            provider: setup.provider(),
-            kind: notice.kind,
-            facts: facts.clone(),
-            suppressed,
-            due_at,
-            text_after_s: 0,
-        }
-    };
-    let texts =
-        |people: &[Recipient]| plan(&notice, &setup.settings, people, now).into_iter().map(text).collect();
-    let planned = plan_all_channels(&setup.recipients, setup.email.is_some(), &texts);
-    planned.into_iter().map(|notice| Delivery::planned(notice, now)).collect()
-}

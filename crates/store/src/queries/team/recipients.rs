@@ -1,7 +1,6 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use deskbell_domain::delivery::Delivery;
 use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
@@ -11,7 +10,7 @@ use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::conversations::lifecycle;
-use super::events::insert_deliveries;
+use super::notices::enqueue::enqueue;
 use super::{Conn, PipelinedConn, audit, links, time_off};
 use crate::model::admin::AuditEntry;
 use crate::model::claim::PlanUnreachable;
@@ -211,9 +210,10 @@ pub(crate) async fn plan_unreachable_notices(
         let settings = settings::settings(conn).await?.settings;
         let people = recipients(conn).await?;
         let planned = unreachable.iter().flat_map(|unreachable| plan(unreachable, &settings, &people));
-        let planned: Vec<_> = planned.map(|notice| Delivery::planned(notice, now)).collect();
-        insert_deliveries(conn, &planned).await?;
-        Ok(planned.len())
+        let planned: Vec<_> = planned.collect();
+        let count = planned.len();
+        enqueue(conn, planned, now).await?;
+        Ok(count)
     })
     .await
 }

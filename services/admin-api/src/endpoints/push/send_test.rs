@@ -5,7 +5,7 @@ use actix_web::web::Data;
 use deskbell_domain::delivery::{Delivery, NewDelivery, PUSH};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::{DeliveryId, EventId, Timestamp};
+use deskbell_domain::{EventId, Timestamp};
 use deskbell_http::{JsonBody, Problem};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -54,21 +54,10 @@ pub(crate) async fn handle(
     state.limits.test_pushes.check(&user.id)?;
     let (clock, now) = (&*state.clock, state.now());
     let (event_id, due_at) = (EventId::mint(clock), now.plus(Duration::from_secs(body.in_s.into())));
-    let delivery = NewDelivery {
-        id: DeliveryId::mint(clock),
-        event_id,
-        conversation_id: None,
-        recipient: Some((&recipient).into()),
-        provider: PUSH,
-        kind: NoticeKind::Test,
-        facts: NoticeFacts {
-            preview: "This is how you'll be notified of new chats.".to_owned(),
-            ..NoticeFacts::default()
-        },
-        suppressed: None,
-        due_at,
-        text_after_s: 0,
-    };
+    let preview = "This is how you'll be notified of new chats.".to_owned();
+    let test =
+        NewDelivery::new(PUSH, NoticeKind::Test, NoticeFacts { preview, ..NoticeFacts::default() }, clock);
+    let delivery = NewDelivery { event_id, due_at, recipient: Some((&recipient).into()), ..test };
     state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await?;
     Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))
 }

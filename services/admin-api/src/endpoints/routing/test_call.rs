@@ -3,7 +3,7 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::delivery::{CALL, Delivery, NewDelivery};
 use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::{DeliveryId, EventId, RecipientId};
+use deskbell_domain::{EventId, RecipientId};
 use deskbell_http::Problem;
 use serde_json::json;
 
@@ -35,18 +35,13 @@ pub(crate) async fn handle(
     }
     state.limits.tests.check(&())?;
     let (event_id, business_name) = (EventId::mint(clock), store.settings().await?.settings.business_name);
-    let call = NewDelivery {
-        id: DeliveryId::mint(clock),
-        event_id,
-        conversation_id: None,
-        recipient: Some((&recipient).into()),
-        provider: CALL,
-        kind: NoticeKind::Test,
-        facts: NoticeFacts { business_name, ..NoticeFacts::default() },
-        suppressed: None,
-        due_at: now,
-        text_after_s: 0,
-    };
+    let test = NewDelivery::new(
+        CALL,
+        NoticeKind::Test,
+        NoticeFacts { business_name, ..NoticeFacts::default() },
+        clock,
+    );
+    let call = NewDelivery { event_id, recipient: Some((&recipient).into()), ..test };
     let detail = json!({ "event_id": event_id, "recipient_id": recipient.id });
     let entry =
         audit::entry(clock, &admin.actor(), "notifications.test_call", format!("event:{event_id}"), detail);

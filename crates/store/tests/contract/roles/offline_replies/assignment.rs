@@ -42,8 +42,7 @@ impl Fixture {
     }
 
     async fn assign(&self, id: ConversationId, to: Assignee, is_online: bool) {
-        let (assignment, db) =
-            (Assignment { by: (self.ben, "Ben"), to, is_at_desk: is_online }, &self.services.db);
+        let (assignment, db) = (Assignment { by: (self.ben, "Ben"), to, is_online }, &self.services.db);
         let chat = self
             .services
             .admin

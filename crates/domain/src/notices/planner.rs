@@ -1,0 +1,169 @@
+//! Turns a reason to notify someone into deliveries. The caller stores them in its own transaction.
+
+mod system_notices;
+
+use std::time::Duration;
+
+use super::channels::plan_all_channels;
+use super::recipients::{Disposition, Notice, RecipientPlan, plan};
+use crate::conversations::Via;
+use crate::delivery::{CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NewDelivery};
+use crate::ids::{ConversationId, EventId};
+use crate::notices::bundling::BATCH_DELAY;
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
+use crate::offline_replies::{Destination, OfflineReplyPolicy, UndeliveredReply};
+use crate::settings::NotificationSettings;
+use crate::team::recipient::Recipient;
+use crate::time::{Clock, Timestamp};
+
+/// An event this old was held up by the broker or the notifier.
+const LATE_THRESHOLD: Duration = Duration::from_secs(5);
+
+/// The `recipient_role` of a delivery to a customer.
+const CUSTOMER_ROLE: &str = "customer";
+
+#[derive(Clone, Debug)]
+pub struct Notification {
+    pub notice: Notice,
+    pub conversation_id: Option<ConversationId>,
+    /// The business name is filled in during planning.
+    pub facts: NoticeFacts,
+}
+
+#[derive(Clone, Copy)]
+pub struct Planner<'a> {
+    pub settings: &'a NotificationSettings,
+    pub recipients: &'a [Recipient],
+    /// The provider that texts are planned for.
+    pub sms_provider: &'static str,
+    pub has_email: bool,
+    /// Whether overdue notices are briefly delayed, so that a backlog is sent as one bundle.
+    pub bundles_backlog: bool,
+    /// Only used for IDs.
+    pub clock: &'a dyn Clock,
+    pub now: Timestamp,
+}
+
+impl Planner<'_> {
+    /// Plans an event's texts, emails, pushes, and calls according to the routing rules.
+    pub fn event(
+        &self,
+        id: EventId,
+        notification: &Notification,
+        occurred_at: Timestamp,
+    ) -> Vec<NewDelivery> {
+        let Self { settings, recipients, now, .. } = *self;
+        let notice = &notification.notice;
+        let text = |to: &RecipientPlan<'_>| self.routed_text(id, notification, to, now.since(occurred_at));
+        // Give calls the lower IDs: a release without call support would drop a text in favor of a later
+        // delivery.
+        let mut deliveries = Vec::new();
+        if notice.kind.is_urgent() && settings.routing.urgent.call_after_min.is_some() {
+            let called = plan(notice, settings, recipients, now).into_iter().filter(|to| to.is_called);
+            // Suppress calls now: without an account, no notifier may be running to reject them.
+            let suppressed = (self.sms_provider == DRY_RUN).then_some(DeliveryReason::NoCaller);
+            deliveries.extend(called.map(|to| NewDelivery { provider: CALL, suppressed, ..text(&to) }));
+        }
+        let texts = |people: &[Recipient]| plan(notice, settings, people, now).iter().map(text).collect();
+        deliveries.extend(plan_all_channels(recipients, self.has_email, &texts));
+        deliveries
+    }
+
+    /// Plans a notice about a chat, bypassing routing. `due_at` gives each recipient's send time or the reason
+    /// to log for skipping them, or `None` to leave them out.
+    pub fn direct(
+        &self,
+        event_id: EventId,
+        chat: ConversationId,
+        (kind, facts): (NoticeKind, &NoticeFacts),
+        due_at: impl Fn(&Recipient) -> Option<Result<Timestamp, DeliveryReason>>,
+    ) -> Vec<NewDelivery> {
+        let text = |to: &Recipient| Some(self.text_to(to, (event_id, chat), (kind, facts), due_at(to)?));
+        plan_all_channels(self.recipients, self.has_email, &|people| people.iter().filter_map(text).collect())
+    }
+
+    /// Notifies staff that a reply didn't reach the customer.
+    pub fn undelivered_reply(
+        &self,
+        chat: ConversationId,
+        reply: &UndeliveredReply<'_>,
+        policy: OfflineReplyPolicy<'_>,
+    ) -> Vec<NewDelivery> {
+        let ids = (EventId::mint(self.clock), chat);
+        plan_all_channels(self.recipients, self.has_email, &|recipients| {
+            let (facts, targets) = reply.notices(&OfflineReplyPolicy { recipients, ..policy }, self.now);
+            let text =
+                |(to, due_at)| self.text_to(to, ids, (NoticeKind::ReplyUndelivered, &facts), Ok(due_at));
+            targets.into_iter().map(text).collect()
+        })
+    }
+
+    /// Without a destination, the delivery is suppressed, so it's logged and followed up like a failed text.
+    pub fn for_customer(
+        &self,
+        (chat, name): (ConversationId, Option<&str>),
+        (kind, facts): (NoticeKind, NoticeFacts),
+        to: Result<Destination, DeliveryReason>,
+    ) -> Delivery {
+        let planned = NewDelivery {
+            conversation_id: Some(chat),
+            provider: if to.as_ref().is_ok_and(|to| to.via == Via::Mail) { EMAIL } else { self.sms_provider },
+            suppressed: to.as_ref().err().copied(),
+            ..self.text(kind, facts)
+        };
+        Delivery {
+            recipient_name: name.unwrap_or("Customer").to_owned(),
+            recipient_role: CUSTOMER_ROLE.to_owned(),
+            phone: to.map(|to| to.address).unwrap_or_default(),
+            ..Delivery::planned(planned, self.now)
+        }
+    }
+
+    fn routed_text(
+        &self,
+        event_id: EventId,
+        notification: &Notification,
+        to: &RecipientPlan<'_>,
+        late: Duration,
+    ) -> NewDelivery {
+        let (Notification { notice, conversation_id, mut facts }, now) = (notification.clone(), self.now);
+        let (kind, mut due_at, suppressed) = match to.disposition {
+            Disposition::Send { kind, not_before } => (kind, not_before, None),
+            Disposition::Suppress(reason) => (notice.kind, now, Some(reason)),
+        };
+        facts.waiting_s = facts.waiting_s.saturating_add(late.as_secs() / 60 * 60);
+        if self.bundles_backlog && (facts.is_overdue() || late >= LATE_THRESHOLD) {
+            due_at = due_at.max(now.plus(BATCH_DELAY));
+        }
+        facts.on_duty = to.on_call.map(|person| person.name.clone());
+        if let Some(person) = to.recipient {
+            facts.waits_for_return = person.away_until(now).is_some_and(|at| now < at && at <= due_at);
+            facts.recap_for(person, &notice, self.recipients);
+        }
+        let recipient = to.recipient.map(Into::into);
+        NewDelivery { event_id, conversation_id, recipient, suppressed, due_at, ..self.text(kind, facts) }
+    }
+
+    fn text_to(
+        &self,
+        to: &Recipient,
+        (event_id, chat): (EventId, ConversationId),
+        (kind, facts): (NoticeKind, &NoticeFacts),
+        due_at: Result<Timestamp, DeliveryReason>,
+    ) -> NewDelivery {
+        NewDelivery {
+            event_id,
+            conversation_id: Some(chat),
+            recipient: Some(to.into()),
+            suppressed: due_at.err(),
+            due_at: due_at.unwrap_or(self.now),
+            ..self.text(kind, facts.clone())
+        }
+    }
+
+    fn text(&self, kind: NoticeKind, facts: NoticeFacts) -> NewDelivery {
+        let facts = NoticeFacts { business_name: self.settings.business_name.clone(), ..facts };
+        NewDelivery { due_at: self.now, ..NewDelivery::new(self.sms_provider, kind, facts, self.clock) }
+    }
+}

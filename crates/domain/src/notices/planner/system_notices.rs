@@ -1,0 +1,78 @@
+//! Notices that aren't about a chat. A link to the admin panel follows each body.
+
+use super::{Notification, Planner};
+use crate::delivery::NewDelivery;
+use crate::ids::{EventId, RecipientId};
+use crate::integrations::webhooks::WebhookDisabledReason;
+use crate::notices::budget::CapWarning;
+use crate::notices::facts::NoticeFacts;
+use crate::notices::kind::NoticeKind;
+use crate::notices::recipients::Notice;
+use crate::team::recipient::{DisabledReason, Recipient, RecipientRole};
+
+impl Planner<'_> {
+    pub fn system_notice(&self, kind: NoticeKind, to: RecipientId, body: &str) -> Vec<NewDelivery> {
+        self.without_chat(Notice { only: Some(to), ..Notice::new(kind) }, None, body)
+    }
+
+    /// Notifies the owner, or the first reachable manager.
+    pub fn webhook_disabled(&self, host: &str, reason: WebhookDisabledReason) -> Vec<NewDelivery> {
+        let first = self.recipients.iter().min_by_key(|person| {
+            (person.is_sms_unreachable(), person.role != RecipientRole::Owner, person.position)
+        });
+        let Some(to) = first else { return Vec::new() };
+        let cause =
+            if reason == WebhookDisabledReason::Gone { "returned 410 Gone" } else { "has failed for 5 days" };
+        self.system_notice(NoticeKind::WebhookDisabled, to.id, &format!("{host} {cause}."))
+    }
+
+    /// Warns everyone else that a recipient can't be texted.
+    pub fn recipient_unreachable(&self, unreachable: &Recipient) -> Vec<NewDelivery> {
+        let body = match unreachable.disabled_reason {
+            Some(DisabledReason::OptedOut) => "opted out. They can text START to resume.",
+            Some(DisabledReason::BadNumber) => "bad number. Update it:",
+            None => "delivery failed. For details:",
+        };
+        self.warn(NoticeKind::RecipientUnreachable, Some(&unreachable.name), body, |to| {
+            to.id != unreachable.id
+        })
+    }
+
+    /// Warns the owner, or everyone if the owner can't be texted.
+    pub fn daily_limit(&self, warning: CapWarning) -> Vec<NewDelivery> {
+        let body = match warning {
+            CapWarning::Near => "80% used. To raise it:",
+            CapWarning::CustomersNear => "80% used for texts to customers. To raise it:",
+            CapWarning::Reached => "reached. Texts resume tomorrow. To raise it:",
+        };
+        let is_owner =
+            |to: &Recipient| to.role == RecipientRole::Owner && to.is_textable() && !to.is_sms_unreachable();
+        let has_owner = self.recipients.iter().any(is_owner);
+        self.warn(NoticeKind::DailyLimit, None, body, |to| !has_owner || is_owner(to))
+    }
+
+    fn warn(
+        &self,
+        kind: NoticeKind,
+        name: Option<&str>,
+        body: &str,
+        includes: impl Fn(&Recipient) -> bool,
+    ) -> Vec<NewDelivery> {
+        let people: Vec<_> =
+            self.recipients.iter().filter(|to| to.is_textable() && includes(to)).cloned().collect();
+        if people.is_empty() {
+            return Vec::new();
+        }
+        Planner { recipients: &people, ..*self }.without_chat(Notice::new(kind), name, body)
+    }
+
+    fn without_chat(&self, notice: Notice, name: Option<&str>, body: &str) -> Vec<NewDelivery> {
+        let (customer_name, preview) = (name.map(str::to_owned), body.to_owned());
+        let facts = NoticeFacts { customer_name, preview, ..NoticeFacts::default() };
+        self.event(
+            EventId::mint(self.clock),
+            &Notification { notice, conversation_id: None, facts },
+            self.now,
+        )
+    }
+}
