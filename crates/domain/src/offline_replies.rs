@@ -9,6 +9,7 @@ mod inbound;
 mod limits;
 mod opt_out;
 pub(crate) mod policy;
+pub mod recovery;
 mod send_checks;
 pub mod thread;
 mod timing;

@@ -2,9 +2,9 @@
 //! again and staff are asked to call.
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::courtesy::needs_no_reply;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::offline_replies::UndeliveredReply;
+use deskbell_domain::offline_replies::recovery::{ChatAfterFailure, may_fall_back_to_email};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -50,14 +50,13 @@ pub(crate) async fn follow_up_undelivered(
         if reason == DeliveryReason::OptedOut {
             suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at).await?;
         }
-        let is_worth_reopening =
-            (chat.phone.is_some() || chat.email.is_some()) && !needs_no_reply(&text.facts.preview);
-        let is_over = chat.status == ConversationStatus::Closed && !is_worth_reopening;
-        // The person using the widget may not be the one who texted.
-        let needs_text_reply =
-            chat.last_seq == seq && text.facts.answer.as_ref().is_some_and(|reply| reply.answers_a_text);
-        let is_seen = chat.seen_by_visitor >= seq && !needs_text_reply;
-        if is_over || chat.is_blocked || is_seen || chat.has_undelivered_reply() {
+        let state = ChatAfterFailure {
+            is_closed: chat.status == ConversationStatus::Closed,
+            has_contact_details: chat.phone.is_some() || chat.email.is_some(),
+            last_seq: chat.last_seq,
+            seen_by_visitor: chat.seen_by_visitor,
+        };
+        if !state.still_needs(text) || chat.is_blocked || chat.has_undelivered_reply() {
             return Ok(());
         }
         if fall_back_to_email(conn, &chat, text, clock, default_country).await? {
@@ -72,7 +71,7 @@ pub(crate) async fn follow_up_undelivered(
     .await
 }
 
-/// Returns whether an email was queued. For a delivery without a number, planning already ruled out email.
+/// Returns whether an email was queued.
 async fn fall_back_to_email(
     conn: &mut Conn,
     chat: &Conversation,
@@ -80,7 +79,7 @@ async fn fall_back_to_email(
     clock: &dyn Clock,
     default_country: Country,
 ) -> QueryResult<bool> {
-    if text.is_email() || text.phone.is_empty() || text.facts.is_text_only() {
+    if !may_fall_back_to_email(text) {
         return Ok(false);
     }
     let setup = planning_context(conn, default_country).await?;

@@ -4,9 +4,9 @@ use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::notices::templates;
+use deskbell_domain::offline_replies::recovery::{pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
-    CustomerPresence, Destination, ReplyForecast, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies,
+    CustomerPresence, Destination, ReplyForecast, SEND_DEADLINE, UnseenReplies,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -171,47 +171,18 @@ impl PendingReplies {
     }
 
     async fn send(self, conn: &mut Conn, chat: &Conversation, clock: &dyn Clock) -> QueryResult<()> {
-        let is_for_same_phone = |text: &Delivery| {
-            self.facts.is_text_only
-                && text.reply_seq() > self.row.phone_since_seq
-                && text.reason != Some(DeliveryReason::WrongNumber)
-        };
-        let missed = missed(conn, &self.row, self.seen, clock.now()).await?;
-        let missed = missed.filter(|text| !text.facts.is_text_only() || is_for_same_phone(text));
-        for (index, (seq, body)) in self.parts(missed).into_iter().enumerate() {
+        let undelivered = latest_if_undelivered(conn, &self.row)
+            .await?
+            .filter(|text| should_resend(text, &self.facts, self.seen, self.row.phone_since_seq, clock.now()))
+            .map(|text| text.facts.preview);
+        let locale = self.facts.locale.as_deref().unwrap_or_default();
+        let label = |reply: &Message| (reply.seq, reply.files.with_localized_label(locale, &reply.body));
+        let parts = pack_replies(self.replies.iter().map(label), undelivered, self.timing.can_be_texted);
+        for (index, (seq, body)) in parts.into_iter().enumerate() {
             let facts = ReplyFacts { seq, is_first: self.facts.is_first && index == 0, ..self.facts.clone() };
             plan_delivery(conn, chat, &body, facts, self.to.clone(), &self.setup, clock).await?;
         }
         Ok(())
-    }
-
-    /// Packs whole replies into as few texts as possible, each with its last sequence number. An undelivered
-    /// reply goes first if it fits, because "Did you get that?" is useless alone.
-    fn parts(&self, missed: Option<Delivery>) -> Vec<(i64, String)> {
-        let mut missed = missed.map(|text| text.facts.preview);
-        let mut parts: Vec<(i64, String)> = Vec::new();
-        for reply in &self.replies {
-            let body = reply
-                .files
-                .with_localized_label(self.facts.locale.as_deref().unwrap_or_default(), &reply.body);
-            missed.take_if(|missed| *missed == body);
-            match parts.last_mut() {
-                Some((seq, part))
-                    if !self.timing.can_be_texted || templates::fits_in_text(&format!("{part}\n{body}")) =>
-                {
-                    *seq = reply.seq;
-                    part.extend(["\n", &body]);
-                }
-                _ => parts.push((reply.seq, body)),
-            }
-        }
-        if let Some((missed, (_, first))) = missed.zip(parts.first_mut()) {
-            let both = format!("{missed}\n{first}");
-            if templates::fits_in_text(&both) {
-                *first = both;
-            }
-        }
-        parts
     }
 }
 
@@ -228,32 +199,19 @@ async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
         .await
 }
 
-/// Returns the latest text or email if it failed recently and no one has handled it.
-async fn missed(
-    conn: &mut Conn,
-    row: &OfflineReplyRow,
-    seen: i64,
-    now: Timestamp,
-) -> QueryResult<Option<Delivery>> {
+/// Returns the chat's latest text or email if the chat has a failure that no one has handled.
+async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryResult<Option<Delivery>> {
     if row.unreached_reason.is_none() {
         return Ok(None);
     }
-    let latest: Option<Delivery> = deliveries::table
+    deliveries::table
         .filter(deliveries::conversation_id.eq(row.conversation_id))
         .filter(deliveries::kind.eq(NoticeKind::OfflineReply.as_str()))
         .order((deliveries::created_at.desc(), deliveries::id.desc()))
         .select(delivery_columns())
         .first(conn)
         .await
-        .optional()?;
-    // Until the failure is acknowledged, it may still fall back to email.
-    Ok(latest.filter(|text| {
-        text.is_definitely_undelivered()
-            && text.acknowledged_at.is_some()
-            && text.reason != Some(DeliveryReason::TooOld)
-            && text.reply_seq() > seen
-            && now.since(text.created_at) < TEXT_VALIDITY
-    }))
+        .optional()
 }
 
 /// Also returns the sequence number and time of the customer's last message.
