@@ -1,12 +1,11 @@
 //! Checks whether phones can be called about urgent chats.
 
-use deskbell_runtime::settings::{SmsProviderSettings, TwilioAccount};
-use deskbell_store::Store;
+use deskbell_runtime::settings::TwilioAccount;
 use deskbell_twilio::Capabilities;
 
-use crate::{Check, Doctor, twilio_account};
+use crate::{Check, twilio_account};
 
-const CALLS: &str = "Calls";
+pub(crate) const CALLS: &str = "Calls";
 const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a voice-capable number in your Twilio account.";
 const GEO_PERMISSIONS_ADVICE: &str = "Make sure each country you call is enabled under Voice > Geo permissions in the \
      Twilio Console; Deskbell can't check this. Trial accounts can only call verified numbers.";
@@ -20,28 +19,10 @@ enum NumberStatus {
     Unknown,
 }
 
-impl Doctor {
-    /// `None` if calls are off or this process has no Twilio credentials.
-    pub async fn check_calls(&self, store: &Store) -> Option<Check> {
-        store.settings().await.ok()?.settings.routing.urgent.call_after_min?;
-        match self.sms.as_ref().ok()? {
-            SmsProviderSettings::DryRun { .. } if !self.has_sms_settings => None,
-            SmsProviderSettings::DryRun { reason } => {
-                Some(Check::warning(CALLS, format!("calls can't be placed because {reason}")).with_remedy(
-                    "Calls require a Twilio account with texting turned on. Set one up, or \
-                     turn off calls in Mobile Notifications > Routing.",
-                ))
-            }
-            SmsProviderSettings::Twilio(account) => {
-                let Some(from) = &account.call_number else {
-                    return Some(
-                        Check::failed(CALLS, "no phone number is set up for outgoing calls")
-                            .with_remedy(SET_NUMBER),
-                    );
-                };
-                Some(evaluate(from, look_up_number(account, from).await, self.public.notifier_url.is_some()))
-            }
-        }
+pub(crate) async fn check_twilio(account: &TwilioAccount, has_callback_url: bool) -> Check {
+    match &account.call_number {
+        Some(from) => evaluate(from, look_up_number(account, from).await, has_callback_url),
+        None => Check::failed(CALLS, "no phone number is set up for outgoing calls").with_remedy(SET_NUMBER),
     }
 }
 

@@ -13,6 +13,7 @@ mod integrations;
 mod offline_replies;
 mod public_urls;
 mod push;
+mod sms_provider;
 mod twilio_account;
 
 pub use backups::check_archived_backups;
@@ -210,35 +211,6 @@ impl Doctor {
         let checks =
             [public_urls::check(&self.public, &self.warnings), public_urls::check_proxies(&self.warnings)];
         checks.into_iter().find(|check| check.status != Status::Ok)
-    }
-
-    /// Checks that texts can be sent and that delivery reports come back.
-    pub async fn check_sms(&self) -> Vec<Check> {
-        match &self.sms {
-            Err(error) => vec![Check::failed("SMS", error)],
-            Ok(SmsProviderSettings::DryRun { .. }) if !self.has_sms_settings => vec![
-                Check::warning(
-                    "Twilio account",
-                    "can't be checked here because only sms-notifier has the credentials",
-                )
-                .with_remedy("Run `deskbell doctor` with the sms-notifier settings."),
-            ],
-            Ok(SmsProviderSettings::DryRun { reason }) if self.needs_broker => vec![
-                Check::warning(
-                    "SMS",
-                    format!("with these settings, texts are logged but not sent because {reason}"),
-                )
-                .with_remedy("Texts are sent by sms-notifier, so run `deskbell doctor` with its settings."),
-            ],
-            Ok(SmsProviderSettings::DryRun { reason }) => {
-                vec![Check::warning("SMS", format!("texts are logged but not sent because {reason}"))]
-            }
-            Ok(SmsProviderSettings::Twilio(account)) => {
-                let mut checks = twilio_account::checks(account, self.public.notifier_url.as_ref()).await;
-                checks.extend(self.warnings_for(WarningTopic::Sender, twilio_account::SENDER));
-                checks
-            }
-        }
     }
 
     /// `None` if this process has no mail server configured.

@@ -16,6 +16,7 @@
 //! idempotent").
 
 mod backoff;
+mod channel;
 mod claim;
 mod outcome;
 mod reason;
@@ -25,14 +26,12 @@ mod state;
 mod status;
 
 pub use backoff::{Backoff, Jitter};
+pub use channel::{CALL, Channel, DRY_RUN, EMAIL, NON_SMS_PROVIDERS, PUSH, TWILIO};
 pub use claim::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
 pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
-pub use record::{
-    CALL, DRY_RUN, Delivery, DeliveryRecipient, EMAIL, NON_SMS_PROVIDERS, NewAttempt, NewDelivery, PUSH,
-    TWILIO, URGENT_PRIORITY_LIMIT,
-};
+pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, URGENT_PRIORITY_LIMIT};
 pub use state::{DeliveryState, Resend};
 pub use status::{ProviderStatus, StatusReport, after_status};
 

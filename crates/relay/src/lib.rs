@@ -12,7 +12,7 @@ mod sweep;
 
 pub use clock::SharedClock;
 pub use connect::{open_bus, open_servers, open_store, open_store_unchecked};
-pub use heartbeat::run_heartbeat;
+pub use heartbeat::start_heartbeat;
 pub use publish::publish_batch;
 pub use sweep::Sweeper;
 

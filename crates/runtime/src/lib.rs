@@ -2,7 +2,7 @@
 
 pub mod exit;
 pub mod metrics;
-pub mod polling;
+mod periodic;
 mod process;
 pub mod retry;
 pub mod settings;
@@ -11,6 +11,7 @@ mod tasks;
 pub mod telemetry;
 pub mod tls;
 
+pub use periodic::{Job, Schedule};
 pub use process::{main, reject_arguments};
 pub use settings::{Settings, SettingsError, SmsProviderSettings};
 pub use tasks::Tasks;

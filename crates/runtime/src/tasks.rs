@@ -6,7 +6,7 @@ use tokio_util::sync::CancellationToken;
 /// that its supervisor restarts it.
 #[derive(Debug)]
 pub struct Tasks {
-    shutdown: CancellationToken,
+    pub(crate) shutdown: CancellationToken,
     watched: Vec<JoinHandle<anyhow::Result<()>>>,
 }
 
@@ -17,12 +17,12 @@ impl Tasks {
     }
 
     /// `what` names the task in errors, as in "publishing events".
-    pub fn spawn(&mut self, what: &'static str, task: impl Future<Output = ()> + Send + 'static) {
+    pub fn spawn(&mut self, what: &str, task: impl Future<Output = ()> + Send + 'static) {
         self.watch(what, tokio::spawn(task));
     }
 
-    pub fn watch(&mut self, what: &'static str, task: JoinHandle<()>) {
-        let shutdown = self.shutdown.clone();
+    pub fn watch(&mut self, what: &str, task: JoinHandle<()>) {
+        let (what, shutdown) = (what.to_owned(), self.shutdown.clone());
         self.watched.push(tokio::spawn(async move {
             let outcome = task.await;
             let is_early = !shutdown.is_cancelled();

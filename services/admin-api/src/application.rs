@@ -9,16 +9,11 @@ use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Listener, Probes, StrictTransport, bind};
-use deskbell_relay::{Relay, RelaySettings, run_heartbeat};
+use deskbell_relay::{Relay, RelaySettings};
 use deskbell_runtime::shutdown::drain;
 use deskbell_runtime::{CancellationToken, Settings, Tasks};
 use deskbell_store::Store;
 
-use crate::background::retention::RetentionSweeper;
-use crate::background::{
-    auto_assignment, auto_replies, file_maintenance, follow_ups, offline_replies, outbound_jobs,
-    shift_notifications, sms_replies, staff_reachability,
-};
 use crate::credentials::Credentials;
 use crate::live::Live;
 use crate::outbound_clients::OutboundClients;
@@ -26,7 +21,7 @@ use crate::rate_limits::Limits;
 use crate::readiness::probes;
 use crate::site_config::SiteConfig;
 use crate::state::AppState;
-use crate::{admin_panel, bootstrap, routes};
+use crate::{admin_panel, background, bootstrap, routes};
 
 /// How long to keep publishing events after the last request. Any left over stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -65,15 +60,8 @@ impl Application {
             RelaySettings::from(settings),
             relay_stop.clone(),
         );
-        let sweeper = RetentionSweeper::new(store.clone(), Arc::clone(&clock), settings);
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("publishing events", relay.task);
-        tasks.spawn("data retention", sweeper.run(shutdown.clone()));
-        tasks.spawn(
-            "heartbeat",
-            run_heartbeat(store.clone(), Arc::clone(&clock), "admin-api", shutdown.clone()),
-        );
-
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, live_tasks) =
             Live::open(&store, &bus, &files.addresses, settings.notifications.default_country())
@@ -98,7 +86,7 @@ impl Application {
             outbound: OutboundClients::new(settings),
             live,
         });
-        start_background(&mut tasks, &state.clone().into_inner(), &shutdown);
+        background::start(&mut tasks, &state.clone().into_inner(), settings, &shutdown);
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::for_url(&settings.public.admin_url);
         let server = bind(&listener(settings), drained, move |config| {
@@ -131,18 +119,6 @@ impl Application {
         .await;
         served.context("admin API server failed").and(finished)
     }
-}
-
-fn start_background(tasks: &mut Tasks, state: &Arc<AppState>, stop: &CancellationToken) {
-    tasks.spawn("SMS replies", sms_replies::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("offline replies", offline_replies::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("file maintenance", file_maintenance::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("notification status", staff_reachability::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("follow-ups", follow_ups::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("shift notifications", shift_notifications::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("auto-assignment", auto_assignment::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("auto-replies", auto_replies::run(Arc::clone(state), stop.clone()));
-    tasks.spawn("webhooks and transcripts", outbound_jobs::run(Arc::clone(state), stop.clone()));
 }
 
 fn listener(settings: &Settings) -> Listener {

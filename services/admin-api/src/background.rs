@@ -1,12 +1,56 @@
 //! Background tasks. Each is safe to run in multiple processes concurrently.
 
-pub(crate) mod auto_assignment;
-pub(crate) mod auto_replies;
-pub(crate) mod file_maintenance;
-pub(crate) mod follow_ups;
-pub(crate) mod offline_replies;
-pub(crate) mod outbound_jobs;
-pub(crate) mod retention;
+mod auto_assignment;
+mod auto_replies;
+mod file_maintenance;
+mod follow_ups;
+mod offline_replies;
+mod outbound_jobs;
+mod retention;
 pub(crate) mod shift_notifications;
 pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_files::Files;
+use deskbell_relay::start_heartbeat;
+use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
+use tokio::sync::Mutex;
+
+use self::auto_assignment::AutoAssigner;
+use self::outbound_jobs::WorkerPool;
+use crate::state::AppState;
+
+pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Settings, stop: &CancellationToken) {
+    start_heartbeat(tasks, &state.store, &state.clock, "admin-api");
+    tasks.every("SMS replies", Schedule::POLL, state, sms_replies::settle_all);
+    tasks.every("offline replies", Schedule::POLL, state, offline_replies::process_due);
+    tasks.every("auto-replies", Schedule::POLL, state, auto_replies::send_due);
+    tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
+    tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
+    tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);
+    tasks.every("file deletion", file_maintenance::SWEEP, &Arc::new(state.files.clone()), Files::sweep);
+    if state.files.has_storage() {
+        tasks.every("file storage check", file_maintenance::PROBE, state, file_maintenance::probe_storage);
+    }
+
+    let assigner =
+        AutoAssigner { state: Arc::clone(state), started_at: state.now(), last_seen: Mutex::default() };
+    tasks.every(
+        "auto-assignment",
+        Schedule::POLL,
+        &Arc::new(assigner),
+        auto_assignment::assign_waiting_chats,
+    );
+
+    let pool =
+        Arc::new(WorkerPool { state: Arc::clone(state), workers: Mutex::default(), stop: stop.clone() });
+    tasks.every("webhooks and transcripts", Schedule::POLL, &pool, outbound_jobs::spawn_workers);
+    tasks.spawn("webhook and transcript workers", outbound_jobs::drain(pool));
+
+    let schedule = Schedule::every(Duration::from_millis(settings.retention.sweep_interval_ms));
+    let context = Arc::new((Arc::clone(state), settings.retention.clone()));
+    tasks.every("data retention", schedule.starting_now().interruptible(), &context, retention::sweep);
+}

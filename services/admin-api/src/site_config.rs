@@ -46,12 +46,7 @@ impl SiteConfig {
             chat_url: settings.public.chat_url.clone(),
             backup_days: if settings.database.is_sqlite() { settings.backup.days } else { 0 },
             doctor: Doctor::new(settings).for_single_service(),
-            call_number: match settings.sms_provider() {
-                Ok(deskbell_runtime::settings::SmsProviderSettings::Twilio(account)) => {
-                    account.call_number.clone()
-                }
-                _ => None,
-            },
+            call_number: settings.sms_provider().ok().and_then(|provider| provider.call_number()),
             push_disabled_reason: settings.push_contact().err(),
             push_services: ServiceAllowlist::new(&settings.push.services),
         }

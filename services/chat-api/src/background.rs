@@ -6,9 +6,9 @@ use std::time::Duration;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
 use deskbell_live::RoomUpdater;
-use deskbell_relay::{Relay, RelaySettings, run_heartbeat};
+use deskbell_relay::{Relay, RelaySettings, start_heartbeat};
 use deskbell_runtime::shutdown::drain;
-use deskbell_runtime::{CancellationToken, Settings, Tasks};
+use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
 use deskbell_store::{IngestLimits, IngestWriter, Store};
 
 use crate::business_hours::BusinessHours;
@@ -17,7 +17,7 @@ use crate::installations::InstallationRecorder;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{SettingsRefresher, SettingsWatch};
 use crate::state::AppState;
-use crate::wait_monitor::WaitMonitor;
+use crate::wait_monitor::{self, WaitMonitor};
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -61,11 +61,8 @@ impl Background {
         let mut tasks = Tasks::new(shutdown.clone());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
-        tasks.spawn(
-            "heartbeat",
-            run_heartbeat(store.clone(), Arc::clone(clock), "chat-api", shutdown.clone()),
-        );
-        tasks.spawn("monitoring unanswered chats", waits.run(shutdown.clone()));
+        start_heartbeat(&mut tasks, store, clock, "chat-api");
+        tasks.every("reminders", wait_monitor::SCHEDULE, &Arc::new(waits), WaitMonitor::poll);
         let mut relay_tasks = Tasks::new(shutdown.clone());
         relay_tasks.watch("publishing events", relay);
         (Self { tasks, relay: relay_tasks, relay_stop }, ingest)
@@ -79,8 +76,8 @@ impl Background {
         self.tasks.spawn("recording widget installations", recorder.run(stop.clone()));
     }
 
-    pub(crate) fn spawn_inbound_sms(&mut self, state: Arc<AppState>, stop: &CancellationToken) {
-        self.tasks.spawn("processing customer texts", inbound_sms::run(state, stop.clone()));
+    pub(crate) fn spawn_inbound_sms(&mut self, state: &Arc<AppState>) {
+        self.tasks.every("customer texts", Schedule::POLL, state, inbound_sms::process_batch);
     }
 
     pub(crate) fn spawn_live_tasks(

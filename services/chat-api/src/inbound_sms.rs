@@ -4,8 +4,6 @@
 //! concurrent processing are safe.
 
 use std::collections::HashSet;
-use std::sync::Arc;
-
 use std::time::Duration;
 
 use deskbell_domain::conversations::body::MessageBody;
@@ -13,8 +11,6 @@ use deskbell_domain::conversations::sms_replies::is_automatic;
 use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::team::token::TokenHash;
 use deskbell_http::{Problem, RequestTrace};
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::Visitor;
 use deskbell_store::model::offline_reply::InboundText;
 
@@ -26,12 +22,8 @@ use crate::store_message::{IncomingMessage, append};
 
 const BATCH_SIZE: i64 = 100;
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("customer texts", &stop, || process_batch(&state)).await;
-}
-
 /// A failed text blocks only later texts from the same sender.
-async fn process_batch(state: &AppState) -> Result<(), Problem> {
+pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
     let (mut result, mut failed_senders) = (Ok(()), HashSet::new());
     for text in run_query(state.store.inbound_texts(BATCH_SIZE)).await? {
         if !failed_senders.contains(&text.phone)

@@ -11,17 +11,16 @@ use deskbell_domain::notices::reminders::extra_messages::{ExtraMessages, ExtraMe
 use deskbell_domain::notices::reminders::{Wait, WaitCheck};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{Clock, Timestamp};
-use deskbell_runtime::CancellationToken;
+use deskbell_runtime::Schedule;
 use deskbell_store::model::conversation::{AddedMessages, Assignee, Message, WaitingCustomer};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::mpsc;
-use tokio::time::MissedTickBehavior;
 
 use crate::chat_events;
 use crate::settings_watch::SettingsWatch;
 
-const POLL_INTERVAL: Duration = Duration::from_secs(1);
+pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).starting_now();
 /// Maximum conversations per transaction.
 const BATCH_SIZE: u8 = 100;
 
@@ -35,27 +34,8 @@ pub(crate) struct WaitMonitor {
 }
 
 impl WaitMonitor {
-    pub(crate) async fn run(self, stop: CancellationToken) {
-        let mut interval = tokio::time::interval(POLL_INTERVAL);
-        interval.set_missed_tick_behavior(MissedTickBehavior::Delay);
-        let mut failing = false;
-        while stop.run_until_cancelled(interval.tick()).await.is_some() {
-            match self.poll().await {
-                Ok(()) => failing = false,
-                Err(error) if !failing => {
-                    failing = true;
-                    tracing::warn!(
-                        name: "retry", error = %error,
-                        "failed to check for unanswered chats; retrying"
-                    );
-                }
-                Err(_already_logged) => {}
-            }
-        }
-    }
-
     /// Processes batches until one is not full.
-    async fn poll(&self) -> StoreResult<()> {
+    pub(crate) async fn poll(&self) -> StoreResult<()> {
         loop {
             let settings = self.settings.current();
             let now = self.clock.now();

@@ -11,7 +11,7 @@ use deskbell_bus::Role;
 use deskbell_domain::Clock;
 use deskbell_http::monitoring;
 use deskbell_relay::open_bus;
-use deskbell_runtime::Settings;
+use deskbell_runtime::{Settings, Tasks};
 use deskbell_sms_notifier::fault_injection::Faults;
 use tokio_util::sync::CancellationToken;
 
@@ -23,7 +23,7 @@ pub async fn run_services(
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {
     // Takes the write lock, so run it before the services start writing.
-    let scrubbed = sqlite_maintenance::checkpoint(&store, 0).await;
+    let _retried_on_schedule = sqlite_maintenance::checkpoint(&store).await;
     let bus = open_bus(settings, "deskbell", Role::Consumer)?;
     // admin-api goes first: it seeds an empty database with the settings that the others read.
     let admin = deskbell_admin_api::Application::build(
@@ -60,10 +60,9 @@ pub async fn run_services(
         settings.public.chat_url,
         settings.public.admin_url,
     );
-    let (result, ()) = tokio::join!(
-        run_all(chat, admin, notifier, &shutdown),
-        sqlite_maintenance::run(&store, scrubbed, &shutdown)
-    );
+    let (mut maintenance, store) = (Tasks::new(shutdown.clone()), Arc::new(store));
+    sqlite_maintenance::start(&mut maintenance, &store);
+    let result = run_all(chat, admin, notifier, &shutdown).await.and(maintenance.finish().await);
     bus.close().await;
     // Releases the lock file; only now may another process use the database.
     drop(store);

@@ -3,6 +3,7 @@
 use std::ops::Deref;
 use std::path::PathBuf;
 use std::sync::Arc;
+use std::sync::atomic::AtomicI64;
 
 use anyhow::{Context as _, anyhow};
 use deskbell_backup::{InUseError, Lock, NightlyBackups, SqliteFile};
@@ -20,6 +21,8 @@ pub struct OwnedStore {
     pub(crate) backups: Option<NightlyBackups>,
     /// The attachments folder to include in backups.
     pub(crate) files: Option<PathBuf>,
+    /// The latest deletion that has been scrubbed from the file.
+    pub(crate) last_scrubbed: AtomicI64,
 }
 
 impl Deref for OwnedStore {
@@ -45,6 +48,7 @@ pub async fn open_owned_store(
             lock: None,
             backups: None,
             files: None,
+            last_scrubbed: 0.into(),
         });
     };
     let lock = file.lock().map_err(|error| match error.downcast::<InUseError>() {
@@ -75,5 +79,11 @@ pub async fn open_owned_store(
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;
     }
-    Ok(OwnedStore { store, lock: Some(Arc::new(lock)), backups, files: settings.file_folder() })
+    Ok(OwnedStore {
+        store,
+        lock: Some(Arc::new(lock)),
+        backups,
+        files: settings.file_folder(),
+        last_scrubbed: 0.into(),
+    })
 }

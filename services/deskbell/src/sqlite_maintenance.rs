@@ -1,62 +1,44 @@
 //! SQLite checkpoints and nightly backups. Uses the system clock, to match file timestamps.
 
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::Duration;
 
-use deskbell_backup::NightlyBackups;
 use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_runtime::{Schedule, Tasks};
 use deskbell_store::model::conversation::ConversationFilter;
 use tokio::task::spawn_blocking;
-use tokio::time::sleep;
-use tokio_util::sync::CancellationToken;
 
 use crate::OwnedStore;
 
-const INTERVAL: Duration = Duration::from_secs(15);
+const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(15)).interruptible();
 const BACKUP_RETRY_DELAY: Duration = Duration::from_secs(15 * 60);
 
-/// `scrubbed` comes from the first [`checkpoint`].
-pub(crate) async fn run(store: &OwnedStore, mut scrubbed: i64, stop: &CancellationToken) {
-    let checkpoints = async {
-        while store.lock.is_some() {
-            sleep(INTERVAL).await;
-            scrubbed = checkpoint(store, scrubbed).await;
-        }
-    };
-    stop.run_until_cancelled(async { tokio::join!(checkpoints, run_backups(store)) }).await;
-}
-
-/// Scrubs deleted chats and truncates the WAL. Takes and returns the latest deletion that was scrubbed.
-pub(crate) async fn checkpoint(store: &OwnedStore, scrubbed: i64) -> i64 {
-    let Some(lock) = store.lock.as_ref().map(Arc::clone) else { return scrubbed };
-    let work = move || {
-        // If the database can't be read, the checkpoint reports it.
-        let latest = lock.scrub(scrubbed).unwrap_or(scrubbed);
-        if let Err(error) = lock.checkpoint() {
-            tracing::warn!(
-                name: "retry", error = format!("{error:#}"),
-                "failed to checkpoint the database; retrying"
-            );
-        }
-        latest
-    };
-    spawn_blocking(work).await.unwrap_or(scrubbed)
-}
-
-async fn run_backups(store: &OwnedStore) {
-    while let Some(backups) = store.backups.clone() {
-        if let Err(error) = back_up_if_due(store, backups).await {
-            tracing::error!(
-                name: "retry", error = format!("{error:#}"),
-                "nightly backup failed; retrying later"
-            );
-            sleep(BACKUP_RETRY_DELAY).await;
-        }
-        sleep(INTERVAL).await;
+pub(crate) fn start(tasks: &mut Tasks, store: &Arc<OwnedStore>) {
+    if store.lock.is_some() {
+        tasks.every("database checkpoint", SCHEDULE, store, checkpoint);
+        tasks.every(
+            "nightly backup",
+            SCHEDULE.starting_now().retry_after(BACKUP_RETRY_DELAY),
+            store,
+            back_up_if_due,
+        );
     }
 }
 
-async fn back_up_if_due(store: &OwnedStore, backups: NightlyBackups) -> anyhow::Result<()> {
+/// Scrubs deleted chats and truncates the WAL.
+pub(crate) async fn checkpoint(store: &OwnedStore) -> anyhow::Result<()> {
+    let Some(lock) = store.lock.as_ref().map(Arc::clone) else { return Ok(()) };
+    let scrubbed = store.last_scrubbed.load(Ordering::Relaxed);
+    // If the database can't be read, the checkpoint reports it.
+    let (scrubbed, result) =
+        spawn_blocking(move || (lock.scrub(scrubbed).unwrap_or(scrubbed), lock.checkpoint())).await?;
+    store.last_scrubbed.store(scrubbed, Ordering::Relaxed);
+    result
+}
+
+async fn back_up_if_due(store: &OwnedStore) -> anyhow::Result<()> {
+    let Some(backups) = store.backups.clone() else { return Ok(()) };
     // Skip an empty database, or it would be the first day's only backup.
     if store.users(1).await?.is_empty()
         && store.conversations(&ConversationFilter::default(), 1).await?.is_empty()

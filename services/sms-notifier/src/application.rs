@@ -5,37 +5,35 @@ use actix_web::web::Data;
 use anyhow::Context as _;
 use deskbell_bus::Bus;
 use deskbell_domain::Clock;
+use deskbell_domain::delivery::Channel;
 use deskbell_files::Files;
 use deskbell_http::{BoundServer, Dependency, Listener, Probes, bind};
 use deskbell_mail::Mailer;
-use deskbell_relay::run_heartbeat;
-use deskbell_runtime::{Settings, Tasks, shutdown};
+use deskbell_relay::start_heartbeat;
+use deskbell_runtime::{Schedule, Settings, Tasks, shutdown};
 use deskbell_store::Store;
 use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 
-use crate::dispatcher::LaneOptions;
-use crate::engine::{Engine, EngineOptions, PushService};
+use crate::engine::{Engine, EngineOptions};
 use crate::fault_injection::Faults;
 use crate::inbound_sms::InboundSmsReceiver;
 use crate::mms::MmsFetcher;
+use crate::providers::PushService;
 use crate::routes::{AppState, configure, document};
-use crate::{consumer, dispatcher, maintenance, providers};
+use crate::{background, consumer, dispatcher, providers};
 
 /// The service, bound to its address but not yet running.
 pub struct Application {
     bound: BoundServer,
     probes: Probes,
-    engine: Engine,
-    email_engine: Option<Engine>,
-    push_engine: Engine,
-    /// `None` if another notifier has the Twilio account and places the calls.
-    call_engine: Option<Engine>,
+    /// One per available channel.
+    engines: Vec<Engine>,
     inbound_sms: Arc<InboundSmsReceiver>,
     mms: Option<MmsFetcher>,
     bus: Bus,
     clock: Arc<dyn Clock>,
-    lanes: [LaneOptions; 2],
+    claim_poll: Duration,
     oldest_due_alarm: Duration,
     drain: Duration,
     shutdown: CancellationToken,
@@ -53,17 +51,19 @@ impl Application {
     ) -> anyhow::Result<Self> {
         let (provider, auth_token) = providers::open(settings, Arc::clone(&clock))?;
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
-        let mms = provider.media_client().map(|twilio| MmsFetcher { twilio, files, store: store.clone() });
+        let mms = provider.media().map(|media| MmsFetcher { media, files, store: store.clone() });
+        // Without an account, calls are left to the notifier that has one.
         let calls = provider.defers_to().is_none().then(|| provider.call_provider());
         let options = EngineOptions::from(settings);
+        let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
-        let mailer = settings.email.account().map(|account| Mailer::new(account, engine.email_timeout()));
-        let email_engine = mailer
-            .transpose()
-            .context("MAIL_URL")?
-            .map(|mailer| engine.for_email(Arc::new(providers::Smtp(mailer))));
-        let push_engine = engine.for_pushes(push_service(settings)?);
+        let mut engines = vec![engine.clone(), engine.for_pushes(push_service(settings)?)];
+        engines.extend(calls.map(|calls| engine.with_provider(calls)));
+        if let Some(account) = settings.email.account() {
+            let mailer = Mailer::new(account, email_timeout).context("MAIL_URL")?;
+            engines.push(engine.with_provider(Arc::new(providers::Smtp(mailer))));
+        }
         let oldest_due_alarm = Duration::from_millis(settings.notifier.oldest_due_alarm_ms);
         let probes = Probes::new(
             "sms-notifier",
@@ -92,23 +92,16 @@ impl Application {
         let bound = bind(&listener, shutdown.clone(), move |routes| {
             configure(routes, state.clone(), &public_probes);
         })?;
-        let poll = settings.notifier.claim_poll();
-        let lane = |in_flight, urgent_only| LaneOptions { in_flight, urgent_only, poll };
-        let lanes =
-            [lane(settings.notifier.in_flight, false), lane(settings.notifier.urgent_in_flight, true)];
         let drain = settings.process.shutdown_timeout();
         Ok(Self {
             bound,
             probes,
-            call_engine: calls.map(|calls| engine.for_calls(Arc::new(calls))),
-            engine,
-            email_engine,
-            push_engine,
+            engines,
             inbound_sms,
             mms,
             bus,
             clock,
-            lanes,
+            claim_poll: settings.notifier.claim_poll(),
             oldest_due_alarm,
             drain,
             shutdown,
@@ -125,55 +118,43 @@ impl Application {
 
     /// Runs until shutdown, then waits for in-flight requests to finish and be recorded.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
-        let wake = Arc::new(Notify::new());
-        let (engine, bus, stop) = (|| self.engine.clone(), || self.bus.clone(), || self.shutdown.clone());
-        let mut tasks = Tasks::new(stop());
-        if let Some(engine) = self.email_engine {
-            // Microsoft allows three concurrent connections per mailbox.
-            let lanes = self
-                .lanes
-                .map(|lane| LaneOptions { in_flight: if lane.urgent_only { 1 } else { 2 }, ..lane });
-            let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&engine, lanes);
-            tasks.spawn("email sender", lane.run(Arc::clone(&wake), stop()));
-            tasks.spawn("urgent email sender", urgent_lane.run(Arc::clone(&wake), stop()));
-            tasks.spawn("email result recorder", recorder);
-            tasks.spawn("email maintenance", maintenance::run_reconciliation(engine, stop()));
+        let (mut tasks, wake) = (Tasks::new(self.shutdown.clone()), Arc::new(Notify::new()));
+        for engine in &self.engines {
+            self.start_engine(&mut tasks, engine, &wake);
         }
-        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&self.push_engine, self.lanes);
-        let planned = || Arc::clone(&self.engine.push_or_call_planned);
-        tasks.spawn("push sender", lane.run(planned(), stop()));
-        tasks.spawn("urgent push sender", urgent_lane.run(planned(), stop()));
-        tasks.spawn("push result recorder", recorder);
-        tasks.spawn("push maintenance", maintenance::run_reconciliation(self.push_engine, stop()));
-        if let Some(engine) = self.call_engine {
-            let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&engine, self.lanes);
-            tasks.spawn("test call dialer", lane.run(planned(), stop()));
-            tasks.spawn("call dialer", urgent_lane.run(planned(), stop()));
-            tasks.spawn("call result recorder", recorder);
-            tasks.spawn("call maintenance", maintenance::run_for_calls(engine, stop()));
-        }
-        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(&self.engine, self.lanes);
-        let consuming = consumer::run(engine(), bus(), Arc::clone(&lane), Arc::clone(&wake), stop());
-        tasks.spawn("event consumer", consuming);
-        tasks.spawn(
-            "dead letter consumer",
-            consumer::run_dead_letters(engine(), bus(), Arc::clone(&wake), stop()),
-        );
-        tasks.spawn("SMS sender", lane.run(Arc::clone(&wake), stop()));
-        tasks.spawn("urgent SMS sender", urgent_lane.run(wake, stop()));
-        tasks.spawn("SMS result recorder", recorder);
-        tasks.spawn("inbound SMS poller", self.inbound_sms.run_poller(engine(), stop()));
         if let Some(mms) = self.mms {
-            tasks.spawn("MMS fetcher", mms.run(stop()));
+            tasks.every(
+                "MMS downloads",
+                Schedule::POLL.interruptible(),
+                &Arc::new(mms),
+                MmsFetcher::fetch_due,
+            );
         }
-        let store = self.engine.store().clone();
-        tasks.spawn("database write check", run_heartbeat(store, self.clock, "sms-notifier", stop()));
-        tasks.spawn("SMS maintenance", maintenance::run(engine(), self.oldest_due_alarm, stop()));
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
         shutdown::drain("sms-notifier", self.drain, async { finished = tasks.finish().await }).await;
         served.map_err(Into::into).and(finished)
+    }
+
+    fn start_engine(&self, tasks: &mut Tasks, engine: &Engine, event_consumed: &Arc<Notify>) {
+        let (channel, stop) = (engine.channel(), || self.shutdown.clone());
+        let wake = || match channel {
+            Channel::Sms | Channel::Email => Arc::clone(event_consumed),
+            Channel::Push | Channel::Voice => Arc::clone(&engine.push_or_call_planned),
+        };
+        let ([lane, urgent_lane], recorder) = dispatcher::open_lanes(engine, self.claim_poll);
+        if channel == Channel::Sms {
+            let (sms, bus) = (|| engine.clone(), || self.bus.clone());
+            tasks.spawn("event consumer", consumer::run(sms(), bus(), Arc::clone(&lane), wake(), stop()));
+            tasks.spawn("dead letter consumer", consumer::run_dead_letters(sms(), bus(), wake(), stop()));
+            tasks.spawn("inbound SMS poller", Arc::clone(&self.inbound_sms).run_poller(sms(), stop()));
+            start_heartbeat(tasks, engine.store(), &self.clock, "sms-notifier");
+        }
+        tasks.spawn(&format!("{channel} sender"), lane.run(wake(), stop()));
+        tasks.spawn(&format!("urgent {channel} sender"), urgent_lane.run(wake(), stop()));
+        tasks.spawn(&format!("{channel} result recorder"), recorder);
+        background::start(tasks, engine, self.oldest_due_alarm);
     }
 }
 

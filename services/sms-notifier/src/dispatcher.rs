@@ -38,10 +38,12 @@ pub(crate) struct Lane {
 /// Returns the lanes and a task that records outcomes until both lanes are dropped and nothing is in flight.
 pub(crate) fn open_lanes(
     engine: &Engine,
-    options: [LaneOptions; 2],
+    poll: Duration,
 ) -> ([Arc<Lane>; 2], impl Future<Output = ()> + Send + 'static) {
     let (completed, queue) = mpsc::channel(SETTLE_QUEUE_MAX);
-    let lanes = options.map(|options| {
+    let limits = [(engine.options.in_flight, false), (engine.options.urgent_in_flight, true)];
+    let lanes = limits.map(|(in_flight, urgent_only)| {
+        let options = LaneOptions { in_flight, urgent_only, poll };
         Arc::new(Lane {
             engine: engine.clone(),
             options,

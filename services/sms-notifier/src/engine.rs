@@ -1,17 +1,16 @@
 //! The steps of a notice's lifecycle. Each is one function that reads, decides, and commits; callers do the
 //! looping.
 
-mod call;
+mod channels;
 mod claim;
 mod consume;
-mod email;
 mod expire_leases;
 mod hints;
 mod inbound;
 mod offline_replies;
 mod poll_status;
-mod push;
 mod reconcile;
+mod registration;
 mod send;
 mod settle;
 mod status_report;
@@ -31,16 +30,16 @@ use deskbell_live::hint::NoticeHint;
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::Reachability;
 use deskbell_store::{Store, StoreError};
+use hints::HintSender;
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};
 use tokio::sync::Notify;
 
 use crate::fault_injection::{Crash, Faults};
-use crate::providers::Provider;
-use hints::HintSender;
+use crate::providers::{Provider, SmsProvider};
 
 pub use consume::{ConsumedBatch, RawEvent};
-pub use push::PushService;
+
 pub use send::CompletedAttempt;
 pub use status_report::AttemptReport;
 
@@ -50,6 +49,10 @@ pub struct EngineOptions {
     /// How much of the sender's rate limit one segment uses.
     pub segment_time: Duration,
     pub flood: FloodRules,
+    /// Maximum concurrent requests.
+    pub in_flight: usize,
+    /// Additional requests reserved for urgent notices.
+    pub urgent_in_flight: usize,
     /// Base of recipients' links: `{admin_url}/r/<token>`.
     pub admin_url: String,
     pub link_ttl: Duration,
@@ -60,7 +63,6 @@ pub struct EngineOptions {
     pub is_chat_public: bool,
     /// Whether the admin panel is reachable from other machines.
     pub is_admin_public: bool,
-    /// Whether emails are sent, using the engine from [`Engine::for_email`].
     pub has_email: bool,
     /// Whether file storage is available for MMS attachments.
     pub stores_files: bool,
@@ -100,6 +102,8 @@ impl From<&Settings> for EngineOptions {
         Self {
             policy,
             segment_time: Duration::from_secs_f64(1.0 / notifier.segments_per_second),
+            in_flight: notifier.in_flight,
+            urgent_in_flight: notifier.urgent_in_flight,
             flood: FloodRules { texts_max: notifier.chat_texts_per_10_min },
             admin_url: settings.public.admin_url.as_str().trim_end_matches('/').to_owned(),
             link_ttl: settings.admin.link_ttl(),
@@ -138,8 +142,10 @@ impl StepError {
 pub struct Engine {
     store: Store,
     clock: Arc<dyn Clock>,
+    sms: Arc<dyn SmsProvider>,
+    /// The provider for this engine's channel.
     provider: Arc<dyn Provider>,
-    options: Arc<EngineOptions>,
+    pub(crate) options: Arc<EngineOptions>,
     faults: Faults,
     rng: Arc<Mutex<StdRng>>,
     hints: Option<Arc<HintSender>>,
@@ -163,7 +169,7 @@ impl Engine {
     pub fn new(
         store: Store,
         clock: Arc<dyn Clock>,
-        provider: Arc<dyn Provider>,
+        sms: Arc<dyn SmsProvider>,
         options: EngineOptions,
         faults: Faults,
         seed: [u8; 32],
@@ -173,7 +179,8 @@ impl Engine {
         Self {
             store,
             clock,
-            provider,
+            provider: Arc::clone(&sms) as _,
+            sms,
             options: Arc::new(options),
             faults,
             rng,

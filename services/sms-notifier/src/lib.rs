@@ -3,7 +3,7 @@
 //! - `consumer` records events, deliveries, budget use, and first attempts in one transaction, then
 //!   acknowledges the events. It wakes the dispatcher if more notices are due.
 //! - `dispatcher` claims due notices, sends them through a provider, and settles the outcomes.
-//! - `maintenance` expires leases and reconciles ambiguous attempts.
+//! - `background` expires leases and reconciles ambiguous attempts.
 //! - `routes` handles Twilio's signed status callbacks and inbound texts.
 //! - `inbound_sms` recovers inbound texts whose webhooks were missed.
 //!
@@ -11,13 +11,13 @@
 //! one at a time.
 
 mod application;
+mod background;
 pub mod consumer;
 mod dispatcher;
 pub mod engine;
 pub mod events;
 pub mod fault_injection;
 mod inbound_sms;
-mod maintenance;
 mod mms;
 pub mod providers;
 mod routes;

@@ -1,15 +1,15 @@
-//! Downloads the photos and PDFs of inbound MMS, then deletes them from Twilio. The message text doesn't wait
+//! Downloads the photos and PDFs of inbound MMS, then deletes them from the provider. The message text doesn't wait
 //! for this.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_files::{FileError, Files};
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::model::file::MmsFile;
 use deskbell_store::{Store, StoreResult};
-use deskbell_twilio::Client;
+
+use crate::providers::MmsMedia;
 
 const BATCH: i64 = 50;
 const LEASE: Duration = Duration::from_secs(60);
@@ -19,25 +19,21 @@ const RETRY_DELAY_MAX: Duration = Duration::from_secs(10 * 60);
 const RETRY_WINDOW: Duration = Duration::from_secs(24 * 3_600);
 
 pub(crate) struct MmsFetcher {
-    pub(crate) twilio: Client,
+    pub(crate) media: Arc<dyn MmsMedia>,
     pub(crate) files: Files,
     pub(crate) store: Store,
 }
 
 impl MmsFetcher {
     /// Safe to run in several processes at once.
-    pub(crate) async fn run(self, stop: CancellationToken) {
-        stop.run_until_cancelled(poll("MMS attachments", &stop, || self.fetch_due())).await;
-    }
-
-    async fn fetch_due(&self) -> StoreResult<()> {
+    pub(crate) async fn fetch_due(&self) -> StoreResult<()> {
         let now = || self.files.addresses.clock.now();
         for sid in self.store.mms_due(now(), BATCH).await? {
             let files = self.store.lease_mms(&sid, now(), now().plus(LEASE)).await?;
             let Some(received_at) = files.first().and_then(|file| file.key.minted_at()) else { continue };
             let retry_at = self.fetch(&sid, &files).await.err().and_then(|error| {
                 let (age, error) = (now().since(received_at), format!("{error:#}"));
-                tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from Twilio");
+                tracing::warn!(error, sms.sid = sid, "failed to move MMS attachments from the provider");
                 (age < RETRY_WINDOW).then(|| now().plus(age.clamp(RETRY_DELAY_MIN, RETRY_DELAY_MAX)))
             });
             match retry_at {
@@ -49,39 +45,43 @@ impl MmsFetcher {
     }
 
     async fn fetch(&self, sid: &str, files: &[MmsFile]) -> anyhow::Result<()> {
-        let mut media = self.twilio.list_media(sid).await?;
+        let mut media = self.media.list(sid).await?;
         let is_fetched = files.iter().all(|file| file.is_fetched);
-        anyhow::ensure!(is_fetched || media.len() >= files.len(), "Twilio hasn't listed the attachments yet");
+        anyhow::ensure!(
+            is_fetched || media.len() >= files.len(),
+            "the provider hasn't listed the attachments yet"
+        );
         let (mut stored, mut all_stored) = (Vec::new(), true);
         for file in files {
-            let Some(at) =
-                media.iter().position(|item| FileKind::from_mms_type(&item.content_type) == Some(file.kind))
+            let Some(at) = media
+                .iter()
+                .position(|(_, content_type)| FileKind::from_mms_type(content_type) == Some(file.kind))
             else {
                 continue;
             };
-            let item = media.remove(at);
+            let (media_id, _) = media.remove(at);
             if !file.is_fetched {
                 match self
                     .files
-                    .save_fetched(file.key, file.kind, self.twilio.fetch_media(sid, &item).await?)
+                    .save_fetched(file.key, file.kind, self.media.fetch(sid, &media_id).await?)
                     .await
                 {
                     Err(FileError::Rejected(refusal)) => {
                         tracing::warn!(
                             sms.sid = sid,
                             ?refusal,
-                            "failed to read MMS attachment; leaving it at Twilio"
+                            "failed to read MMS attachment; leaving it at the provider"
                         );
                         all_stored = false;
                     }
                     result => result?,
                 }
             }
-            stored.push(item);
+            stored.push(media_id);
         }
         // Delete all or none: media is matched to files by position, so a partial delete would break a retry.
-        for item in stored.iter().filter(|_| all_stored) {
-            self.twilio.delete_media(sid, item).await?;
+        for media_id in stored.iter().filter(|_| all_stored) {
+            self.media.delete(sid, media_id).await?;
         }
         Ok(())
     }

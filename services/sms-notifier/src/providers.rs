@@ -1,8 +1,9 @@
-//! SMS, email, and call providers. See CONTRIBUTING.md to add one.
+//! Providers for each channel. To add one, see CONTRIBUTING.md.
 
 mod call;
 mod dry_run;
 mod email;
+mod push;
 mod twilio;
 
 use std::fmt::Debug;
@@ -24,6 +25,8 @@ pub use call::CallProvider;
 pub(crate) use call::{call_status_report, call_twiml};
 pub use dry_run::DryRun;
 pub use email::Smtp;
+pub(crate) use push::PushProvider;
+pub use push::PushService;
 pub use twilio::Twilio;
 pub(crate) use twilio::{message_status_report, sms_from_webhook};
 
@@ -90,32 +93,14 @@ pub struct ReceivedSms {
     pub keyword: Option<SmsKeyword>,
 }
 
+/// Sends on the channel that its name belongs to.
 #[async_trait]
 pub trait Provider: Debug + Send + Sync {
     /// The stable name, as stored and shown.
     fn name(&self) -> &'static str;
 
-    /// All texts of one sender share its rate limit.
-    fn sender(&self) -> &str;
-
-    /// Extra numbers, each used for one conversation on a phone. They share the sender's limits.
-    fn chat_numbers(&self) -> &[String] {
-        &[]
-    }
-
-    fn kind(&self) -> SenderKind;
-
     /// Makes one request, without retries.
     async fn send(&self, request: &SendRequest<'_>) -> SendResult;
-
-    /// The provider names whose notices this provider sends. admin-api always plans texts for `twilio`, so
-    /// every real SMS provider must include it.
-    fn claims_for(&self) -> &'static [&'static str];
-
-    /// If this provider can't send, the provider to plan notices for when another notifier has it configured.
-    fn defers_to(&self) -> Option<&'static str> {
-        None
-    }
 
     /// Fetches the status of an accepted message; `None` if the provider doesn't respond.
     async fn fetch_status(&self, _sid: &str) -> Option<LookupResult> {
@@ -127,32 +112,59 @@ pub trait Provider: Debug + Send + Sync {
         vec![LookupResult::empty(Lookup::Missing); attempts.len()]
     }
 
+    /// For call providers: which call features are available.
+    fn call_capability(&self) -> Option<CallCapability> {
+        None
+    }
+}
+
+#[async_trait]
+pub trait SmsProvider: Provider {
+    /// All texts of one sender share its rate limit.
+    fn sender(&self) -> &str;
+
+    /// Extra numbers, each used for one conversation on a phone. They share the sender's limits.
+    fn chat_numbers(&self) -> &[String] {
+        &[]
+    }
+
+    fn kind(&self) -> SenderKind;
+
+    /// If this provider can't send, the provider to plan notices for when another notifier has it configured.
+    fn defers_to(&self) -> Option<&'static str> {
+        None
+    }
+
     /// Lists inbound SMS, oldest first; `None` if the provider doesn't respond.
     async fn received_since(&self, _since: Timestamp) -> Option<Vec<ReceivedSms>> {
         Some(Vec::new())
     }
 
-    /// For SMS providers: the call provider that uses the same account.
-    fn call_provider(&self) -> CallProvider {
-        CallProvider::default()
+    /// Places calls with the same account. By default, every call fails with `NoCaller`.
+    fn call_provider(&self) -> Arc<dyn Provider> {
+        Arc::new(CallProvider::default())
     }
 
-    /// For call providers: which call features are available.
-    fn call_capability(&self) -> Option<CallCapability> {
+    /// `None` if the provider doesn't receive MMS.
+    fn media(&self) -> Option<Arc<dyn MmsMedia>> {
         None
     }
+}
 
-    /// The client for downloading inbound attachments.
-    fn media_client(&self) -> Option<deskbell_twilio::Client> {
-        None
-    }
+/// The attachments of inbound messages, as stored by the provider.
+#[async_trait]
+pub trait MmsMedia: Send + Sync {
+    /// Returns each attachment's ID and content type.
+    async fn list(&self, sid: &str) -> anyhow::Result<Vec<(String, String)>>;
+    async fn fetch(&self, sid: &str, media_id: &str) -> anyhow::Result<Vec<u8>>;
+    async fn delete(&self, sid: &str, media_id: &str) -> anyhow::Result<()>;
 }
 
 /// Returns the configured provider and the secret that signs its callbacks.
 pub fn open(
     settings: &Settings,
     clock: Arc<dyn Clock>,
-) -> anyhow::Result<(Arc<dyn Provider>, Option<SecretString>)> {
+) -> anyhow::Result<(Arc<dyn SmsProvider>, Option<SecretString>)> {
     match settings.sms_provider()? {
         SmsProviderSettings::Twilio(account) => {
             let token = account.auth_token.clone();

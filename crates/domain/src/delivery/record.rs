@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{DeliveryReason, DeliveryState, Progress, Resend, Transition};
+use super::{Channel, DeliveryReason, DeliveryState, Progress, Resend, Transition};
 use crate::ids::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::facts::NoticeFacts;
@@ -15,18 +15,6 @@ use crate::time::{Clock, Timestamp};
 pub const URGENT_PRIORITY_LIMIT: i32 = 2;
 /// Texts to customers are sent last.
 const CUSTOMER_PRIORITY: i32 = 4;
-
-/// The provider name for notices that are logged instead of sent.
-pub const DRY_RUN: &str = "dry_run";
-pub const TWILIO: &str = "twilio";
-/// The provider and sender name for emails.
-pub const EMAIL: &str = "mail";
-/// The provider and sender name for push notifications.
-pub const PUSH: &str = "push";
-/// The provider and sender name for phone calls.
-pub const CALL: &str = "call";
-/// Each of these is counted and compared separately from texts.
-pub const NON_SMS_PROVIDERS: [&str; 3] = [EMAIL, PUSH, CALL];
 
 /// The delivery of one notice to one recipient or customer. Field order must match the store's column order.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +32,7 @@ pub struct Delivery {
     pub recipient_role: String,
     /// The E.164 number or email address; empty if there was no recipient.
     pub phone: String,
-    /// `twilio`, `dry_run`, `mail`, `push` or `call`.
+    /// Determines the [`Channel`].
     pub provider: String,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,
@@ -134,10 +122,9 @@ impl Delivery {
         self.reason = transition.reason;
         self.resend = transition.resend.or(self.resend);
         self.code = transition.code.and_then(|code| i32::try_from(code).ok());
-        // Only texts and calls can be polled for status.
         self.next_at = transition
             .next_at
-            .filter(|_| self.is_text() || self.is_call() || transition.state.is_unsettled());
+            .filter(|_| self.channel().has_status_lookup() || transition.state.is_unsettled());
         if self.is_to_customer() && transition.state == DeliveryState::Ready {
             // Cap the backoff so the delivery fails in time for someone to call the customer.
             self.next_at = self.next_at.min(Some(self.created_at.plus(SEND_DEADLINE)));
@@ -170,20 +157,24 @@ impl Delivery {
         }
     }
 
+    pub fn channel(&self) -> Channel {
+        Channel::of(&self.provider)
+    }
+
     pub fn is_text(&self) -> bool {
-        !NON_SMS_PROVIDERS.contains(&&*self.provider)
+        self.channel() == Channel::Sms
     }
 
     pub fn is_email(&self) -> bool {
-        self.provider == EMAIL
+        self.channel() == Channel::Email
     }
 
     pub fn is_push(&self) -> bool {
-        self.provider == PUSH
+        self.channel() == Channel::Push
     }
 
     pub fn is_call(&self) -> bool {
-        self.provider == CALL
+        self.channel() == Channel::Voice
     }
 
     pub fn text_after(&self) -> Duration {
@@ -226,7 +217,7 @@ pub struct NewDelivery {
     pub event_id: EventId,
     pub conversation_id: Option<ConversationId>,
     pub recipient: Option<DeliveryRecipient>,
-    /// `twilio`, `dry_run`, `mail`, `push` or `call`.
+    /// Determines the [`Channel`].
     pub provider: &'static str,
     pub kind: NoticeKind,
     pub facts: NoticeFacts,

@@ -20,8 +20,8 @@ use super::budget::{Admission, CapWarning, EMAILS_PER_DAY, SenderBudget, SpendRu
 use super::bundling::{BundleSummary, FloodRules};
 use super::calls::RecentCalls;
 use crate::delivery::{
-    Delivery, DeliveryPolicy, DeliveryReason, EMAIL, NON_SMS_PROVIDERS, NewAttempt, NewDelivery, Transition,
-    begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress,
+    Channel, Delivery, DeliveryPolicy, DeliveryReason, NewAttempt, NewDelivery, Transition, begin_attempt,
+    cancel_obsolete, fail_if_expired, hold_back, postpone, suppress,
 };
 use crate::ids::DeliveryId;
 use crate::offline_replies::CustomerChecks;
@@ -65,27 +65,20 @@ pub struct ClaimRequest<'a> {
 
 impl ClaimRequest<'_> {
     pub fn is_email(&self) -> bool {
-        self.sender == EMAIL
+        Channel::of(self.sender) == Channel::Email
     }
 
     /// Whether the delivery uses the channel being claimed: text, email, push, or call.
     pub fn is_same_channel(&self, delivery: &Delivery) -> bool {
-        if NON_SMS_PROVIDERS.contains(&self.sender) {
-            delivery.provider == self.sender
-        } else {
-            delivery.is_text()
-        }
+        delivery.channel() == Channel::of(self.sender)
     }
 
     fn rules(&self, settings: &NotificationSettings) -> SpendRules {
+        // A low cap is meant for texts: emails are free, and calls have their own limits.
+        let cap_min = if Channel::of(self.sender) == Channel::Sms { 0 } else { EMAILS_PER_DAY };
         SpendRules {
             segment_time: self.segment_time,
-            // A low cap is meant for texts: emails are free, and calls have their own limits.
-            daily_cap: settings.daily_cap_segments.max(if NON_SMS_PROVIDERS.contains(&self.sender) {
-                EMAILS_PER_DAY
-            } else {
-                0
-            }),
+            daily_cap: settings.daily_cap_segments.max(cap_min),
             today: settings.day_at(self.now),
         }
     }
@@ -242,7 +235,7 @@ impl<'a> Dispatch<'a> {
         let rules = self.request.rules(&self.business.settings);
         self.budget
             .cap_warning(self.is_cap_reached, &rules)
-            .filter(|_| !NON_SMS_PROVIDERS.contains(&self.request.sender))
+            .filter(|_| Channel::of(self.request.sender) == Channel::Sms)
     }
 
     /// Every delivery that has to be written.

@@ -9,8 +9,8 @@ use deskbell_domain::text::input::normalize_digits;
 use secrecy::SecretString;
 use url::Url;
 
-use super::Settings;
 use super::layers::Layers;
+use super::{Reachability, Settings};
 
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
 /// A sender ID with more digits is treated as a mistyped number.
@@ -27,6 +27,24 @@ pub enum SmsProviderSettings {
     DryRun {
         reason: DryRunReason,
     },
+}
+
+impl SmsProviderSettings {
+    /// False for a dry run or a simulator on this machine.
+    pub fn reaches_real_phones(&self) -> bool {
+        match self {
+            Self::Twilio(account) => Reachability::from_url(&account.api_base_url) != Reachability::Loopback,
+            Self::DryRun { .. } => false,
+        }
+    }
+
+    /// The caller ID, if the provider places calls.
+    pub fn call_number(&self) -> Option<String> {
+        match self {
+            Self::Twilio(account) => account.call_number.clone(),
+            Self::DryRun { .. } => None,
+        }
+    }
 }
 
 /// Why SMS are only simulated. Displays as a sentence for the log.

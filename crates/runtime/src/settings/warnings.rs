@@ -4,7 +4,7 @@ use std::fmt;
 
 use super::layers::Misspelling;
 use super::reachability::Reachability;
-use super::{Settings, SmsProviderSettings, SmsSender, TwilioAccount};
+use super::{Settings, SmsProviderSettings, SmsSender};
 
 /// Displays as two sentences for the log.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,21 +43,15 @@ impl Settings {
 
     /// Most serious first.
     pub fn warnings(&self) -> Vec<SettingsWarning> {
-        let account = match self.sms_provider() {
-            Ok(SmsProviderSettings::Twilio(account)) => Some(account),
-            _ => None,
-        };
-        let links = account.as_ref().and_then(|account| self.link_warning(account));
-        let sender = account.as_ref().and_then(|account| sender_warning(account));
+        let provider = self.sms_provider().ok();
+        let links =
+            provider.as_ref().filter(|sms| sms.reaches_real_phones()).and_then(|_| self.link_warning());
+        let sender = provider.as_ref().and_then(sender_warning);
         let names = self.misspelled.iter().map(misspelling_warning);
         links.into_iter().chain(self.proxy_warning()).chain(sender).chain(names).collect()
     }
 
-    fn link_warning(&self, account: &TwilioAccount) -> Option<SettingsWarning> {
-        if Reachability::from_url(&account.api_base_url) == Reachability::Loopback {
-            // A mock provider, whose phones are on this machine too.
-            return None;
-        }
+    fn link_warning(&self) -> Option<SettingsWarning> {
         let url = &self.public.admin_url;
         let scope = match Reachability::from_url(url) {
             Reachability::Loopback => "on this computer",
@@ -88,7 +82,8 @@ impl Settings {
     }
 }
 
-fn sender_warning(account: &TwilioAccount) -> Option<SettingsWarning> {
+fn sender_warning(provider: &SmsProviderSettings) -> Option<SettingsWarning> {
+    let SmsProviderSettings::Twilio(account) = provider else { return None };
     let SmsSender::SenderId(name) = &account.sender else { return None };
     Some(SettingsWarning {
         topic: WarningTopic::Sender,

@@ -30,8 +30,8 @@ impl Client {
     }
 
     /// The media may not be available right after the message arrives.
-    pub async fn fetch_media(&self, message_sid: &str, media: &Media) -> Result<Vec<u8>, ReadError> {
-        let mut request = self.authorized(self.http.get(self.media_url(message_sid, Some(media), "")));
+    pub async fn fetch_media(&self, message_sid: &str, media_sid: &str) -> Result<Vec<u8>, ReadError> {
+        let mut request = self.authorized(self.http.get(self.media_url(message_sid, Some(media_sid), "")));
         for _ in 0..=REDIRECTS_MAX {
             let response = request
                 .send()
@@ -61,9 +61,9 @@ impl Client {
     }
 
     /// Twilio keeps media until it's explicitly deleted.
-    pub async fn delete_media(&self, message_sid: &str, media: &Media) -> Result<(), ReadError> {
+    pub async fn delete_media(&self, message_sid: &str, media_sid: &str) -> Result<(), ReadError> {
         match self
-            .authorized(self.http.delete(self.media_url(message_sid, Some(media), ".json")))
+            .authorized(self.http.delete(self.media_url(message_sid, Some(media_sid), ".json")))
             .send()
             .await
         {
@@ -72,9 +72,9 @@ impl Client {
         }
     }
 
-    fn media_url(&self, message_sid: &str, media: Option<&Media>, suffix: &str) -> Url {
+    fn media_url(&self, message_sid: &str, media_sid: Option<&str>, suffix: &str) -> Url {
         let segment = |sid: &str| sid.chars().filter(char::is_ascii_alphanumeric).collect::<String>();
-        let media = media.map(|media| format!("/{}", segment(&media.sid))).unwrap_or_default();
+        let media = media_sid.map(|sid| format!("/{}", segment(sid))).unwrap_or_default();
         self.account_url(&format!("/Messages/{}/Media{media}{suffix}", segment(message_sid)))
     }
 }

@@ -6,8 +6,6 @@ use std::time::Duration;
 
 use deskbell_domain::{Timestamp, UserId};
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 use tokio::sync::Mutex;
 
@@ -18,21 +16,18 @@ const STARTUP_DELAY: Duration = Duration::from_secs(15);
 /// Lets users reload the page without losing their offered chats.
 const OFFLINE_GRACE: Duration = Duration::from_secs(5);
 
-/// When each user was last online.
-type LastSeen = Mutex<HashMap<UserId, Timestamp>>;
-
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    let (started_at, last_seen) = (state.now(), LastSeen::default());
-    poll("auto-assignments", &stop, || assign_waiting_chats(&state, started_at, &last_seen)).await;
+pub(super) struct AutoAssigner {
+    pub(super) state: Arc<AppState>,
+    pub(super) started_at: Timestamp,
+    /// When each user was last online.
+    pub(super) last_seen: Mutex<HashMap<UserId, Timestamp>>,
 }
 
-async fn assign_waiting_chats(
-    state: &AppState,
-    started_at: Timestamp,
-    last_seen: &LastSeen,
+pub(super) async fn assign_waiting_chats(
+    AutoAssigner { state, started_at, last_seen }: &AutoAssigner,
 ) -> StoreResult<()> {
     let (routing, now) = (state.store.settings().await?.settings.routing, state.now());
-    if !routing.share.on || (started_at..started_at.plus(STARTUP_DELAY)).contains(&now) {
+    if !routing.share.on || (*started_at..started_at.plus(STARTUP_DELAY)).contains(&now) {
         return Ok(());
     }
     let mut last_seen = last_seen.lock().await;

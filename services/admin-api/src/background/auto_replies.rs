@@ -1,22 +1,14 @@
 //! Sends auto-replies. Only this service can both post as the business and see whether a text was sent.
 
-use std::sync::Arc;
-
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
 
 const BATCH: i64 = 100;
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("auto-replies", &stop, || send_due(&state)).await;
-}
-
 /// A failure in one chat does not block the others.
-async fn send_due(state: &AppState) -> StoreResult<()> {
+pub(super) async fn send_due(state: &AppState) -> StoreResult<()> {
     let due = state.store.auto_replies_due(state.now(), BATCH).await?;
     if due.is_empty() {
         return Ok(());

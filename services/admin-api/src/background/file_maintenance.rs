@@ -1,43 +1,24 @@
-//! Deletes the contents of removed and orphaned files, and probes file storage for the Health page.
+//! Schedules the deletion of removed and orphaned files, and probes file storage for the Health page.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_doctor::Status;
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::exit::format_chain;
-use tokio::time::sleep;
+use deskbell_runtime::Schedule;
 
 use crate::state::AppState;
 
-/// The panel promises "within a minute".
-const SWEEP_INTERVAL: Duration = Duration::from_secs(5);
+/// The admin panel promises "within a minute".
+pub(super) const SWEEP: Schedule = Schedule::every(Duration::from_secs(5)).interruptible();
 /// Infrequent, because object storage bills per request.
-const PROBE_INTERVAL: Duration = Duration::from_secs(5 * 60);
-const PROBE_RETRY_INTERVAL: Duration = Duration::from_secs(15);
+pub(super) const PROBE: Schedule = Schedule::every(Duration::from_secs(5 * 60))
+    .starting_now()
+    .retry_after(Duration::from_secs(15))
+    .interruptible();
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    stop.run_until_cancelled(async { tokio::join!(sweep(&state), probe_storage(&state)) }).await;
-}
-
-async fn sweep(state: &AppState) {
-    loop {
-        sleep(SWEEP_INTERVAL).await;
-        if let Err(error) = state.files.sweep().await {
-            tracing::warn!(name: "retry", error = format_chain(&error), "failed to delete files; retrying");
-        }
-    }
-}
-
-async fn probe_storage(state: &AppState) {
-    while state.files.has_storage() {
-        let failure = Some(state.site.doctor.check_files(&state.store).await)
-            .filter(|check| check.status == Status::Failed);
-        let pause = failure.as_ref().map_or(PROBE_INTERVAL, |failure| {
-            tracing::warn!("{}. {}", failure.title, failure.remedy.as_deref().unwrap_or_default());
-            PROBE_RETRY_INTERVAL
-        });
-        state.file_store_error.send_replace(failure);
-        sleep(pause).await;
-    }
+pub(super) async fn probe_storage(state: &AppState) -> anyhow::Result<()> {
+    let check = state.site.doctor.check_files(&state.store).await;
+    let has_failed = check.status == Status::Failed;
+    state.file_store_error.send_replace(has_failed.then(|| check.clone()));
+    anyhow::ensure!(!has_failed, "{}. {}", check.title, check.remedy.unwrap_or_default());
+    Ok(())
 }

@@ -1,21 +1,13 @@
 //! Texts users when their follow-up reminders are due. An open admin panel uses its own timer.
 
-use std::sync::Arc;
-
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
 
 const BATCH: i64 = 100;
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("follow-ups", &stop, || send_due(&state)).await;
-}
-
 /// A failure in one chat does not block the others.
-async fn send_due(state: &AppState) -> StoreResult<()> {
+pub(super) async fn send_due(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for due in state.store.follow_ups_due(state.now(), BATCH).await? {
         let is_online = state.live.is_available(due.user_id);

@@ -1,25 +1,17 @@
 //! Forwards unseen replies to customers and follows up on undelivered ones. The notifier reads these
 //! deliveries from the database, so events never carry a customer's number.
 
-use std::sync::Arc;
-
 use deskbell_domain::offline_replies::GRACE_MAX;
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
 
 const BATCH: i64 = 100;
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("offline replies", &stop, || process_due(&state)).await;
-}
-
 /// A failure in one chat does not block the others.
-async fn process_due(state: &AppState) -> StoreResult<()> {
+pub(super) async fn process_due(state: &AppState) -> StoreResult<()> {
     let (store, clock, country) = (&state.store, &*state.clock, state.site.default_country);
     let publish_change = |id| hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     let mut result = Ok(());

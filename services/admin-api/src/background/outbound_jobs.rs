@@ -8,7 +8,6 @@ use std::time::{Duration, Instant};
 use deskbell_domain::WebhookId;
 use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
 use futures_util::future::join_all;
@@ -22,20 +21,19 @@ const CONCURRENCY: i64 = 4;
 /// Twice the attempt timeout.
 const LEASE: Duration = Duration::from_secs(30);
 
-type Workers = HashMap<Option<WebhookId>, JoinHandle<()>>;
-
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    let workers = Mutex::new(Workers::new());
-    poll("webhooks and transcripts", &stop, || spawn_workers(&state, &workers, &stop)).await;
-    // Jobs that don't finish before shutdown are retried when their lease expires.
-    join_all(workers.into_inner().into_values()).await;
+pub(super) struct WorkerPool {
+    pub(super) state: Arc<AppState>,
+    pub(super) workers: Mutex<HashMap<Option<WebhookId>, JoinHandle<()>>>,
+    pub(super) stop: CancellationToken,
 }
 
-async fn spawn_workers(
-    state: &Arc<AppState>,
-    workers: &Mutex<Workers>,
-    stop: &CancellationToken,
-) -> StoreResult<()> {
+/// Waits for the workers at shutdown. Jobs that don't finish in time are retried when their lease expires.
+pub(super) async fn drain(pool: Arc<WorkerPool>) {
+    pool.stop.cancelled().await;
+    join_all(pool.workers.lock().await.drain().map(|(_, worker)| worker)).await;
+}
+
+pub(super) async fn spawn_workers(WorkerPool { state, workers, stop }: &WorkerPool) -> StoreResult<()> {
     let mut workers = workers.lock().await;
     workers.retain(|_, worker| !worker.is_finished());
     for webhook in state.store.due_outbound_targets(state.now()).await? {

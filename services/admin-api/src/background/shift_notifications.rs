@@ -1,18 +1,10 @@
 //! Texts recipients when their on-call shift starts, which also verifies that their number works.
 
-use std::sync::Arc;
-
 use deskbell_domain::UserId;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
-
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("shift notifications", &stop, || check_shift_change(&state)).await;
-}
 
 /// Call after each schedule change, so that back-to-back changes each send a notification.
 pub(crate) async fn check_now(state: &AppState) {
@@ -31,7 +23,7 @@ pub(crate) async fn notify_time_off_change(state: &AppState, before: &[Recipient
     }
 }
 
-async fn check_shift_change(state: &AppState) -> StoreResult<()> {
+pub(super) async fn check_shift_change(state: &AppState) -> StoreResult<()> {
     if state.store.has_on_call_changed(state.now()).await? {
         state.store.notify_on_call(&*state.clock, state.site.default_country).await?;
     }

@@ -3,16 +3,12 @@
 
 mod receipt;
 
-use std::sync::Arc;
-
 use deskbell_domain::business::clock::BusinessClock;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll;
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
 use deskbell_store::model::event::OutboxEvent;
@@ -28,12 +24,8 @@ use crate::{audit, events};
 
 const BATCH: i64 = 100;
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll("SMS replies", &stop, || settle_all(&state)).await;
-}
-
 /// One failed reply doesn't block the others.
-async fn settle_all(state: &AppState) -> StoreResult<()> {
+pub(super) async fn settle_all(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for sid in state.store.pending_sms_replies(BATCH).await? {
         result = settle(state, &sid).await.and(result);

@@ -1,24 +1,20 @@
 //! Determines whether staff can be notified, and keeps the result current for chat-api.
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_doctor::missing_services;
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker, StaffReachability};
 use deskbell_live::hint;
-use deskbell_runtime::CancellationToken;
-use deskbell_runtime::polling::poll_every;
+use deskbell_runtime::Schedule;
 use deskbell_store::StoreResult;
 
 use crate::state::AppState;
 
-const INTERVAL: Duration = Duration::from_secs(3);
+/// The first run waits a moment for the notifier to register.
+pub(super) const SCHEDULE: Schedule =
+    Schedule::every(Duration::from_secs(3)).starting_after(Duration::from_millis(500));
 
-pub(crate) async fn run(state: Arc<AppState>, stop: CancellationToken) {
-    poll_every(INTERVAL, "notification status updates", &stop, || publish(&state)).await;
-}
-
-async fn publish(state: &AppState) -> StoreResult<()> {
+pub(super) async fn publish(state: &AppState) -> StoreResult<()> {
     let urgent = read(state).await?.urgent;
     if state.store.can_notify().await? != urgent {
         state.store.set_can_notify(urgent, state.now()).await?;

@@ -5,9 +5,7 @@ mod step;
 use std::collections::HashMap;
 
 use deskbell_domain::conversations::body::mask_email;
-use deskbell_domain::delivery::{
-    AttemptOutcome, Delivery, DeliveryReason, DeliveryState, EMAIL, PUSH, Resend,
-};
+use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState, Resend};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
@@ -208,7 +206,9 @@ impl DeliveryView {
 
     /// Whether no further status is expected.
     pub(crate) fn is_done(&self) -> bool {
-        self.step.is_final() || ([EMAIL, PUSH].contains(&&*self.provider) && self.step == Step::Sent)
+        self.step.is_final()
+            || (matches!(Channel::of(&self.provider), Channel::Email | Channel::Push)
+                && self.step == Step::Sent)
     }
 }
 

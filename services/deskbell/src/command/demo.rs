@@ -12,20 +12,19 @@ mod seed;
 use std::sync::Arc;
 
 use anyhow::{Context as _, ensure};
+use client::DemoClient;
+use clock::DemoClock;
 use deskbell::{open_owned_store, run_services};
 use deskbell_domain::SystemClock;
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::SmsProviderSettings;
 use deskbell_store::Store;
 use deskbell_store::model::conversation::ConversationFilter;
 use tokio_util::sync::CancellationToken;
 
-use client::DemoClient;
-use clock::DemoClock;
-
 pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) -> anyhow::Result<()> {
+    // The demo's numbers may belong to real people.
     ensure!(
-        is_sms_simulated(settings)?,
+        !settings.sms_provider()?.reaches_real_phones(),
         "the demo can't use a real Twilio account; set TWILIO_API_BASE_URL to the simulator's URL"
     );
     let clock = Arc::new(DemoClock::starting_behind(seed::START_OFFSET, SystemClock));
@@ -55,17 +54,6 @@ async fn seed_demo(settings: &Settings, clock: &DemoClock) -> anyhow::Result<()>
         settings.twilio.api_base_url,
     );
     Ok(())
-}
-
-/// The demo's numbers may belong to real people.
-fn is_sms_simulated(settings: &Settings) -> anyhow::Result<bool> {
-    Ok(match settings.sms_provider()? {
-        SmsProviderSettings::DryRun { .. } => true,
-        SmsProviderSettings::Twilio(account) => account
-            .api_base_url
-            .host_str()
-            .is_some_and(|host| host == "localhost" || host.starts_with("127.")),
-    })
 }
 
 async fn is_empty(store: &Store) -> anyhow::Result<bool> {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{Delivery, NewAttempt};
+use deskbell_domain::delivery::{Channel, Delivery, NewAttempt};
 use deskbell_domain::notices::bundling::BundleSummary;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, EmailText, PushText, SmsText};
@@ -18,9 +18,9 @@ use super::{Engine, StepError};
 macro_rules! claim_request {
     ($engine:expr, $limit:expr, $urgent_only:expr) => {
         deskbell_domain::notices::dispatch::ClaimRequest {
-            sender: $engine.provider.sender(),
-            chat_numbers: $engine.provider.chat_numbers(),
-            providers: $engine.provider.claims_for(),
+            sender: $engine.sender(),
+            chat_numbers: $engine.chat_numbers(),
+            providers: &$engine.claims_for(),
             limit: $limit,
             urgent_only: $urgent_only,
             segment_time: $engine.options.segment_time,
@@ -56,8 +56,8 @@ impl From<EmailText> for RenderedBody {
 }
 
 impl From<PushText> for RenderedBody {
-    fn from(alert: PushText) -> Self {
-        Self { segments: 0, body: alert.to_string() }
+    fn from(push: PushText) -> Self {
+        Self { segments: 0, body: push.to_string() }
     }
 }
 
@@ -67,7 +67,7 @@ impl Engine {
     pub async fn claim(&self, limit: usize, urgent_only: bool) -> Result<Claim, StepError> {
         let claim = self.store.claim(&claim_request!(self, limit, urgent_only)).await?;
         self.send_hints(claim.attempts.iter().map(hint_for_claimed));
-        if !self.sends_pushes() {
+        if self.channel() != Channel::Push {
             log_unsent(&claim);
         }
         Ok(claim)
@@ -99,19 +99,14 @@ impl Engine {
         let delay = self.clock().now().since(delivery.created_at);
         let single_input =
             ComposeInput::new((delivery.kind, &delivery.facts), delay, &link, settings.other_scripts);
-        let render = |input: &ComposeInput<'_>| {
-            if self.sends_email() {
-                RenderedBody::from(EmailText::notice(input, opens_chat))
-            } else if self.sends_pushes() {
-                PushText::notice(input).into()
-            } else if self.makes_calls() {
-                RenderedBody {
-                    segments: 1,
-                    body: CallScript::notice(input, self.provider.call_capability()).to_string(),
-                }
-            } else {
-                SmsText::compose(input).into()
-            }
+        let render = |input: &ComposeInput<'_>| match self.channel() {
+            Channel::Sms => RenderedBody::from(SmsText::compose(input)),
+            Channel::Email => EmailText::notice(input, opens_chat).into(),
+            Channel::Push => PushText::notice(input).into(),
+            Channel::Voice => RenderedBody {
+                segments: 1,
+                body: CallScript::notice(input, self.provider.call_capability()).to_string(),
+            },
         };
         let text = match summary {
             None => render(&single_input),
@@ -136,7 +131,7 @@ impl Engine {
     fn link_path(&self, delivery: &Delivery, summary: Option<&BundleSummary>, token: &LinkToken) -> String {
         let secret = token.reveal();
         let (is_test, chat) = (delivery.kind == NoticeKind::Test, delivery.conversation_id);
-        match (self.sends_pushes(), delivery.kind.rules().admin_page, chat) {
+        match (delivery.is_push(), delivery.kind.rules().admin_page, chat) {
             (true, Some((path, anchor)), _) => format!("{}{anchor}", path.trim_end_matches('?')),
             (true, None, Some(chat)) if summary.is_none() => format!("inbox/{chat}"),
             (true, None, _) => if is_test { "phone" } else { "inbox" }.to_owned(),

@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Once;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use deskbell_domain::delivery::{CALL, PUSH};
+use deskbell_domain::delivery::Channel;
 use deskbell_domain::notices::planner::{Notification, Planner};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
@@ -99,11 +99,14 @@ impl Engine {
             let planned = planner.event(event_id, notification, *occurred_at);
             if planned.iter().any(|delivery| delivery.recipient.is_none()) {
                 tracing::warn!(
-                    "no one to text about this chat; add a number under Mobile Notifications > Recipients"
+                    "no one to text about this chat; add a phone number under Mobile Notifications > \
+                     Recipients"
                 );
             }
             has_push_or_call.fetch_or(
-                planned.iter().any(|planned| [PUSH, CALL].contains(&planned.provider)),
+                planned
+                    .iter()
+                    .any(|planned| matches!(Channel::of(planned.provider), Channel::Push | Channel::Voice)),
                 Ordering::Relaxed,
             );
             planned
@@ -135,8 +138,8 @@ impl Engine {
 
     /// The provider to plan deliveries for: this notifier's, unless it cannot send and others can.
     pub(super) async fn planning_provider(&self) -> Result<&'static str, StepError> {
-        match self.provider.defers_to() {
-            Some(others) if self.store.has_other_sender(self.provider.sender()).await? => {
+        match self.sms.defers_to() {
+            Some(others) if self.store.has_other_sender(self.sender()).await? => {
                 static WARN_ONCE: Once = Once::new();
                 WARN_ONCE.call_once(|| {
                     tracing::warn!(
@@ -156,7 +159,7 @@ impl Engine {
         settings: &'a NotificationSettings,
         recipients: &'a [Recipient],
     ) -> Planner<'a> {
-        let (clock, has_email) = (self.clock(), self.plans_emails());
+        let (clock, has_email) = (self.clock(), self.is_email_enabled.load(Ordering::Relaxed));
         let bundles_backlog = self.options.flood.texts_max > 0;
         Planner { settings, recipients, sms_provider, has_email, bundles_backlog, clock, now: clock.now() }
     }

@@ -25,7 +25,7 @@ impl Engine {
         let inbound = InboundSms {
             sid: &sms.sid,
             from: &normalize_number(&sms.from),
-            to: Some(&*sms.to).filter(|to| *to != self.provider.sender()),
+            to: Some(&*sms.to).filter(|to| *to != self.sender()),
             body: &sms.body.replace('\0', ""),
             media: &sms
                 .media
@@ -46,7 +46,7 @@ impl Engine {
         let oldest = self.clock().now().minus(MISSED_MAX_AGE);
         let since =
             self.store.inbound_sms_recorded_since().await?.map_or(oldest, |recorded| recorded.max(oldest));
-        let Some(received) = self.provider.received_since(since).await else { return Ok(false) };
+        let Some(received) = self.sms.received_since(since).await else { return Ok(false) };
         let mut found = 0;
         for sms in &received {
             match self.process_inbound(sms).await {

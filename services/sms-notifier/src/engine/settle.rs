@@ -1,7 +1,7 @@
 //! Records the outcomes of provider requests.
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{AttemptEvent, AttemptOutcome, CALL, EMAIL, PUSH, SendOutcome};
+use deskbell_domain::delivery::{AttemptEvent, AttemptOutcome, Channel, SendOutcome};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 
 use super::hints::hints_for_applied;
@@ -14,11 +14,11 @@ impl Engine {
         let changes: Vec<DeliveryChange> =
             completed.iter().map(|completed| self.change_for_completed(completed)).collect();
         self.apply(&changes).await?;
-        let counter = match self.provider.name() {
-            EMAIL => "mail_attempts_total",
-            CALL => "call_attempts_total",
-            PUSH => "push_attempts_total",
-            _ => "sms_attempts_total",
+        let counter = match self.channel() {
+            Channel::Email => "mail_attempts_total",
+            Channel::Voice => "call_attempts_total",
+            Channel::Push => "push_attempts_total",
+            Channel::Sms => "sms_attempts_total",
         };
         for completed in completed {
             metrics::counter!(counter, "outcome" => AttemptOutcome::from(&completed.result.outcome).as_str())
@@ -55,7 +55,7 @@ impl Engine {
 
     /// Updates delivery states and sends hints. Returns whether all the attempts exist.
     pub(super) async fn apply(&self, changes: &[DeliveryChange]) -> Result<bool, StepError> {
-        let applied = self.store.apply_delivery_changes(self.provider.sender(), changes).await?;
+        let applied = self.store.apply_delivery_changes(self.sender(), changes).await?;
         self.send_hints(hints_for_applied(&applied));
         Ok(applied.iter().all(Option::is_some))
     }

@@ -1,7 +1,7 @@
 //! Applies the provider's status callbacks to attempts.
 
 use deskbell_domain::AttemptId;
-use deskbell_domain::delivery::{AttemptEvent, StatusReport};
+use deskbell_domain::delivery::{AttemptEvent, Delivery, ProviderStatus, StatusReport};
 use deskbell_store::AttemptEnd;
 
 use super::{Engine, StepError};
@@ -23,5 +23,19 @@ impl Engine {
         let AttemptReport { attempt_id, sid, status_text, report } = report;
         let end = AttemptEnd { outcome: None, sid: Some(sid), status: Some(status_text), code: report.code };
         self.apply(&[self.delivery_change(attempt_id, end, AttemptEvent::Reported(report))]).await
+    }
+
+    /// Records that the recipient pressed 1 during the call. Idempotent.
+    pub async fn claim_by_keypress(
+        &self,
+        attempt_id: AttemptId,
+        sid: String,
+        call: &Delivery,
+    ) -> Result<(), StepError> {
+        self.store.record_keypress(attempt_id, call, self.clock().now()).await?;
+        let report = ProviderStatus::Delivered.into();
+        self.apply_report(AttemptReport { attempt_id, sid, status_text: "pressed 1".to_owned(), report })
+            .await
+            .map(drop)
     }
 }

@@ -8,7 +8,6 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::calls::CallCapability;
 use deskbell_domain::notices::templates::CallScript;
-use deskbell_domain::offline_replies::SenderKind;
 use deskbell_twilio::twiml::{Speech, announce};
 use deskbell_twilio::{Call, CallStatus, Client, NewCall, SendError};
 use url::Url;
@@ -30,18 +29,6 @@ pub struct CallProvider {
 impl Provider for CallProvider {
     fn name(&self) -> &'static str {
         CALL
-    }
-
-    fn sender(&self) -> &'static str {
-        CALL
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::OneWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &[CALL]
     }
 
     fn call_capability(&self) -> Option<CallCapability> {

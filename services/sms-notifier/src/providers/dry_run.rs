@@ -5,7 +5,7 @@ use deskbell_domain::delivery::{DRY_RUN, SendOutcome};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::phone::PhoneNumber;
 
-use super::{Provider, SendRequest, SendResult};
+use super::{Provider, SendRequest, SendResult, SmsProvider};
 
 /// Used when there's no provider account or SMS is turned off.
 #[derive(Clone, Copy, Debug)]
@@ -19,14 +19,6 @@ impl Provider for DryRun {
         DRY_RUN
     }
 
-    fn sender(&self) -> &'static str {
-        DRY_RUN
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::Simulated
-    }
-
     async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         // The only place that logs chat text; that is this provider's purpose.
         let body = text.body;
@@ -34,10 +26,15 @@ impl Provider for DryRun {
         tracing::info!(attempt.id = %text.attempt_id, to = %masked, "SMS (dry run, not sent): {body}");
         SendResult { outcome: SendOutcome::Simulated, status: None, code: None }
     }
+}
 
-    /// A notifier without credentials must not consume notices that others can really send.
-    fn claims_for(&self) -> &'static [&'static str] {
-        &[DRY_RUN]
+impl SmsProvider for DryRun {
+    fn sender(&self) -> &'static str {
+        DRY_RUN
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::Simulated
     }
 
     fn defers_to(&self) -> Option<&'static str> {

@@ -4,7 +4,6 @@
 use async_trait::async_trait;
 use deskbell_domain::delivery::{EMAIL, ProviderStatus, Rejection, SendOutcome};
 use deskbell_domain::notices::templates::EmailText;
-use deskbell_domain::offline_replies::SenderKind;
 use deskbell_mail::{Email, Failure, Mailer};
 
 use super::{Provider, SendRequest, SendResult};
@@ -16,18 +15,6 @@ pub struct Smtp(pub Mailer);
 impl Provider for Smtp {
     fn name(&self) -> &'static str {
         EMAIL
-    }
-
-    fn sender(&self) -> &'static str {
-        EMAIL
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::OneWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &[EMAIL]
     }
 
     async fn send(&self, request: &SendRequest<'_>) -> SendResult {

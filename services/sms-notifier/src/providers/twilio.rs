@@ -5,9 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use async_trait::async_trait;
-use deskbell_domain::delivery::{
-    DRY_RUN, Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport, TWILIO,
-};
+use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport, TWILIO};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::settings::{SmsSender, TwilioAccount};
@@ -17,7 +15,11 @@ use deskbell_twilio::{
 };
 use url::Url;
 
-use super::{CallProvider, LookupQuery, LookupResult, Provider, ReceivedSms, SendRequest, SendResult};
+use super::{
+    CallProvider, LookupQuery, LookupResult, MmsMedia, Provider, ReceivedSms, SendRequest, SendResult,
+    SmsProvider,
+};
+
 pub(crate) use inbound::sms_from_webhook;
 
 /// Twilio's own 24-hour allowance is used up.
@@ -94,30 +96,6 @@ impl Provider for Twilio {
         TWILIO
     }
 
-    fn sender(&self) -> &str {
-        &self.sender_name
-    }
-
-    fn chat_numbers(&self) -> &[String] {
-        &self.chat_numbers
-    }
-
-    fn call_provider(&self) -> CallProvider {
-        let line = self.call_number.clone().map(|number| (self.client.clone(), number));
-        CallProvider { caller: line, callback_base: self.callback_base.clone() }
-    }
-
-    fn media_client(&self) -> Option<Client> {
-        Some(self.client.clone())
-    }
-
-    fn kind(&self) -> SenderKind {
-        match &self.sender {
-            Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => SenderKind::OneWay,
-            _ => SenderKind::TwoWay,
-        }
-    }
-
     async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         let mut message = NewMessage {
             to: text.to.to_owned(),
@@ -138,10 +116,6 @@ impl Provider for Twilio {
             result = self.client.create_message(&message).await;
         }
         to_send_result(result, self.clock.now())
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &[TWILIO, DRY_RUN]
     }
 
     async fn fetch_status(&self, sid: &str) -> Option<LookupResult> {
@@ -170,9 +144,36 @@ impl Provider for Twilio {
             }
         }
     }
+}
+
+#[async_trait]
+impl SmsProvider for Twilio {
+    fn sender(&self) -> &str {
+        &self.sender_name
+    }
+
+    fn chat_numbers(&self) -> &[String] {
+        &self.chat_numbers
+    }
+
+    fn kind(&self) -> SenderKind {
+        match &self.sender {
+            Sender::From(name) if name.contains(|c: char| c.is_ascii_alphabetic()) => SenderKind::OneWay,
+            _ => SenderKind::TwoWay,
+        }
+    }
 
     async fn received_since(&self, since: Timestamp) -> Option<Vec<ReceivedSms>> {
         self.list_received(since).await
+    }
+
+    fn call_provider(&self) -> Arc<dyn Provider> {
+        let caller = self.call_number.clone().map(|number| (self.client.clone(), number));
+        Arc::new(CallProvider { caller, callback_base: self.callback_base.clone() })
+    }
+
+    fn media(&self) -> Option<Arc<dyn MmsMedia>> {
+        Some(Arc::new(self.client.clone()))
     }
 }
 

@@ -9,7 +9,9 @@ use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, 
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, ManualClock, Timestamp};
 use deskbell_sms_notifier::engine::AttemptReport;
-use deskbell_sms_notifier::providers::{self, LookupQuery, LookupResult, SendRequest, SendResult};
+use deskbell_sms_notifier::providers::{
+    self, LookupQuery, LookupResult, SendRequest, SendResult, SmsProvider,
+};
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 
@@ -128,27 +130,11 @@ impl providers::Provider for FlakyProvider {
         "twilio"
     }
 
-    fn sender(&self) -> &'static str {
-        "+15005550006"
-    }
-
-    fn chat_numbers(&self) -> &[String] {
-        &self.chat_numbers
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::TwoWay
-    }
-
     async fn send(&self, text: &SendRequest<'_>) -> SendResult {
         let sent = self.simulate_send(text);
         // The outcome is decided; the response is still in flight.
         tokio::task::yield_now().await;
         sent
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &["twilio"]
     }
 
     async fn fetch_status(&self, sid: &str) -> Option<LookupResult> {
@@ -178,6 +164,20 @@ impl providers::Provider for FlakyProvider {
             return vec![LookupResult::empty(Lookup::Failed); attempts.len()];
         }
         attempts.iter().map(|attempt| self.find(to, attempt)).collect()
+    }
+}
+
+impl SmsProvider for FlakyProvider {
+    fn sender(&self) -> &'static str {
+        "+15005550006"
+    }
+
+    fn chat_numbers(&self) -> &[String] {
+        &self.chat_numbers
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
     }
 }
 
@@ -241,18 +241,6 @@ pub struct FlakyEmailServer(pub Arc<FlakyProvider>);
 impl providers::Provider for FlakyEmailServer {
     fn name(&self) -> &'static str {
         "mail"
-    }
-
-    fn sender(&self) -> &'static str {
-        "mail"
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::OneWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &["mail"]
     }
 
     async fn send(&self, email: &SendRequest<'_>) -> SendResult {

@@ -7,7 +7,7 @@ use async_trait::async_trait;
 use deskbell_domain::Timestamp;
 use deskbell_domain::team::device::Device;
 use deskbell_push::{Message, PushOutcome};
-use deskbell_sms_notifier::engine::PushService;
+use deskbell_sms_notifier::providers::PushService;
 use rand::RngExt as _;
 use rand::rngs::StdRng;
 

@@ -23,7 +23,7 @@ use deskbell_domain::{
 use deskbell_events::v1::{ChatEvent, Envelope, Event};
 use deskbell_sms_notifier::engine::{Engine, RawEvent};
 use deskbell_sms_notifier::fault_injection::Faults;
-use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult};
+use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult, SmsProvider};
 use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::{PendingEvent, StartConversation, Store, StoreOptions, Visitor};
@@ -49,7 +49,7 @@ fn log_entry(at: Timestamp, phone: &str, body: &str) -> (String, String, String)
 
 #[derive(Debug)]
 struct RecordingProvider {
-    name: &'static [&'static str; 1],
+    name: &'static str,
     clock: Arc<ManualClock>,
     log: Arc<Mutex<NoticeLog>>,
 }
@@ -57,18 +57,6 @@ struct RecordingProvider {
 #[async_trait]
 impl Provider for RecordingProvider {
     fn name(&self) -> &'static str {
-        self.name[0]
-    }
-
-    fn sender(&self) -> &str {
-        self.name[0]
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::TwoWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
         self.name
     }
 
@@ -79,6 +67,16 @@ impl Provider for RecordingProvider {
             report: ProviderStatus::Delivered.into(),
         };
         SendResult { outcome, status: None, code: None }
+    }
+}
+
+impl SmsProvider for RecordingProvider {
+    fn sender(&self) -> &str {
+        self.name
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
     }
 }
 
@@ -157,12 +155,12 @@ async fn simulate_notices(
     let texts = Engine::new(
         store.clone(),
         Arc::clone(clock) as _,
-        provider(&[TWILIO]),
+        provider(TWILIO),
         engine_options(false, 3),
         Faults::default(),
         rand::random(),
     );
-    let calls = texts.for_calls(provider(&[CALL]));
+    let calls = texts.with_provider(provider(CALL));
     let start = first_message(clock, settings, scenario);
     let (id, mut events) = (start.conversation_id, vec![(start.event.encode)(1)]);
     let next_wait_check = Mutex::new(start.unassigned_due_at);

@@ -121,7 +121,7 @@ impl World {
             rng.lock().unwrap().random(),
         );
         Self {
-            email_engine: engine.for_email(Arc::new(FlakyEmailServer(Arc::clone(&provider)))),
+            email_engine: engine.with_provider(Arc::new(FlakyEmailServer(Arc::clone(&provider)))),
             push_engine: engine.for_pushes(Some(Arc::new(FlakyPushService(Arc::clone(&rng))))),
             has_push_devices: seed.is_multiple_of(PUSH_SEED_INTERVAL),
             views: Vec::new(),

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::{Activity, ActivityKind};
-use deskbell_domain::delivery::{CALL, DeliveryState, EMAIL, NON_SMS_PROVIDERS};
+use deskbell_domain::delivery::{CALL, Channel, DeliveryState, EMAIL};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
@@ -32,7 +32,7 @@ impl SentNotice {
     fn activity(&self, chat: Option<ConversationId>) -> Activity {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
         let is_in_thread =
-            !is_uncertain && self.chat_number.is_none() && !NON_SMS_PROVIDERS.contains(&&*self.provider);
+            !is_uncertain && self.chat_number.is_none() && Channel::of(&self.provider) == Channel::Sms;
         let kind = match (self.kind == NoticeKind::ReplyReceipt.as_str(), is_in_thread) {
             (false, true) => ActivityKind::Text,
             (false, false) => ActivityKind::Other,

@@ -3,15 +3,16 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
+use async_trait::async_trait;
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::files::{FILES_PER_MESSAGE, FileKind};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_keyword};
-use deskbell_twilio::{ListFilter, Message, MessageStatus, Sender};
+use deskbell_twilio::{Client, ListFilter, Message, MessageStatus, Sender};
 
 use super::Twilio;
-use crate::providers::{Provider as _, ReceivedSms};
+use crate::providers::{MmsMedia, ReceivedSms, SmsProvider as _};
 
 /// 10 pages of 1,000. For a Messaging Service the list includes outbound messages.
 const PAGES_MAX: usize = 10;
@@ -120,4 +121,19 @@ fn sms_from_list(message: Message) -> Option<ReceivedSms> {
         media: vec![Some(FileKind::Photo); FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
         received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(TRUNCATION_OFFSET),
     })
+}
+
+#[async_trait]
+impl MmsMedia for Client {
+    async fn list(&self, sid: &str) -> anyhow::Result<Vec<(String, String)>> {
+        Ok(self.list_media(sid).await?.into_iter().map(|media| (media.sid, media.content_type)).collect())
+    }
+
+    async fn fetch(&self, sid: &str, media_id: &str) -> anyhow::Result<Vec<u8>> {
+        Ok(self.fetch_media(sid, media_id).await?)
+    }
+
+    async fn delete(&self, sid: &str, media_id: &str) -> anyhow::Result<()> {
+        Ok(self.delete_media(sid, media_id).await?)
+    }
 }

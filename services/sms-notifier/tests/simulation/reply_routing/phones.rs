@@ -8,8 +8,7 @@ use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::team::device::Device;
 use deskbell_domain::{AttemptId, Timestamp};
 use deskbell_push::{Message, PushOutcome};
-use deskbell_sms_notifier::engine::PushService;
-use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult};
+use deskbell_sms_notifier::providers::{Provider, PushService, SendRequest, SendResult, SmsProvider};
 
 #[derive(Clone, Debug)]
 pub struct Received {
@@ -22,25 +21,13 @@ pub struct Received {
 
 #[derive(Debug)]
 pub struct Phones {
-    pub channel: &'static [&'static str; 1],
+    pub channel: &'static str,
     pub received: Arc<Mutex<Vec<Received>>>,
 }
 
 #[async_trait]
 impl Provider for Phones {
     fn name(&self) -> &'static str {
-        self.channel[0]
-    }
-
-    fn sender(&self) -> &str {
-        self.channel[0]
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::TwoWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
         self.channel
     }
 
@@ -56,6 +43,16 @@ impl Provider for Phones {
         let outcome =
             SendOutcome::Accepted { sid: sent.attempt_id.to_string(), report: ProviderStatus::Sent.into() };
         SendResult { outcome, status: None, code: None }
+    }
+}
+
+impl SmsProvider for Phones {
+    fn sender(&self) -> &str {
+        self.channel
+    }
+
+    fn kind(&self) -> SenderKind {
+        SenderKind::TwoWay
     }
 }
 

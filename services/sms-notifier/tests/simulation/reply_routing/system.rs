@@ -54,7 +54,7 @@ impl System {
         let texts = Engine::new(
             store.clone(),
             Arc::clone(&clock) as _,
-            phones(&[TWILIO]),
+            phones(TWILIO),
             engine_options(false, 0),
             Faults::default(),
             [0; 32],
@@ -62,7 +62,7 @@ impl System {
         texts.register_sender().await.unwrap();
         texts.ensure_push_key().await.unwrap();
         let engines =
-            [texts.clone(), texts.for_pushes(Some(phones(&[PUSH]))), texts.for_calls(phones(&[CALL]))];
+            [texts.clone(), texts.for_pushes(Some(phones(PUSH))), texts.with_provider(phones(CALL))];
         let settings = NotificationSettings {
             country: "GB".parse().ok(),
             daily_cap_segments: 1_000,

@@ -15,6 +15,8 @@ pub fn engine_options(is_multi_day: bool, texts_max: usize) -> EngineOptions {
         is_admin_public: true,
         has_email: is_multi_day,
         default_country: "US".parse().unwrap(),
+        in_flight: 1,
+        urgent_in_flight: 1,
         flood: FloodRules { texts_max },
     }
 }

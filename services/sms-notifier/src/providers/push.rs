@@ -1,15 +1,13 @@
-//! Push notifications. They're planned with the texts and sent by a separate engine. One attempt covers all
-//! of a recipient's devices.
+//! Sends push notifications. One attempt covers all of a recipient's devices.
 
 use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_domain::delivery::{Delivery, DeliveryPolicy, PUSH, ProviderStatus, Rejection, SendOutcome};
+use deskbell_domain::delivery::{Delivery, PUSH, ProviderStatus, Rejection, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::PushText;
-use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::team::device::{Device, DevicePushResult};
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use deskbell_push::{Message, PushOutcome};
@@ -18,11 +16,8 @@ use deskbell_store::{Store, StoreResult};
 use futures_util::future::join_all;
 use serde_json::json;
 
-use super::{Engine, EngineOptions, StepError};
-use crate::providers::{Provider, SendRequest, SendResult};
+use super::{Provider, SendRequest, SendResult};
 
-/// How long a push is retried. The fallback text is sent on the first failure.
-const RETRY_WINDOW: Duration = Duration::from_secs(2 * 60);
 /// How long after the fallback text a push may still reach a phone that was offline.
 const TTL_AFTER_TEXT: Duration = Duration::from_secs(30);
 const TTL_WITHOUT_TEXT: Duration = Duration::from_secs(86_400);
@@ -40,63 +35,18 @@ impl PushService for deskbell_push::Client {
     }
 }
 
-impl Engine {
-    /// Returns an engine that sends the pushes this engine plans. Without a `service`, they fail and the
-    /// fallback texts go out immediately.
-    #[must_use]
-    pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>) -> Self {
-        let policy = DeliveryPolicy {
-            reconcile_window: Duration::ZERO,
-            resend_when_unresolved: true,
-            expire_after: RETRY_WINDOW,
-            ..*self.policy()
-        };
-        let options = EngineOptions { policy, ..EngineOptions::clone(&self.options) };
-        let are_texts_sent = self.provider.kind() != SenderKind::Simulated;
-        let devices = PushProvider {
-            store: self.store.clone(),
-            clock: Arc::clone(&self.clock),
-            service,
-            are_texts_sent,
-        };
-        Self { provider: Arc::new(devices), options: Arc::new(options), ..self.clone() }
-    }
-
-    /// Generates the push signing key if there isn't one.
-    pub async fn ensure_push_key(&self) -> Result<(), StepError> {
-        let (private, public) = deskbell_push::generate_key();
-        Ok(self.store.init_push_key(&private, &public, self.clock().now()).await?)
-    }
-
-    pub(super) fn sends_pushes(&self) -> bool {
-        self.provider.name() == PUSH
-    }
-}
-
 #[derive(Debug)]
-struct PushProvider {
-    store: Store,
-    clock: Arc<dyn Clock>,
-    service: Option<Arc<dyn PushService>>,
-    are_texts_sent: bool,
+pub(crate) struct PushProvider {
+    pub(crate) store: Store,
+    pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) service: Option<Arc<dyn PushService>>,
+    pub(crate) are_texts_sent: bool,
 }
 
 #[async_trait]
 impl Provider for PushProvider {
     fn name(&self) -> &'static str {
         PUSH
-    }
-
-    fn sender(&self) -> &'static str {
-        PUSH
-    }
-
-    fn kind(&self) -> SenderKind {
-        SenderKind::OneWay
-    }
-
-    fn claims_for(&self) -> &'static [&'static str] {
-        &[PUSH]
     }
 
     async fn send(&self, request: &SendRequest<'_>) -> SendResult {
@@ -110,6 +60,9 @@ impl Provider for PushProvider {
 }
 
 impl PushProvider {
+    /// How long a push is retried. The fallback text is sent on the first failure.
+    pub(crate) const RETRY_WINDOW: Duration = Duration::from_secs(2 * 60);
+
     async fn push_to_all_devices(&self, request: &SendRequest<'_>) -> StoreResult<Vec<PushOutcome>> {
         let (Some(service), Some(recipient)) = (&self.service, request.delivery.recipient_id) else {
             return Ok(Vec::new());
@@ -210,9 +163,13 @@ fn best_outcome(delivery: &Delivery, responses: Vec<PushOutcome>) -> (SendOutcom
             SendOutcome::Accepted { sid: delivery.id.to_string(), report: ProviderStatus::Sent.into() },
             None,
         ),
-        PushOutcome::Throttled(after) => {
-            (1, SendOutcome::RateLimited { retry_after: after.map(|after| after.min(RETRY_WINDOW)) }, None)
-        }
+        PushOutcome::Throttled(after) => (
+            1,
+            SendOutcome::RateLimited {
+                retry_after: after.map(|after| after.min(PushProvider::RETRY_WINDOW)),
+            },
+            None,
+        ),
         PushOutcome::Unavailable(reason) => (2, SendOutcome::NotSent, Some(reason)),
         PushOutcome::Rejected(reason) => (3, rejected(Rejection::Push), Some(reason)),
         PushOutcome::Gone => (4, rejected(Rejection::NoDevice), None),

@@ -1,0 +1,137 @@
+//! Runs background jobs on a schedule, with retries, logs, and a metric.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::{Clock as _, SystemClock};
+use tokio::time::sleep;
+use tracing::Instrument as _;
+
+use crate::Tasks;
+
+/// Delays count from the end of the previous run, so runs never overlap.
+#[derive(Clone, Copy, Debug)]
+#[must_use]
+pub struct Schedule {
+    first_delay: Duration,
+    interval: Duration,
+    retry_delay: Duration,
+    is_interruptible: bool,
+}
+
+impl Schedule {
+    /// For work that another process leaves in the database. Fast enough that a waiting person doesn't notice.
+    pub const POLL: Self = Self::every(Duration::from_millis(500)).retry_after(Duration::from_secs(5));
+    /// At startup, until the job succeeds.
+    pub const ONCE: Self = Self::every(Duration::MAX).retry_after(Duration::from_secs(1)).starting_now();
+
+    pub const fn every(interval: Duration) -> Self {
+        Self { first_delay: interval, interval, retry_delay: interval, is_interruptible: false }
+    }
+
+    pub const fn starting_now(self) -> Self {
+        self.starting_after(Duration::ZERO)
+    }
+
+    pub const fn starting_after(self, first_delay: Duration) -> Self {
+        Self { first_delay, ..self }
+    }
+
+    pub const fn retry_after(self, retry_delay: Duration) -> Self {
+        Self { retry_delay, ..self }
+    }
+
+    /// Shutdown abandons a run in progress instead of waiting for it.
+    pub const fn interruptible(self) -> Self {
+        Self { is_interruptible: true, ..self }
+    }
+}
+
+/// Any `async fn(&Context) -> Output`. Unlike `AsyncFn`, this can require a `Send` future.
+pub trait Job<'a, Context: 'a, Output>: Fn(&'a Context) -> Self::Run {
+    type Run: Future<Output = Output> + Send;
+}
+
+impl<'a, Context: 'a, F: Fn(&'a Context) -> Run, Run: Future + Send> Job<'a, Context, Run::Output> for F {
+    type Run = Run;
+}
+
+impl Tasks {
+    /// Runs `job` on its own task until shutdown.
+    pub fn every<Context: Send + Sync + 'static, T, E: Into<anyhow::Error>>(
+        &mut self,
+        name: &str,
+        schedule: Schedule,
+        context: &Arc<Context>,
+        job: impl for<'a> Job<'a, Context, Result<T, E>> + Send + Sync + 'static,
+    ) {
+        let (task, context, stop) = (name.to_owned(), Arc::clone(context), self.shutdown.clone());
+        let repeat = async move {
+            let (mut delay, mut is_failing) = (schedule.first_delay, false);
+            while stop.run_until_cancelled(sleep(delay)).await.is_some() {
+                let result = tokio::select! {
+                    result = async { job(&context).await.map(drop).map_err(Into::into) } => result,
+                    () = stop.cancelled(), if schedule.is_interruptible => return,
+                };
+                report(&task, &result, is_failing);
+                is_failing = result.is_err();
+                delay = if is_failing { schedule.retry_delay } else { schedule.interval };
+            }
+        };
+        self.spawn(name, repeat.instrument(tracing::debug_span!("task", name)));
+    }
+}
+
+fn report(task: &str, result: &anyhow::Result<()>, was_failing: bool) {
+    if let Err(error) = result {
+        tracing::error!(name: "retry", task, error = format!("{error:#}"), "background task failed; retrying");
+        return;
+    }
+    if was_failing {
+        tracing::info!(task, "background task recovered");
+    }
+    let since_epoch = Duration::from_millis(SystemClock.now().as_unix_millis());
+    metrics::gauge!("task_last_success_timestamp_seconds", "task" => task.to_owned()).set(since_epoch);
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::sync::{Notify, mpsc};
+    use tokio::time::{Instant, timeout};
+
+    use super::*;
+    use crate::CancellationToken;
+
+    const SECOND: Duration = Duration::from_secs(1);
+
+    #[tokio::test(start_paused = true)]
+    async fn failed_run_is_followed_by_the_retry_delay() {
+        async fn fail_at_ten((start, runs): &(Instant, mpsc::Sender<u64>)) -> anyhow::Result<()> {
+            runs.send(start.elapsed().as_secs()).await?;
+            anyhow::ensure!(start.elapsed().as_secs() != 10);
+            Ok(())
+        }
+        let (sender, mut runs) = mpsc::channel(4);
+        let schedule = Schedule::every(SECOND * 10).starting_now().retry_after(SECOND * 3);
+        let mut tasks = Tasks::new(CancellationToken::new());
+        tasks.every("test", schedule, &Arc::new((Instant::now(), sender)), fail_at_ten);
+        for expected in [0, 10, 13, 23] {
+            assert_eq!(runs.recv().await, Some(expected));
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn shutdown_waits_for_a_run_unless_it_is_interruptible() {
+        async fn hang(started: &Notify) -> anyhow::Result<()> {
+            started.notify_one();
+            std::future::pending().await
+        }
+        for (schedule, stops) in [(Schedule::POLL, false), (Schedule::POLL.interruptible(), true)] {
+            let (mut tasks, started) = (Tasks::new(CancellationToken::new()), Arc::new(Notify::new()));
+            tasks.every("test", schedule, &started, hang);
+            started.notified().await;
+            tasks.shutdown.cancel();
+            assert_eq!(timeout(SECOND, tasks.finish()).await.is_ok(), stops);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! The notifier's periodic jobs. Each has its own task, so a slow provider can't delay the lease check.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::delivery::Channel;
+use deskbell_runtime::{Schedule, Tasks};
+
+use crate::engine::{Engine, StepError};
+
+const EVERY_SECOND: Schedule = Schedule::every(Duration::from_secs(1));
+
+pub(crate) fn start(tasks: &mut Tasks, engine: &Engine, oldest_due_alarm: Duration) {
+    let (channel, engine) = (engine.channel(), &Arc::new(engine.clone()));
+    tasks.every(&format!("{channel} reconciliation"), EVERY_SECOND, engine, Engine::reconcile);
+    if channel.has_status_lookup() {
+        tasks.every(&format!("{channel} status polling"), EVERY_SECOND, engine, Engine::poll_statuses);
+    }
+    if channel == Channel::Voice {
+        tasks.every("call registration", Schedule::ONCE, engine, Engine::register_call_capability);
+    }
+    // These jobs cover all channels, so only one engine runs them.
+    if channel == Channel::Sms {
+        let renewal = Schedule::every(Duration::from_secs(10));
+        tasks.every("push key creation", Schedule::ONCE, engine, Engine::ensure_push_key);
+        tasks.every("sender registration", Schedule::ONCE, engine, Engine::register_sender);
+        tasks.every("email registration", renewal, engine, Engine::register_email_sender);
+        tasks.every("rescheduling", EVERY_SECOND, engine, Engine::reschedule);
+        tasks.every("lease expiry", EVERY_SECOND, engine, Engine::expire_leases);
+        tasks.every("unreachable recipients", EVERY_SECOND, engine, Engine::warn_about_unreachable);
+        let with_alarm = Arc::new((Arc::clone(engine), oldest_due_alarm));
+        tasks.every("notification metrics", EVERY_SECOND, &with_alarm, record_metrics);
+    }
+}
+
+/// Publishes queue health, including whether the oldest due notice is late. `/readyz` and the admin panel
+/// report it too.
+async fn record_metrics((engine, oldest_due_alarm): &(Arc<Engine>, Duration)) -> Result<(), StepError> {
+    let now = engine.clock().now();
+    let health = engine.store().notice_health(now).await?;
+    let age = health.oldest_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
+    metrics::gauge!("notices_oldest_due_seconds").set(age.as_secs_f64());
+    let email_age = health.oldest_email_due_at.map(|due_at| now.since(due_at)).unwrap_or_default();
+    metrics::gauge!("mails_oldest_due_seconds").set(email_age.as_secs_f64());
+    metrics::gauge!("notices_late").set(if age > *oldest_due_alarm { 1.0 } else { 0.0 });
+    for (name, count) in [
+        ("notices_unsettled", health.unsettled),
+        ("notices_over_cap", health.over_cap),
+        ("notices_unknown", health.unknown),
+        ("recipients_unreachable", health.unreachable),
+        ("dead_letters", health.dead_letters),
+        ("outbox_unpublished", health.unpublished),
+    ] {
+        metrics::gauge!(name).set(f64::from(i32::try_from(count).unwrap_or(i32::MAX)));
+    }
+    metrics::gauge!("sms_circuit_open").set(if health.circuit_until.is_some() { 1.0 } else { 0.0 });
+    metrics::gauge!("recipients_none_reachable").set(if health.is_nobody_reachable { 1.0 } else { 0.0 });
+    Ok(())
+}

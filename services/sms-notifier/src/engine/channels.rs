@@ -1,0 +1,84 @@
+//! What differs between channels. The SMS engine plans for all of them, and each has its own engine for
+//! sending, so that none can block another.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_domain::delivery::{Channel, DRY_RUN, TWILIO};
+use deskbell_domain::offline_replies::SenderKind;
+
+use super::{Engine, EngineOptions};
+use crate::providers::{Provider, PushProvider, PushService};
+
+impl EngineOptions {
+    /// Adjusts the configured options, which are those for SMS.
+    pub(crate) fn for_channel(mut self, channel: Channel) -> Self {
+        let policy = &mut self.policy;
+        match channel {
+            Channel::Sms => {}
+            Channel::Email => {
+                // Leaves time to record the outcome.
+                policy.request_timeout = policy.lease * 2 / 3;
+                self.segment_time = self.segment_time.min(Duration::from_millis(200));
+                // Microsoft allows three concurrent connections per mailbox.
+                (self.in_flight, self.urgent_in_flight) = (2, 1);
+            }
+            Channel::Push => policy.expire_after = PushProvider::RETRY_WINDOW,
+            Channel::Voice => {
+                // After this, the call is left to the next escalation round.
+                policy.expire_after = Duration::from_secs(5 * 60);
+                // Long enough for the phone to ring and the message to play twice.
+                policy.poll_after = policy.poll_after.min(Duration::from_secs(90));
+                // Twilio places one call per second per account.
+                self.segment_time = self.segment_time.min(Duration::from_secs(1));
+                // Calls have separate limits and are never bundled.
+                self.flood.texts_max = 0;
+            }
+        }
+        if !channel.has_status_lookup() {
+            (policy.reconcile_window, policy.resend_when_unresolved) = (Duration::ZERO, true);
+        }
+        self
+    }
+}
+
+impl Engine {
+    /// Derives the engine for another provider's channel from the SMS engine.
+    #[must_use]
+    pub fn with_provider(&self, provider: Arc<dyn Provider>) -> Self {
+        let options = EngineOptions::clone(&self.options).for_channel(Channel::of(provider.name()));
+        Self { provider, options: Arc::new(options), ..self.clone() }
+    }
+
+    /// Without a `service`, pushes fail and the fallback texts go out immediately.
+    #[must_use]
+    pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>) -> Self {
+        let (store, clock) = (self.store.clone(), Arc::clone(&self.clock));
+        let are_texts_sent = self.sms.kind() != SenderKind::Simulated;
+        self.with_provider(Arc::new(PushProvider { store, clock, service, are_texts_sent }))
+    }
+
+    pub(crate) fn channel(&self) -> Channel {
+        Channel::of(self.provider.name())
+    }
+
+    /// The name of the budget that this engine's messages count against.
+    pub(super) fn sender(&self) -> &str {
+        if self.channel() == Channel::Sms { self.sms.sender() } else { self.provider.name() }
+    }
+
+    pub(super) fn chat_numbers(&self) -> &[String] {
+        if self.channel() == Channel::Sms { self.sms.chat_numbers() } else { &[] }
+    }
+
+    /// The stored provider names of the deliveries that this engine sends. A real SMS provider also takes texts
+    /// planned by admin-api or during a dry run. A dry run never takes texts that others can really send.
+    pub(super) fn claims_for(&self) -> Vec<&'static str> {
+        let mut names = vec![self.provider.name()];
+        if self.channel() == Channel::Sms && self.sms.kind() != SenderKind::Simulated {
+            names.extend([TWILIO, DRY_RUN]);
+            names.dedup();
+        }
+        names
+    }
+}
