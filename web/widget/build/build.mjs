@@ -8,7 +8,7 @@ import { brotliCompress, constants, gzip } from "node:zlib";
 import { build } from "esbuild";
 import { minify } from "terser";
 import { inlineCss } from "./inline-css.mjs";
-import { ownLists } from "./own-lists.mjs";
+import { rewriteArrayCalls } from "./rewrite-array-calls.mjs";
 
 const root = new URL("..", import.meta.url);
 const dist = new URL("dist/", root);
@@ -71,7 +71,7 @@ async function bundleJsx(entry, jsx, define = {}) {
   });
   const { outputFiles } = await build({
     ...baseOptions,
-    stdin: { contents: ownLists(bundled.outputFiles[0].text), resolveDir: path(root) },
+    stdin: { contents: rewriteArrayCalls(bundled.outputFiles[0].text), resolveDir: path(root) },
     format: "esm",
   });
   return minifyJs(outputFiles[0].text, true);
@@ -104,13 +104,13 @@ await emit("chat/page.js", await bundle("src/page/page.ts", { format: "iife", ..
 await emit("chat/icon.svg", await readFile(new URL("page/icon.svg", root)));
 
 const modules = new Map();
-for (const file of await readdir(new URL("src/window/strings/", root)))
-  modules.set(file.replace(".ts", ""), await bundle(`src/window/strings/${file}`, { format: "esm" }));
+for (const file of await readdir(new URL("src/ui/strings/", root)))
+  modules.set(file.replace(".ts", ""), await bundle(`src/ui/strings/${file}`, { format: "esm" }));
 const stringsHash = contentHash([...modules.values()].join());
 
 /** Builds a lazy-loaded chunk and returns its hash. */
 async function emitChunk(name, define, source = name) {
-  const code = await bundleJsx(`src/${source}/${source}.ts`, "src/part.ts", define);
+  const code = await bundleJsx(`src/${source}/${source}.ts`, "src/chunk-host.ts", define);
   await emit(`widget/${name}-${contentHash(code)}.js`, code);
   return contentHash(code);
 }
@@ -119,17 +119,20 @@ const laterHash = await emitChunk("later", {
   AFTER_HASH: JSON.stringify(await emitChunk("after", {}, "post-chat")),
   LOGIN_HASH: JSON.stringify(await emitChunk("login")),
 });
-const widgetCode = await bundleJsx("src/window/main.tsx", "build/jsx.mjs", {
+const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.mjs", {
   WORDS_HASH: JSON.stringify(stringsHash),
   FILES_HASH: JSON.stringify(await emitChunk("files")),
   LATER_HASH: JSON.stringify(laterHash),
 });
-const extras = await bundle("src/extras/extras.ts", { format: "esm", ...LEGACY_TARGET });
+const extras = await bundle("src/loader-extras/extras.ts", { format: "esm", ...LEGACY_TARGET });
 // The widget embeds the hashes of its strings and chunks, so this hash covers them too.
 const hash = contentHash(widgetCode + extras);
 await emit(`widget/extras-${hash}.js`, extras);
 // Older loaders still request this file.
-await emit(`widget/near-misses-${hash}.js`, await bundle("src/extras/near-misses.ts", { format: "esm" }));
+await emit(
+  `widget/near-misses-${hash}.js`,
+  await bundle("src/loader-extras/near-misses.ts", { format: "esm" }),
+);
 for (const [locale, module] of modules) {
   const file = `widget/words-${locale}-${stringsHash}.js`;
   await emit(file, module);

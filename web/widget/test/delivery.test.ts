@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { getConnectionError } from "../src/window/view-props.ts";
+import { getConnectionError } from "../src/ui/view-props.ts";
 import { Harness } from "./harness.ts";
 
 type Action = (harness: Harness) => unknown;

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { matchesPath } from "../src/extras/hidden-pages.ts";
+import { matchesPath } from "../src/loader-extras/hidden-pages.ts";
 
 test.each([
   ["/shop", ["/shop", "/shop/", "/shop/cart", "/SHOP"], ["/", "/shopping", "/my/shop"]],

@@ -5,18 +5,18 @@ import { STRINGS } from "../src/files/context.ts";
 import { STRINGS as LATER_WORDS } from "../src/later/strings.ts";
 import { resolveLocale } from "../src/loader/strings.ts";
 import { STRINGS as AFTER_WORDS } from "../src/post-chat/strings.ts";
-import { formatBackAt, formatDuration } from "../src/window/format.ts";
-import { words as en } from "../src/window/strings/en.ts";
+import { formatBackAt, formatDuration } from "../src/ui/format.ts";
+import { words as en } from "../src/ui/strings/en.ts";
 
 const otherLocales = LOCALES.filter((locale) => locale !== "en");
 
 test("every locale has a strings file", async () => {
-  const files = await readdir(new URL("../src/window/strings", import.meta.url));
+  const files = await readdir(new URL("../src/ui/strings", import.meta.url));
   expect(files.sort()).toEqual(LOCALES.map((locale) => `${locale}.ts`).sort());
 });
 
 test.each(otherLocales)("%s leaves a place for a value where English does", async (locale) => {
-  const { words } = (await import(`../src/window/strings/${locale}.ts`)) as { words: Record<string, string> };
+  const { words } = (await import(`../src/ui/strings/${locale}.ts`)) as { words: Record<string, string> };
   for (const [name, text] of Object.entries(en)) {
     expect(words[name]?.split("%").length, name).toBe(text.split("%").length);
   }

@@ -1,5 +1,5 @@
 /** Shared state for the attachments chunk. */
-import type { ChunkHost } from "../part.ts";
+import type { ChunkHost } from "../chunk-host.ts";
 import type { FilesSnapshot } from "./contract.ts";
 import { words as ar } from "./strings/ar.ts";
 import { words as de } from "./strings/de.ts";

@@ -4,8 +4,8 @@
  */
 import type { AnnouncedFile, WidgetInfo } from "@deskbell/api-client";
 import type { VNode } from "preact";
+import type { ChunkHost } from "../chunk-host.ts";
 import type { Locale } from "../contract.ts";
-import type { ChunkHost } from "../part.ts";
 
 export interface FilesModule {
   start(host: ChunkHost): FilesPart;

@@ -1,6 +1,6 @@
 /** Entry point for attachments (photos, PDFs, voice messages), loaded on first use. */
 
-import { setJsxFactory } from "../part.ts";
+import { setJsxFactory } from "../chunk-host.ts";
 import { Context } from "./context.ts";
 import type { FilesModule } from "./contract.ts";
 import css from "./files.css?inline";

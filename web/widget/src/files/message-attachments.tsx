@@ -2,7 +2,7 @@
 import type { AnnouncedFile, StoredFile } from "@deskbell/api-client";
 import type { ComponentChildren } from "preact";
 import type { Upload } from "../../../files/uploads.js";
-import { formatTime, interpolate } from "../window/format.ts";
+import { formatTime, interpolate } from "../ui/format.ts";
 import type { Strings } from "./context.ts";
 import { icon } from "./icon.tsx";
 import type { FileServices } from "./services.ts";

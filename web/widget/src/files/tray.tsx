@@ -1,7 +1,7 @@
 /** Renders unsent attachments above the message field, or the recording bar in its place. */
 import type { Draft } from "../../../files/prepare.js";
 import { minutes, RECORDING_MAX_MS } from "../../../files/record.js";
-import { interpolate } from "../window/format.ts";
+import { interpolate } from "../ui/format.ts";
 import { icon } from "./icon.tsx";
 import type { FileServices } from "./services.ts";
 

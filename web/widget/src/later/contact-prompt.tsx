@@ -1,7 +1,7 @@
 /** Asks for contact details and shows how replies will arrive. Only promises channels the server has confirmed. */
 import type { ContactInput } from "../chat/state.ts";
-import { interpolateLtr } from "../window/bidi.tsx";
-import { isEmailOnly } from "../window/reply-channels.ts";
+import { interpolateLtr } from "../ui/bidi.tsx";
+import { isEmailOnly } from "../ui/reply-channels.ts";
 import type { ChunkProps, LaterHost } from "./contract.ts";
 import { STRINGS } from "./strings.ts";
 

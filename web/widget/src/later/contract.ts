@@ -5,8 +5,8 @@ import type { Contact, WidgetInfo } from "@deskbell/api-client";
 import type { ComponentChildren, RefObject, VNode } from "preact";
 import type { useLayoutEffect, useRef } from "preact/hooks";
 import type { ContactInput, Identity } from "../chat/state.ts";
+import type { ChunkHost } from "../chunk-host.ts";
 import type { Locale } from "../contract.ts";
-import type { ChunkHost } from "../part.ts";
 import type { Login } from "../ports/http-client.ts";
 
 export interface LaterHost extends ChunkHost {

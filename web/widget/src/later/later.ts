@@ -1,6 +1,6 @@
 /** Optional features, loaded when typing starts. Sending a message doesn't depend on them. */
-import { setJsxFactory } from "../part.ts";
-import { lazyChunk } from "../window/lazy-chunk.ts";
+import { setJsxFactory } from "../chunk-host.ts";
+import { lazyChunk } from "../ui/lazy-chunk.ts";
 import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
 import type { LaterHost, LaterPart, LoginPart, PostChatPart } from "./contract.ts";
 import css from "./later.css?inline";

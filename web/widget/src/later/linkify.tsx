@@ -1,6 +1,6 @@
 /** Finds URLs and phone numbers in text, and links them in replies. */
 import type { ComponentChildren } from "preact";
-import { ltr } from "../window/bidi.tsx";
+import { ltr } from "../ui/bidi.tsx";
 
 /** Matches a URL, or seven or more digits plus adjacent letters (as in an account number or email address). */
 const URL_OR_NUMBER =

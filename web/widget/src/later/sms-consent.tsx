@@ -1,5 +1,5 @@
 /** The SMS consent disclosure, worded as US and Canadian carriers require. */
-import { interpolate } from "../window/format.ts";
+import { interpolate } from "../ui/format.ts";
 import type { LaterPart } from "./contract.ts";
 import { externalLink } from "./linkify.tsx";
 import { STRINGS } from "./strings.ts";

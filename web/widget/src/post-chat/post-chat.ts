@@ -1,6 +1,7 @@
 /** Entry point for ratings and transcripts, loaded after an agent first replies. */
+
+import { setJsxFactory } from "../chunk-host.ts";
 import type { ChunkProps, LaterHost, PostChatPart } from "../later/contract.ts";
-import { setJsxFactory } from "../part.ts";
 import css from "./post-chat.css?inline";
 import { PostChatPanel } from "./post-chat-panel.tsx";
 import { PostChatSession } from "./session.ts";

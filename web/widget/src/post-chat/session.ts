@@ -1,7 +1,7 @@
 /** Rating and transcript state for one conversation. Survives closing the widget. */
 import type { AfterChat, Problem, Rate, Transcript } from "@deskbell/api-client";
 import type { Identity } from "../chat/state.ts";
-import type { ChunkHost } from "../part.ts";
+import type { ChunkHost } from "../chunk-host.ts";
 import { type HttpResponse, isSuccess, request, toFailure } from "../ports/http-client.ts";
 
 const RETRY_MS = 10_000;

@@ -1,6 +1,6 @@
 /** The "Email transcript" button and form. */
 import type { ChunkProps } from "../later/contract.ts";
-import { interpolateLtr } from "../window/bidi.tsx";
+import { interpolateLtr } from "../ui/bidi.tsx";
 import type { PostChatSession } from "./session.ts";
 import { STRINGS } from "./strings.ts";
 

@@ -1,7 +1,7 @@
 /** A non-interactive mockup of the widget with the draft settings. */
 import { useEffect, useRef } from "react";
 import { applyAccent } from "../../../../widget/src/loader/color.ts";
-import { words } from "../../../../widget/src/window/strings/en.ts";
+import { words } from "../../../../widget/src/ui/strings/en.ts";
 import type { Site } from "../../api/types.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Section } from "../../ui/section.tsx";

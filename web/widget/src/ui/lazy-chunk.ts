@@ -1,5 +1,5 @@
 /** Loads a widget chunk on first use, retrying on failure. */
-import type { ChunkHost } from "../part.ts";
+import type { ChunkHost } from "../chunk-host.ts";
 
 const RETRY_MS = 3_000;
 

@@ -2,9 +2,9 @@
 
 import { ACCEPT } from "../../../files/prepare.js";
 import type { ChatState } from "../chat/state.ts";
+import type { ChunkHost } from "../chunk-host.ts";
 import { FILES_KEY, type Launcher } from "../contract.ts";
 import type { FilesPart } from "../files/contract.ts";
-import type { ChunkHost } from "../part.ts";
 import { readStorage } from "../ports/storage.ts";
 import { type LazyChunk, lazyChunk } from "./lazy-chunk.ts";
 import { getConnectionError } from "./view-props.ts";

@@ -1,11 +1,11 @@
 // Some host pages patch `Array.prototype` in incompatible ways. This rewrites array method calls in the widget and its
-// dependencies to use the helpers in lists.mjs.
+// dependencies to use the helpers in array-methods.mjs.
 import { fileURLToPath } from "node:url";
 import { parse } from "acorn";
 
-const LISTS = fileURLToPath(new URL("lists.mjs", import.meta.url));
+const HELPERS_PATH = fileURLToPath(new URL("array-methods.mjs", import.meta.url));
 
-/** Methods that lists.mjs replaces. No other type in the widget may have a method with these names. */
+/** Methods that array-methods.mjs replaces. No other type in the widget may have a method with these names. */
 const REPLACED = ["filter", "forEach", "map", "push", "some", "shift", "sort"];
 /** Using these fails the build. Omits methods that strings also have, such as `slice` and `includes`. */
 const FORBIDDEN = [
@@ -24,7 +24,7 @@ const FORBIDDEN = [
 ];
 
 /** Rewrites array method calls as helper function calls. */
-export function ownLists(code) {
+export function rewriteArrayCalls(code) {
   const edits = [];
   const textOf = ({ start, end }) => code.slice(start, end);
   visit(parse(code, { ecmaVersion: "latest", sourceType: "module" }), (node) => {
@@ -36,14 +36,14 @@ export function ownLists(code) {
     const list = callee.object;
     const first = args[0];
     if (method === "apply" && propertyName(list) === "push") {
-      edits.push({ from: node.start, to: first.start, text: "lists.pushAll(" });
+      edits.push({ from: node.start, to: first.start, text: "arrays.pushAll(" });
     } else if (REPLACED.includes(method)) {
       if (hasOptionalChain(node)) throw new Error(`cannot be rewritten: ${textOf(node)}`);
-      edits.push({ from: node.start, to: node.start, text: `lists.${method}(` });
+      edits.push({ from: node.start, to: node.start, text: `arrays.${method}(` });
       edits.push({ from: list.end, to: first?.start ?? node.end, text: first ? ", " : ")" });
     }
   });
-  return `import * as lists from ${JSON.stringify(LISTS)};\n${applyEdits(code, edits)}`;
+  return `import * as arrays from ${JSON.stringify(HELPERS_PATH)};\n${applyEdits(code, edits)}`;
 }
 
 function propertyName(node) {

@@ -1,1 +1,0 @@
-export function ownLists(code: string): string;

@@ -1,0 +1,1 @@
+export function rewriteArrayCalls(code: string): string;
