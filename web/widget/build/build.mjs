@@ -109,20 +109,22 @@ for (const file of await readdir(new URL("src/ui/strings/", root)))
 const stringsHash = contentHash([...modules.values()].join());
 
 /** Builds a lazy-loaded chunk and returns its hash. */
-async function emitChunk(name, define, source = name) {
-  const code = await bundleJsx(`src/${source}/${source}.ts`, "src/chunk-host.ts", define);
+async function emitChunk(name, source = name) {
+  const code = await bundleJsx(`src/${source}/${source}.ts`, "src/chunk-host.ts");
   await emit(`widget/${name}-${contentHash(code)}.js`, code);
   return contentHash(code);
 }
 
-const laterHash = await emitChunk("later", {
-  AFTER_HASH: JSON.stringify(await emitChunk("after", {}, "post-chat")),
-  LOGIN_HASH: JSON.stringify(await emitChunk("login")),
-});
+// Pages that were opened before an upgrade still request these. See legacy/README.md.
+for (const name of ["later", "login"]) {
+  const code = await readFile(new URL(`legacy/${name}.min.js`, root));
+  await emit(`widget/${name}-${contentHash(code)}.js`, code);
+}
+
 const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.mjs", {
   WORDS_HASH: JSON.stringify(stringsHash),
   FILES_HASH: JSON.stringify(await emitChunk("files")),
-  LATER_HASH: JSON.stringify(laterHash),
+  POST_CHAT_HASH: JSON.stringify(await emitChunk("after", "post-chat")),
 });
 const extras = await bundle("src/loader-extras/extras.ts", { format: "esm", ...LEGACY_TARGET });
 // The widget embeds the hashes of its strings and chunks, so this hash covers them too.

@@ -2,9 +2,8 @@ import { readdir } from "node:fs/promises";
 import { expect, test } from "vitest";
 import { LOCALES } from "../src/contract.ts";
 import { STRINGS } from "../src/files/context.ts";
-import { STRINGS as LATER_WORDS } from "../src/later/strings.ts";
 import { resolveLocale } from "../src/loader/strings.ts";
-import { STRINGS as AFTER_WORDS } from "../src/post-chat/strings.ts";
+import { STRINGS as POST_CHAT_STRINGS } from "../src/post-chat/strings.ts";
 import { formatBackAt, formatDuration } from "../src/ui/format.ts";
 import { words as en } from "../src/ui/strings/en.ts";
 
@@ -15,17 +14,17 @@ test("every locale has a strings file", async () => {
   expect(files.sort()).toEqual(LOCALES.map((locale) => `${locale}.ts`).sort());
 });
 
-test.each(otherLocales)("%s leaves a place for a value where English does", async (locale) => {
+test.each(otherLocales)("%s has the same placeholders as English", async (locale) => {
   const { words } = (await import(`../src/ui/strings/${locale}.ts`)) as { words: Record<string, string> };
   for (const [name, text] of Object.entries(en)) {
     expect(words[name]?.split("%").length, name).toBe(text.split("%").length);
   }
 });
 
-test.each(otherLocales)("%s leaves the same places in the words of the parts", (locale) => {
+test.each(otherLocales)("%s has the same placeholders as English in lazy-loaded chunks", (locale) => {
   const placeholderCounts = (words: object) =>
     Object.entries(words).map(([name, text]) => [name, text.split("%").length]);
-  for (const words of [STRINGS, LATER_WORDS, AFTER_WORDS])
+  for (const words of [STRINGS, POST_CHAT_STRINGS])
     expect(placeholderCounts(words[locale])).toEqual(placeholderCounts(words.en));
 });
 

@@ -1,5 +1,5 @@
 /** Shows the rating prompt and transcript form below the messages, and scrolls them into view. */
-import type { ChunkProps, LaterHost } from "../later/contract.ts";
+import type { PostChatHost, PostChatProps } from "./contract.ts";
 import { renderRating } from "./rating.tsx";
 import type { PostChatSession } from "./session.ts";
 import { STRINGS } from "./strings.ts";
@@ -9,8 +9,8 @@ import { renderTranscriptForm } from "./transcript.tsx";
 const NEAR_END_PX = 48;
 
 export function PostChatPanel(
-  { root, useLayoutEffect, useRef }: LaterHost,
-  props: ChunkProps,
+  { root, useLayoutEffect, useRef }: PostChatHost,
+  props: PostChatProps,
   session: PostChatSession,
 ) {
   const { presence, outbox, paused } = props.state;

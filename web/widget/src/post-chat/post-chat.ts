@@ -1,17 +1,17 @@
 /** Entry point for ratings and transcripts, loaded after an agent first replies. */
 
 import { setJsxFactory } from "../chunk-host.ts";
-import type { ChunkProps, LaterHost, PostChatPart } from "../later/contract.ts";
+import type { PostChatHost, PostChatPart, PostChatProps } from "./contract.ts";
 import css from "./post-chat.css?inline";
 import { PostChatPanel } from "./post-chat-panel.tsx";
 import { PostChatSession } from "./session.ts";
 
-export function start(host: LaterHost): PostChatPart {
+export function start(host: PostChatHost): PostChatPart {
   setJsxFactory(host);
   host.style(css);
   let current: PostChatSession | undefined;
   /** Starts a new session when the visitor changes, so typed input doesn't carry over. */
-  const getSession = ({ identity }: ChunkProps["state"]) => {
+  const getSession = ({ identity }: PostChatProps["state"]) => {
     if (!current || current.identity?.token !== identity?.token)
       current = new PostChatSession(host, identity);
     return current;

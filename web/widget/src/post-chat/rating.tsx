@@ -1,12 +1,12 @@
 /** The rating prompt. The buttons stay visible so the visitor can change their rating. */
-import type { ChunkProps } from "../later/contract.ts";
+import type { PostChatProps } from "./contract.ts";
 import type { PostChatSession } from "./session.ts";
 import { STRINGS } from "./strings.ts";
 
 const COMMENT_MAX = 500;
 const THUMB_PATH = "M7 11v9H4v-9ZM7 11l4-7a2 2 0 0 1 2 2v4h5a2 2 0 0 1 2 2.4l-1.2 6a2 2 0 0 1-2 1.6H7";
 
-export function renderRating(props: ChunkProps, session: PostChatSession) {
+export function renderRating(props: PostChatProps, session: PostChatSession) {
   const strings = STRINGS[props.options.locale];
   const { offers, sending, ratingError } = session;
   const selected = sending?.rating ?? offers.rating;

@@ -1,10 +1,11 @@
 /** The "Email transcript" button and form. */
-import type { ChunkProps } from "../later/contract.ts";
+
 import { interpolateLtr } from "../ui/bidi.tsx";
+import type { PostChatProps } from "./contract.ts";
 import type { PostChatSession } from "./session.ts";
 import { STRINGS } from "./strings.ts";
 
-export function renderTranscriptForm(props: ChunkProps, session: PostChatSession) {
+export function renderTranscriptForm(props: PostChatProps, session: PostChatSession) {
   const strings = { ...props.words, ...STRINGS[props.options.locale] };
   const { contact, identity } = props.state;
   const { isEmailFormOpen, isEmailing, emailedTo, emailError } = session;

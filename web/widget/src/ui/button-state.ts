@@ -1,6 +1,7 @@
 /** Updates the chat button: an arrow while the widget is open, otherwise the unread state. */
 import type { Launcher } from "../contract.ts";
 import { emit } from "./public-events.ts";
+import { createUnreadBadge } from "./unread-badge.ts";
 
 /** `all:unset` clears the icon styles of older loaders. */
 const ARROW_STYLE =
@@ -10,6 +11,7 @@ type UpdateButton = (open: boolean, count: number, label: string, agent: string)
 
 export function createButtonUpdater(launcher: Launcher): UpdateButton {
   const button = launcher.frame.querySelector("button") as HTMLElement;
+  const updateBadge = createUnreadBadge(launcher.frame, button);
   let lastCount = 0;
   let lastAuthor: string | false = false;
   return (open, count, label, agent) => {
@@ -20,5 +22,7 @@ export function createButtonUpdater(launcher: Launcher): UpdateButton {
     lastAuthor = author;
     (button.firstChild as HTMLElement).style.cssText = open ? ARROW_STYLE : "";
     launcher.setUnread(count, count ? label : undefined);
+    // The badge announces the accessible name that `setUnread` just set.
+    updateBadge(count);
   };
 }

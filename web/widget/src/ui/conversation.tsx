@@ -3,9 +3,11 @@ import { Fragment } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { unreadCount } from "../chat/state-machine.ts";
 import { Composer } from "./composer.tsx";
+import { ContactPrompt, ContactStatus, shouldAskForContact } from "./contact-prompt.tsx";
 import { formatDay, interpolate } from "./format.ts";
 import { Greeting } from "./greeting.tsx";
 import { Icon } from "./icons.tsx";
+import { linkify } from "./linkify.tsx";
 import { MessageBubble } from "./message-bubble.tsx";
 import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
 import { Notices } from "./notices.tsx";
@@ -15,7 +17,7 @@ import type { ViewProps } from "./view-props.ts";
 const NEAR_END_PX = 48;
 
 export function Conversation(view: ViewProps) {
-  const { state, options, words, act, later } = view;
+  const { state, options, words, act, postChat } = view;
   const scroller = useRef<HTMLDivElement>(null);
   const composer = useRef<HTMLTextAreaElement>(null);
   const historyLoaded = useRef(false);
@@ -29,7 +31,10 @@ export function Conversation(view: ViewProps) {
   const unreadTotal = unreadCount(state);
   const [confirmingEnd, setConfirmingEnd] = useState(false);
   const [editingContact, setEditingContact] = useState(false);
-  const showContactPrompt = editingContact || later?.isToBeAsked(state);
+  // The prompt keeps its phone field in view, which would scroll a post-chat field away.
+  const showContactPrompt = editingContact || (shouldAskForContact(state) && !postChat.part?.hasField(state));
+  const hasAgentReply = timeline.messages.some(({ author }) => author === "agent");
+  if (hasAgentReply && !state.paused) void postChat.load();
   const find = (selector: string) => scroller.current?.querySelector(selector);
 
   /** If the contact prompt fills the widget, show a new reply or failure first, otherwise the contact field. */
@@ -72,7 +77,7 @@ export function Conversation(view: ViewProps) {
     <>
       {advice && (
         <p class="advice alert" role="alert" dir="auto" tabIndex={0}>
-          {later?.linked(advice.body, false) ?? advice.body}
+          {linkify(advice.body, false)}
         </p>
       )}
       <div class="stage">
@@ -120,10 +125,10 @@ export function Conversation(view: ViewProps) {
           <p class="typing" role="status">
             {agentTyping && interpolate(words.typing, agent)}
           </p>
-          {later && showContactPrompt && (
-            <later.Question {...view} called={editingContact} done={closeContactPrompt} />
+          {showContactPrompt && (
+            <ContactPrompt {...view} autoFocus={editingContact} onDone={closeContactPrompt} />
           )}
-          {later && <later.After {...view} />}
+          {hasAgentReply && postChat.part && <postChat.part.After {...view} />}
         </div>
         {!atEnd && (
           <button type="button" class="latest" onClick={scrollToEnd}>
@@ -133,7 +138,7 @@ export function Conversation(view: ViewProps) {
         )}
       </div>
       <Notices {...view} />
-      {later && <later.Reach {...view} change={() => setEditingContact(true)} />}
+      <ContactStatus {...view} onEdit={() => setEditingContact(true)} />
       <Composer {...view} field={composer} />
     </>
   );

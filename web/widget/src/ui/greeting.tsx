@@ -1,11 +1,11 @@
 /** The business's greeting at the top of every chat. */
+import { linkify } from "./linkify.tsx";
 import type { ViewProps } from "./view-props.ts";
 
-export function Greeting({ state, words, later }: ViewProps) {
-  const greeting = state.info?.greeting ?? words.hello;
+export function Greeting({ state, words }: ViewProps) {
   return (
     <h3 class="hello" dir="auto">
-      {later?.linked(greeting, true) ?? greeting}
+      {linkify(state.info?.greeting ?? words.hello, true)}
     </h3>
   );
 }

@@ -7,29 +7,30 @@ import { Engine } from "../chat/engine.ts";
 import type { ChatState } from "../chat/state.ts";
 import { INITIAL_STATE, unreadCount } from "../chat/state-machine.ts";
 import { type ChatWidget, IDENTITY_KEY, type Launcher, VISITOR_KEY } from "../contract.ts";
-import type { LaterHost, LaterPart } from "../later/contract.ts";
 import { createHttpClient, type Login } from "../ports/http-client.ts";
 import { generateVisitorToken } from "../ports/random.ts";
 import { openSocket } from "../ports/socket.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
 import { onWake } from "../ports/wake.ts";
+import type { PostChatHost, PostChatPart } from "../post-chat/contract.ts";
 import { addStyle } from "../style.ts";
 import { App } from "./app.tsx";
 import { createButtonUpdater } from "./button-state.ts";
 import { isolateEvents } from "./event-isolation.ts";
 import { createFilesLoader } from "./files-loader.ts";
 import { interpolate } from "./format.ts";
+import { createIdentityVerifier } from "./identity-verification.ts";
 import { lazyChunk } from "./lazy-chunk.ts";
 import { trackOpenState, wasOpen } from "./open-state.ts";
 import { createEventWatcher, emit } from "./public-events.ts";
+import { chime } from "./sound.ts";
 import { getBuiltInStrings, loadStrings } from "./strings.ts";
 import { styles } from "./style.ts";
-import { useFields } from "./use-fields.tsx";
 import type { Actions, Contact } from "./view-props.ts";
 import { isDifferentVisitor, toPageVisitor } from "./visitor-matching.ts";
 
 /** Filled in by the build. */
-declare const LATER_HASH: string;
+declare const POST_CHAT_HASH: string;
 
 const INFO_TTL_MS = 60_000;
 const INFO_RETRY_MS = 1_000;
@@ -85,11 +86,10 @@ export function start(launcher: Launcher): ChatWidget {
   let sound = storage.sound();
 
   let css = styles;
-  const host: LaterHost = {
+  const host: PostChatHost = {
     h,
     api,
     root: mount,
-    frame: launcher.frame,
     redraw: scheduleRender,
     style(extraCss) {
       css += extraCss;
@@ -97,12 +97,9 @@ export function start(launcher: Launcher): ChatWidget {
     },
     useLayoutEffect,
     useRef,
-    useFields,
-    login,
   };
   const files = createFilesLoader(launcher, host, saveChatOwner);
-  const later = lazyChunk<LaterPart>(`./later-${LATER_HASH}.js`, host);
-  const chime = () => void later.load().then(() => later.part?.chime());
+  const postChat = lazyChunk<PostChatPart>(`./after-${POST_CHAT_HASH}.js`, host);
   const openState = options.page ? null : trackOpenState(() => open && act.close());
 
   const act: Actions = {
@@ -157,6 +154,7 @@ export function start(launcher: Launcher): ChatWidget {
       scheduleRender();
     },
   };
+  const verifyIdentity = createIdentityVerifier(api, login, act.readContact, scheduleRender);
 
   /** Batches updates into one render per frame. */
   function scheduleRender(): void {
@@ -181,15 +179,11 @@ export function start(launcher: Launcher): ChatWidget {
     // The server was unreachable when the widget opened and has recovered.
     if (state.unreachable && state.connection === "live") refreshInfo();
     files.sync(state, open && !isChatHidden);
-    // Load on the first keystroke, so it's ready before the message is stored or the network drops.
-    if (!state.paused && (draft || state.identity || info?.text_terms || /\p{N}/u.test(`${info?.greeting}`)))
-      void later.load();
     const count = isChatHidden ? 0 : unreadCount(state);
     if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     lastUnread = count;
     updateButton(open, open ? 0 : count, interpolate(words.unread, `${count}`), state.presence?.agent ?? "");
-    later.part?.vouch(state, act);
-    later.part?.showCount(open ? 0 : count);
+    void verifyIdentity(state);
     const visible = isChatHidden
       ? {
           state: { ...INITIAL_STATE, info, unreachable: state.unreachable, busy: hasVisitorChanged() },
@@ -198,7 +192,7 @@ export function start(launcher: Launcher): ChatWidget {
       : { state, draft, typed, files };
     render(
       open ? (
-        <App {...{ ...visible, options, words, sound, takesFocus, act }} later={later.part} key={appKey} />
+        <App {...{ ...visible, options, words, sound, takesFocus, act, postChat }} key={appKey} />
       ) : null,
       mount,
     );

@@ -1,6 +1,7 @@
 /** Renders a pending or stored message. */
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { formatTime } from "./format.ts";
+import { linkify } from "./linkify.tsx";
 import type { MessageItem } from "./message-items.ts";
 import type { ViewProps } from "./view-props.ts";
 
@@ -12,17 +13,7 @@ interface Props extends ViewProps {
   focusComposer: () => void;
 }
 
-export function MessageBubble({
-  item,
-  newest,
-  words,
-  options,
-  act,
-  files,
-  later,
-  agent,
-  focusComposer,
-}: Props) {
+export function MessageBubble({ item, newest, words, options, act, files, agent, focusComposer }: Props) {
   const { author, body, at, phase, seen } = item;
   const showRetry = useRef(false);
   const retryClicked = useRef(false);
@@ -54,7 +45,7 @@ export function MessageBubble({
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
           {body ? (
-            (later?.linked(body, author === "visitor") ?? body)
+            linkify(body, author === "visitor")
           ) : (
             <i>{author === "visitor" ? words.byText : words.textOnly}</i>
           )}

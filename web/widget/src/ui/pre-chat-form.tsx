@@ -8,13 +8,11 @@ import type { ViewProps } from "./view-props.ts";
 import { pickContactFields } from "./visitor-matching.ts";
 
 export function PreChatForm(view: ViewProps) {
-  const { state, words, draft, act, files, later } = view;
+  const { state, words, draft, act, files } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
-  // Never collect a number without the consent text. If that hasn't loaded, ask after the message.
-  const canAskForContact = !info?.text_terms || later;
   // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
-  const contactFirst = info ? canAskForContact && info.contact_first !== false : state.unreachable;
+  const contactFirst = info ? info.contact_first !== false : state.unreachable;
   const { form, field, problem, contact, otherWay, known } = useFields(view, true, (details, body) => {
     if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? details : pickContactFields(known));
   });

@@ -4,6 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ContactInput } from "../chat/state.ts";
 import { interpolate } from "./format.ts";
 import { hasReplyChannel, isEmailOnly } from "./reply-channels.ts";
+import { smsConsent } from "./sms-consent.tsx";
 import { charsOverLimit, type ViewProps } from "./view-props.ts";
 import { pickContactFields, toPageVisitor } from "./visitor-matching.ts";
 
@@ -21,7 +22,7 @@ export function useFields(
   submit: (details: ContactInput, body: string) => void,
   suggestedPhone = "",
 ) {
-  const { state, options, words, draft, typed, act, files, later } = view;
+  const { state, options, words, draft, typed, act, files } = view;
   const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
   const saved = state.contact ? pickContactFields(state.contact) : state.identity?.visitor;
@@ -140,7 +141,7 @@ export function useFields(
           {byEmail
             ? words.mails
             : info?.text_terms
-              ? later?.consent(info.business_name, info.text_terms, options.locale)
+              ? smsConsent(info.business_name, info.text_terms, words)
               : words.texts}
         </p>
       )}

@@ -1,8 +1,9 @@
 /** Props shared by all widget components. */
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import type { Options } from "../contract.ts";
-import type { LaterPart } from "../later/contract.ts";
+import type { PostChatPart } from "../post-chat/contract.ts";
 import type { FilesLoader } from "./files-loader.ts";
+import type { LazyChunk } from "./lazy-chunk.ts";
 import type { Strings } from "./strings.ts";
 
 export interface ViewProps {
@@ -18,8 +19,7 @@ export interface ViewProps {
   act: Actions;
   /** Unset while the previous visitor's chat is hidden. */
   files?: FilesLoader;
-  /** Undefined until loaded. */
-  later: LaterPart | undefined;
+  postChat: LazyChunk<PostChatPart>;
 }
 
 export interface Contact {

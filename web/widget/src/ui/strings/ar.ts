@@ -61,4 +61,21 @@ export const words: Strings = {
   filesWait: "يلزم الاتصال بالإنترنت لإرسال الصور والرسائل الصوتية. يرجى إبقاء الصفحة مفتوحة.",
   soundOn: "تشغيل الصوت",
   soundOff: "إيقاف الصوت",
+  contactPrompt: "كيف يمكننا التواصل معك؟",
+  save: "تم",
+  waitHere: "سأنتظر هنا",
+  cancel: "إلغاء",
+  change: "تغيير",
+  leavePhone: "اترك رقمك",
+  leaveEmail: "اترك بريدك الإلكتروني",
+  replyByText: "إذا غادرت، سنرد برسالة نصية إلى %.",
+  // No period after an address, since it would appear mid-address when the line wraps.
+  replyByEmail: "إذا غادرت، سنرد بالبريد الإلكتروني إلى %",
+  replyHere: "سنرد عليك هنا.",
+  mayContact: "قد نتواصل معك أيضًا عبر %",
+  contactNotSaved: "تعذّر حفظ بيانات التواصل. يرجى إرسالها في الدردشة.",
+  smsConsent:
+    "بكتابة رقمك توافق على رسائل نصية من % بشأن هذا الطلب. يختلف عدد الرسائل. قد تُطبق رسوم الرسائل والبيانات. أرسل STOP للإيقاف أو HELP للمساعدة.",
+  terms: "الشروط",
+  privacy: "الخصوصية",
 };

@@ -1,31 +1,30 @@
 /** Asks for contact details and shows how replies will arrive. Only promises channels the server has confirmed. */
-import type { ContactInput } from "../chat/state.ts";
-import { interpolateLtr } from "../ui/bidi.tsx";
-import { isEmailOnly } from "../ui/reply-channels.ts";
-import type { ChunkProps, LaterHost } from "./contract.ts";
-import { STRINGS } from "./strings.ts";
-
-type State = ChunkProps["state"];
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { ChatState, ContactInput } from "../chat/state.ts";
+import { interpolateLtr } from "./bidi.tsx";
+import { isEmailOnly } from "./reply-channels.ts";
+import { useFields } from "./use-fields.tsx";
+import type { ViewProps } from "./view-props.ts";
 
 /** Requires nine or more digits, since a date has eight. */
 const PHONE = /[+(]*\d(\)?[ ./-]?\(?\d){8,}/;
 
 /** Older servers don't accept contact details after the first message. */
-const canUpdateContact = ({ info }: State) => !!info?.answers_by;
+const canUpdateContact = ({ info }: ChatState) => !!info?.answers_by;
 
-function getContactAddress({ contact, identity }: State) {
+function getContactAddress({ contact, identity }: ChatState) {
   const known = identity?.given ?? contact ?? identity?.visitor;
   return known?.phone || known?.email;
 }
 
 /** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */
-export function shouldAskForContact(state: State): boolean {
+export function shouldAskForContact(state: ChatState): boolean {
   const isActive = state.timeline.upTo > 0 && !state.presence?.closed;
   return canUpdateContact(state) && isActive && !state.identity?.asked && !getContactAddress(state);
 }
 
 /** Returns the last phone number the visitor typed in a message. */
-function findPhoneInMessages({ timeline }: State): string {
+function findPhoneInMessages({ timeline }: ChatState): string {
   let phone = "";
   for (const { author, body } of timeline.messages) {
     if (author === "visitor") phone = PHONE.exec(body)?.[0] ?? phone;
@@ -33,45 +32,35 @@ function findPhoneInMessages({ timeline }: State): string {
   return phone;
 }
 
-/** Takes focus only if the visitor opened it (`called`). */
-export function ContactPrompt(
-  { useFields, useLayoutEffect }: LaterHost,
-  props: ChunkProps & { called: boolean; done: () => void },
-) {
-  const { state, options, act, called, done } = props;
-  const strings = STRINGS[options.locale];
+export function ContactPrompt(props: ViewProps & { autoFocus: boolean; onDone: () => void }) {
+  const { state, words, act, autoFocus, onDone } = props;
   const submit = (given?: ContactInput) => {
     act.give(given);
-    done();
+    onDone();
   };
   const { form, contact, otherWay } = useFields(props, false, submit, findPhoneInMessages(state));
   useLayoutEffect(() => {
-    if (called) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
-  }, [called]);
+    if (autoFocus) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
+  }, [autoFocus]);
   return (
-    <form {...form} class="question" aria-label={strings.question}>
-      <h3>{strings.question}</h3>
+    <form {...form} class="question" aria-label={words.contactPrompt}>
+      <h3>{words.contactPrompt}</h3>
       {contact(
         <button type="submit" class="primary">
-          {strings.save}
+          {words.save}
         </button>,
       )}
       <div class="row">
         {otherWay}
         <button type="button" class="link" onClick={() => submit()}>
-          {getContactAddress(state) ? strings.cancel : strings.stay}
+          {getContactAddress(state) ? words.cancel : words.waitHere}
         </button>
       </div>
     </form>
   );
 }
 
-export function ContactStatus(
-  { useLayoutEffect, useRef }: LaterHost,
-  props: ChunkProps & { change: () => void },
-) {
-  const { state, options, act, change } = props;
-  const strings = STRINGS[options.locale];
+export function ContactStatus({ state, words, act, onEdit }: ViewProps & { onEdit: () => void }) {
   const { identity, contact, contactRefused, info } = state;
   const isEditable = canUpdateContact(state);
   const address = getContactAddress(state);
@@ -85,24 +74,24 @@ export function ContactStatus(
 
   if (state.presence?.closed && !identity?.given && !contactRefused) return null;
   const statusText = contact?.answers_to
-    ? interpolateLtr(strings.weText, contact.answers_to)
+    ? interpolateLtr(words.replyByText, contact.answers_to)
     : contact?.mails_to
-      ? interpolateLtr(strings.weMail, contact.mails_to)
+      ? interpolateLtr(words.replyByEmail, contact.mails_to)
       : contact && address
-        ? interpolateLtr(`${strings.here} ${strings.mayReach}`, address)
-        : strings.here;
+        ? interpolateLtr(`${words.replyHere} ${words.mayContact}`, address)
+        : words.replyHere;
   return (
     <div class="reach row">
       <p>
-        {identity?.given && interpolateLtr(`% · ${props.words.sending}`, address)}
+        {identity?.given && interpolateLtr(`% · ${words.sending}`, address)}
         <span role="status" aria-live={shouldAnnounce.current ? "polite" : "off"}>
-          {contactRefused && <span class="problem">{strings.notChanged} </span>}
+          {contactRefused && <span class="problem">{words.contactNotSaved} </span>}
           {!identity?.given && (isEditable ? contact : info) && statusText}
         </span>
       </p>
       {isEditable && (
-        <button type="button" class="link" onClick={change}>
-          {address ? strings.change : isEmailOnly(info) ? strings.leaveEmail : strings.leaveContact}
+        <button type="button" class="link" onClick={onEdit}>
+          {address ? words.change : isEmailOnly(info) ? words.leaveEmail : words.leavePhone}
         </button>
       )}
     </div>

@@ -1,6 +1,6 @@
 /** Finds URLs and phone numbers in text, and links them in replies. */
 import type { ComponentChildren } from "preact";
-import { ltr } from "../ui/bidi.tsx";
+import { ltr } from "./bidi.tsx";
 
 /** Matches a URL, or seven or more digits plus adjacent letters (as in an account number or email address). */
 const URL_OR_NUMBER =
@@ -16,13 +16,13 @@ export const externalLink = (url: string, text: string) => (
   </a>
 );
 
-export function asLink(text: string, isUrl: boolean) {
+function asLink(text: string, isUrl: boolean) {
   if (isUrl) return externalLink(text, text);
   const digits = text.replace(/\(0\)|[ ()./-]/g, "");
   return DIALABLE.test(digits) && !DATE_AND_HOUR.test(text) ? <a href={`tel:${digits}`}>{text}</a> : text;
 }
 
-/** Only replies get links. */
+/** Isolates numbers as left-to-right text. Unless `isPlain`, also links phone numbers and URLs. */
 export function linkify(text: string, isPlain: boolean): ComponentChildren[] {
   const parts: ComponentChildren[] = [];
   let end = 0;

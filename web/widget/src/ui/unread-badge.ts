@@ -8,8 +8,7 @@ function appendStyled(parent: Element, style: string): HTMLElement {
   return element;
 }
 
-export function createUnreadBadge(frame: HTMLElement): (count: number) => void {
-  const button = frame.querySelector("button") as HTMLElement;
+export function createUnreadBadge(frame: HTMLElement, button: HTMLElement): (count: number) => void {
   const badge = appendStyled(
     button,
     "top:-5px;inset-inline-end:-5px;min-width:12px;padding:0 3px;border:2px solid #fff;" +
