@@ -286,7 +286,7 @@ impl Deployment {
     pub async fn wait_until_settled(&self) {
         let (database, mut smallest) = (self.database(), None::<Backlog>);
         while smallest.is_none_or(|smallest| smallest.total() > 0) {
-            let what = format!("the backlog becomes shorter than {smallest:?}");
+            let what = format!("the backlog drops below {smallest:?}");
             let smaller = eventually(&what, EVENTUALLY, async || {
                 let backlog = database.backlog().await?;
                 smallest.is_none_or(|smallest| backlog.total() < smallest.total()).then_some(backlog)
@@ -300,7 +300,7 @@ impl Deployment {
         let facts = self.facts().await;
         let violations = checker::violations(&facts);
         let lines: Vec<String> = violations.iter().map(ToString::to_string).collect();
-        assert!(lines.is_empty(), "{} things are wrong:\n{}", lines.len(), lines.join("\n"));
+        assert!(lines.is_empty(), "{} invariant violations:\n{}", lines.len(), lines.join("\n"));
     }
 
     pub async fn facts(&self) -> Facts {
@@ -328,7 +328,7 @@ impl Deployment {
             let log = process.log();
             let lines: Vec<&str> = log.lines().filter(|line| !line.contains("/readyz")).collect();
             let shown = lines[lines.len().saturating_sub(LOG_LINES_SHOWN)..].join("\n");
-            eprintln!("---- {program} ({}), the last lines of its log\n{shown}", process.id());
+            eprintln!("---- {program} ({}), log tail\n{shown}", process.id());
         }
     }
 }

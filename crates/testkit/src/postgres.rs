@@ -71,7 +71,7 @@ impl PostgresServer {
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
             // SIGINT is PostgreSQL's fast shutdown: close all connections, then exit.
-            group.signal_and_wait(Signal::INT, STOP_TIMEOUT).context("PostgreSQL does not stop")?;
+            group.signal_and_wait(Signal::INT, STOP_TIMEOUT).context("PostgreSQL didn't stop")?;
         }
         Ok(())
     }
@@ -90,7 +90,7 @@ impl PostgresServer {
             }
             self.server().is_ready()
         });
-        ensure!(ready, "PostgreSQL does not start:\n{}", self.log());
+        ensure!(ready, "PostgreSQL didn't start:\n{}", self.log());
         Ok(())
     }
 

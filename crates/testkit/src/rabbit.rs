@@ -79,7 +79,7 @@ impl RabbitServer {
     pub fn stop(&mut self) -> Result<()> {
         if let Some(mut group) = self.group.take() {
             group.signal(Signal::TERM);
-            ensure!(poll_until(STOP_TIMEOUT, || group.status().is_some()), "RabbitMQ does not stop");
+            ensure!(poll_until(STOP_TIMEOUT, || group.status().is_some()), "RabbitMQ didn't stop");
         }
         self.port_mapper = None;
         Ok(())
@@ -96,14 +96,14 @@ impl RabbitServer {
             exited = self.group.as_mut().is_none_or(|group| group.status().is_some());
             exited || self.log().contains(READY_LINE)
         });
-        ensure!(ready && !exited, "RabbitMQ does not start:\n{}", self.log());
+        ensure!(ready && !exited, "RabbitMQ didn't start:\n{}", self.log());
         Ok(())
     }
 
     /// Fails if the broker is running.
     pub fn wipe_data(&mut self) -> Result<()> {
-        ensure!(self.group.is_none(), "the broker is running");
-        fs::remove_dir_all(self.data_dir()).context("the broker has data")
+        ensure!(self.group.is_none(), "stop the broker before wiping its data");
+        fs::remove_dir_all(self.data_dir()).context("cannot delete the broker's data")
     }
 
     /// Suspends the broker with `SIGSTOP`.
@@ -163,7 +163,7 @@ impl RabbitServer {
         let group = ProcessGroup::spawn(log_to(&self.log_path(), &mut command)?, None)?;
         let ready =
             poll_until(START_TIMEOUT, || TcpStream::connect(("127.0.0.1", self.ports.port_mapper)).is_ok());
-        ensure!(ready, "epmd does not start");
+        ensure!(ready, "epmd didn't start");
         Ok(group)
     }
 

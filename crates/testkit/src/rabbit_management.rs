@@ -13,7 +13,8 @@ const AUTHORIZATION: &str = "Basic Z3Vlc3Q6Z3Vlc3Q=";
 
 pub(crate) fn request(port: u16, method: &str, path: &str, body: Option<&Value>) -> Result<String> {
     let body = body.map(Value::to_string).unwrap_or_default();
-    let mut stream = TcpStream::connect(("127.0.0.1", port)).context("cannot reach RabbitMQ's management")?;
+    let mut stream =
+        TcpStream::connect(("127.0.0.1", port)).context("cannot reach the RabbitMQ management API")?;
     stream.set_read_timeout(Some(TIMEOUT))?;
     write!(
         stream,
@@ -23,7 +24,8 @@ pub(crate) fn request(port: u16, method: &str, path: &str, body: Option<&Value>)
     )?;
     let mut response = String::new();
     stream.read_to_string(&mut response)?;
-    let (head, body) = response.split_once("\r\n\r\n").context("RabbitMQ's management gave no answer")?;
+    let (head, body) =
+        response.split_once("\r\n\r\n").context("no response from the RabbitMQ management API")?;
     let status = head.split(' ').nth(1).unwrap_or_default();
     if !status.starts_with('2') {
         bail!("{method} {path}: {status} {body}");

@@ -187,7 +187,7 @@ impl SmtpServer {
         if let Some(SmtpFault::Content(rejection)) = fault {
             return Ok(rejection);
         }
-        let Some(email) = ReceivedEmail::parse(to, raw) else { return Ok("550 5.6.0 not a mail") };
+        let Some(email) = ReceivedEmail::parse(to, raw) else { return Ok("550 5.6.0 malformed message") };
         self.state().emails.push(email);
         match fault {
             Some(SmtpFault::HangUp) => Err(io::ErrorKind::ConnectionAborted.into()),

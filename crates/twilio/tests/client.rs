@@ -120,9 +120,9 @@ async fn tls_handshake_failure_is_not_sent() {
 async fn unclear_responses_are_ambiguous_and_not_retried() {
     let long = format!(r#"{{"sid":"SM1","body":"{}"}}"#, "x".repeat(100_000));
     for (name, step) in [
-        ("closed without an answer", Step::Close),
+        ("closed without a response", Step::Close),
         ("reset", Step::Reset),
-        ("no answer in time", Step::Hang),
+        ("response timeout", Step::Hang),
         (
             "500",
             respond(

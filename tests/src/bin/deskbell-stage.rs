@@ -23,7 +23,7 @@ async fn main() -> Result<()> {
     let mode = match std::env::args().nth(1).as_deref() {
         Some("services") => Mode::Services,
         None | Some("embedded") => Mode::Embedded,
-        Some(other) => bail!("there is no mode {other}: say `services` or `embedded`"),
+        Some(other) => bail!("unknown mode {other}: expected `services` or `embedded`"),
     };
     let mut deskbell = Deployment::prepare(mode, Setup::standard()).await;
     let mut info = connection_info(&deskbell);
@@ -56,17 +56,17 @@ fn connection_info(deskbell: &Deployment) -> serde_json::Value {
 }
 
 async fn run_command(deskbell: &mut Deployment, line: &str) -> Result<()> {
-    let (verb, name) = line.split_once(' ').context("a line is a verb and a service")?;
+    let (verb, name) = line.split_once(' ').context("expected a command followed by a service")?;
     let service = match name {
         "chat-api" => Service::ChatApi,
         "admin-api" => Service::AdminApi,
         "sms-notifier" => Service::SmsNotifier,
-        _ => bail!("there is no service {name}"),
+        _ => bail!("unknown service {name}"),
     };
     match verb {
         "kill" => deskbell.kill9(service),
         "start" => deskbell.start_service(service).await,
-        _ => bail!("nobody knows how to {verb}"),
+        _ => bail!("unknown command {verb}"),
     }
     Ok(())
 }

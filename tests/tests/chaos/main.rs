@@ -62,7 +62,7 @@ async fn stop_and_verify(deskbell: &Deployment, load: Load, label: &str) {
     let unsent =
         notices.iter().filter(|notice| matches!(notice.state.as_str(), "suppressed" | "failed")).count();
     eprintln!(
-        "{label}: {} messages acknowledged, {} notices, {texts} SMS, {flagged} notices flagged as possibly doubled",
+        "{label}: {} messages acknowledged, {} notices, {texts} SMS, {flagged} notices flagged as possible duplicates",
         deskbell.ledger().ack_count(),
         notices.len(),
     );

@@ -51,7 +51,7 @@ async fn abort_at(point: &str) {
         deskbell.spawn(Service::SmsNotifier, KILLABLE, &[&trigger]);
         let notifier = deskbell.process(Service::SmsNotifier);
         let status = eventually(&format!("{trigger} is hit"), EVENTUALLY, async || notifier.status()).await;
-        assert_eq!(status.signal(), Some(SIGABRT), "it ended otherwise:\n{}", notifier.log());
+        assert_eq!(status.signal(), Some(SIGABRT), "expected SIGABRT:\n{}", notifier.log());
         deskbell.mark_exited(Service::SmsNotifier);
     }
     deskbell.start_all().await;

@@ -160,7 +160,7 @@ async fn admin_can_send_and_remove_file(deskbell: &mut Deployment) {
         response.headers()["content-disposition"],
         "attachment; filename*=UTF-8''Quote%20f%C3%BCr%20%22you%22%2Epdf"
     );
-    assert_eq!(response.text().await.expect("it is whole"), "%PDF-1.7 $80");
+    assert_eq!(response.text().await.expect("download completes"), "%PDF-1.7 $80");
 
     for _twice in 0..2 {
         admin.send(Method::DELETE, &file, None).await.assert_success();
@@ -245,7 +245,7 @@ async fn backup_and_move_include_files() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn files_can_be_stored_in_s3() {
     let Some(s3) = S3Server::start() else {
-        return eprintln!("not tried: SeaweedFS (weed) is not installed");
+        return eprintln!("skipped: SeaweedFS (weed) is not installed");
     };
     let setup = Setup::standard()
         .with("DESKBELL__FILES__STORE", "s3://photos/miller")

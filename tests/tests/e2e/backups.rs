@@ -117,7 +117,7 @@ async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
     for (program, arguments, url) in [("pg_dump", dump, url), ("pg_restore", restore, restored.url())] {
         let mut command = postgres_program(program).expect("program is installed");
         let status = command.args(["--dbname", url]).args(arguments).current_dir(deskbell.folder()).status();
-        assert!(status.expect("it can be run").success(), "{program}");
+        assert!(status.expect("program runs").success(), "{program}");
     }
     let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("../deploy/postgres/restored.sql");
     restored.execute_file(&script).expect("script succeeds");

@@ -35,7 +35,7 @@ async fn skip_ten_minutes(deskbell: &Deployment) {
 async fn distinct_chats_each_get_own_text(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
     for job in ["tap", "door", "boiler", "lamp", "sink", "floor", "gate", "oven", "roof", "lock"] {
-        let chat = deskbell.website.start_chat(FirstMessage::new(format!("Can you mend my {job}?"))).await;
+        let chat = deskbell.website.start_chat(FirstMessage::new(format!("Can you fix my {job}?"))).await;
         admin.wait_for_delivery_state(&chat, "delivered").await;
     }
     let texts = deskbell.texts_to(OWNER);
@@ -87,5 +87,9 @@ async fn urgent_spam_does_not_use_up_reserved_texts(deskbell: &mut Deployment) {
     skip_ten_minutes(deskbell).await;
     let summary = deskbell.wait_for_texts(OWNER, 9).await.pop().expect("nine texts were sent");
     assert!(summary.body.contains("URGENT, 4 chats waiting"), "{}", summary.body);
-    assert!(summary.body.contains("Gas leak in the kitchen!"), "the latest is said: {}", summary.body);
+    assert!(
+        summary.body.contains("Gas leak in the kitchen!"),
+        "summary quotes the latest message: {}",
+        summary.body
+    );
 }

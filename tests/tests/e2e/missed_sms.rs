@@ -48,7 +48,7 @@ async fn sms_reply_survives_database_outage() {
     let (short_outage, restarted) =
         tokio::join!(deskbell.twilio.receive(sms(OWNER, "Ada: On my way")), restart(server));
     assert_eq!(
-        short_outage.expect("the stand-in takes it").answers,
+        short_outage.expect("simulator accepts the text").answers,
         [Some(200)],
         "webhook waits for the database"
     );

@@ -44,7 +44,7 @@ pub async fn enable_offline_replies(deskbell: &Deployment, channels: Value) -> A
 }
 
 pub async fn wait_for_reply_state(admin: &Admin, id: Uuid, state: &str) -> Value {
-    eventually(&format!("the answer is {state}"), SOON, async || {
+    eventually(&format!("the reply is {state}"), SOON, async || {
         Some(admin.get(&format!("/api/v1/conversations/{id}")).await["reach"].take())
             .filter(|reach| reach["state"] == state)
     })

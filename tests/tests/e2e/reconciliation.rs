@@ -15,7 +15,7 @@ e2e_tests! {
 /// Starts a chat whose first Twilio request hits `fault`.
 async fn start_chat_with_fault(deskbell: &Deployment, fault: FaultSpec) -> Chat {
     let faults_before = deskbell.twilio.counts().faults;
-    let what = format!("{:?} strikes", fault.kind);
+    let what = format!("{:?} is triggered", fault.kind);
     deskbell.twilio.inject_fault(FaultSpec { times: Some(1), ..fault });
     let chat = deskbell.website.start_chat(FirstMessage::new(what.clone())).await;
     wait_until(&what, SOON, async || deskbell.twilio.counts().faults > faults_before).await;

@@ -35,7 +35,7 @@ pub async fn deliver_sms(deskbell: &Deployment, sms: NewInbound) {
     assert_eq!(
         received.replies,
         [] as [String; 0],
-        "what is said goes out as a notice, which is accounted for"
+        "receipts are sent as tracked notices, not in the webhook response"
     );
 }
 
@@ -55,7 +55,11 @@ async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
     deskbell.first_text(OWNER).await;
     deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;
     let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
-    assert!(prompt.body.contains("send to Ada? Text 1 for yes"), "nobody types so fast: {}", prompt.body);
+    assert!(
+        prompt.body.contains("send to Ada? Text 1 for yes"),
+        "an immediate reply needs confirmation: {}",
+        prompt.body
+    );
     deliver_sms(deskbell, sms(OWNER, "1")).await;
     wait_for_replies(&chat, &["On my way, 20 min"]).await;
     deskbell.wait_for_texts(OWNER, 3).await;

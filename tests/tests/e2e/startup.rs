@@ -189,7 +189,7 @@ async fn messages_are_accepted_while_broker_is_down() {
     })
     .await;
     let is_warning = ready.text.contains("warning") && !ready.text.contains("broker");
-    assert!(is_warning, "the reasons are not for the internet: {}", ready.text);
+    assert!(is_warning, "failure details must not be public: {}", ready.text);
     let reasons = http_get(&format!("http://{monitoring}/readyz")).await.1;
     let reasons: Value = serde_json::from_str(&reasons).unwrap();
     let broker = reasons["services"][0]["dependencies"].as_array().cloned().unwrap_or_default();

@@ -70,7 +70,7 @@ async fn trial_account_rejection_does_not_block_other_recipients(deskbell: &mut 
         assert_eq!(deskbell.texts_to(OWNER).len(), count);
         let log = admin.deliveries_for(&chat).await;
         let rejected = log.iter().find(|delivery| delivery["recipient"]["phone"] == MANAGER);
-        assert_eq!(rejected.expect("it is in the log")["reason"], "not_allowed");
+        assert_eq!(rejected.expect("delivery is logged")["reason"], "not_allowed");
     }
     assert_eq!(admin.disabled_reason(MANAGER).await, None);
     assert_eq!(admin.get("/api/v1/health").await["circuit_open_until"], Value::Null);

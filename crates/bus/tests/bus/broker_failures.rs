@@ -136,7 +136,7 @@ async fn bus_opens_without_broker_and_reports_error() {
     assert_eq!(bus.publish(&event("new_chat", "x")).await, Err(PublishError::NotConnected));
     wait_until("an error is reported", WAIT_TIMEOUT, || async { bus.health().last_error.is_some() }).await;
     assert!(!bus.health().is_ready());
-    with_timeout("the end", bus.close()).await;
+    with_timeout("the bus to close", bus.close()).await;
 }
 
 #[tokio::test]

@@ -289,7 +289,7 @@ async fn close_fails_publishes_and_ends_consumers(backend: Backend) {
     let mut consumer = backend.bus.events();
     let waiting = tokio::spawn(async move { consumer.next().await.is_none() });
     backend.bus.close().await;
-    assert!(with_timeout("the consumer's end", waiting).await.unwrap());
+    assert!(with_timeout("the consumer to stop", waiting).await.unwrap());
     assert_eq!(backend.bus.publish(&event("new_chat", "late")).await, Err(PublishError::NotConnected));
     assert!(!backend.bus.health().is_ready());
 }

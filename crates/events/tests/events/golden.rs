@@ -20,7 +20,7 @@ fn events_encode_to_golden_files() {
     }
     assert!(
         differing.is_empty(),
-        "{differing:?} differ; what was found is in {}",
+        "{differing:?} differ; actual output is in {}",
         env!("CARGO_TARGET_TMPDIR")
     );
 }

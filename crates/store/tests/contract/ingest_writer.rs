@@ -254,7 +254,7 @@ async fn failed_message_does_not_fail_batch(db: Db) {
 
 async fn locked_conversation_does_not_block_others(db: Db) {
     if !db.is_postgres() {
-        return; // SQLite knows one lock, for everything.
+        return; // SQLite has no row-level locks.
     }
     let writer = writer(&db, IngestLimits::default());
     let (held, free) = (create_chat(&db, "Hello").await, create_chat(&db, "Hello").await);

@@ -23,23 +23,23 @@ async fn problem_responses_match_snapshot() {
     let cross_origin = app.admin().await.with_header("origin", "https://evil.example");
 
     let responses = [
-        ("nobody is logged in", anonymous.get("/api/v1/me").await),
+        ("not logged in", anonymous.get("/api/v1/me").await),
         ("wrong credentials", anonymous.post("/api/v1/session", wrong).await),
-        ("an agent asks for an admin's", agent.get("/api/v1/audit").await),
-        ("another website", cross_origin.post("/api/v1/users", json!({})).await),
-        ("somebody has it", admin.post(&chat.path("/claim"), json!({})).await),
+        ("agent on an admin-only route", agent.get("/api/v1/audit").await),
+        ("cross-site request", cross_origin.post("/api/v1/users", json!({})).await),
+        ("already claimed", admin.post(&chat.path("/claim"), json!({})).await),
         ("no such conversation", admin.get(&format!("/api/v1/conversations/{ID}")).await),
-        ("an empty answer", admin.post(&chat.path("/messages"), reply).await),
-        ("a number that is none", admin.post(recipients, recipient("+1234567890")).await),
-        ("a number that is taken", admin.post(recipients, recipient("+14155552671")).await),
-        ("a setting out of bounds", admin.put("/api/v1/notifications/settings", settings.clone()).await),
-        ("an old version", {
+        ("empty reply", admin.post(&chat.path("/messages"), reply).await),
+        ("invalid phone number", admin.post(recipients, recipient("+1234567890")).await),
+        ("duplicate phone number", admin.post(recipients, recipient("+14155552671")).await),
+        ("setting out of range", admin.put("/api/v1/notifications/settings", settings.clone()).await),
+        ("stale version", {
             settings["unassigned_after_s"] = 300.into();
             settings["version"] = 0.into();
             admin.put("/api/v1/notifications/settings", settings).await
         }),
-        ("a bad query", admin.get("/api/v1/conversations?limit=0").await),
-        ("no such address", admin.get("/api/v1/nowhere").await),
+        ("invalid query", admin.get("/api/v1/conversations?limit=0").await),
+        ("unknown path", admin.get("/api/v1/nowhere").await),
     ];
     let mut snapshot = String::new();
     for (label, response) in &responses {

@@ -62,7 +62,7 @@ async fn page_shows_wait_status_and_other_recipients(app: TestApp) {
     let chat = app.chat("Maria", "My sink leaks").await;
     let mut texts = fake_notifier::notify_new_chat(&app, chat.id).await;
     texts.sort_by_key(|text| text.recipient_name.clone());
-    let [mo, olga] = &texts[..] else { panic!("both are texted") };
+    let [mo, olga] = &texts[..] else { panic!("expected a text to each recipient") };
     assert!(app.anonymous().get(&mo.path()).await.text.contains("Since "));
     let phone = open_in_new_browser(&app, olga).await;
     assert!(phone.get(&chat.page("")).await.text.contains("Texted you and Mo"));

@@ -163,7 +163,7 @@ async fn invalid_assertions_are_rejected(app: TestApp) {
         rejected(&|device| device.origin = "http://panel.example.evil.example".to_owned(), "another site")
             .await;
     let texts = [
-        rejected(&|device| device.flags = PRESENT, "nobody has checked who holds the phone").await,
+        rejected(&|device| device.flags = PRESENT, "user not verified").await,
         rejected(&|device| *device = Authenticator::new(), "unknown").await,
         rejected(&|device| device.user_handle = "AZGRkZGRcZGRkZGRkZGRkQ".to_owned(), "another user").await,
         rejected(&|device| device.origin = "https://panel.example".to_owned(), "another scheme").await,

@@ -20,11 +20,11 @@ async fn problem_responses_match_snapshot() {
     let responses = [
         ("no JSON", app.call(Method::POST, "/api/v1/conversations", &[json], b"{".to_vec()).await),
         ("no credentials", app.get(&chat.messages_path()).await),
-        ("a stranger", app.list(&stranger, "").await),
-        ("a bad query", app.list(&chat, "?limit=0").await),
-        ("no such address", app.get("/nowhere").await),
-        ("no such method", app.get("/api/v1/conversations").await),
-        ("a conflict", app.start(&request).await),
+        ("wrong visitor token", app.list(&stranger, "").await),
+        ("invalid query", app.list(&chat, "?limit=0").await),
+        ("unknown path", app.get("/nowhere").await),
+        ("method not allowed", app.get("/api/v1/conversations").await),
+        ("conflict", app.start(&request).await),
         (
             "compressed",
             app.call(Method::POST, "/api/v1/conversations", &[("content-encoding", "gzip"), json], vec![0])

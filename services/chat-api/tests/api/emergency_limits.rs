@@ -110,7 +110,7 @@ async fn limit_is_shared_across_processes() {
             let app = &apps[number % 2];
             async move { post(app, SPAMMER_IP, None, &urgent_message("Cheap watches")).await.status }
         });
-        assert_eq!(join_all(spam).await, [201; 20], "nobody is sent away");
+        assert_eq!(join_all(spam).await, [201; 20], "no chat is rejected");
         post(&apps[0], CUSTOMER_IP, None, &urgent_message("My cellar fills up")).await;
         let [one, other] = &mut apps;
         let mut previews = [urgent_previews(one).await, urgent_previews(other).await].concat();

@@ -35,9 +35,9 @@ fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)>
     vec![
         ("nothing", Vec::new(), 400, "invalid_json", ""),
         ("not JSON", b"Hello".to_vec(), 400, "invalid_json", ""),
-        ("half of it", br#"{"body": "Hel"#.to_vec(), 400, "invalid_json", ""),
+        ("truncated JSON", br#"{"body": "Hel"#.to_vec(), 400, "invalid_json", ""),
         (
-            "more than one",
+            "multiple JSON values",
             [with_field("urgent", json!(false)), b"{}".to_vec()].concat(),
             400,
             "invalid_json",
@@ -59,7 +59,7 @@ fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)>
         ("no id", without_field("client_message_id"), 422, "invalid_body", ""),
         ("no text", without_field("body"), 422, "invalid_body", ""),
         (
-            "an id that is none",
+            "an invalid ID",
             with_field("client_message_id", json!("1")),
             422,
             "invalid_body",
@@ -67,7 +67,7 @@ fn bad_bodies() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)>
         ),
         ("a number as the text", with_field("body", json!(1)), 422, "invalid_body", "/body"),
         ("null as the text", with_field("body", json!(null)), 422, "invalid_body", "/body"),
-        ("a text as a yes or no", with_field("urgent", json!("yes")), 422, "invalid_body", "/urgent"),
+        ("a string as a boolean", with_field("urgent", json!("yes")), 422, "invalid_body", "/urgent"),
         ("an unknown field", with_field("colour", json!("red")), 422, "invalid_body", "/colour"),
         ("an empty text", with_field("body", json!("")), 422, "invalid_body", "/body"),
         ("a blank text", with_field("body", json!(" \n\u{a0}\u{3000}")), 422, "invalid_body", "/body"),
@@ -87,7 +87,7 @@ fn bad_details() -> Vec<(&'static str, Vec<u8>, u16, &'static str, &'static str)
         invalid("a short token", with_field("visitor_token", json!("abc")), "/visitor_token"),
         invalid("an empty token", with_field("visitor_token", json!("")), "/visitor_token"),
         invalid(
-            "a token of another alphabet",
+            "a token with invalid characters",
             with_field("visitor_token", json!("+".repeat(43))),
             "/visitor_token",
         ),

@@ -42,7 +42,7 @@ impl StateTracker {
         };
         let may_regress = delivery.resend.is_some() || reason == Some(DeliveryReason::Overtaken);
         if rank(delivery.state) < rank(before) && !may_regress {
-            return Err(format!("a delivery fell from {before:?} to {:?}", delivery.state));
+            return Err(format!("delivery regressed from {before:?} to {:?}", delivery.state));
         }
         Ok(())
     }
@@ -56,12 +56,12 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
         let messages = world.store.messages(conversation_id, 0, 100).await.unwrap().messages;
         let written = world.histories.get(&conversation_id).map_or(1, |history| history.messages);
         if !stranger && !messages.iter().map(|message| message.seq).eq((1..).take(written)) {
-            return Err(format!("the acknowledged messages of {conversation_id} are not there once"));
+            return Err(format!("acknowledged messages in {conversation_id} are missing or duplicated"));
         }
         let deliveries = world.store.conversation_deliveries(conversation_id, PAGE_SIZE).await.unwrap();
         let (pushes, deliveries): (Vec<_>, Vec<_>) = deliveries.into_iter().partition(Delivery::is_push);
         if let Some(push) = pushes.iter().find(|push| push.state.is_unsettled()) {
-            return Err(format!("an alert never ended: {push:?}"));
+            return Err(format!("push notification never settled: {push:?}"));
         }
         world.totals.failed_pushes +=
             pushes.iter().filter(|push| push.state == DeliveryState::Failed).count();
@@ -104,7 +104,7 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
         world.totals.bundled += check_all_notified(&known)?;
     }
     if counted != accepted.len() {
-        return Err(format!("{} messages went out, {counted} are accounted for", accepted.len()));
+        return Err(format!("{} messages were sent, but {counted} are accounted for", accepted.len()));
     }
     check_daily_cap(world, &accepted)?;
     let records = world.provider.records.lock().unwrap();
@@ -134,7 +134,7 @@ fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Res
     let texts = || deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::OfflineReply);
     let receipts = deliveries.iter().filter(|delivery| delivery.kind == NoticeKind::CustomerReceipt).count();
     if receipts > messages.iter().filter(|message| message.by_text.is_some()).count() {
-        return Err(format!("{receipts} receipts are more than the customer has sent texts"));
+        return Err(format!("more receipts ({receipts}) than texts from the customer"));
     }
     for reply in messages.iter().filter(|message| message.author == Author::Agent) {
         let matching = || texts().filter(|text| text.facts.preview.lines().any(|line| line == reply.body));
@@ -144,7 +144,7 @@ fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Res
         );
         if planned == 0 || live > 1 {
             return Err(format!(
-                "{reply:?} stands in {planned} deliveries, of which {live} texts may arrive"
+                "{reply:?} appears in {planned} deliveries, of which {live} texts may arrive"
             ));
         }
     }
@@ -152,11 +152,11 @@ fn check_replies_sent_once(messages: &[Message], deliveries: &[Delivery]) -> Res
         let same: Vec<_> =
             texts().filter(|other| other.id != email.id && other.facts == email.facts).collect();
         if !matches!(same[..], [text] if !text.is_email() && text.acknowledged_at.is_some()) {
-            return Err(format!("{email:?} does not follow one text that failed"));
+            return Err(format!("{email:?} is not the fallback for exactly one failed text"));
         }
     }
     if let Some(missed) = texts().find(|text| text.reason.is_some() && text.acknowledged_at.is_none()) {
-        return Err(format!("nobody has followed up {missed:?}"));
+        return Err(format!("undelivered reply was never handled: {missed:?}"));
     }
     Ok(texts().filter(|text| text.attempts > 0).count())
 }
@@ -180,7 +180,7 @@ fn check_all_notified(
     for (_, bundled_with) in suppressed {
         let carrier = bundled_with.and_then(|id| known.get(&id));
         if carrier.is_none_or(|(state, _)| *state == DeliveryState::Suppressed) {
-            return Err(format!("no text tells of a customer; the one that should: {carrier:?}"));
+            return Err(format!("suppressed notice's bundle is missing or also suppressed: {carrier:?}"));
         }
         bundled += 1;
     }
@@ -191,10 +191,10 @@ fn check_all_notified(
 fn check_delivery(delivery: &Delivery, sent: &[&AcceptedMessage]) -> Result<(), String> {
     let state = delivery.state;
     if state.is_unsettled() {
-        return Err(format!("a delivery never ended: {state:?}"));
+        return Err(format!("delivery never settled: {state:?}"));
     }
     if sent.len() > 1 && delivery.resend.is_none() {
-        return Err(format!("{} messages for one notice, and nothing says so", sent.len()));
+        return Err(format!("{} messages for one notice without a resend flag", sent.len()));
     }
     if sent.len() > 2 {
         return Err(format!("{} messages for one notice", sent.len()));
@@ -204,11 +204,11 @@ fn check_delivery(delivery: &Delivery, sent: &[&AcceptedMessage]) -> Result<(), 
         DeliveryState::Accepted | DeliveryState::Sent | DeliveryState::Delivered | DeliveryState::Undelivered
     );
     if is_marked_sent && sent.is_empty() {
-        return Err(format!("a delivery is {state:?}, and nothing was sent"));
+        return Err(format!("delivery is {state:?}, but nothing was sent"));
     }
     let is_marked_unsent = matches!(state, DeliveryState::Suppressed | DeliveryState::Unknown);
     if is_marked_unsent && delivery.resend.is_none() && !sent.is_empty() {
-        return Err(format!("a delivery is {state:?}, and a message went out"));
+        return Err(format!("delivery is {state:?}, but a message was sent"));
     }
     let needs_reason = matches!(
         state,
@@ -218,7 +218,7 @@ fn check_delivery(delivery: &Delivery, sent: &[&AcceptedMessage]) -> Result<(), 
             | DeliveryState::Unknown
     );
     if needs_reason && delivery.reason.is_none() {
-        return Err(format!("a delivery is {state:?} without a reason"));
+        return Err(format!("delivery is {state:?} without a reason"));
     }
     Ok(())
 }
@@ -230,7 +230,7 @@ fn check_daily_cap(world: &World, accepted: &[AcceptedMessage]) -> Result<(), St
         *days.entry(message.at.as_micros().div_euclid(86_400 * 1_000_000)).or_default() += 1;
     }
     match days.values().find(|segments| **segments > world.cap) {
-        Some(segments) => Err(format!("{segments} segments in a day, the cap is {}", world.cap)),
+        Some(segments) => Err(format!("{segments} segments in one day exceed the cap of {}", world.cap)),
         None => Ok(()),
     }
 }

@@ -184,7 +184,7 @@ impl World {
             }
             if round > ROUNDS_MAX {
                 return Err(format!(
-                    "it does not come to rest: {health:?}, all events planned: {all_planned}"
+                    "simulation never settled: {health:?}, all events planned: {all_planned}"
                 ));
             }
         }

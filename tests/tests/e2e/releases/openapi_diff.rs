@@ -43,7 +43,7 @@ struct Comparison<'a> {
 impl Comparison<'_> {
     fn compare_operation(&mut self, at: &str, before: &Value, after: &Value) {
         if after.is_null() {
-            return self.breaking_changes.push(format!("{at} is gone"));
+            return self.breaking_changes.push(format!("{at} was removed"));
         }
         self.compare_schema(at, Side::Request, &parameters(before), &parameters(after), 0);
         self.compare_content(at, Side::Request, &before["requestBody"], &after["requestBody"]);
@@ -51,7 +51,7 @@ impl Comparison<'_> {
         {
             match after["responses"].get(status) {
                 Some(now) => self.compare_content(&format!("{at} {status}"), Side::Response, response, now),
-                None => self.breaking_changes.push(format!("{at} no longer answers {status}")),
+                None => self.breaking_changes.push(format!("{at} no longer returns {status}")),
             }
         }
     }
@@ -69,25 +69,23 @@ impl Comparison<'_> {
         let (sent, accepted) = if side == Side::Request { (&before, &after) } else { (&after, &before) };
         if !accepted.types.is_empty() {
             self.breaking_changes.extend(
-                sent.types
-                    .difference(&accepted.types)
-                    .map(|kind| format!("{at}: the type {kind} is a problem")),
+                sent.types.difference(&accepted.types).map(|kind| format!("{at}: incompatible type {kind}")),
             );
         }
         self.breaking_changes.extend(
             accepted
                 .required
                 .difference(&sent.required)
-                .map(|name| format!("{at}.{name} is needed, and not given")),
+                .map(|name| format!("{at}.{name} is required but may be missing")),
         );
         if !after.values.is_empty() {
             self.breaking_changes.extend(
-                before.values.difference(&after.values).map(|value| format!("{at}: {value} is gone")),
+                before.values.difference(&after.values).map(|value| format!("{at}: {value} was removed")),
             );
         }
         for (name, field) in &before.fields {
             match after.fields.get(name) {
-                None => self.breaking_changes.push(format!("{at}.{name} is gone")),
+                None => self.breaking_changes.push(format!("{at}.{name} was removed")),
                 Some(now) if depth < DEPTH_MAX => {
                     self.compare_schema(&format!("{at}.{name}"), side, field, now, depth + 1);
                 }
@@ -157,13 +155,13 @@ fn detects_each_breaking_change_and_allows_additions() {
         "chat": { "required": ["id"], "properties": { "id": { "type": "string" }, "tags": { "items": { "enum": ["a", "b"] } } } },
     });
     for (pointer, value, found) in [
-        ("/paths/~1chats", json!({}), "post /chats is gone"),
-        ("/paths/~1chats/post/responses", json!({}), "no longer answers 201"),
-        ("/chat/properties", json!({ "id": {} }), ".tags is gone"),
-        ("/chat/required", json!([]), "201.id is needed"),
-        ("/chat/required", json!(["id", "tags"]), "/chats.tags is needed"),
-        ("/chat/properties/id/type", json!(["string", "null"]), "201.id: the type null"),
-        ("/chat/properties/tags/items/enum", json!(["a"]), "b is gone"),
+        ("/paths/~1chats", json!({}), "post /chats was removed"),
+        ("/paths/~1chats/post/responses", json!({}), "no longer returns 201"),
+        ("/chat/properties", json!({ "id": {} }), ".tags was removed"),
+        ("/chat/required", json!([]), "201.id is required"),
+        ("/chat/required", json!(["id", "tags"]), "/chats.tags is required"),
+        ("/chat/properties/id/type", json!(["string", "null"]), "201.id: incompatible type null"),
+        ("/chat/properties/tags/items/enum", json!(["a"]), "b was removed"),
         ("/chat/properties/tags/items/enum", json!(["a", "b", "c"]), ""),
     ] {
         let mut new = old.clone();

@@ -16,7 +16,7 @@ pub fn check_fallback_deadline(world: &World, text: &Delivery) -> Result<(), Str
     let latest = text.created_at.plus(BATCH_DELAY + Duration::from_secs(delay_s));
     // A text that didn't fit in a claim has its due time reset to that claim's time.
     let is_in_time = text.next_at.is_some_and(|at| at <= latest.max(world.now()));
-    if is_in_time { Ok(()) } else { Err(format!("a text stays too long behind its alert: {text:?}")) }
+    if is_in_time { Ok(()) } else { Err(format!("fallback text is due too long after its push: {text:?}")) }
 }
 
 /// Whether a text was canceled. That's only valid if its recipient viewed its chat.
@@ -27,5 +27,9 @@ pub fn is_canceled(world: &World, text: &Delivery) -> Result<bool, String> {
     let has_viewed = world.views.iter().any(|(chat, person, at)| {
         (Some(*chat), Some(*person)) == (text.conversation_id, text.recipient_id) && *at >= text.created_at
     });
-    if has_viewed && !text.kind.is_urgent() { Ok(true) } else { Err(format!("nobody had looked: {text:?}")) }
+    if has_viewed && !text.kind.is_urgent() {
+        Ok(true)
+    } else {
+        Err(format!("text was skipped for an urgent or unviewed chat: {text:?}"))
+    }
 }

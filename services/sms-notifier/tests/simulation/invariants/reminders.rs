@@ -45,7 +45,10 @@ pub fn check_wait_notices(
             let until = until.expect("every wait has ended");
             let times = notified_at.iter().filter(|at| **at >= *since && **at <= until).count();
             if until.since(*since) >= IDLE_PERIOD && times < minimum {
-                return Err(format!("{} was told {times} times of who waited since {since}", recipient.name));
+                return Err(format!(
+                    "{} got only {times} notices about a customer waiting since {since}",
+                    recipient.name
+                ));
             }
         }
         let is_waiting_at = |at: Timestamp| {
@@ -55,7 +58,7 @@ pub fn check_wait_notices(
         };
         if let Some(at) = notified_at.iter().find(|at| !is_waiting_at(**at)) {
             return Err(format!(
-                "{} was told at {at} of a customer who did not wait: {:?}",
+                "{} was notified at {at} about a customer who wasn't waiting: {:?}",
                 recipient.name, history.waits
             ));
         }
@@ -70,7 +73,10 @@ pub fn check_quiet_hours(world: &World, delivery: &Delivery, sent_at: Timestamp)
         || (delivery.kind == NoticeKind::ReplyUndelivered && delivery.facts.is_in_conversation)
         || matches!(delivery.kind, NoticeKind::Chat(NoticeType::CustomerReply) | NoticeKind::DailyLimit);
     if !is_exempt && is_quiet(world.settings.quiet_hours.as_ref(), sent_at.minus(delivery.text_after())) {
-        return Err(format!("{:?}, planned at {}, rang at {sent_at}", delivery.kind, delivery.created_at));
+        return Err(format!(
+            "{:?}, planned at {}, was sent during quiet hours at {sent_at}",
+            delivery.kind, delivery.created_at
+        ));
     }
     Ok(())
 }
