@@ -30,13 +30,13 @@ export ADMIN_PASSWORD=demo-password
 # The simulator has no carrier rate limit, so send the sample texts quickly.
 export DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND=50
 
-programs=$PWD/target/debug
+bin_dir=$PWD/target/debug
 # Avoid loading the repository's config files.
 cd "$data"
 TWILIO_SIM_BIND=127.0.0.1:8090 TWILIO_SIM_AUTH_TOKEN=$TWILIO_AUTH_TOKEN \
-  TWILIO_SIM_INBOUND_URL=$PUBLIC_NOTIFIER_URL/twilio/inbound "$programs/twilio-sim" &
+  TWILIO_SIM_INBOUND_URL=$PUBLIC_NOTIFIER_URL/twilio/inbound "$bin_dir/twilio-sim" &
 children+=($!)
-"$programs/deskbell" demo &
+"$bin_dir/deskbell" demo &
 children+=($!)
 
 deadline=$((SECONDS + 60))

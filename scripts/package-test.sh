@@ -16,7 +16,7 @@ if [ "${1:-}" != isolated ]; then
   mkdir -p $root
   if [ ! -d "$base" ]; then
     command -v debootstrap >/dev/null || fail "debootstrap is required. Run: apt-get install debootstrap"
-    # shellcheck disable=SC2016 # apt fills it in.
+    # shellcheck disable=SC2016 # Expanded by apt.
     mirror=${MIRROR:-$(apt-get indextargets --format '$(REPO_URI)' 'Label: Debian' "Codename: $suite" | sed -n 1p)}
     [ -n "$mirror" ] || fail "No mirror found for Debian $suite. Run apt-get update, or set SUITE and MIRROR."
     echo "Creating a minimal Debian $suite system. Later runs will reuse it."
@@ -31,17 +31,17 @@ fi
 # PID 1 in a namespace only receives signals it has handlers for.
 trap 'exit 1' INT TERM
 
-inside() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot $root "$@"; }
-of_unit() { sed -n "s/^$1=//p" $root/usr/lib/systemd/system/deskbell.service; }
+in_chroot() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot $root "$@"; }
+unit_setting() { sed -n "s/^$1=//p" $root/usr/lib/systemd/system/deskbell.service; }
 get() { curl --silent --fail --noproxy '*' --max-time 5 "$@"; }
-answers() { # answers URL TEXT [CURL'S OPTIONS…]
+responds_with() { # responds_with URL TEXT [CURL_OPTIONS…]
   [[ $(get "$1" "${@:3}") == *"$2"* ]]
 }
-check() { # check WHAT COMMAND…
+check() { # check DESCRIPTION COMMAND…
   "${@:2}" || fail "$(tail -n 20 $root/tmp/*.log)"$'\n'"FAILED: $1"
   echo "ok: $1"
 }
-soon() { # soon COMMAND…
+eventually() { # eventually COMMAND…
   local deadline=$((SECONDS + 30))
   until "$@"; do
     [ $SECONDS -lt $deadline ] || return 1
@@ -50,52 +50,52 @@ soon() { # soon COMMAND…
 }
 not() { ! "$@"; }
 settings=/etc/deskbell/deskbell.env
-kept() { inside sha256sum "$@" /var/lib/deskbell/deskbell.sqlite; }
+checksums() { in_chroot sha256sum "$@" /var/lib/deskbell/deskbell.sqlite; }
 
 mount -t tmpfs -o mode=755 tmpfs $root
 cp -a "$base/." $root
 mount -t proc proc $root/proc
-inside ip link set lo up
+in_chroot ip link set lo up
 cp target/package/*.deb $root/tmp/deskbell.deb
 touch $root/tmp/deskbell.log
 
-check 'the package installs' inside dpkg --install /tmp/deskbell.deb
-check 'the systemd unit is valid' test -z "$(inside systemd-analyze verify deskbell.service 2>&1 | tee $root/tmp/verify.log)"
-check 'the service is enabled' inside systemctl --quiet is-enabled deskbell
+check 'the package installs' in_chroot dpkg --install /tmp/deskbell.deb
+check 'the systemd unit is valid' test -z "$(in_chroot systemd-analyze verify deskbell.service 2>&1 | tee $root/tmp/verify.log)"
+check 'the service is enabled' in_chroot systemctl --quiet is-enabled deskbell
 check 'settings and data are private' \
-  test "$(inside stat --printf '%U:%G %a ' $settings /var/lib/deskbell)" = 'root:deskbell 640 deskbell:deskbell 700 '
+  test "$(in_chroot stat --printf '%U:%G %a ' $settings /var/lib/deskbell)" = 'root:deskbell 640 deskbell:deskbell 700 '
 
-chat=127.0.0.1:18300 panel=127.0.0.1:18301 notifier=127.0.0.1:18302 twilio=127.0.0.1:18303
+chat=127.0.0.1:18300 admin=127.0.0.1:18301 notifier=127.0.0.1:18302 twilio=127.0.0.1:18303
 for setting in OWNER_PHONE_NUMBER=+14155552671 TWILIO_ACCOUNT_SID=AC00000000000000000000000000000000 TWILIO_AUTH_TOKEN=token \
   TWILIO_PHONE_NUMBER=+15005550006 TWILIO_API_BASE_URL=http://$twilio \
-  CHAT_API_BIND=$chat ADMIN_API_BIND=$panel SMS_NOTIFIER_BIND=$notifier; do
+  CHAT_API_BIND=$chat ADMIN_API_BIND=$admin SMS_NOTIFIER_BIND=$notifier; do
   sed -i -e "/^${setting%%=*}=/d" -e "1i $setting" $root$settings
 done
-inside env TWILIO_SIM_BIND=$twilio TWILIO_SIM_AUTH_TOKEN=token /usr/lib/deskbell/twilio-sim &>$root/tmp/twilio.log &
-read -ra command < <(of_unit ExecStart)
-inside start-stop-daemon --start --background --output /tmp/deskbell.log --make-pidfile --pidfile /run/deskbell.pid \
-  --chuid "$(of_unit User)" --chdir "$(of_unit WorkingDirectory)" --startas "${command[0]}" -- "${command[@]:1}"
+in_chroot env TWILIO_SIM_BIND=$twilio TWILIO_SIM_AUTH_TOKEN=token /usr/lib/deskbell/twilio-sim &>$root/tmp/twilio.log &
+read -ra command < <(unit_setting ExecStart)
+in_chroot start-stop-daemon --start --background --output /tmp/deskbell.log --make-pidfile --pidfile /run/deskbell.pid \
+  --chuid "$(unit_setting User)" --chdir "$(unit_setting WorkingDirectory)" --startas "${command[0]}" -- "${command[@]:1}"
 
-for service in $chat $panel; do check "$service becomes ready" soon answers "$service/readyz" ok; done
-check 'the admin panel is not a placeholder' answers $panel/ '<div id="root">'
+for service in $chat $admin; do check "$service becomes ready" eventually responds_with "$service/readyz" ok; done
+check 'the admin panel is not a placeholder' responds_with $admin/ '<div id="root">'
 check 'the widget is served' get --output /dev/null $chat/widget.js
-check 'the widget is not a placeholder' not answers $chat/widget.js 'built without'
-check 'a new chat is accepted' answers $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
+check 'the widget is not a placeholder' not responds_with $chat/widget.js 'built without'
+check 'a new chat is accepted' responds_with $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
   --data '{"client_message_id": "7d0c1f0e-5b1a-4c56-9d3e-2f6a8b4c1e90", "name": "Ada", "body": "My sink drips."}'
-check 'the text arrives' soon answers $twilio/control/messages 'My sink drips'
-check 'the service stops in time' inside start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(of_unit TimeoutStopSec)"
-check 'root can create a backup' inside deskbell backup /tmp/copy.sqlite
-check 'root can restore the backup' inside deskbell restore /tmp/copy.sqlite
-check "the service still owns the database" test "$(inside stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
+check 'the text arrives' eventually responds_with $twilio/control/messages 'My sink drips'
+check 'the service stops in time' in_chroot start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(unit_setting TimeoutStopSec)"
+check 'root can create a backup' in_chroot deskbell backup /tmp/copy.sqlite
+check 'root can restore the backup' in_chroot deskbell restore /tmp/copy.sqlite
+check "the service still owns the database" test "$(in_chroot stat --format %U /var/lib/deskbell/deskbell.sqlite)" = deskbell
 
-before=$(kept $settings)
-inside systemctl --quiet disable deskbell
-check 'the package reinstalls' inside dpkg --install /tmp/deskbell.deb
-check 'settings and data are unchanged' test "$(kept $settings)" = "$before"
-check 'a disabled service stays disabled' not inside systemctl --quiet is-enabled deskbell
+before=$(checksums $settings)
+in_chroot systemctl --quiet disable deskbell
+check 'the package reinstalls' in_chroot dpkg --install /tmp/deskbell.deb
+check 'settings and data are unchanged' test "$(checksums $settings)" = "$before"
+check 'a disabled service stays disabled' not in_chroot systemctl --quiet is-enabled deskbell
 
-before=$(kept)
-check 'the package is purged' inside dpkg --purge deskbell
+before=$(checksums)
+check 'the package is purged' in_chroot dpkg --purge deskbell
 check 'the settings are removed' test ! -e $root/etc/deskbell
-check 'the data is kept' test "$(kept)" = "$before"
+check 'the data is kept' test "$(checksums)" = "$before"
 echo "everything passed"

@@ -10,8 +10,8 @@ if [ -z "${PROGRAMS:-}" ]; then
   scripts/web.sh
   cargo build --release --locked --bins --package deskbell --package deskbell-twilio-sim
 fi
-programs=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/release}
-program=$programs/deskbell
+bin_dir=${PROGRAMS:-${CARGO_TARGET_DIR:-target}/release}
+program=$bin_dir/deskbell
 [ -x "$program" ] || { echo "$program isn't executable. Set PROGRAMS to the directory that contains deskbell, or unset it." >&2; exit 1; }
 version=$("$program" --version | cut -d ' ' -f 2)
 arch=$(dpkg --print-architecture)
@@ -24,7 +24,7 @@ rm -rf $out
 mkdir -p $out
 
 deb=$work/deb
-install -D -t "$deb/usr/lib/deskbell" "$program" "$programs/twilio-sim"
+install -D -t "$deb/usr/lib/deskbell" "$program" "$bin_dir/twilio-sim"
 install -D -t "$deb/usr/bin" deploy/debian/deskbell
 install -D -t "$deb/DEBIAN" deploy/debian/{postinst,prerm,postrm}
 install -D -m 644 -t "$deb/usr/lib/systemd/system" deploy/debian/deskbell.service
@@ -40,7 +40,7 @@ sed -e "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@LIBRARIES@/${libraries#*=}/" 
 dpkg-deb --root-owner-group -Zzstd -z9 --build "$deb" $out
 
 name=deskbell-$version-linux-$arch
-install -D -t "$work/$name" "$program" "$programs/twilio-sim"
+install -D -t "$work/$name" "$program" "$bin_dir/twilio-sim"
 install -m 644 -t "$work/$name" LICENSE deploy/debian/deskbell.env
 install -m 644 .env.example "$work/$name/env.example"
 sed -i 's|/usr/share/doc/deskbell/||' "$work/$name/deskbell.env"

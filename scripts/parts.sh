@@ -8,14 +8,14 @@ times=()
 failed=()
 
 part() { # part NAME COMMAND…
-  local name=$1 began=$SECONDS result=passed seconds
+  local name=$1 started=$SECONDS result=passed seconds
   shift
   printf '\n== %s\n' "$name"
   if ! "$@" 2>&1 | tee "$logs/$name"; then
     result=FAILED
     failed+=("$name")
   fi
-  seconds=$((SECONDS - began))
+  seconds=$((SECONDS - started))
   times+=("$(printf '%3d:%02d  %-9s %s' $((seconds / 60)) $((seconds % 60)) "$name" "$result")")
   [ $result = passed ]
 }
@@ -28,14 +28,14 @@ web_part() { # web_part NAME COMMAND…
   if [ -z "${ALL:-}" ] && [ "$(cat "$stamp" 2>/dev/null)" = "$state" ]; then
     printf '\n== %s\nSkipped: web/ is unchanged since this last passed. Set ALL=1 to run it anyway.\n' "$name"
     times+=("$(printf '     -  %-9s skipped (unchanged)' "$name")")
-  elif part "$@" && [ -z "$(named "$logs/$name")" ]; then
+  elif part "$@" && [ -z "$(failed_or_flaky_tests "$logs/$name")" ]; then
     mkdir -p "${stamp%/*}"
     echo "$state" >"$stamp"
   fi
 }
 
 # Extracts failed and flaky tests from cargo-nextest and Playwright output.
-named() {
+failed_or_flaky_tests() {
   awk '
     /^ *(TRY 2 )?(FAIL|TMT|FLAKY|TIMEOUT|ABORT|SIG[A-Z]+)( [0-9]+\/[0-9]+)? +\[/ { sub(/ \([ 0-9]+\/[0-9]+\)/, ""); if (!seen[$0]++) print }
     /^  [0-9]+ / { listed = /(failed|flaky|interrupted)$/ }
@@ -47,10 +47,10 @@ finish() {
   local log
   printf '\n== summary (min:sec)\n'
   printf '%s\n' "${times[@]}"
-  for log in "$logs"/*; do named "$log"; done
+  for log in "$logs"/*; do failed_or_flaky_tests "$log"; done
   for name in "${failed[@]}"; do
     # Compilers and linters print their errors last.
-    if [ -z "$(named "$logs/$name")" ]; then tail -n 20 "$logs/$name"; fi
+    if [ -z "$(failed_or_flaky_tests "$logs/$name")" ]; then tail -n 20 "$logs/$name"; fi
   done
   if [ ${#failed[@]} -gt 0 ]; then
     echo "FAILED: ${failed[*]} (full output: $logs)"

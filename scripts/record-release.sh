@@ -14,7 +14,7 @@ release=$PWD/tests/releases/$1
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-live_a_day() { # live_a_day DATABASE_URL
+seed_demo_data() { # seed_demo_data DATABASE_URL
   (cd "$work" && DATABASE_URL=$1 deskbell migrate >/dev/null)
   DEMO_DATABASE_URL=$1 scripts/demo.sh >"$work/log" 2>&1 &
   local demo=$!
@@ -27,9 +27,9 @@ live_a_day() { # live_a_day DATABASE_URL
 }
 
 mkdir -p "$release"
-live_a_day "sqlite://$work/deskbell.sqlite"
+seed_demo_data "sqlite://$work/deskbell.sqlite"
 (cd "$work" && DATABASE_URL=sqlite://deskbell.sqlite deskbell backup "$release/deskbell.sqlite")
-live_a_day "$DESKBELL_TEST_POSTGRES_URL"
+seed_demo_data "$DESKBELL_TEST_POSTGRES_URL"
 # Older versions of psql and PostgreSQL reject these lines.
 pg_dump --no-owner --no-privileges "$DESKBELL_TEST_POSTGRES_URL" |
   grep --invert-match --extended-regexp '^(\\(un)?restrict |SET transaction_timeout)' >"$release/postgres.sql"

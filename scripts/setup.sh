@@ -31,7 +31,7 @@ if [ -z "${OLD_SERVERS:-}" ] && command -v micromamba >/dev/null; then
 fi
 
 missing=()
-need() { # need PACKAGE FILE-PATTERN…: one existing file will do
+need() { # need PACKAGE FILE-PATTERN…: skipped if any pattern matches
   local package=$1 pattern
   shift
   for pattern in "$@"; do

@@ -5,7 +5,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 scripts/web.sh
-programs=${CARGO_TARGET_DIR:-target}/debug
-DESKBELL_STAGE=$(realpath "$programs/deskbell-stage")
+bin_dir=${CARGO_TARGET_DIR:-target}/debug
+DESKBELL_STAGE=$(realpath "$bin_dir/deskbell-stage")
 export DESKBELL_STAGE
-"$programs/with-servers" npm run e2e --prefix web -- "$@"
+"$bin_dir/with-servers" npm run e2e --prefix web -- "$@"
