@@ -28,11 +28,11 @@ export class Harness {
 
   static async start(mode: string, network: NetworkProfile): Promise<Harness> {
     const program = process.env.DESKBELL_STAGE;
-    if (!program) throw new Error("DESKBELL_STAGE is not set: run the stories with `make test-web`");
+    if (!program) throw new Error("DESKBELL_STAGE is not set: run these tests with `make test-web`");
     const child = spawn(program, [mode, network], { stdio: ["pipe", "pipe", "inherit"] });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     const { value, done } = await lines.next();
-    if (done) throw new Error("the servers did not start: see what is written above");
+    if (done) throw new Error("the servers didn't start; see the output above");
     return new Harness(child, lines, JSON.parse(value) as HarnessConfig);
   }
 
@@ -43,21 +43,21 @@ export class Harness {
   ): Promise<void> {
     this.child.stdin.write(`${verb} ${service}\n`);
     const { value } = await this.lines.next();
-    if (value !== "done") throw new Error(`${verb} ${service} was answered by ${value}`);
+    if (value !== "done") throw new Error(`${verb} ${service} returned ${value}`);
   }
 
   /** Shuts down all servers gracefully. */
   async stop(): Promise<void> {
     const exitCode = new Promise((resolve) => this.child.once("exit", resolve));
     this.child.stdin.end();
-    expect(await exitCode, "the servers end in good order").toBe(0);
+    expect(await exitCode, "the servers exit cleanly").toBe(0);
   }
 
-  /** The body of every SMS accepted by the Twilio simulator. */
-  async textMessages(): Promise<string[]> {
+  /** The body of every SMS accepted by the Twilio simulator, optionally only those to `phone`. */
+  async textMessages(phone?: string): Promise<string[]> {
     const response = await fetch(`${this.config.twilio}/control/messages?limit=50000`);
-    const { messages } = (await response.json()) as { messages: { body: string }[] };
-    return messages.map(({ body }) => body);
+    const { messages } = (await response.json()) as { messages: { to: string; body: string }[] };
+    return messages.filter(({ to }) => !phone || to === phone).map(({ body }) => body);
   }
 
   /** Creates an agent account with the harness's shared password. */
@@ -74,7 +74,7 @@ export class Harness {
   }
 }
 
-export const test = base.extend<object, { network: NetworkProfile; harness: Harness }>({
+export const test = base.extend<{ freshHarness: Harness }, { network: NetworkProfile; harness: Harness }>({
   // Real servers use the real date.
   fixedDate: ({ context: _ }, use) => use(undefined),
   network: ["fast", { scope: "worker", option: true }],
@@ -85,6 +85,15 @@ export const test = base.extend<object, { network: NetworkProfile; harness: Harn
       await harness.stop();
     },
     { scope: "worker", timeout: START_TIMEOUT_MS },
+  ],
+  // Servers for a single test that counts all chats or changes settings that would affect other tests.
+  freshHarness: [
+    async ({ network }, use, { project }) => {
+      const harness = await Harness.start(String(project.metadata.mode), network);
+      await use(harness);
+      await harness.stop();
+    },
+    { timeout: START_TIMEOUT_MS },
   ],
 });
 

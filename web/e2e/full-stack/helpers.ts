@@ -33,6 +33,17 @@ export async function logIn(page: Page, harness: Harness, email = harness.config
   await expect(page.getByRole("navigation", { name: "Main" })).toBeVisible();
 }
 
+/** Adds a confirmed number. The Recipients tab must be open. */
+export async function addRecipient(page: Page, name: string, phone: string): Promise<void> {
+  await page.getByRole("button", { name: "Add a phone number" }).click();
+  const dialog = page.getByRole("dialog");
+  await dialog.getByLabel("Name").fill(name);
+  await dialog.getByLabel("Mobile number").fill(phone);
+  await dialog.getByLabel("This is their number").check();
+  await dialog.getByRole("button", { name: "Add" }).click();
+  await expect(page.getByRole("list", { name: "Recipients" })).toContainText(name);
+}
+
 /** Opens a page in a new context, so users don't share cookies or storage. */
 export async function openIsolatedPage(
   browser: Browser,

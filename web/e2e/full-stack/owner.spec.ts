@@ -5,6 +5,7 @@ import { assigneeSection, search } from "../admin/live-chat.ts";
 import { Visitor } from "../fixtures.ts";
 import { expect, test } from "./harness.ts";
 import {
+  addRecipient,
   bubbles,
   collectErrors,
   expectMobileFriendly,
@@ -28,15 +29,8 @@ test("owner adds a recipient, gets a test text, and replies from the SMS link", 
   await logIn(page, harness);
 
   await page.getByRole("link", { name: "Notifications" }).first().click();
-  await page.getByRole("button", { name: "Add a phone number" }).click();
-  const dialog = page.getByRole("dialog");
-  const manager = `Manager ${uniqueMarker()}`;
-  await dialog.getByLabel("Name").fill(manager);
   const lastDigits = 100 + Math.floor(Math.random() * 9_900);
-  await dialog.getByLabel("Mobile number").fill(`+1415 555 ${String(lastDigits).padStart(4, "0")}`);
-  await dialog.getByLabel("This is their number").check();
-  await dialog.getByRole("button", { name: "Add" }).click();
-  await expect(page.getByRole("list", { name: "Recipients" })).toContainText(manager);
+  await addRecipient(page, `Manager ${uniqueMarker()}`, `+1415 555 ${String(lastDigits).padStart(4, "0")}`);
 
   await page
     .getByRole("button", { name: /send test/i })
