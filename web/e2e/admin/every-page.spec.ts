@@ -3,9 +3,11 @@ import type { Page } from "@playwright/test";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
+import { onCallOf } from "../fake/admin/on-call.ts";
 import { makeInstallation, type Organization, orgOf } from "../fake/admin/organization.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
-import { routingOf } from "../fake/admin/routing.ts";
+import { reportOf } from "../fake/admin/reports.ts";
+import { previewOf, previewStep, routingOf } from "../fake/admin/routing.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere, expectNoXss } from "./page-helpers.ts";
@@ -32,6 +34,7 @@ interface PageCase {
 }
 
 const [SCRIPT, IMAGE, SVG, , ADDRESS] = XSS_PAYLOADS;
+const WEEK_MIN = 7 * 24 * 60;
 const ADMIN_BUTTONS = /^(Add(?! time off)|Save$|Send|More actions for (?!.*Whitfield)|Move|Resume texts)/;
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
 const addRecipients = (desk: Desk) =>
@@ -44,7 +47,11 @@ const addRatedChats = (desk: Desk) =>
 const PAGES: PageCase[] = [
   {
     path: "/reports",
-    seed: (_, desk) => addRatedChats(desk),
+    seed: (_, desk) => {
+      addRatedChats(desk);
+      reportOf(desk).pages = [SCRIPT, IMAGE, ADDRESS].map((page) => ({ page, chats: 1 }));
+      reportOf(desk).ratings.bad = 3;
+    },
     expectedTexts: { "#pages bdi": [SCRIPT, IMAGE, ADDRESS] },
     steps: [{ run: (page) => page.getByText("3 rated not helpful").click(), until: SVG }],
   },
@@ -106,12 +113,27 @@ const PAGES: PageCase[] = [
   {
     path: "/notifications/routing",
     seed: (_, desk) => {
-      const members = addRecipients(desk).map(({ id }) => id);
+      const people = addRecipients(desk);
+      const members = people.map(({ id }) => id);
+      const group_id = crypto.randomUUID();
       const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
       routingOf(desk).routing.groups = [
-        { id: crypto.randomUUID(), name: SCRIPT, members, turns },
+        { id: group_id, name: SCRIPT, members, turns },
         { id: crypto.randomUUID(), name: IMAGE, members: members.slice(0, 1), words: [SVG] },
       ];
+      onCallOf(desk).shifts = people.map((recipient, week) => ({
+        group_id,
+        recipient,
+        from: ago(-week * WEEK_MIN),
+        until: ago(-(week + 1) * WEEK_MIN),
+      }));
+      const skipped = people.map((recipient) => ({
+        recipient,
+        reason: "not_in_turn" as const,
+        explanation: SVG,
+      }));
+      previewOf(desk).steps.push(previewStep(3, {}, skipped));
+      previewOf(desk).group = SCRIPT;
     },
     expectedTexts: { "#rehearsal bdi": XSS_PAYLOADS, "#turns li bdi": XSS_PAYLOADS },
     steps: [{ run: (page) => page.getByText("Groups: 2").click(), until: "Remove group" }],

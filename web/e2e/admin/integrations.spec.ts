@@ -2,6 +2,7 @@
 
 import { ago } from "../fake/admin/desk.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
+import { problem } from "../fake/admin/route.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { chooseChatAction, customerPane } from "./live-chat.ts";
 
@@ -45,9 +46,11 @@ test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, a
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Add webhook" }).click();
   const urlField = page.getByRole("dialog").getByLabel("Endpoint URL");
+  server.rejections.push(problem(422, "address_not_allowed", "The URL must begin with https://.", "/url"));
   await urlField.fill("http://hooks.slack.com/services/hush");
   await urlField.press("Enter");
   await expect(urlField).toHaveAccessibleDescription(/must begin with https/);
+  integrations.summaryOnly = true;
   await urlField.fill("https://hooks.slack.com/services/hush");
   await urlField.press("Enter");
   const webhook = page.getByRole("group", { name: "hooks.slack.com" });

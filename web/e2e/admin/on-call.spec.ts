@@ -1,5 +1,6 @@
 /** Rotations, time off, chat offers, and groups. */
 import { randomUUID } from "node:crypto";
+import type { Schemas } from "@deskbell/api-client/admin";
 import type { Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
@@ -12,7 +13,23 @@ import { seedChats } from "./sample-data.ts";
 
 test.use({ timezoneId: "America/New_York" });
 
-const SATURDAY = Date.parse("2026-12-26T12:00-05:00");
+type Person = Schemas["NamedRecipient"];
+
+const GROUP_ID = randomUUID();
+const newYork = (time: string) => new Date(`${time}-05:00`).toISOString();
+const SATURDAY = newYork("2026-12-26T12:00");
+/** The weekly shift change. Week 0 starts on December 28. */
+const monday = (week: number) => new Date(Date.UTC(2026, 11, 28 + 7 * week, 13)).toISOString();
+
+function shift(recipient: Person | null, from: string, until: string, in_place_of: Person | null = null) {
+  return { group_id: GROUP_ID, recipient, from, until, in_place_of };
+}
+
+/** Splits or reassigns the shift at `index`. The next time-off request returns the covered parts as changed. */
+function replaceShift(desk: Desk, index: number, ...parts: Schemas["Shift"][]): void {
+  onCallOf(desk).shifts.splice(index, 1, ...parts);
+  onCallOf(desk).changedShifts = parts.filter(({ in_place_of }) => in_place_of);
+}
 
 const makeGroup = (name: string, members: string[]) => ({
   id: randomUUID(),
@@ -29,8 +46,15 @@ async function setUpRotation(page: Page, desk: Desk) {
   const dana = notices.addRecipient("Dana", "+14155552672", { user_id: desk.me.id });
   const ana = notices.addRecipient("Ana", "+14155552673");
   const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
-  routingOf(desk).routing.groups = [{ ...makeGroup("Plumbers", [ben.id, dana.id, ana.id]), turns }];
-  onCallOf(desk).now = () => SATURDAY;
+  routingOf(desk).routing.groups = [
+    { ...makeGroup("Plumbers", [ben.id, dana.id, ana.id]), id: GROUP_ID, turns },
+  ];
+  onCallOf(desk).shifts = [
+    shift(ben, SATURDAY, monday(0)),
+    ...[dana, ana, ben, dana, ana, ben, dana].map((person, week) =>
+      shift(person, monday(week), monday(week + 1)),
+    ),
+  ];
   await page.clock.install({ time: SATURDAY });
   return { ben, dana, ana, banner: page.getByRole("list", { name: "On call" }) };
 }
@@ -48,16 +72,21 @@ test("cover can't outlast the shift, and the banner tracks schedule changes", {
   await expect(page.getByText("This shift ends Mon Dec 28, 8:00 AM")).toBeVisible();
   await expectAccessible(page);
   await page.getByLabel("Until").fill("2026-12-27T09:00");
+  const until = newYork("2026-12-27T09:00");
+  replaceShift(desk, 0, shift(dana, SATURDAY, until, ben), shift(ben, until, monday(0)));
   await page.getByRole("dialog").getByRole("button", { name: "Cover shift", exact: true }).click();
   await expect(banner).toContainText("You are on call until tomorrow at 9:00 AM");
   await expect(banner.getByRole("button", { name: "Add time off" })).toBeFocused();
-  expect(onCallOf(desk).absences).toMatchObject([{ recipient: { id: ben.id }, instead: { id: dana.id } }]);
+  expect(onCallOf(desk).absences).toMatchObject([
+    { recipient: { id: ben.id }, instead: { id: dana.id }, until },
+  ]);
 
   await page.clock.fastForward("22:00:00");
   await expect(banner).toContainText("Ben is on call until tomorrow at 8:00 AM");
   const span = { from: "2026-12-27T14:00:00Z", until: "2026-12-27T22:00:00Z" };
   for (const recipient of [ben, dana, ana])
     onCallOf(desk).absences.push({ id: randomUUID(), recipient, ...span });
+  replaceShift(desk, 1, shift(null, span.from, span.until, ben), shift(ben, span.until, monday(0)));
   await page.clock.fastForward("01:01");
   await expect(banner).toContainText(
     "No one is on call until 5:00 PM (all members are away, so everyone is notified)",
@@ -69,7 +98,7 @@ test("week off can be swapped, appears in the schedule, and can be canceled", as
   server,
   desk,
 }) => {
-  const { banner } = await setUpRotation(page, desk);
+  const { dana, ana, banner } = await setUpRotation(page, desk);
   await page.goto(`${server.url}/inbox`);
   await banner.getByRole("button", { name: "Ben is on call" }).click();
   await page.getByRole("button", { name: "Add time off" }).click();
@@ -79,11 +108,17 @@ test("week off can be swapped, appears in the schedule, and can be canceled", as
   await dialog.getByLabel("Covered by").selectOption("Ana");
   await expect(dialog).toContainText("Starts Mon Dec 28, 8:00 AM.");
   await expect(dialog).toContainText("Ends Mon Jan 4, 8:00 AM.");
+  replaceShift(desk, 1, shift(ana, monday(0), monday(1), dana));
   await dialog.getByRole("button", { name: "Save" }).click();
   await expect(dialog).toContainText("In return, will you cover Ana's week starting Jan 4?");
+  replaceShift(desk, 2, shift(dana, monday(1), monday(2), ana));
   await dialog.getByRole("button", { name: "Swap", exact: true }).click();
   const swapped = ["Dec 28 – Jan 4 Ana (covering for Dana)", "Jan 4 – Jan 11 Dana (covering for Ana)"];
   await expect(dialog.getByRole("listitem")).toHaveText(swapped);
+  expect(onCallOf(desk).absences).toMatchObject([
+    { recipient: dana, instead: ana, from: monday(0), until: monday(1) },
+    { recipient: ana, instead: dana, from: monday(1), until: monday(2) },
+  ]);
   await dialog.getByRole("button", { name: "Done" }).click();
   await expect(banner.getByRole("button", { name: "Ben is on call" })).toBeFocused();
 
@@ -91,8 +126,10 @@ test("week off can be swapped, appears in the schedule, and can be canceled", as
   const weeks = page.getByRole("region", { name: "On call" }).getByRole("listitem");
   await expect(weeks).toContainText(["Now – Dec 28 Ben", ...swapped, "Feb 1 – Feb 8 Ben"]);
   await expectAccessible(page);
+  replaceShift(desk, 1, shift(dana, monday(0), monday(1)));
   await page.getByRole("button", { name: "Remove (Dana" }).click();
   await expect(weeks.nth(1)).toHaveText("Dec 28 – Jan 4 Dana");
+  expect(onCallOf(desk).absences).toMatchObject([{ recipient: ana }]);
   await expect(
     page.getByText("On call: Dana (Dec 28 – Jan 4). The other half of the swap still applies"),
   ).toBeVisible();
@@ -103,7 +140,7 @@ test("one day off offers no swap, and an unavailable substitute is flagged", asy
   server,
   desk,
 }) => {
-  const { ben, banner } = await setUpRotation(page, desk);
+  const { ben, dana, ana, banner } = await setUpRotation(page, desk);
   onCallOf(desk).absences.push({
     id: randomUUID(),
     recipient: ben,
@@ -117,14 +154,17 @@ test("one day off offers no swap, and an unavailable substitute is flagged", asy
   await dialog.getByLabel("First day").fill("2026-12-29");
   await dialog.getByLabel("Covered by").selectOption("Ben (also away)");
   await expect(dialog).toContainText("This person has overlapping time off.");
+  const [from, until] = [newYork("2026-12-29T08:00"), newYork("2026-12-30T08:00")];
+  onCallOf(desk).changedShifts = [shift(ana, from, until, dana)];
   await dialog.getByLabel("Covered by").selectOption("Ana");
   await dialog.getByRole("button", { name: "Save" }).click();
   await expect(dialog.getByRole("listitem")).toHaveText(["Dec 29 – Dec 30 Ana (covering for Dana)"]);
+  expect(onCallOf(desk).absences[1]).toMatchObject({ recipient: dana, instead: ana, from, until });
   await expect(dialog.getByRole("button", { name: "Done" })).toBeVisible();
 });
 
 test("covering a shift ends when the user's own time off begins", async ({ page, server, desk }) => {
-  const { dana, banner } = await setUpRotation(page, desk);
+  const { ben, dana, ana, banner } = await setUpRotation(page, desk);
   onCallOf(desk).absences.push({
     id: randomUUID(),
     recipient: dana,
@@ -133,10 +173,13 @@ test("covering a shift ends when the user's own time off begins", async ({ page,
   });
   await page.goto(`${server.url}/inbox`);
   await banner.getByRole("button", { name: "Cover shift" }).click();
+  const midnight = newYork("2026-12-28T00:00");
+  replaceShift(desk, 0, shift(dana, SATURDAY, midnight, ben), shift(ana, midnight, monday(0), ben));
   await page.getByRole("dialog").getByRole("button", { name: "Cover shift", exact: true }).click();
   await expect(page.getByRole("dialog", { name: "You're covering until Monday at 12:00 AM" })).toContainText(
     "On call: Ana until Monday at 8:00 AM.",
   );
+  expect(onCallOf(desk).absences[1]).toMatchObject({ recipient: ben, instead: dana, until: monday(0) });
   await banner.getByRole("button", { name: "You are on call" }).click();
   await expect(page.getByText("Dec 28, 12:00 AM – 8:00 AM Ana")).toBeVisible();
 });
@@ -172,6 +215,7 @@ test("on-call status is hidden without a rotation, but time off can still be add
 }) => {
   await setUpRotation(page, desk);
   routingOf(desk).routing.groups = [];
+  onCallOf(desk).shifts = [];
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available" }).click();
   await page.getByRole("menuitem", { name: "Add time off…" }).click();

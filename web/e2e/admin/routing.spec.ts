@@ -1,10 +1,11 @@
 /** The Routing tab, and how calls appear alongside other deliveries. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/desk.ts";
+import { ago, type Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
+import { onCallOf } from "../fake/admin/on-call.ts";
 import { orgOf } from "../fake/admin/organization.ts";
-import { routingOf } from "../fake/admin/routing.ts";
+import { previewOf, previewStep, routingOf } from "../fake/admin/routing.ts";
 import { expect, test } from "./fixtures.ts";
 
 const PATH = "/notifications/routing";
@@ -25,6 +26,11 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
   desk,
 }) => {
   const { sam, ana, ben } = seedRecipients(desk);
+  const everyone = [sam, ana, ben];
+  previewOf(desk).steps = [0, 3, 10, 30, 1_745, 1_805, 1_865].map((minutes) =>
+    previewStep(minutes, { sms: everyone }),
+  );
+  const previewRequest = () => previewOf(desk).lastRequest;
   await page.goto(`${server.url}${PATH}`);
   const preview = page.getByRole("region", { name: "Routing preview" });
   await expect(preview).toContainText(
@@ -33,11 +39,28 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
   await expect(preview.getByRole("listitem")).toHaveText([
     /3:00.*Text to Sam, Ana, and Ben.*5 more times until Mon 10:05/,
   ]);
+  expect(previewRequest()).toMatchObject({
+    at: "2026-12-20T03:00",
+    message: expect.stringMatching(/burst pipe/i),
+  });
 
+  const skipped = [ana, ben].map((recipient) => ({
+    recipient,
+    reason: "not_in_turn" as const,
+    explanation: "Sam is on call.",
+  }));
+  previewOf(desk).steps = [
+    previewStep(0, { sms: [sam] }, skipped),
+    previewStep(3, { sms: [sam], call: [sam] }, skipped),
+    previewStep(10, { sms: everyone, call: everyone }),
+  ];
   await clickButton(page, "Set up rotation");
   await page.getByLabel("Call", { exact: true }).selectOption("After 3 minutes");
+  await expect.poll(previewRequest).toMatchObject({
+    routing: { groups: [{ members: [sam.id, ana.id, ben.id] }], urgent: { call_after_min: 3 } },
+  });
   await expect(preview.getByRole("listitem")).toHaveText([
-    /Text to SamSkips Ana and Ben: Sam is on duty/,
+    /Text to SamSkips Ana and Ben: Sam is on call/,
     /3:03.*Call to Sam/,
     /3:10.*Text to Sam, Ana, and Ben/,
   ]);
@@ -57,7 +80,11 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
   await expect(added).toContainText("Add at least one person.");
   await added.getByRole("button", { name: "Add Ben" }).click();
   await page.getByLabel("Scenario").selectOption("Custom scenario…");
+  previewOf(desk).group = "Electricians";
   await page.getByLabel("Page", { exact: true }).fill("/electric/fuses");
+  await expect
+    .poll(previewRequest)
+    .toMatchObject({ page_url: "/electric/fuses", routing: { groups: [{}, { pages: ["/electric"] }] } });
   await expect(preview).toContainText("Routed to Electricians.");
   expect(routingOf(desk).routing.groups).toEqual([]);
 
@@ -111,7 +138,7 @@ test("rotation requires a shift time and is mentioned on the Recipients tab", as
   server,
   desk,
 }) => {
-  seedRecipients(desk);
+  const { sam } = seedRecipients(desk);
   await page.goto(`${server.url}${PATH}`);
   await clickButton(page, "Set up rotation");
   await page.getByLabel("At", { exact: true }).fill("");
@@ -124,6 +151,8 @@ test("rotation requires a shift time and is mentioned on the Recipients tab", as
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
   await expect(page.getByText("unless they have time off")).toBeHidden();
 
+  const group_id = routingOf(desk).routing.groups[0]?.id ?? "";
+  onCallOf(desk).shifts = [{ group_id, recipient: sam, from: ago(60), until: ago(-60) }];
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
   await expect(page.getByText("3 people can be texted")).toContainText(
     "the person on call is notified first",

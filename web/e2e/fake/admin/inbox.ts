@@ -4,7 +4,6 @@ import type { Schemas } from "@deskbell/api-client/admin";
 import type { StoredConversation } from "./desk.ts";
 import { integrationsOf } from "./integrations.ts";
 import { noticesOf } from "./notice-state.ts";
-import { matchesReportFilter } from "./reports.ts";
 import { created, type FakeRequest, noContent, ok, problem, route } from "./route.ts";
 
 const PAGE_SIZE = 50;
@@ -239,7 +238,6 @@ function filterConversations({ desk, query }: FakeRequest): StoredConversation[]
           (item.status !== "closed" && String(item.waiting_since !== null) === needsReply)) &&
         (assignee === null || (item.assignee?.id ?? null) === assigneeId) &&
         (query.get("urgent") !== "true" || item.urgent_since !== null) &&
-        matchesReportFilter(item, query) &&
         (!text || matchesSearch(desk, item, text)),
     )
     .map((item) => {

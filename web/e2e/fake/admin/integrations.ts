@@ -19,6 +19,8 @@ class IntegrationState {
     has_mail: false,
   };
   webhooks: Webhook[] = [];
+  /** Whether new webhooks get a one-line summary, as Slack does. */
+  summaryOnly = false;
   tokens: Schemas["ApiToken"][] = [];
   identity: Schemas["Identity"] = { secret: null, old_secret_until: null };
   /** Newest first. */
@@ -94,14 +96,12 @@ const WEBHOOK_ROUTES = [
   route("POST", "/hooks", ({ desk, body }) => {
     if (!desk.recentlyAuthenticated) return reauthRequired();
     const { url, events } = body as Schemas["NewHook"];
-    if (!url.startsWith("https://"))
-      return problem(422, "address_not_allowed", "The address must begin with https://.", "/url");
     const webhook: Webhook = {
       id: randomUUID(),
       url,
       events,
       secret: secret("whsec_"),
-      sentence_only: new URL(url).host === "hooks.slack.com",
+      sentence_only: integrationsOf(desk).summaryOnly,
       created_at: ago(0),
     };
     integrationsOf(desk).webhooks.push(webhook);
@@ -127,14 +127,11 @@ const WEBHOOK_ROUTES = [
     const rows = integrationsOf(desk)
       .outboundJobs.filter(({ hook_id }) => (hook_id ?? null) === query.get("hook"))
       .filter(({ last_error }) => query.get("failed") !== "true" || last_error);
-    const from = Number(query.get("cursor") ?? 0);
-    const upTo = from + Number(query.get("limit") ?? 50);
-    const next_cursor = upTo < rows.length ? String(upTo) : null;
-    return ok<Schemas["OutgoingPage"]>({ outgoing: rows.slice(from, upTo), next_cursor });
+    return ok({ outgoing: rows, next_cursor: null });
   }),
   route("POST", "/outgoing/{id}/again", ({ desk, params }) => {
     const existing = integrationsOf(desk).outboundJobs.find(({ id }) => id === params.id);
-    if (!existing) return problem(404, "not_found", "it is older than 30 days");
+    if (!existing) return problem(404, "not_found");
     Object.assign(existing, { state: "waiting", attempts: 0, next_at: ago(0), last_error: null });
     return accepted;
   }),
@@ -144,8 +141,8 @@ const SECRET_ROUTES = [
   route("GET", "/tokens", ({ desk }) => ok<Schemas["ApiTokens"]>({ tokens: integrationsOf(desk).tokens })),
   route("POST", "/tokens", ({ desk, body }) => {
     if (!desk.recentlyAuthenticated) return reauthRequired();
-    const { name, role, days } = body as Schemas["NewApiToken"];
-    const issued = { id: randomUUID(), expires_at: ago(-days * MINUTES_PER_DAY) };
+    const { name, role } = body as Schemas["NewApiToken"];
+    const issued = { id: randomUUID(), expires_at: ago(-365 * MINUTES_PER_DAY) };
     const made_by = { id: desk.me.id, name: desk.me.name };
     integrationsOf(desk).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
     return created<Schemas["ApiTokenMade"]>({ ...issued, token: secret("deskbell_") });
@@ -158,10 +155,7 @@ const SECRET_ROUTES = [
   route("GET", "/identity", ({ desk }) => ok(integrationsOf(desk).identity)),
   route("POST", "/identity", ({ desk }) => {
     const state = integrationsOf(desk);
-    state.identity = {
-      secret: secret(""),
-      old_secret_until: state.identity.secret ? ago(-MINUTES_PER_DAY) : null,
-    };
+    state.identity = { secret: secret(""), old_secret_until: null };
     return ok(state.identity);
   }),
   route("DELETE", "/identity", ({ desk }) => {

@@ -1,4 +1,4 @@
-/** Fake notification routing endpoints. */
+/** Fake notification routing endpoints. Settings are stored, but tests set the preview. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
@@ -6,7 +6,11 @@ import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization.ts";
 import { ok, problem, route } from "./route.ts";
 
+type Preview = Schemas["Rehearsal"] & { lastRequest?: unknown };
+
 const STATES = new WeakMap<Desk, Schemas["StoredRouting"]>();
+const PREVIEWS = new WeakMap<Desk, Preview>();
+const PREVIEW_AT = "2026-12-20T03:00:00-05:00";
 
 /** Returns state that tests can mutate. */
 export function routingOf(desk: Desk): Schemas["StoredRouting"] {
@@ -27,55 +31,32 @@ export function routingOf(desk: Desk): Schemas["StoredRouting"] {
   return stored;
 }
 
-/** Simpler than the real server: the group's first member is always on call, and the time zone is fixed at UTC-5. */
-function previewRouting(desk: Desk, request: Schemas["RehearsalQuestion"]): Schemas["Rehearsal"] {
-  const { groups, urgent } = request.routing ?? routingOf(desk).routing;
-  const group =
-    groups.find(({ pages }) => pages?.some((page) => request.page_url?.startsWith(page))) ?? groups[0];
-  const people = noticesOf(desk).recipients.map(({ id, name }) => ({ id, name }));
-  const onCall = people.find(({ id }) => id === group?.members[0]);
-  const word = /burst pipe/i.test(request.message) ? "burst pipe" : null;
-  const after = (minutes: number) =>
-    new Date(Date.parse(`${request.at}-05:00`) + minutes * 60_000).toISOString();
-  const step = (minutes: number): Schemas["RehearsedStep"] => {
-    const at = after(minutes);
-    const isDue = (from: number | null | undefined) => minutes >= (from ?? Number.POSITIVE_INFINITY);
-    const texted = onCall && !isDue(urgent.everybody_after_min) ? [onCall] : people;
-    const called = word && isDue(urgent.call_after_min) ? texted : [];
-    return {
-      at,
-      after_s: minutes * 60,
-      told: [
-        ...texted.map((recipient) => ({
-          recipient,
-          by: "sms" as const,
-          at,
-          text: `Maria: ${request.message}`,
-        })),
-        ...called.map((recipient) => ({
-          recipient,
-          by: "call" as const,
-          at,
-          text: "Emergency for Harbor Plumbing.",
-        })),
-      ],
-      not_told: people
-        .filter((person) => !texted.includes(person))
-        .map((recipient) => ({
-          recipient,
-          reason: "not_in_turn",
-          explanation: `${onCall?.name} is on duty.`,
-        })),
-    };
+/** Builds a preview step that comes `minutes` after the chat starts. */
+export function previewStep(
+  minutes: number,
+  { sms = [], call = [] }: Partial<Record<Schemas["RehearsedWay"], Schemas["NamedRecipient"][]>>,
+  not_told: Schemas["RehearsedStep"]["not_told"] = [],
+): Schemas["RehearsedStep"] {
+  const at = new Date(Date.parse(PREVIEW_AT) + minutes * 60_000).toISOString();
+  const told = [
+    ...sms.map((recipient) => ({ recipient, by: "sms" as const, at, text: "Maria: We have a burst pipe" })),
+    ...call.map((recipient) => ({ recipient, by: "call" as const, at, text: "Urgent chat from Maria." })),
+  ];
+  return { at, after_s: minutes * 60, told, not_told };
+}
+
+/** Returns a preview that tests can mutate. By default, it lists one text to each recipient. */
+export function previewOf(desk: Desk): Preview {
+  const preview = PREVIEWS.get(desk) ?? {
+    at: PREVIEW_AT,
+    kind: "urgent_chat",
+    word: "burst pipe",
+    group: null,
+    customer_reads: ["We're texting our team now."],
+    steps: [previewStep(0, { sms: noticesOf(desk).recipients })],
   };
-  return {
-    at: after(0),
-    kind: word ? "urgent_chat" : "new_chat",
-    word,
-    group: group?.name ?? null,
-    customer_reads: word ? ["We are being texted now, day or night."] : [],
-    steps: [0, 3, 10, 30, 1_745, 1_805, 1_865].map(step),
-  };
+  PREVIEWS.set(desk, preview);
+  return preview;
 }
 
 export const ROUTING_ROUTES = [
@@ -87,9 +68,10 @@ export const ROUTING_ROUTES = [
     orgOf(desk).settings.version += 1;
     return ok(routingOf(desk));
   }),
-  route("POST", "/routing/rehearse", ({ desk, body }) =>
-    ok(previewRouting(desk, body as Schemas["RehearsalQuestion"])),
-  ),
+  route("POST", "/routing/rehearse", ({ desk, body }) => {
+    previewOf(desk).lastRequest = body;
+    return ok({ ...previewOf(desk), lastRequest: undefined });
+  }),
   route("POST", "/notifications/recipients/{id}/call", ({ desk, params }) => {
     const notices = noticesOf(desk);
     const recipient = notices.recipients.find(({ id }) => id === params.id);
