@@ -21,7 +21,7 @@ export class FakeFiles {
   /** Increment to expire all URLs issued so far. */
   hour = 1;
   /** Queued responses for the next uploads. */
-  rejections: FakeResponse[] = [];
+  rejections: FakeResponse<never>[] = [];
   rows = new Map<string, FileRow>();
 
   constructor(readonly desk: Desk) {}
@@ -82,22 +82,31 @@ export class FakeFiles {
 }
 
 export const FILE_ROUTES = [
-  route("PUT", "/conversations/{id}/files/{file}", ({ desk: { files }, params: { id, file = "" }, body }) => {
-    const rejection = files.rejections.shift();
-    if (rejection) return rejection;
-    if (files.rows.get(file)?.chat !== id) return problem(404, "file_not_found");
-    files.set(file, body.bytes as Buffer);
-    return created(files.rows.get(file)?.file);
-  }),
-  route("DELETE", "/conversations/{id}/files/{file}", ({ desk, params: { id = "", file = "" } }) => {
-    const detail = { kind: desk.files.rows.get(file)?.file.kind } as never;
-    desk.recordActivity(id, {
-      type: "change",
-      actor: desk.me.email,
-      action: "conversation.remove_file",
-      detail,
-    });
-    desk.files.set(file);
-    return noContent;
-  }),
+  route(
+    "PUT",
+    "/conversations/{id}/files/{file_id}",
+    ({ desk: { files }, params: { id, file_id: file = "" }, body }) => {
+      const rejection = files.rejections.shift();
+      if (rejection) return rejection;
+      const row = files.rows.get(file);
+      if (!row || row.chat !== id) return problem(404, "file_not_found");
+      files.set(file, body.bytes as Buffer);
+      return created({ ...row.file, state: "here" as const });
+    },
+  ),
+  route(
+    "DELETE",
+    "/conversations/{id}/files/{file_id}",
+    ({ desk, params: { id = "", file_id: file = "" } }) => {
+      const detail = { kind: desk.files.rows.get(file)?.file.kind } as never;
+      desk.recordActivity(id, {
+        type: "change",
+        actor: desk.me.email,
+        action: "conversation.remove_file",
+        detail,
+      });
+      desk.files.set(file);
+      return noContent;
+    },
+  ),
 ];

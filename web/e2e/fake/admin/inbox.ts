@@ -9,7 +9,7 @@ import { created, type FakeRequest, noContent, ok, problem, route } from "./rout
 const PAGE_SIZE = 50;
 
 const actionRoute = (
-  action: string,
+  action: "assign" | "end-wait" | "send-now" | "close" | "block" | "reopen",
   next: (request: FakeRequest, conversation: StoredConversation) => Partial<StoredConversation>,
 ) =>
   route("POST", `/conversations/{id}/${action}`, (request) => {
@@ -31,12 +31,12 @@ export const INBOX_ROUTES = [
     const from = Number(request.query.get("cursor") ?? 0);
     const end = from + Number(request.query.get("limit") ?? PAGE_SIZE);
     const next_cursor = end < rows.length ? String(end) : null;
-    return ok<Schemas["ConversationPage"]>({ conversations: rows.slice(from, end), next_cursor });
+    return ok({ conversations: rows.slice(from, end), next_cursor });
   }),
   route("GET", "/conversations/counts", ({ desk }) => {
     const all = [...desk.conversations.values()].filter(({ status }) => status !== "closed");
     const count = (predicate: (conversation: StoredConversation) => boolean) => all.filter(predicate).length;
-    return ok<Schemas["ConversationCounts"]>({
+    return ok({
       waiting: count(({ waiting_since }) => waiting_since !== null),
       answered: count(({ waiting_since }) => waiting_since === null),
       mine: count(({ assignee }) => assignee?.id === desk.me.id),
@@ -52,7 +52,7 @@ export const INBOX_ROUTES = [
     const after = Number(query.get("after_seq") ?? 0);
     const end = after + Number(query.get("limit") ?? PAGE_SIZE);
     const log = desk.messagesOf(params.id ?? "");
-    return ok<Schemas["Messages"]>({ messages: log.slice(after, end), has_more: end < log.length });
+    return ok({ messages: log.slice(after, end), has_more: end < log.length });
   }),
   route("POST", "/conversations/{id}/messages", ({ desk, params, body }) => {
     const { id, name } = desk.me;
@@ -130,12 +130,12 @@ export const INBOX_ROUTES = [
     return noContent;
   }),
   route("GET", "/conversations/{id}/same-customer", ({ desk, params }) =>
-    ok<Schemas["SameCustomer"]>({ conversations: findRelatedChats(desk, params.id ?? "") }),
+    ok({ conversations: findRelatedChats(desk, params.id ?? "") }),
   ),
   route("GET", "/follow-ups", ({ desk }) => {
     const all = [...desk.followUps].filter(([id]) => desk.conversations.has(id));
     const follow_ups = all.map(([id, due_at]) => ({ due_at, conversation: desk.find(id) }));
-    return ok<Schemas["FollowUps"]>({
+    return ok({
       follow_ups: follow_ups.sort((a, b) => (a.due_at < b.due_at ? -1 : 1)),
     });
   }),
@@ -161,7 +161,7 @@ export const INBOX_ROUTES = [
     const id = params.id ?? "";
     const messages = desk
       .messagesOf(id)
-      .map((message) => ({ at: message.created_at, type: "message", message }));
+      .map((message) => ({ at: message.created_at, type: "message" as const, message }));
     const entries = [...messages, ...(desk.activity.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
     const transcripts = integrationsOf(desk).outboundJobs.filter(
       ({ hook_id, conversation_id }) => !hook_id && conversation_id === id,
@@ -173,7 +173,7 @@ export const INBOX_ROUTES = [
     const existing = (desk.activity.get(params.id ?? "") ?? [])
       .flatMap((item) => (item.type === "note" ? [item.note] : []))
       .find(({ client_note_id }) => client_note_id === body.client_note_id);
-    if (existing?.body === body.body) return ok(existing);
+    if (existing && existing.body === body.body) return ok(existing);
     if (existing)
       return problem(409, "client_note_id_conflict", "this client_note_id was used for something else");
     const note: Schemas["Note"] = {

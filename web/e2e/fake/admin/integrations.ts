@@ -58,18 +58,15 @@ export function integrationsOf(desk: Desk): IntegrationState {
 }
 
 const reauthRequired = () => problem(403, "confirm_first", "log in again, or confirm with your password");
-const accepted: FakeResponse = { status: 202 };
+const accepted: FakeResponse<never> = { status: 202 };
 const secret = (prefix: string) => prefix + randomBytes(32).toString("base64url");
 
-const webhookRoute = (
-  method: string,
-  path: string,
-  handle: (webhook: Webhook, request: FakeRequest) => FakeResponse,
-) =>
-  route(method, `/hooks/{id}${path}`, (request) => {
+const withWebhook =
+  <Body>(handle: (webhook: Webhook, request: FakeRequest) => FakeResponse<Body>) =>
+  (request: FakeRequest): FakeResponse<Body> => {
     const webhook = integrationsOf(request.desk).webhooks.find(({ id }) => id === request.params.id);
     return webhook ? handle(webhook, request) : problem(404, "hook_not_found");
-  });
+  };
 
 const POST_CHAT_ROUTES = [
   route("GET", "/after-chat", ({ desk }) => ok(integrationsOf(desk).postChat)),
@@ -92,7 +89,7 @@ const POST_CHAT_ROUTES = [
 ];
 
 const WEBHOOK_ROUTES = [
-  route("GET", "/hooks", ({ desk }) => ok<Schemas["Hooks"]>({ hooks: integrationsOf(desk).webhooks })),
+  route("GET", "/hooks", ({ desk }) => ok({ hooks: integrationsOf(desk).webhooks })),
   route("POST", "/hooks", ({ desk, body }) => {
     if (!desk.recentlyAuthenticated) return reauthRequired();
     const { url, events } = body as Schemas["NewHook"];
@@ -107,22 +104,38 @@ const WEBHOOK_ROUTES = [
     integrationsOf(desk).webhooks.push(webhook);
     return created(webhook);
   }),
-  webhookRoute("PATCH", "", (webhook, { body: { on, ...rest } }) => {
-    if (on !== undefined) webhook.off_reason = on ? null : "by_hand";
-    return ok(Object.assign(webhook, rest));
-  }),
-  webhookRoute("DELETE", "", (webhook, { desk }) => {
-    const state = integrationsOf(desk);
-    state.webhooks = state.webhooks.filter((item) => item !== webhook);
-    return noContent;
-  }),
-  webhookRoute("POST", "/secret", (webhook) =>
-    ok(Object.assign(webhook, { secret: secret("whsec_"), old_secret_until: ago(-MINUTES_PER_DAY) })),
+  route(
+    "PATCH",
+    "/hooks/{id}",
+    withWebhook((webhook, { body: { on, ...rest } }) => {
+      if (on !== undefined) webhook.off_reason = on ? null : "by_hand";
+      return ok(Object.assign(webhook, rest));
+    }),
   ),
-  webhookRoute("POST", "/test", (webhook, { desk }) => {
-    const { id } = integrationsOf(desk).enqueue({ event: "test", hook_id: webhook.id });
-    return { ...accepted, body: { id } };
-  }),
+  route(
+    "DELETE",
+    "/hooks/{id}",
+    withWebhook((webhook, { desk }) => {
+      const state = integrationsOf(desk);
+      state.webhooks = state.webhooks.filter((item) => item !== webhook);
+      return noContent;
+    }),
+  ),
+  route(
+    "POST",
+    "/hooks/{id}/secret",
+    withWebhook((webhook) =>
+      ok(Object.assign(webhook, { secret: secret("whsec_"), old_secret_until: ago(-MINUTES_PER_DAY) })),
+    ),
+  ),
+  route(
+    "POST",
+    "/hooks/{id}/test",
+    withWebhook((webhook, { desk }) => {
+      const { id } = integrationsOf(desk).enqueue({ event: "test", hook_id: webhook.id });
+      return { ...accepted, body: { id } };
+    }),
+  ),
   route("GET", "/outgoing", ({ desk, query }) => {
     const rows = integrationsOf(desk)
       .outboundJobs.filter(({ hook_id }) => (hook_id ?? null) === query.get("hook"))
@@ -138,14 +151,14 @@ const WEBHOOK_ROUTES = [
 ];
 
 const SECRET_ROUTES = [
-  route("GET", "/tokens", ({ desk }) => ok<Schemas["ApiTokens"]>({ tokens: integrationsOf(desk).tokens })),
+  route("GET", "/tokens", ({ desk }) => ok({ tokens: integrationsOf(desk).tokens })),
   route("POST", "/tokens", ({ desk, body }) => {
     if (!desk.recentlyAuthenticated) return reauthRequired();
     const { name, role } = body as Schemas["NewApiToken"];
     const issued = { id: randomUUID(), expires_at: ago(-365 * MINUTES_PER_DAY) };
     const made_by = { id: desk.me.id, name: desk.me.name };
     integrationsOf(desk).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
-    return created<Schemas["ApiTokenMade"]>({ ...issued, token: secret("deskbell_") });
+    return created({ ...issued, token: secret("deskbell_") });
   }),
   route("DELETE", "/tokens/{id}", ({ desk, params }) => {
     const state = integrationsOf(desk);

@@ -81,37 +81,34 @@ export const NOTIFICATION_ROUTES = [
     const isAscii = [...text].every((char) => char.charCodeAt(0) < 128);
     const max_in_segment = isAscii ? (text.length > 160 ? 153 : 160) : text.length > 70 ? 67 : 70;
     const segments = Math.ceil(text.length / max_in_segment);
-    const { price_per_segment, currency } = orgOf(desk).settings;
     return ok({
       text,
       encoding: isAscii ? "GSM-7" : "UCS-2",
       segments,
       septets_or_units: text.length,
       max_in_segment,
-      cost: price_per_segment && { amount: (Number(price_per_segment) * segments).toFixed(4), currency },
+      cost: costOf(desk, segments),
     });
   }),
   route("GET", "/notifications/spend", ({ desk }) => {
     const { spent, spentByDay, spentOnCustomers } = noticesOf(desk);
     const { today, month } = spent;
-    const { price_per_segment, currency, daily_cap_segments: cap_segments } = orgOf(desk).settings;
-    const cost = (segments: number) =>
-      price_per_segment && { amount: (Number(price_per_segment) * segments).toFixed(4), currency };
+    const { price_per_segment, currency = "USD", daily_cap_segments: cap_segments } = orgOf(desk).settings;
     return ok({
       today: {
         segments: today,
         cap_segments,
         customer_segments: spentOnCustomers.today,
-        customer_cap_segments: orgOf(desk).settings.customer_texts?.daily_cap_segments,
-        cost: cost(today),
+        customer_cap_segments: orgOf(desk).settings.customer_texts?.daily_cap_segments ?? 0,
+        cost: costOf(desk, today),
       },
-      month: { segments: month, customer_segments: spentOnCustomers.month, cost: cost(month) },
+      month: { segments: month, customer_segments: spentOnCustomers.month, cost: costOf(desk, month) },
       days: spentByDay.map((segments, index) => ({
         date: ago((spentByDay.length - 1 - index) * MINUTES_PER_DAY).slice(0, 10),
         segments,
-        cost: cost(segments),
+        cost: costOf(desk, segments),
       })),
-      price_per_segment: price_per_segment && { amount: price_per_segment, currency },
+      price_per_segment: price_per_segment ? { amount: price_per_segment, currency } : null,
     });
   }),
   route("POST", "/notifications/test", ({ desk, body }) => {
@@ -178,6 +175,11 @@ function matchesQuery(row: Schemas["Delivery"], query: URLSearchParams): boolean
     (!until || at < Date.parse(until)) &&
     [customer, recipient?.name].some((name = "") => name.toLowerCase().includes(q.toLowerCase()))
   );
+}
+
+function costOf(desk: Desk, segments: number) {
+  const { price_per_segment: price, currency = "USD" } = orgOf(desk).settings;
+  return price ? { amount: (Number(price) * segments).toFixed(4), currency } : null;
 }
 
 /** Hides message text and masks phone numbers for agents. */

@@ -1,6 +1,5 @@
 /** Fake audit log, health, and dead letter endpoints. */
 
-import type { Schemas } from "@deskbell/api-client/admin";
 import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization.ts";
 import { noContent, ok, problem, route } from "./route.ts";
@@ -16,7 +15,7 @@ export const OPERATIONS_ROUTES = [
       )?.name;
       return customer ? { ...entry, customer } : entry;
     });
-    return ok<Schemas["AuditPage"]>({
+    return ok({
       entries,
       next_cursor: end < auditLog.length ? (entries.at(-1)?.id ?? null) : null,
     });
@@ -24,7 +23,7 @@ export const OPERATIONS_ROUTES = [
   route("GET", "/health", ({ desk }) => {
     const { healthItems, deadLetters } = orgOf(desk);
     const status = healthItems.some((item) => item.status === "alarm") ? "alarm" : "ok";
-    return ok<Schemas["Health"]>({
+    return ok({
       status,
       words: healthItems,
       ...(desk.files.storage && { files: desk.files.storage }),
@@ -40,10 +39,8 @@ export const OPERATIONS_ROUTES = [
       circuit_open_until: null,
     });
   }),
-  route("GET", "/doctor", ({ desk }) => ok<Schemas["Diagnosis"]>({ checks: orgOf(desk).checks })),
-  route("GET", "/dead-letters", ({ desk }) =>
-    ok<Schemas["DeadLetters"]>({ dead_letters: orgOf(desk).deadLetters }),
-  ),
+  route("GET", "/doctor", ({ desk }) => ok({ checks: orgOf(desk).checks })),
+  route("GET", "/dead-letters", ({ desk }) => ok({ dead_letters: orgOf(desk).deadLetters })),
   route("DELETE", "/dead-letters/{id}", ({ desk, params }) => {
     const org = orgOf(desk);
     org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);

@@ -1,5 +1,13 @@
 /** Route and response helpers for the fake admin-api. */
+import type { paths } from "@deskbell/api-client/admin";
 import type { Desk } from "./desk.ts";
+
+type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
+type RelativePath<P> = P extends `/api/v1${infer Rest}` ? Rest : never;
+type Path = RelativePath<keyof paths>;
+type Operation<M extends Method, P extends Path> = paths[`/api/v1${P}`][Lowercase<M>];
+type Json<T> = T extends { content: { "application/json": infer Body } } ? Body : never;
+type ResponseBody<T> = T extends { responses: infer R } ? Json<R[keyof R]> : never;
 
 export interface FakeRequest {
   desk: Desk;
@@ -11,9 +19,9 @@ export interface FakeRequest {
   body: Record<string, unknown>;
 }
 
-export interface FakeResponse {
+export interface FakeResponse<Body = unknown> {
   status: number;
-  body?: unknown;
+  body?: Body | { status: number; code: string };
   headers?: Record<string, string>;
 }
 
@@ -25,22 +33,27 @@ export interface FakeRoute {
   isPublic: boolean;
 }
 
-export function route(
-  method: string,
-  path: string,
-  handle: FakeRoute["handle"],
+/** The path and response body are type-checked against the OpenAPI document. */
+export function route<M extends Method, P extends Path>(
+  method: M,
+  path: P,
+  handle: (request: FakeRequest) => NoInfer<FakeResponse<ResponseBody<Operation<M, P>>>>,
   isPublic = false,
 ): FakeRoute {
   const pattern = path.replace(/\{(\w+)\}/g, "(?<$1>[^/]+)");
   return { method, path: new RegExp(`^/api/v1${pattern}$`), handle, isPublic };
 }
 
-/** Pass `Body` to type-check the response against its schema. */
-export const ok = <Body>(body: Body): FakeResponse => ({ status: 200, body });
-export const created = <Body>(body: Body): FakeResponse => ({ status: 201, body });
-export const noContent: FakeResponse = { status: 204 };
+export const ok = <Body>(body: Body): FakeResponse<Body> => ({ status: 200, body });
+export const created = <Body>(body: Body): FakeResponse<Body> => ({ status: 201, body });
+export const noContent: FakeResponse<never> = { status: 204 };
 
-export function problem(status: number, code: string, detail?: string, pointer?: string): FakeResponse {
+export function problem(
+  status: number,
+  code: string,
+  detail?: string,
+  pointer?: string,
+): FakeResponse<never> {
   const errors = pointer ? { errors: [{ pointer, message: detail }] } : {};
   const body = { type: `urn:deskbell:problem:${code}`, title: code, status, code, detail, ...errors };
   return { status, body };

@@ -1,6 +1,5 @@
 /** Fake team, invitation, profile, and passkey endpoints. */
 import { randomBytes, randomUUID } from "node:crypto";
-import type { Schemas } from "@deskbell/api-client/admin";
 import { ago } from "./desk.ts";
 import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization.ts";
@@ -16,7 +15,7 @@ function findInvitation({ desk, body }: FakeRequest) {
 }
 
 const USER_ROUTES = [
-  route("GET", "/users", ({ desk }) => ok<Schemas["Users"]>({ users: orgOf(desk).members })),
+  route("GET", "/users", ({ desk }) => ok({ users: orgOf(desk).members })),
   route("GET", "/users/{id}/access", ({ desk }) => ok(orgOf(desk).access)),
   route("PATCH", "/users/{id}", ({ desk, params, body }) => {
     const org = orgOf(desk);
@@ -39,14 +38,14 @@ const USER_ROUTES = [
     const member = org.members.find(({ id }) => id === request.params.id);
     if (!member) return problem(404, "user_not_found", "there is no such user");
     const { token, expires_at } = org.invite(member, "reset");
-    return created<Schemas["ResetLink"]>({ url: invitationUrl(request, token), expires_at });
+    return created({ url: invitationUrl(request, token), expires_at });
   }),
 ];
 
 const INVITATION_ROUTES = [
   route("GET", "/invitations", ({ desk }) => {
     const pending = orgOf(desk).invitations.filter(({ purpose }) => purpose === "invitation");
-    return ok<Schemas["Invitations"]>({
+    return ok({
       invitations: pending.map(({ token: _token, purpose: _purpose, ...rest }) => rest),
     });
   }),
@@ -58,7 +57,7 @@ const INVITATION_ROUTES = [
       return problem(409, "email_taken", "belongs to another user", "/email");
     const person = body as unknown as Parameters<typeof org.invite>[0];
     const { id, token, expires_at } = org.invite(person);
-    return created<Schemas["InvitationLink"]>({ id, url: invitationUrl(request, token), expires_at });
+    return created({ id, url: invitationUrl(request, token), expires_at });
   }),
   route("DELETE", "/invitations/{id}", ({ desk, params }) => {
     const org = orgOf(desk);
@@ -73,7 +72,7 @@ const INVITATION_ROUTES = [
       const invitation = findInvitation(request);
       if (!invitation) return invitationNotFound();
       const { email, name, purpose } = invitation;
-      return ok<Schemas["InvitationShown"]>({
+      return ok({
         email,
         name,
         purpose,
@@ -118,7 +117,7 @@ const PROFILE_ROUTES = [
     desk.loggedIn = false;
     return noContent;
   }),
-  route("GET", "/me/sessions", ({ desk }) => ok<Schemas["Sessions"]>({ sessions: orgOf(desk).sessions })),
+  route("GET", "/me/sessions", ({ desk }) => ok({ sessions: orgOf(desk).sessions })),
   route("DELETE", "/me/sessions", ({ desk }) => {
     desk.loggedIn = false;
     desk.live.closeAll(4401);
@@ -132,7 +131,7 @@ const PROFILE_ROUTES = [
   route("POST", "/me/totp", ({ desk }) => {
     const { totpSecret: secret } = orgOf(desk);
     const account = encodeURIComponent(`Deskbell:${desk.me.email}`);
-    return ok<Schemas["TotpSecret"]>({
+    return ok({
       secret,
       otpauth_url: `otpauth://totp/${account}?secret=${secret}&issuer=Deskbell`,
     });
@@ -146,7 +145,7 @@ const PROFILE_ROUTES = [
         .toString("hex")
         .replace(/^(.{5})/, "$1-"),
     );
-    return ok<Schemas["RecoveryCodes"]>({ recovery_codes: codes });
+    return ok({ recovery_codes: codes });
   }),
   route("DELETE", "/me/totp", ({ desk, body }) => {
     if (body.password !== desk.password)
@@ -159,7 +158,7 @@ const PROFILE_ROUTES = [
 const PASSKEY_ROUTES = [
   route("GET", "/me/passkeys", ({ desk }) => {
     const passkeys = orgOf(desk).passkeys.map(({ credential: _credential, ...rest }) => rest);
-    return ok<Schemas["PasskeyList"]>({ passkeys });
+    return ok({ passkeys });
   }),
   route("POST", "/me/passkeys/begin", ({ desk, body }) => {
     if (body.password !== desk.password)
@@ -167,6 +166,7 @@ const PASSKEY_ROUTES = [
     const user = { id: Buffer.from(desk.me.id).toString("base64url"), name: desk.me.email };
     return ok({
       challenge_id: randomUUID(),
+      // Free-form objects are generated as `Record<string, never>`, so this needs a cast.
       options: {
         rp: { id: "localhost", name: "Deskbell" },
         user: { ...user, displayName: desk.me.name },
@@ -177,7 +177,7 @@ const PASSKEY_ROUTES = [
           id,
         })),
         authenticatorSelection: { residentKey: "required", userVerification: "required" },
-      },
+      } as never,
     });
   }),
   route("POST", "/me/passkeys", ({ desk, body }) => {
@@ -208,7 +208,7 @@ const PASSKEY_ROUTES = [
           challenge: randomBytes(32).toString("base64url"),
           allowCredentials: [],
           userVerification: "required",
-        },
+        } as never,
       }),
     true,
   ),
