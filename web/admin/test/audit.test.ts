@@ -167,7 +167,7 @@ test("falls back to generic text for unknown actions and settings", () => {
 test("filters by text and page", () => {
   const all = rows(entry("settings.update", { business_name: { from: "A", to: "Harbor Plumbing" } }));
   const found = (text: string, category: "/business" | "/team" | null = null) =>
-    all.some((row) => matchesFilter(row, { category: place, text }));
+    all.some((row) => matchesFilter(row, { category, text }));
   expect([found(" PLUMBING dana"), found("dana", "/business")]).toEqual([true, true]);
   expect([found("dana", "/team"), found("luis")]).toEqual([false, false]);
 });
