@@ -11,6 +11,7 @@ describe("website origin parsing", () => {
     ["https://shop.example:443", "https://shop.example"],
     ["https://bücher.example", "https://xn--bcher-kva.example"],
     ["shop.example:8443", "https://shop.example:8443"],
+    ["http://[2001:db8::1]:8080/", "http://[2001:db8::1]:8080"],
     ["*.Shop.example/", "https://*.shop.example"],
   ])("normalizes %s", (input, origin) => expect(parseOrigin(input)).toEqual({ origin }));
 
@@ -29,7 +30,14 @@ describe("website origin parsing", () => {
     "data:text/html,x",
     "shop .example",
   ])("rejects %j with a reason", (input) =>
-    expect(parseOrigin(input)).toEqual({ wrong: expect.stringMatching(/\.$/) }));
+    expect(parseOrigin(input)).toEqual({ error: expect.stringMatching(/\.$/) }));
+
+  test.each([
+    ["[::1]:3000", false],
+    ["127.0.0.1", false],
+    ["[2001:db8::1]", true],
+    ["127.shop.example", true],
+  ])("HTTP on %s is insecure: %s", (host, expected) => expect(isInsecure(`http://${host}`)).toBe(expected));
 
   test("treats HTTP as safe only on localhost", () => {
     expect(isInsecure("http://shop.example")).toBe(true);

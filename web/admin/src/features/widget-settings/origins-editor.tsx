@@ -20,7 +20,7 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
   const [error, setError] = useState<string | undefined>();
   const add = () => {
     const parsed = parseOrigin(input);
-    if ("wrong" in parsed) return setError(parsed.wrong);
+    if ("error" in parsed) return setError(parsed.error);
     if (origins.includes(parsed.origin)) return setError("You've already added this website.");
     onChange([...origins, parsed.origin]);
     setInput("");

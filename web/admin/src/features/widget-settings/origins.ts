@@ -1,10 +1,10 @@
-export type ParsedOrigin = { origin: string } | { wrong: string };
+export type ParsedOrigin = { origin: string } | { error: string };
 
 /** Parses user input: "www.shop.example/contact" becomes `https://www.shop.example`. */
 export function parseOrigin(input: string): ParsedOrigin {
   const text = input.trim();
-  if (text === "") return { wrong: "Enter a website URL, such as https://www.shop.example." };
-  if (text === "*") return { wrong: "You can't allow all websites. Add each one separately." };
+  if (text === "") return { error: "Enter a website URL, such as https://www.shop.example." };
+  if (text === "*") return { error: "You can't allow all websites. Add each one separately." };
   const address = /^[a-z][a-z\d+.-]*:\/\//i.test(text) ? text : `https://${text}`;
   // `*.shop.example` matches all subdomains. Parse the rest as usual.
   const [, scheme, parent] = /^(.*:\/\/)\*\.(.*)$/.exec(address) ?? [];
@@ -14,13 +14,13 @@ export function parseOrigin(input: string): ParsedOrigin {
   }
   const url = parseUrl(address);
   if (!url || url.username || url.password)
-    return { wrong: "Enter a valid URL, such as https://www.shop.example." };
+    return { error: "Enter a valid URL, such as https://www.shop.example." };
   if (url.protocol !== "https:" && url.protocol !== "http:")
-    return { wrong: "The URL must start with https:// or http://." };
-  if (!isLocalhost(url.hostname) && !url.hostname.includes("."))
-    return { wrong: "Enter the full domain, such as https://www.shop.example." };
+    return { error: "The URL must start with https:// or http://." };
+  if (!isLocalhost(url.hostname) && !/[.:]/.test(url.hostname))
+    return { error: "Enter the full domain, such as https://www.shop.example." };
   if (/[*_\s]/.test(url.hostname))
-    return { wrong: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
+    return { error: "Use a wildcard only at the start of the domain, as in https://*.shop.example." };
   return { origin: url.origin };
 }
 
@@ -34,5 +34,7 @@ export function isInsecure(origin: string): boolean {
 }
 
 export function isLocalhost(hostname: string): boolean {
-  return hostname === "localhost" || hostname.endsWith(".localhost") || /^(127\.|\[)/.test(hostname);
+  return (
+    hostname === "localhost" || hostname.endsWith(".localhost") || /^(127(\.\d+){3}|\[::1\])$/.test(hostname)
+  );
 }
