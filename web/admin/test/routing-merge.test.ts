@@ -1,16 +1,18 @@
 import { expect, test } from "vitest";
-import { findConflicts, rebaseEdit } from "../src/features/routing/merge.ts";
-import type { Group, Routing } from "../src/features/routing/types.ts";
+import { mergeGroups } from "../src/features/routing/merge.ts";
+import type { Group } from "../src/features/routing/types.ts";
+import { findConflicts, rebaseEdit } from "../src/settings/merge.ts";
 
 const group = (id: string, rest: Partial<Group> = {}): Group => ({ id, name: id, members: ["1"], ...rest });
+const mergers = { groups: mergeGroups };
 const [a, b] = [group("a"), group("b")];
 
 function merge(base: Group[], mine: Group[], groups: Group[]) {
-  const [edit, theirs] = [{ base: { groups: base }, change: { groups: mine } }, { groups } as Routing];
+  const [edit, theirs] = [{ base: { groups: base }, change: { groups: mine } }, { groups }];
   return {
-    asked: findConflicts(edit, theirs).length > 0,
-    mine: rebaseEdit(edit, theirs, "mine").change.groups,
-    theirs: rebaseEdit(edit, theirs, "theirs").change.groups,
+    asked: findConflicts(edit, theirs, mergers).length > 0,
+    mine: rebaseEdit(edit, theirs, "mine", mergers).change.groups,
+    theirs: rebaseEdit(edit, theirs, "theirs", mergers).change.groups,
   };
 }
 

@@ -1,67 +1,31 @@
 import fc from "fast-check";
-import { describe, expect, it } from "vitest";
-import {
-  applyPatch,
-  diffSettings,
-  findConflicts,
-  isEmpty,
-  isEqual,
-  type SettingsPatch,
-  subtractPatch,
-} from "../src/features/notifications/settings/merge.ts";
-import type { Settings } from "../src/features/notifications/types.ts";
+import { expect, it } from "vitest";
+import { changedFields, findConflicts, isEqual, rebaseEdit } from "../src/settings/merge.ts";
 
-const base: Settings = {
-  version: 7,
-  enabled: true,
-  business_name: "Harbor Plumbing",
-  types: ["new_chat", "urgent_chat"],
-  customer_reply_after_s: 30,
-  unassigned_after_s: 300,
-  urgent_words: { en: ["flood"], es: ["fuga"] },
-  visitor_may_mark_urgent: true,
-  daily_cap_segments: 200,
-  price_per_segment: "0.0083",
-  currency: "USD",
-};
+type Values = Record<string, unknown>;
 
-describe("concurrent settings edits", () => {
-  it("merge when the fields differ", () => {
-    const theirs = { ...base, version: 8, daily_cap_segments: 50 };
-    const mine: SettingsPatch = { enabled: false };
-    expect(findConflicts(base, theirs, mine)).toEqual([]);
-    expect(applyPatch(theirs, mine)).toEqual({ ...theirs, enabled: false });
-  });
-
-  it("conflict when a field has different values", () => {
-    const theirs = { ...base, version: 8, daily_cap_segments: 50, enabled: false };
-    expect(findConflicts(base, theirs, { daily_cap_segments: 100, enabled: true })).toEqual([
-      "daily_cap_segments",
-      "enabled",
-    ]);
-  });
-
-  it("don't conflict when the values match", () => {
-    const theirs = { ...base, version: 8, urgent_words: { es: ["fuga"], en: ["flood", "gas"] } };
-    expect(findConflicts(base, theirs, { urgent_words: { en: ["flood", "gas"], es: ["fuga"] } })).toEqual([]);
-  });
+it("a field conflicts only if both users changed it to different values", () => {
+  const base = { differs: 1, matches: 1, mine: 1, theirs: 1 };
+  const change = { differs: 2, matches: 2, mine: 2, theirs: 1 };
+  expect(findConflicts({ base, change }, { differs: 3, matches: 2, mine: 1, theirs: 3 })).toEqual([
+    "differs",
+  ]);
 });
 
-describe("settings diff", () => {
-  it("includes only changed fields", () => {
-    expect(diffSettings(base, { enabled: true, business_name: "Harbor" })).toEqual({
-      business_name: "Harbor",
-    });
-    expect(isEmpty(diffSettings(base, { ...base }))).toBe(true);
-    expect(diffSettings(base, { quiet_hours: null })).toEqual({});
-  });
+it("an unchanged or still absent field isn't a change", () => {
+  expect(
+    changedFields<Values>({ base: { on: true, name: "A" }, change: { on: true, name: "B", hours: null } }),
+  ).toEqual(["name"]);
 });
 
 it("edits made during a save are kept, including cleared values", () => {
-  const saved: SettingsPatch = { daily_cap_segments: 300, currency: "EUR" };
-  const draft: SettingsPatch = { daily_cap_segments: 400, currency: "EUR", price_per_segment: null };
-  expect(subtractPatch(draft, saved)).toEqual({ daily_cap_segments: 400, price_per_segment: null });
-  expect(subtractPatch(saved, saved)).toEqual({});
+  const sent = { cap: 300, currency: "eur", price: "1" };
+  const edit = { base: sent, change: { cap: 400, currency: "eur", price: null } };
+  expect(rebaseEdit<Values>(edit, { ...sent, currency: "EUR" }, "mine").change).toEqual({
+    cap: 400,
+    currency: "EUR",
+    price: null,
+  });
 });
 
 it("equality ignores key order and treats missing as null", () => {

@@ -54,29 +54,3 @@ test("page warns about missing business hours and emergency number", async ({ pa
   await card.getByRole("link", { name: "Add a number" }).click();
   await expect(page.getByLabel("Emergency phone number")).toBeVisible();
 });
-
-test("teammate's concurrent edit is shown before it's overwritten", async ({
-  page,
-  context,
-  server,
-  desk,
-}) => {
-  const other = await context.newPage();
-  for (const tab of [page, other]) {
-    await tab.goto(`${server.url}/replies/auto`);
-    await tab.getByRole("button", { name: "Edit Urgent chat" }).click();
-  }
-  await other.getByLabel("English").fill("Theirs.");
-  await other.getByLabel("German").fill("Ihres.");
-  await other.getByRole("dialog").getByRole("button", { name: "Save" }).click();
-  await expect(other.getByRole("dialog")).toBeHidden();
-
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("English").fill("Mine.");
-  await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog).toContainText(/Someone else saved.*Theirs/);
-  expect(autoRepliesOf(desk).urgent.texts.en).toBe("Theirs.");
-  await dialog.getByRole("button", { name: "Save" }).click();
-  await expect(dialog).toBeHidden();
-  expect(autoRepliesOf(desk).urgent.texts).toEqual({ en: "Mine.", de: "Ihres." });
-});

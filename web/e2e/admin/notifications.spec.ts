@@ -258,51 +258,6 @@ test("edits made during a save are kept for the next save", async ({ page, serve
   expect(server.requests.filter((request) => request.startsWith("PUT"))).toHaveLength(2);
 });
 
-test.describe("concurrent saves", () => {
-  test("merge changes to different fields", async ({ page, server, desk }) => {
-    const org = orgOf(desk);
-    await page.goto(`${server.url}/notifications/rules`);
-    await expect(page.getByText("of 160 characters")).toBeVisible();
-    org.settings = { ...org.settings, version: 8, unassigned_after_s: 600 };
-    await page.getByRole("switch", { name: "New chat" }).click();
-    await page.getByRole("button", { name: "Save" }).click();
-    await expect(page.getByText("Their changes were kept too")).toBeVisible();
-    await expect(page.getByLabel("Remind after (minutes)")).toHaveValue("10");
-    expect(org.settings.types).not.toContain("new_chat");
-    expect(org.settings.unassigned_after_s).toBe(600);
-  });
-
-  test("ask the user to resolve changes to the same field", async ({ page, server, desk }) => {
-    const org = orgOf(desk);
-    await page.goto(`${server.url}/notifications/usage`);
-    await expect(page.getByText("12 of 200 texts")).toBeVisible();
-    const cap = page.getByLabel("Team texts per day");
-    const dialog = page.getByRole("dialog", { name: "Conflicting changes" });
-    await cap.fill("300");
-    org.settings = { ...org.settings, version: 8, daily_cap_segments: 50 };
-    await page.getByRole("button", { name: "Save" }).click();
-    await expect(dialog).toContainText("Theirs");
-    await expect(dialog).toContainText("50 texts");
-    await expect(dialog).toContainText("300 texts");
-    await expectAccessibleEverywhere(page);
-    await dialog.getByRole("button", { name: "Use mine" }).click();
-    await expect.poll(() => org.settings.daily_cap_segments).toBe(300);
-    await expect(dialog).toBeHidden();
-
-    await cap.fill("400");
-    await page.getByText("Costs", { exact: true }).click();
-    await page.getByLabel("Price per text").fill("0.02");
-    org.settings = { ...org.settings, version: 20, daily_cap_segments: 60 };
-    await page.getByRole("button", { name: "Save" }).click();
-    await dialog.getByRole("button", { name: "Keep theirs" }).click();
-    await expect(cap).toHaveValue("60");
-    // The price had no conflict, so it's saved.
-    await expect.poll(() => org.settings.price_per_segment).toBe("0.02");
-    expect(org.settings.daily_cap_segments).toBe(60);
-    await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
-  });
-});
-
 test("page works with only a keyboard", async ({ page, server, desk }) => {
   const org = orgOf(desk);
   noticesOf(desk).seed();

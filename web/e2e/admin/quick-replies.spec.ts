@@ -72,3 +72,19 @@ test("new quick reply scrolls into view on mobile", async ({ page, server }) => 
   await expect(dialog).toBeHidden();
   await expect(page.getByText("A visit costs $80.")).toBeInViewport({ ratio: 1 });
 });
+
+test("conflict dialog is accessible, and closing it returns to the edit", async ({ page, server, desk }) => {
+  await page.goto(`${server.url}/replies`);
+  await page.getByRole("button", { name: "Edit On my way" }).click();
+  const message = page.getByRole("textbox", { name: "Message" });
+  await message.fill("Mine");
+  const replies = desk.quickReplies.replies.map((reply) => ({ ...reply, body: "Theirs" }));
+  desk.quickReplies = { version: 9, replies };
+  await page.getByRole("button", { name: "Save" }).click();
+  const dialog = page.getByRole("dialog", { name: "Conflicting changes" });
+  await expect(dialog).toBeVisible();
+  await expectAccessibleEverywhere(page);
+  await page.keyboard.press("Escape");
+  await expect(dialog).toBeHidden();
+  await expect(message).toHaveValue("Mine");
+});

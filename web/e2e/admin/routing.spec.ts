@@ -123,7 +123,7 @@ test("teammate's change is merged, with a prompt only on conflict", async ({ pag
   await call.selectOption("Never");
   saveAsTeammate({ urgent: { ...stored.routing.urgent, call_after_min: 10 } });
   await clickButton(page, "Save");
-  await clickButton(page, "Use mine");
+  await clickButton(page, "Keep mine");
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
   expect(stored.routing.urgent.call_after_min).toBeNull();
 

@@ -211,30 +211,6 @@ test("allowed websites are normalized when added and can be removed", async ({ p
   ]);
 });
 
-test("save conflict lets the user choose a version", async ({ page, server, desk }) => {
-  const office = orgOf(desk);
-  const saveAsTeammate = () => {
-    office.site = {
-      ...office.site,
-      version: office.site.version + 1,
-      widget: { ...office.site.widget, colour: "#22313f" },
-    };
-  };
-  await page.goto(`${server.url}/widget`);
-  await page.getByRole("radio", { name: "Rust" }).check({ force: true });
-  saveAsTeammate();
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByRole("alert")).toContainText("Someone else");
-  await page.getByRole("button", { name: "Use theirs" }).click();
-  await expect(page.getByRole("radio", { name: "Slate" })).toBeChecked();
-
-  await page.getByRole("radio", { name: "Violet" }).check({ force: true });
-  saveAsTeammate();
-  await page.getByRole("button", { name: "Save" }).click();
-  await page.getByRole("button", { name: "Keep mine" }).click();
-  await expect.poll(() => office.site.widget.colour).toBe("#5b3fa8");
-});
-
 test("owner can ask for name and number first", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/widget`);
   const first = page.getByRole("switch", { name: "Ask for name and number first" });

@@ -128,13 +128,3 @@ test("invalid business name shows a field error", async ({ server }) => {
   await pressEnter();
   await expectFieldError("Business name", /Must be 1 to 60 characters\./);
 });
-
-test("keeps a teammate's concurrent change to another setting", async ({ desk }) => {
-  const fixture = orgOf(desk);
-  await open("/business");
-  await rename();
-  fixture.settings = { ...fixture.settings, version: 8, enabled: false };
-  await save();
-  await expectText("Their changes were kept too");
-  expect(fixture.settings).toMatchObject({ version: 9, enabled: false, business_name: "Harbor & Sons" });
-});

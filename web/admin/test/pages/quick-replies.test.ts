@@ -4,7 +4,7 @@ import { problem } from "../../../e2e/fake/admin/route.ts";
 import { open, test } from "./harness.tsx";
 import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user-actions.ts";
 
-test("saving keeps a teammate's concurrent change", async ({ desk }) => {
+test("removing a reply keeps a teammate's concurrent change", async ({ desk }) => {
   await open("/replies");
   const list = await find("list", "Quick replies");
   const theirs = { id: crypto.randomUUID(), title: "Theirs", body: "Theirs" };

@@ -1,15 +1,15 @@
 /** Edits an auto-reply's text in each language. */
-import { type FormEvent, useState } from "react";
-import { Problem } from "../../api/problem.ts";
+import type { FormEvent } from "react";
+import type { SettingsModel } from "../../settings/save.ts";
+import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import type { AutoReplyKind } from "./kinds.ts";
-import { EditConflictError, effectiveTexts, mergeEdits, type Texts } from "./merge-edits.ts";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
-import { type AutoReplies, LANGUAGES, useUpdateAutoReplies } from "./queries.ts";
+import { type AutoReplies, autoRepliesResource, LANGUAGES } from "./queries.ts";
 import styles from "./section.module.css";
 
 const PHONE_HELP = "{phone} inserts your emergency phone number.";
@@ -26,52 +26,60 @@ interface Props {
   onClose: () => void;
 }
 
+/** The fields are `minutes` and one text per language tag, so only edits to the same language conflict. */
+function autoReplyModel(
+  kind: AutoReplyKind,
+  defaults: Record<string, string>,
+): SettingsModel<AutoReplies, Record<string, string>> {
+  return {
+    resource: autoRepliesResource,
+    read: (stored) => ({ ...defaults, ...stored[kind].texts, minutes: String(stored.late_after_min) }),
+    write: (stored, { minutes = String(stored.late_after_min), ...edited }) => {
+      const custom = Object.entries({ ...stored[kind].texts, ...edited }).filter(
+        ([tag, text]) => text && text !== defaults[tag],
+      );
+      return {
+        ...stored,
+        late_after_min: Number.parseInt(minutes, 10) || 0,
+        [kind]: { ...stored[kind], texts: Object.fromEntries(custom) },
+      };
+    },
+    labels: { ...LANGUAGES, minutes: "Send after (minutes)" },
+    normalize: (values) =>
+      Object.fromEntries(
+        Object.entries(values).map(([field, text]) => [field, text.trim() || (defaults[field] ?? "")]),
+      ),
+  };
+}
+
 export function AutoReplyForm({ kind, replies, onClose }: Props) {
-  const [initial] = useState(replies);
-  const [draft, setDraft] = useState(effectiveTexts(initial[kind]));
-  // A teammate's conflicting edits. Once they've been shown, saving overwrites them.
-  const [theirs, setTheirs] = useState<Texts>({});
-  const [minutes, setMinutes] = useState(String(replies.late_after_min));
-  const update = useUpdateAutoReplies();
+  const defaults = Object.fromEntries(
+    Object.keys(LANGUAGES).map((tag) => [tag, replies[kind].standard?.[tag] ?? ""]),
+  );
+  const { value, set, save, isSaving, fieldErrors, formError, dialog } = useVersionedSettings(
+    autoReplyModel(kind, defaults),
+    replies,
+  );
 
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
     // React events bubble through portals, so this would also submit the page's form.
     event.stopPropagation();
     const form = event.currentTarget;
-    const isDelayChanged = minutes !== String(initial.late_after_min);
-    const delay = isDelayChanged && { late_after_min: Number.parseInt(minutes, 10) || 0 };
-    const base = { ...effectiveTexts(initial[kind]), ...theirs };
-    update.mutate(
-      (current) => ({
-        ...current,
-        ...delay,
-        [kind]: { ...current[kind], texts: mergeEdits(current[kind], base, draft) },
-      }),
-      {
-        onSuccess: onClose,
-        onError: (error) => {
-          if (error instanceof EditConflictError) setTheirs({ ...theirs, ...error.theirs });
-          focusFirstInvalid(form);
-        },
-      },
-    );
+    save({ onSaved: onClose, onError: () => focusFirstInvalid(form) });
   };
-  const fieldErrors: Problem["fields"] = Problem.is(update.error) ? update.error.fields : {};
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
-      {update.error && Object.keys(fieldErrors).length === 0 && (
-        <Notice kind="bad">{update.error.message}</Notice>
-      )}
+      {formError && <Notice kind="bad">{formError}</Notice>}
       <p className={styles.note}>{HELP[kind]}</p>
       <MissingPhoneNotice inNewTab />
       {kind === "late" && (
         <TextField
           label="Send after (minutes)"
           inputMode="numeric"
-          value={minutes}
+          value={value.minutes}
           error={fieldErrors.late_after_min}
-          onChange={({ target }) => setMinutes(target.value)}
+          onChange={({ target }) => set({ minutes: target.value })}
         />
       )}
       {Object.entries(LANGUAGES).map(([tag, name]) => (
@@ -81,24 +89,21 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
           lang={tag}
           dir="auto"
           rows={3}
-          value={draft[tag] ?? ""}
-          error={
-            fieldErrors[`${kind}/texts/${tag}`] ??
-            (theirs[tag] &&
-              `Someone else saved “\u2068${theirs[tag]}\u2069”. Save again to replace it, or cancel to keep it.`)
-          }
-          onChange={({ target }) => setDraft({ ...draft, [tag]: target.value })}
+          value={value[tag]}
+          error={fieldErrors[`${kind}/texts/${tag}`]}
+          onChange={({ target }) => set({ [tag]: target.value })}
         />
       ))}
       <DialogActions>
-        <Button variant="quiet" onClick={() => setDraft({ ...initial[kind].standard })}>
+        <Button variant="quiet" onClick={() => set(defaults)}>
           Reset to default
         </Button>
         <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={update.isPending}>
-          {update.isPending ? "Saving…" : "Save"}
+        <Button variant="primary" type="submit" busy={isSaving}>
+          {isSaving ? "Saving…" : "Save"}
         </Button>
       </DialogActions>
+      {dialog}
     </form>
   );
 }

@@ -1,7 +1,9 @@
 /** Fetches and updates auto-replies. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { queryOptions, useMutation, useQueryClient } from "@tanstack/react-query";
+import { queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
+import { queryClient } from "../../app/query-client.ts";
+import type { SettingsResource } from "../../settings/save.ts";
 
 export type AutoReplies = Required<Schemas["AutoAnswers"]>;
 
@@ -22,20 +24,9 @@ export const autoRepliesQuery = queryOptions({
   staleTime: 0,
 });
 
-/** Applies a change to the latest stored value, preserving teammates' other edits. */
-export function useUpdateAutoReplies() {
-  const queries = useQueryClient();
-  return useMutation({
-    scope: { id: "auto-answers" },
-    mutationFn: async (change: (current: AutoReplies) => AutoReplies) =>
-      unwrap(
-        api.PUT("/api/v1/auto-answers", { body: change(await fetchAutoReplies()) }),
-      ) as Promise<AutoReplies>,
-    onSuccess: (stored) => {
-      queries.setQueryData(autoRepliesQuery.queryKey, stored);
-      // The previews include the emergency phone, which may have been set in another tab.
-      void queries.invalidateQueries({ queryKey: ["site"] });
-    },
-    onError: () => void queries.invalidateQueries({ queryKey: autoRepliesQuery.queryKey }),
-  });
-}
+export const autoRepliesResource: SettingsResource<AutoReplies> = {
+  query: autoRepliesQuery,
+  put: (body) => unwrap(api.PUT("/api/v1/auto-answers", { body })) as Promise<AutoReplies>,
+  // The previews include the emergency phone, which may have been set in another tab.
+  onSaved: () => void queryClient.invalidateQueries({ queryKey: ["site"] }),
+};

@@ -2,6 +2,7 @@
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { useUpdateSettings } from "../../settings/save.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
@@ -11,7 +12,7 @@ import { toastError } from "../../ui/toast.tsx";
 import { AutoReplyForm } from "./edit-form.tsx";
 import { type AutoReplyKind, TITLES } from "./kinds.ts";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
-import { type AutoReplies, autoRepliesQuery, LANGUAGES, useUpdateAutoReplies } from "./queries.ts";
+import { type AutoReplies, autoRepliesQuery, autoRepliesResource, LANGUAGES } from "./queries.ts";
 import styles from "./section.module.css";
 
 interface Props {
@@ -66,7 +67,7 @@ interface AutoReplyRowProps {
 
 function AutoReplyRow({ kind, hint, replies, canWrite, needsBusinessHours }: AutoReplyRowProps) {
   const [isOpen, setOpen] = useState(false);
-  const update = useUpdateAutoReplies();
+  const update = useUpdateSettings(autoRepliesResource);
   const { on, texts, reads_now } = replies[kind];
   const [language = "en"] = Object.keys(LANGUAGES).filter((tag) => texts[tag]);
   const defaultLanguages = Object.entries(LANGUAGES).flatMap(([tag, name]) => (texts[tag] ? [] : [name]));

@@ -2,26 +2,27 @@
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useMe } from "../../app/session.ts";
+import { useSaveEdit } from "../../settings/save.ts";
 import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
-import { useSaveSettings } from "../notifications/settings/save.ts";
+import { settingsModel } from "../notifications/settings/model.ts";
 import type { Settings } from "../notifications/types.ts";
 import { browserTimeZone, zoneLabel } from "./time-zones.ts";
 
 /** Returns `null` if the zone is unknown, in which case the server uses UTC. */
 export function getBusinessTimeZone({
-  opening_hours: business_hours,
+  opening_hours: businessHours,
   time_zone,
   local_time_zone,
 }: Settings): string | null {
-  return business_hours?.time_zone ?? time_zone ?? local_time_zone ?? null;
+  return businessHours?.time_zone ?? time_zone ?? local_time_zone ?? null;
 }
 
 /** If the server was configured only by environment variables, adopts the first administrator's browser time zone. */
 export default function TimeZoneInitializer(): null {
   const isAdmin = useMe().role === "admin";
   const { data: settings } = useQuery(settingsQuery);
-  const { mutate, isIdle } = useSaveSettings();
+  const { mutate, isIdle } = useSaveEdit(settingsModel);
   useEffect(() => {
     if (!isAdmin || !settings || !isIdle || getBusinessTimeZone(settings) !== null) return;
     const time_zone = browserTimeZone();

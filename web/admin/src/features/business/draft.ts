@@ -1,14 +1,9 @@
 /** Unsaved edits to the business details and hours. */
 import { useState } from "react";
-import {
-  diffSettings,
-  isEqual,
-  type SettingsField,
-  type SettingsPatch,
-} from "../notifications/settings/merge.ts";
-import { useSaveSettings } from "../notifications/settings/save.ts";
-import { type SaveFlow, useSaveFlow } from "../notifications/settings/use-save-flow.tsx";
-import type { Settings } from "../notifications/types.ts";
+import { dropUnchanged, isEqual } from "../../settings/merge.ts";
+import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
+import { settingsModel } from "../notifications/settings/model.ts";
+import type { Settings, SettingsValues } from "../notifications/types.ts";
 import { getBusinessTimeZone } from "./business-time-zone.ts";
 import { DAYS, dayName, defaultHours, fromWire, type Hours, toWire } from "./hours.ts";
 import { browserTimeZone } from "./time-zones.ts";
@@ -24,37 +19,25 @@ export interface Draft {
   hours: Hours;
 }
 
-interface DraftState {
-  draft: Draft;
-  set: (draft: Draft) => void;
-  /** Labels of the fields with unsaved changes. */
-  changed: readonly string[];
-  discard: () => void;
-  save: () => void;
-  saving: SaveFlow;
-}
-
-/** The draft picks up newer settings only when it has no unsaved changes. */
-export function useDraft(settings: Settings, onSaved: (undo: () => Promise<unknown>) => void): DraftState {
+/** Incomplete hours have no API format, so this page has its own draft. It picks up newer settings only when unchanged. */
+export function useDraft(settings: Settings, afterSave: (undo?: Undo) => void) {
   const [base, setBase] = useState(settings);
   const [draft, set] = useState(() => toDraft(settings));
   const changed = changedLabels(base, draft);
-  const undoMutation = useSaveSettings();
-  const saving = useSaveFlow((settled, current) => {
+  const saving = useVersionedSettings(settingsModel, settings);
+  const onSaved = (undo: Undo | undefined, current: Settings) => {
     setBase(current);
     // Keep edits made while the save was in flight.
     set((latest) => (latest === draft ? toDraft(current) : latest));
-    const change = Object.fromEntries(
-      Object.keys(settled).map((field) => [field, base[field as SettingsField] ?? null]),
-    );
-    onSaved(() => undoMutation.mutateAsync({ change, base: current }));
-  });
+    afterSave(undo);
+  };
+  const save = () => saving.save({ onSaved }, { base, change: toChange(base, draft) });
   const discard = () => {
     setBase(settings);
     set(toDraft(settings));
   };
-  if (!saving.pending && changed.length === 0 && settings.version !== base.version) discard();
-  return { draft, set, changed, discard, save: () => saving.save(toChange(base, draft), base), saving };
+  if (!saving.isSaving && changed.length === 0 && settings.version !== base.version) discard();
+  return { draft, set, changed, discard, save, saving };
 }
 
 function changedLabels(base: Settings, current: Draft): string[] {
@@ -80,11 +63,11 @@ function changedLabels(base: Settings, current: Draft): string[] {
 }
 
 function toDraft(settings: Settings): Draft {
-  const { business_name: name, country = null, opening_hours: business_hours } = settings;
-  const hours = business_hours
-    ? fromWire(business_hours)
+  const { business_name: name, country = null, opening_hours: businessHours } = settings;
+  const hours = businessHours
+    ? fromWire(businessHours)
     : defaultHours(getBusinessTimeZone(settings) ?? browserTimeZone());
-  return { name, country, alwaysOpen: !business_hours, hours };
+  return { name, country, alwaysOpen: !businessHours, hours };
 }
 
 /** Whether the displayed zone applies without being saved. The server infers it from the hours, then the country. */
@@ -94,12 +77,15 @@ function isZoneImplied(base: Settings, { alwaysOpen, country, hours }: Draft): b
   return hours.timeZone === (base.time_zone ?? (followsCountry ? base.local_time_zone : null));
 }
 
-function toChange(base: Settings, draft: Draft): SettingsPatch {
+function toChange(base: Settings, draft: Draft): Partial<SettingsValues> {
   const { name, country, alwaysOpen, hours } = draft;
-  const change = diffSettings(base, {
-    business_name: name,
-    country,
-    opening_hours: alwaysOpen ? null : toWire(hours),
+  const { change } = dropUnchanged<SettingsValues>({
+    base,
+    change: {
+      business_name: name,
+      country,
+      opening_hours: alwaysOpen ? null : toWire(hours),
+    },
   });
   return changedLabels(base, draft).includes(TIME_ZONE) ? { ...change, time_zone: hours.timeZone } : change;
 }

@@ -9,7 +9,6 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
-import type { SaveFlow } from "../notifications/settings/use-save-flow.tsx";
 import { CountryField } from "./country-field.tsx";
 import { type Draft, useDraft } from "./draft.ts";
 import { EMERGENCY_PHONE, useEmergencyPhone } from "./emergency-phone.ts";
@@ -35,7 +34,7 @@ export function BusinessPage() {
     else if (changed.length > 0) save();
     else if (phone.isChanged) phone.save();
   };
-  const saveError = describeSaveError(saving);
+  const saveError = saving.formError ?? describeFieldError(saving.fieldErrors);
 
   return (
     // Agents have no focusable fields here, so make the page focusable for keyboard scrolling.
@@ -67,7 +66,7 @@ export function BusinessPage() {
         <SaveBar
           changed={phone.isChanged ? [...changed, EMERGENCY_PHONE] : changed}
           validationError={validationError ?? (phone.error && `${EMERGENCY_PHONE}: ${phone.error}`)}
-          saving={saving.pending !== null || phone.isPending}
+          saving={saving.isSaving || phone.isSaving}
           onDiscard={() => {
             discard();
             phone.discard();
@@ -76,6 +75,7 @@ export function BusinessPage() {
         />
       </form>
       {saving.dialog}
+      {phone.dialog}
     </main>
   );
 }
@@ -114,9 +114,9 @@ function BusinessDetails({ draft, phone, errors, onChange }: BusinessDetailsProp
           hint="Shown to customers while they wait for a reply, when you're away, or if chat is unavailable."
           type="tel"
           autoComplete="tel"
-          value={phone.value}
+          value={phone.value.phone}
           error={phone.error}
-          onChange={({ target }) => phone.set(target.value)}
+          onChange={({ target }) => phone.set({ phone: target.value })}
         />
       </div>
     </Section>
@@ -132,8 +132,8 @@ function firstError(hoursErrors: ReadonlyMap<string, string>): string | undefine
 }
 
 /** Repeats server errors in the save bar, because the field may be scrolled out of view. */
-function describeSaveError({ formError: saveError, fieldErrors: problems }: SaveFlow): string | undefined {
-  const [field, message] = Object.entries(problems)[0] ?? [];
+function describeFieldError(errors: Readonly<Record<string, string>>): string | undefined {
+  const [field, message] = Object.entries(errors)[0] ?? [];
   const label = field && { business_name: "Business name", country: "Country" }[field];
-  return saveError ?? (label ? `${label}: ${message}` : message);
+  return label ? `${label}: ${message}` : message;
 }

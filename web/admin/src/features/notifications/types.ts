@@ -23,3 +23,6 @@ export type Preview = Schemas["Previewed"];
 export type Spend = Schemas["Spend"];
 export type Money = Schemas["Cost"];
 export type ParsedPhone = Schemas["ParsedPhone"];
+
+/** Excludes the version and derived fields. */
+export type SettingsValues = Omit<Settings, "version" | "local_time_zone" | "needs_text_terms">;

@@ -2,27 +2,28 @@
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { Problem } from "../../api/problem.ts";
-import type { QuickReply } from "../../api/types.ts";
+import type { QuickReplies, QuickReply } from "../../api/types.ts";
+import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { locale } from "../../ui/locale.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, upsertReply, validateReply } from "./changes.ts";
-import { useUpdateQuickReplies } from "./mutations.ts";
+import { toastSaved } from "../../ui/toast.tsx";
+import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, validateReply } from "./changes.ts";
+import { replyModel } from "./mutations.ts";
 import styles from "./page.module.css";
 
 /** Replaced with the customer's first name when the reply is used. */
 const NAME_PLACEHOLDER = "{name}";
 
 interface FormProps {
+  stored: QuickReplies;
   /** Null when adding a reply. */
   reply: QuickReply | null;
   onClose: () => void;
   onAdded: (id: string) => void;
-  /** Receives the previous version, for undo. */
-  onEdited: (before: QuickReply) => void;
 }
 
 /** Closing the dialog discards its input. */
@@ -38,12 +39,11 @@ export function ReplyDialog({ open, ...rest }: FormProps & { open: boolean }) {
   );
 }
 
-function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
-  const [id] = useState(() => reply?.id ?? crypto.randomUUID());
-  const [title, setTitle] = useState(reply?.title ?? "");
-  const [body, setBody] = useState(reply?.body ?? "");
+function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
+  const [initial] = useState(() => reply ?? { id: crypto.randomUUID(), title: "", body: "" });
   const [submitted, setSubmitted] = useState(false);
-  const change = useUpdateQuickReplies();
+  const { value, set, save, isSaving, error, dialog } = useVersionedSettings(replyModel(initial), stored);
+  const { title, body } = value;
 
   const errors = validateReply({ title, body });
   const submit = (event: FormEvent<HTMLElement>) => {
@@ -51,29 +51,26 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
     setSubmitted(true);
     const form = event.currentTarget;
     if (Object.keys(errors).length > 0) return focusFirstInvalid(form);
-    const onSuccess = () => {
+    const onSaved = (undo?: Undo) => {
       onClose();
-      if (reply) onEdited(reply);
-      else onAdded(id);
+      if (!reply) onAdded(initial.id);
+      else if (undo) toastSaved(() => undo());
     };
-    change.mutate(upsertReply({ id, title: title.trim(), body: body.trim() }), {
-      onSuccess,
-      onError: () => focusFirstInvalid(form),
-    });
+    save({ onSaved, onError: () => focusFirstInvalid(form) });
   };
   const insertName = ({ currentTarget }: MouseEvent<HTMLButtonElement>) => {
     const field = currentTarget.form?.elements.namedItem("body");
     if (!(field instanceof HTMLTextAreaElement)) return;
     const { selectionStart: from, selectionEnd: to } = field;
-    flushSync(() => setBody(body.slice(0, from) + NAME_PLACEHOLDER + body.slice(to)));
+    flushSync(() => set({ body: body.slice(0, from) + NAME_PLACEHOLDER + body.slice(to) }));
     field.focus();
     field.setSelectionRange(from + NAME_PLACEHOLDER.length, from + NAME_PLACEHOLDER.length);
   };
-  const serverErrors = Problem.is(change.error) ? getFieldErrors(change.error) : {};
-  const isFormError = change.error && !serverErrors.title && !serverErrors.body;
+  const serverErrors = Problem.is(error) ? getFieldErrors(error) : {};
+  const isFormError = error && !serverErrors.title && !serverErrors.body;
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
-      {isFormError && <Notice kind="bad">{change.error.message}</Notice>}
+      {isFormError && <Notice kind="bad">{error.message}</Notice>}
       <TextField
         label="Title"
         hint={`Only your team sees this. ${countChars(title)} of ${TITLE_CHARS_MAX} characters.`}
@@ -83,7 +80,7 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
         error={
           (submitted || countChars(title) > TITLE_CHARS_MAX ? errors.title : undefined) ?? serverErrors.title
         }
-        onChange={({ target }) => setTitle(target.value)}
+        onChange={({ target }) => set({ title: target.value })}
       />
       <TextArea
         label="Message"
@@ -96,7 +93,7 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
         error={
           (submitted || countChars(body) > BODY_CHARS_MAX ? errors.body : undefined) ?? serverErrors.body
         }
-        onChange={({ target }) => setBody(target.value)}
+        onChange={({ target }) => set({ body: target.value })}
       />
       <div className={`${styles.name} flush`}>
         <small>
@@ -109,10 +106,11 @@ function ReplyForm({ reply, onClose, onAdded, onEdited }: FormProps) {
       </div>
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={change.isPending}>
-          {change.isPending ? "Saving…" : reply ? "Save" : "Add"}
+        <Button variant="primary" type="submit" busy={isSaving}>
+          {isSaving ? "Saving…" : reply ? "Save" : "Add"}
         </Button>
       </DialogActions>
+      {dialog}
     </form>
   );
 }

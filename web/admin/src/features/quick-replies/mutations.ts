@@ -1,37 +1,45 @@
 /** Saves quick reply changes. */
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import type { QuickReplies } from "../../api/types.ts";
+import type { QuickReplies, QuickReply } from "../../api/types.ts";
+import { queryClient } from "../../app/query-client.ts";
 import { quickRepliesQuery } from "../../conversations/queries.ts";
-import type { RepliesUpdate } from "./changes.ts";
+import { type SettingsModel, type SettingsResource, useUpdateSettings } from "../../settings/save.ts";
+import { type RepliesUpdate, upsertReply } from "./changes.ts";
 
-const ATTEMPTS_MAX = 4;
+const resource: SettingsResource<QuickReplies> = {
+  query: quickRepliesQuery,
+  put: ({ version, replies }) =>
+    unwrap<QuickReplies>(api.PUT("/api/v1/quick-replies", { body: { version, replies } })),
+};
 
-/** Applies an update optimistically. On a version conflict, refetches and reapplies it. */
-export function useUpdateQuickReplies() {
-  const queries = useQueryClient();
+/** Edits one reply. If it's new, or a teammate has removed it, saving adds it to the list. */
+export function replyModel(
+  initial: QuickReply,
+): SettingsModel<QuickReplies, Pick<QuickReply, "title" | "body">> {
+  const read = ({ replies }: QuickReplies) => replies.find(({ id }) => id === initial.id) ?? initial;
+  return {
+    resource,
+    read,
+    write: (stored, change) => ({
+      ...stored,
+      replies: upsertReply({ ...read(stored), ...change })(stored.replies),
+    }),
+    labels: { title: "Title", body: "Message" },
+    normalize: ({ title, body }) => ({ title: title.trim(), body: body.trim() }),
+  };
+}
+
+function putOptimistically(body: QuickReplies): Promise<QuickReplies> {
   const { queryKey } = quickRepliesQuery;
-  return useMutation({
-    scope: { id: "quick-replies" },
-    mutationFn: async (change: RepliesUpdate): Promise<QuickReplies> => {
-      let current = queries.getQueryData(queryKey) ?? (await fetchQuickReplies());
-      for (let attempt = 1; ; attempt += 1) {
-        const body = { version: current.version, replies: change(current.replies) };
-        queries.setQueryData(queryKey, { ...current, replies: body.replies });
-        try {
-          return await unwrap<QuickReplies>(api.PUT("/api/v1/quick-replies", { body }));
-        } catch (error) {
-          queries.setQueryData(queryKey, current);
-          if (!Problem.is(error) || error.status !== 409 || attempt === ATTEMPTS_MAX) throw error;
-          current = await fetchQuickReplies();
-        }
-      }
-    },
-    onSuccess: (stored) => queries.setQueryData(queryKey, stored),
+  const before = queryClient.getQueryData(queryKey);
+  queryClient.setQueryData(queryKey, body);
+  return resource.put(body).catch((error) => {
+    queryClient.setQueryData(queryKey, before);
+    throw error;
   });
 }
 
-function fetchQuickReplies(): Promise<QuickReplies> {
-  return unwrap<QuickReplies>(api.GET("/api/v1/quick-replies"));
+export function useUpdateQuickReplies() {
+  const { mutateAsync } = useUpdateSettings({ ...resource, put: putOptimistically });
+  return (update: RepliesUpdate) => mutateAsync((stored) => ({ ...stored, replies: update(stored.replies) }));
 }

@@ -10,16 +10,9 @@ import { Icon } from "../../ui/icon.tsx";
 import { MenuButton } from "../../ui/menu-button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Sortable } from "../../ui/sortable.tsx";
-import { toast, toastError, toastSaved } from "../../ui/toast.tsx";
+import { toast, toastError } from "../../ui/toast.tsx";
 import { scrollRowIntoView } from "../notifications/scroll-into-view.ts";
-import {
-  moveReply,
-  REPLIES_MAX,
-  type RepliesUpdate,
-  removeReply,
-  restoreReply,
-  upsertReply,
-} from "./changes.ts";
+import { moveReply, REPLIES_MAX, type RepliesUpdate, removeReply, restoreReply } from "./changes.ts";
 import { ReplyDialog } from "./dialog.tsx";
 import { useUpdateQuickReplies } from "./mutations.ts";
 import styles from "./page.module.css";
@@ -28,7 +21,8 @@ import styles from "./page.module.css";
 const UNDO_MS = 20_000;
 
 export function QuickRepliesTab() {
-  const { replies } = useSuspenseQuery(quickRepliesQuery).data;
+  const { data: stored } = useSuspenseQuery(quickRepliesQuery);
+  const { replies } = stored;
   const readOnly = useMe().role !== "admin";
   const change = useUpdateQuickReplies();
   // Separate from `open` so the dialog keeps its content while closing.
@@ -41,10 +35,7 @@ export function QuickRepliesTab() {
   };
 
   const run = (update: RepliesUpdate, done?: () => void) =>
-    change.mutate(update, {
-      ...(done && { onSuccess: done }),
-      onError: (error) => toastError("Couldn't update quick replies", error),
-    });
+    void change(update).then(done, (error) => toastError("Couldn't update quick replies", error));
   const remove = (reply: QuickReply, at: number) =>
     run(removeReply(reply.id), () =>
       toast({
@@ -138,7 +129,7 @@ export function QuickRepliesTab() {
         reply={editing}
         onClose={() => setOpen(false)}
         onAdded={setAddedId}
-        onEdited={(before) => toastSaved(() => run(upsertReply(before)))}
+        stored={stored}
       />
     </Section>
   );

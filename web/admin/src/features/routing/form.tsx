@@ -1,8 +1,9 @@
 /** The routing form: one draft and one save bar for all sections. */
-import { useMutation, useQueryClient } from "@tanstack/react-query";
 import type { FormEvent } from "react";
-import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { api, unwrap } from "../../api/client.ts";
+import { queryClient } from "../../app/query-client.ts";
+import type { SettingsModel } from "../../settings/save.ts";
+import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
@@ -10,9 +11,7 @@ import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { onCallQuery, routingQuery } from "../on-call/queries.ts";
-import { useDraft } from "./draft.ts";
-import { type Edit, type Field, fieldsOf, rebaseEdit, type Side } from "./merge.ts";
-import { Conflict, saveRouting } from "./save.ts";
+import { mergeGroups } from "./merge.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 import { type RoutingErrors, serverFieldErrors, validateRouting } from "./validation.ts";
 
@@ -26,32 +25,37 @@ export interface RoutingSectionProps {
   readOnly: boolean;
 }
 
-export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
-  const queries = useQueryClient();
-  const draft = useDraft(stored.routing);
-  const updateCache = (latest: StoredRouting) => {
-    queries.setQueryData(routingQuery.queryKey, latest);
-    void queries.invalidateQueries({ queryKey: onCallQuery.queryKey });
-    // Notification settings share the routing's version.
-    void queries.invalidateQueries({ queryKey: settingsQuery.queryKey });
-  };
-  const saving = useMutation({
-    mutationFn: (edit: Edit) => saveRouting(edit, stored),
-    onSuccess: (latest, { change }) => {
-      updateCache(latest);
-      draft.markSaved(change, latest.routing);
-      toast({ title: "Saved" });
+const routingModel: SettingsModel<StoredRouting, Routing> = {
+  resource: {
+    query: routingQuery,
+    // The form has already decided who is on call.
+    put: ({ version, routing }) =>
+      unwrap<StoredRouting>(
+        api.PUT("/api/v1/routing", { body: { version, routing, keep_current_shift: false } }),
+      ),
+    onSaved: () => {
+      void queryClient.invalidateQueries({ queryKey: onCallQuery.queryKey });
+      // Notification settings share the routing's version.
+      void queryClient.invalidateQueries({ queryKey: settingsQuery.queryKey });
     },
-    onError: (error) => error instanceof Conflict && updateCache(error.theirs),
-  });
-  const { error } = saving;
-  const conflict = error instanceof Conflict ? error : null;
-  const changed = fieldsOf(draft.edit.change);
+  },
+  read: ({ routing }) => routing,
+  write: (stored, change) => ({ ...stored, routing: { ...stored.routing, ...change } }),
+  labels: { groups: "On-call rotation and groups", urgent: "Escalation", share: "Auto-assignment" },
+  mergers: { groups: mergeGroups },
+};
+
+export function useRoutingForm(stored: StoredRouting, recipients: readonly Recipient[], readOnly: boolean) {
+  const draft = useVersionedSettings(routingModel, stored);
+  const { changed, error, set } = draft;
   const [clientErrors, serverErrors] = [validateRouting(draft.value), serverFieldErrors(error)];
   const errors = { ...serverErrors, ...clientErrors };
   const [firstError] = Object.entries(errors);
-  const labelOf = (field: Field) =>
-    field === "groups" && draft.value.groups.length > 1 ? "Groups" : LABELS[field];
+  const labels: Record<string, string> = {
+    ...routingModel.labels,
+    groups: draft.value.groups.length > 1 ? "Groups" : "On-call rotation",
+  };
+  const labelOf = (path: string) => labels[path.split("/")[0] ?? path] ?? "Routing";
 
   const submit = (event: FormEvent<HTMLElement>) => {
     // Ignore submit events that React bubbles up from dialogs.
@@ -59,59 +63,24 @@ export function useRoutingForm(stored: StoredRouting, recipients: readonly Recip
     event.preventDefault();
     const form = event.currentTarget;
     if (Object.keys(clientErrors).length > 0) return focusFirstInvalid(form);
-    if (changed.length > 0 && !saving.isPending)
-      saving.mutate(draft.edit, { onError: () => focusFirstInvalid(form) });
-  };
-  const set = (change: Partial<Routing>) => {
-    if (error) saving.reset();
-    draft.set(change);
-  };
-  const discard = () => {
-    saving.reset();
-    draft.discard();
-  };
-  const resolveConflict = (winner: Side) => {
-    if (!conflict) return;
-    const edit = rebaseEdit(draft.edit, conflict.theirs.routing, winner);
-    draft.replace(edit);
-    if (winner === "mine") saving.mutate(edit);
-    else saving.reset();
+    if (changed.length > 0)
+      draft.save({
+        onSaved: (undo) => undo && toast({ title: "Saved" }),
+        onError: () => focusFirstInvalid(form),
+      });
   };
   const sectionProps: RoutingSectionProps = { stored, value: draft.value, set, errors, recipients, readOnly };
   const saveBar = (
     <>
       <SaveBar
         changed={changed.map(labelOf)}
-        validationError={
-          firstError && `${labelOf(firstError[0].split("/")[0] as Field) ?? "Routing"}: ${firstError[1]}`
-        }
-        saving={saving.isPending}
-        onDiscard={discard}
-        saveError={error && !conflict && !firstError && <Notice kind="bad">{error.message}</Notice>}
+        validationError={firstError && `${labelOf(firstError[0])}: ${firstError[1]}`}
+        saving={draft.isSaving}
+        onDiscard={draft.discard}
+        saveError={error && !firstError && <Notice kind="bad">{error.message}</Notice>}
       />
-      <Dialog
-        open={conflict !== null}
-        onOpenChange={(open) => !open && saving.reset()}
-        title="Conflicting changes"
-        description={
-          conflict &&
-          `While you were editing, someone else changed “${conflict.fields.map(labelOf).join("”, “")}”. Your changes aren't saved yet. Choose which version to keep where they conflict. All other changes will be kept.`
-        }
-      >
-        <DialogActions>
-          <Button onClick={() => resolveConflict("theirs")}>Keep theirs</Button>
-          <Button variant="primary" onClick={() => resolveConflict("mine")}>
-            Use mine
-          </Button>
-        </DialogActions>
-      </Dialog>
+      {draft.dialog}
     </>
   );
-  return { part: sectionProps, isDirty: changed.length > 0, submit, bar: saveBar };
+  return { sectionProps, isDirty: changed.length > 0, submit, saveBar };
 }
-
-const LABELS: Record<Field, string> = {
-  groups: "On-call rotation",
-  urgent: "Escalation",
-  share: "Auto-assignment",
-};

@@ -17,7 +17,7 @@ export function RoutingTab() {
     queries: [routingQuery, recipientsQuery],
   });
   const readOnly = useMe().role !== "admin";
-  const { part: sectionProps, isDirty, submit, bar: saveBar } = useRoutingForm(stored, recipients, readOnly);
+  const { sectionProps, isDirty, submit, saveBar } = useRoutingForm(stored, recipients, readOnly);
   return (
     <>
       <form className={styles.form} noValidate onSubmit={submit}>

@@ -1,5 +1,5 @@
 /** Condenses routing preview steps: groups recipients by outcome and collapses repeats. */
-import { isEqual } from "../notifications/settings/merge.ts";
+import { isEqual } from "../../settings/merge.ts";
 import type { PreviewStep } from "./types.ts";
 
 /** Shorter delays, such as for bundling reminders, aren't shown. */

@@ -1,11 +1,11 @@
 /** The on-call rotation of the first group. */
 import { Link } from "@tanstack/react-router";
+import { isEqual } from "../../settings/merge.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { useNow } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { receivesTexts } from "../notifications/channel.ts";
-import { isEqual } from "../notifications/settings/merge.ts";
 import type { RoutingSectionProps } from "./form.tsx";
 import { GroupMembers } from "./group-members.tsx";
 import styles from "./page.module.css";

@@ -1,44 +1,50 @@
-/** Change detection and validation for the widget settings form. */
+/** Fields and validation for the widget settings form. */
 import type { Site } from "../../api/types.ts";
+import type { SettingsModel } from "../../settings/save.ts";
 import { isHexColor, toLongHex } from "./colors.ts";
+import { siteResource } from "./queries.ts";
+import { POSITIONS } from "./sections.tsx";
 
 const LABEL_CHARS_MAX = 40;
 
-/** Each field's label and getter, keyed by the server's field path. */
-const FIELDS: Readonly<Record<string, [string, (site: Site) => unknown]>> = {
-  "widget/colour": ["Color", ({ widget }) => widget.colour],
-  "widget/position": ["Position", ({ widget }) => widget.position],
-  "widget/label": ["Button label", ({ widget }) => widget.label],
-  "widget/greeting": ["Greeting", ({ widget }) => widget.greeting],
-  "widget/contact_first": ["Ask for name and number first", ({ widget }) => widget.contact_first ?? false],
-  "widget/files_allowed": [
-    "Let customers send photos, files, and voice messages",
-    ({ widget }) => widget.files_allowed ?? true,
-  ],
-  "widget/hidden_on": ["Hidden pages", hiddenPagesOf],
-  allowed_origins: ["Allowed websites", (site) => site.allowed_origins],
+const readValues = ({ widget, allowed_origins }: Site) => ({
+  colour: widget.colour,
+  position: widget.position,
+  label: widget.label ?? null,
+  greeting: widget.greeting ?? null,
+  contact_first: widget.contact_first ?? false,
+  files_allowed: widget.files_allowed ?? true,
+  hidden_on: widget.hidden_on ?? [],
+  allowed_origins,
+});
+
+export const widgetModel: SettingsModel<Site, ReturnType<typeof readValues>> = {
+  resource: siteResource,
+  read: readValues,
+  write: (site, { allowed_origins = site.allowed_origins, ...widget }) => ({
+    ...site,
+    allowed_origins,
+    widget: { ...site.widget, ...widget },
+  }),
+  labels: {
+    colour: "Color",
+    position: "Position",
+    label: "Button label",
+    greeting: "Greeting",
+    contact_first: "Ask for name and number first",
+    files_allowed: "Let customers send photos, files, and voice messages",
+    hidden_on: "Hidden pages",
+    allowed_origins: "Allowed websites",
+  },
+  format: (field, { position }) =>
+    field === "position" ? POSITIONS.find(({ id }) => id === position)?.label : undefined,
+  normalize: (values) => ({
+    ...values,
+    colour: isHexColor(values.colour) ? toLongHex(values.colour) : values.colour,
+    label: values.label?.trim() || null,
+    hidden_on: values.hidden_on.map((page) => page.trim()).filter((page) => page !== ""),
+  }),
 };
-
-function hiddenPagesOf({ widget }: Site): string[] {
-  return (widget.hidden_on ?? []).map((page) => page.trim()).filter((page) => page !== "");
-}
-
-export function changedLabels(before: Site, after: Site): string[] {
-  const serialize = (value: unknown) => JSON.stringify(value ?? null);
-  return Object.values(FIELDS).flatMap(([label, getValue]) =>
-    serialize(getValue(before)) === serialize(getValue(after)) ? [] : [label],
-  );
-}
-
-export function normalizeSettings(site: Site): Site {
-  const { colour: color, label } = site.widget;
-  const normalized = {
-    colour: toLongHex(color),
-    label: label?.trim() || null,
-    hidden_on: hiddenPagesOf(site),
-  };
-  return { ...site, widget: { ...site.widget, ...normalized } };
-}
 
 /** Client-side errors, keyed by field path. */
 export function validateSettings({ widget: { colour: color, label } }: Site): Record<string, string> {
@@ -51,8 +57,8 @@ export function validateSettings({ widget: { colour: color, label } }: Site): Re
 
 /** The first error on one of the form's fields, prefixed with its label. */
 export function firstFieldError(errors: Readonly<Record<string, string>>): string | undefined {
-  for (const [field, [label]] of Object.entries(FIELDS)) {
-    const found = Object.keys(errors).find((name) => name === field || name.startsWith(`${field}/`));
+  for (const [field, label] of Object.entries(widgetModel.labels)) {
+    const found = Object.keys(errors).find((path) => path.split("/").includes(field));
     if (found) return `${label}: ${errors[found]}`;
   }
   return undefined;

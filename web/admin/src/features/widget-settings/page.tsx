@@ -1,11 +1,11 @@
 /** The Chat widget page: installation, appearance, and allowed websites. */
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { Outlet } from "@tanstack/react-router";
-import { type FormEvent, useEffect, useRef } from "react";
-import { Problem } from "../../api/problem.ts";
+import type { FormEvent } from "react";
 import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { useMe } from "../../app/session.ts";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
+import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -21,7 +21,6 @@ import { OriginsEditor } from "./origins-editor.tsx";
 import styles from "./page.module.css";
 import { WidgetPreview } from "./preview.tsx";
 import { siteQuery } from "./queries.ts";
-import { SaveError } from "./save-error.tsx";
 import { AppearanceSection, AttachmentsSection, PreChatSection, withWidget } from "./sections.tsx";
 
 const TABS: readonly Tab[] = [
@@ -50,21 +49,18 @@ export function WidgetPage() {
 export function SetupTab() {
   const { data: site } = useSuspenseQuery(siteQuery);
   const readOnly = useMe().role !== "admin";
-  const { draft, set, changed, reset, save, allow, isSaving, error } = useDraft(site);
-  const form = useRef<HTMLFormElement>(null);
-  useEffect(() => {
-    if (error && form.current) focusFirstInvalid(form.current);
-  }, [error]);
-  const errors = { ...(Problem.is(error) && error.fields), ...validateSettings(draft) };
+  const { draft, set, changed, discard, save, allow, isSaving, error, fieldErrors, dialog } = useDraft(site);
+  const errors = { ...fieldErrors, ...validateSettings(draft) };
   const firstError = firstFieldError(errors);
   const submit = (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
-    if (firstFieldError(validateSettings(draft))) focusFirstInvalid(event.currentTarget);
-    else if (changed.length > 0) save();
+    const form = event.currentTarget;
+    if (firstFieldError(validateSettings(draft))) focusFirstInvalid(form);
+    else if (changed.length > 0) save({ onError: () => focusFirstInvalid(form) });
   };
 
   return (
-    <form ref={form} className={styles.form} onSubmit={submit} noValidate>
+    <form className={styles.form} onSubmit={submit} noValidate>
       <Section title="Installation" anchor="install">
         <InstallStatus site={site} allow={allow} />
         <InstallSteps />
@@ -100,9 +96,10 @@ export function SetupTab() {
         changed={changed}
         validationError={firstError}
         saving={isSaving}
-        onDiscard={() => reset(site)}
-        saveError={error && !firstError && <SaveError error={error} onTheirs={reset} onMine={save} />}
+        onDiscard={discard}
+        saveError={error && !firstError && <Notice kind="bad">{error.message}</Notice>}
       />
+      {dialog}
     </form>
   );
 }

@@ -1,10 +1,19 @@
 import { queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
+import type { Site } from "../../api/types.ts";
+import { queryClient } from "../../app/query-client.ts";
+import type { SettingsResource } from "../../settings/save.ts";
 
 export const siteQuery = queryOptions({
   queryKey: ["site"],
   queryFn: ({ signal }) => unwrap(api.GET("/api/v1/site", { signal })),
 });
+
+export const siteResource: SettingsResource<Site> = {
+  query: siteQuery,
+  put: (body) => unwrap(api.PUT("/api/v1/site", { body })),
+  onSaved: () => void queryClient.invalidateQueries({ queryKey: siteQuery.queryKey }),
+};
 
 export const snippetQuery = queryOptions({
   queryKey: ["site", "snippet"],

@@ -8,7 +8,7 @@ import { useFileStorage } from "../health/queries.ts";
 import { ColorField } from "./color-field.tsx";
 import styles from "./page.module.css";
 
-const POSITIONS: readonly Option<Position>[] = [
+export const POSITIONS: readonly Option<Position>[] = [
   { id: "left", label: "Left" },
   { id: "right", label: "Right" },
   { id: "end", label: "Automatic" },

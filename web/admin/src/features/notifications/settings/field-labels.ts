@@ -2,11 +2,10 @@
 
 import { NOTICE_KINDS } from "../notice-kinds.ts";
 import { countryName, formatPrice, pluralize } from "../strings.ts";
-import type { CustomerTexts } from "../types.ts";
-import type { SettingsField, SettingsPatch } from "./merge.ts";
+import type { CustomerTexts, SettingsValues } from "../types.ts";
 import { formatQuietHours } from "./quiet-schedule.ts";
 
-const FIELD_LABELS: Record<SettingsField, string> = {
+export const FIELD_LABELS: Record<keyof SettingsValues, string> = {
   enabled: "Text messages",
   business_name: "Business name",
   time_zone: "Time zone",
@@ -27,17 +26,8 @@ const FIELD_LABELS: Record<SettingsField, string> = {
   acknowledge_texts: "Acknowledge customer texts",
 };
 
-export function fieldLabel(field: SettingsField): string {
-  return FIELD_LABELS[field];
-}
-
-export function formatFieldValue(field: SettingsField, settings: SettingsPatch): string {
+export function formatFieldValue(field: keyof SettingsValues, settings: SettingsValues): string | undefined {
   switch (field) {
-    case "enabled":
-    case "mail_customers":
-    case "acknowledge_texts":
-    case "visitor_may_mark_urgent":
-      return settings[field] ? "On" : "Off";
     case "other_scripts":
       return settings.other_scripts === "named" ? "Off" : "On";
     case "types":
@@ -62,11 +52,8 @@ export function formatFieldValue(field: SettingsField, settings: SettingsPatch):
     }
     case "customer_texts":
       return settings.customer_texts ? formatCustomerTexts(settings.customer_texts) : "";
-    case "business_name":
-    case "time_zone":
-    case "country":
-    case "currency":
-      return settings[field] ?? "";
+    default:
+      return undefined;
   }
 }
 

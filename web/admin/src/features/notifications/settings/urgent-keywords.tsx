@@ -1,6 +1,7 @@
 /** Edits the urgent keywords for each language. */
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
+import { isEqual } from "../../../settings/merge.ts";
 import { Button } from "../../../ui/button.tsx";
 import { SelectField } from "../../../ui/field.tsx";
 import { Icon } from "../../../ui/icon.tsx";
@@ -9,7 +10,6 @@ import { TagInput } from "../../../ui/tag-input.tsx";
 import { defaultKeywordsQuery } from "../queries.ts";
 import type { SettingsSectionProps } from "./form.tsx";
 import { KEYWORD_CHARS_MAX, languageName, SUGGESTED_LANGUAGES } from "./languages.ts";
-import { isEqual } from "./merge.ts";
 import styles from "./urgent-keywords.module.css";
 import { findFieldError } from "./validation.ts";
 
