@@ -11,13 +11,9 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use hmac::{Hmac, KeyInit as _, Mac as _};
 use secrecy::{ExposeSecret as _, SecretString};
 use sha1::Sha1;
-use sha2::{Digest as _, Sha256};
 use subtle::ConstantTimeEq as _;
 
 pub const HEADER: &str = "X-Twilio-Signature";
-
-/// The query parameter that carries the SHA-256 of a non-form body.
-const BODY_HASH_PARAMETER: &str = "bodySHA256";
 
 /// Checks the signature of a form post, comparing in constant time.
 ///
@@ -31,14 +27,6 @@ pub fn validate(auth_token: &SecretString, signature: &str, url: &str, params: &
         valid |= expected.as_bytes().ct_eq(signature.as_bytes());
     }
     valid.into()
-}
-
-/// Checks the signature of a JSON post: only the URL is signed, and its `bodySHA256` parameter covers the body.
-pub fn validate_body(auth_token: &SecretString, signature: &str, url: &str, body: &[u8]) -> bool {
-    let Some(claimed) = body_hash_param(url) else { return false };
-    let actual = hex(&Sha256::digest(body));
-    let same_body: bool = actual.as_bytes().ct_eq(claimed.to_ascii_lowercase().as_bytes()).into();
-    validate(auth_token, signature, url, &[]) && same_body
 }
 
 /// Signs exactly `url`, without trying port variants.
@@ -55,14 +43,6 @@ pub fn sign(auth_token: &SecretString, url: &str, params: &[(String, String)]) -
         mac.update(value.as_bytes());
     }
     BASE64.encode(mac.finalize().into_bytes())
-}
-
-fn body_hash_param(url: &str) -> Option<Cow<'_, str>> {
-    let (_, query) = url.split_once('?')?;
-    let query = query.split('#').next().unwrap_or(query);
-    form_urlencoded::parse(query.as_bytes())
-        .find(|(key, _)| key == BODY_HASH_PARAMETER)
-        .map(|(_, value)| value)
 }
 
 /// Splits a URL into scheme (with `://`), user and host, port (with `:`, or empty), and the rest, byte for
@@ -95,14 +75,6 @@ fn with_port(url: &str) -> Cow<'_, str> {
     }
 }
 
-fn hex(bytes: &[u8]) -> String {
-    bytes
-        .iter()
-        .flat_map(|byte| [byte >> 4, byte & 15])
-        .map(|digit| char::from(b"0123456789abcdef"[usize::from(digit)]))
-        .collect()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -125,10 +97,5 @@ mod tests {
     fn non_url_is_unchanged() {
         assert_eq!(without_port("no url: at all"), "no url: at all");
         assert_eq!(with_port(""), "");
-    }
-
-    #[test]
-    fn hex_is_lowercase_and_zero_padded() {
-        assert_eq!(hex(&[0, 15, 255]), "000fff");
     }
 }

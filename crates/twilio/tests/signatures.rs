@@ -16,7 +16,7 @@ struct Vector {
     name: String,
     auth_token: String,
     url: String,
-    content_type: String,
+
     body: String,
     signature: String,
     valid: bool,
@@ -25,12 +25,7 @@ struct Vector {
 impl Vector {
     fn check(&self) -> bool {
         let token = SecretString::from(self.auth_token.clone());
-        if self.content_type == "application/json" {
-            signature::validate_body(&token, &self.signature, &self.url, self.body.as_bytes())
-        } else {
-            let params = callback::parse_form(self.body.as_bytes());
-            signature::validate(&token, &self.signature, &self.url, &params)
-        }
+        signature::validate(&token, &self.signature, &self.url, &callback::parse_form(self.body.as_bytes()))
     }
 }
 
@@ -96,18 +91,6 @@ fn mutated_vectors_are_rejected() {
     }
 }
 
-#[test]
-fn body_validation_requires_signed_url_with_hash() {
-    let token = SecretString::from("0123456789abcdef0123456789abcdef");
-    let url = "https://chat.example.com/hook?bodySHA256=44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
-    let signature = signature::sign(&token, url, &[]);
-    assert!(signature::validate_body(&token, &signature, url, b"{}"));
-    assert!(!signature::validate_body(&token, &signature, url, b"{ }"));
-    assert!(!signature::validate_body(&token, "AAAAAAAAAAAAAAAAAAAAAAAAAAA=", url, b"{}"));
-    let bare = "https://chat.example.com/hook";
-    assert!(!signature::validate_body(&token, &signature::sign(&token, bare, &[]), bare, b""));
-}
-
 proptest! {
     #[test]
     fn signature_ignores_parameter_order_and_duplicates(
@@ -129,6 +112,6 @@ proptest! {
     fn arbitrary_input_never_panics(url in ".{0,40}", header in ".{0,40}", body in ".{0,20}") {
         let token = SecretString::from("token");
         signature::validate(&token, &header, &url, &callback::parse_form(body.as_bytes()));
-        signature::validate_body(&token, &header, &url, body.as_bytes());
+
     }
 }
