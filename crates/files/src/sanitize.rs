@@ -66,11 +66,11 @@ impl PreparedFile {
     }
 
     pub(crate) fn facts(&self) -> FileMetadata {
-        let SanitizedFile { media_type, full, thumbnail: small, size, duration_ms } = &self.sanitized;
+        let SanitizedFile { media_type, full, thumbnail, size, duration_ms } = &self.sanitized;
         FileMetadata {
             media_type: Some((*media_type).to_owned()),
             bytes: full.len() as i64,
-            small_bytes: small.len() as i64,
+            small_bytes: thumbnail.len() as i64,
             width: size.map(|(width, _)| width.cast_signed()),
             height: size.map(|(_, height)| height.cast_signed()),
             duration_ms: duration_ms.map(u32::cast_signed),

@@ -131,10 +131,10 @@ async fn press(sim: &Sim, index: usize, key: char) {
     };
     if let Some(action) = action {
         form.add("Digits", key);
-        let Script { speech: said, action } = fetch_script(sim, &action, &form).await;
+        let Script { speech, action } = fetch_script(sim, &action, &form).await;
         let mut state = sim.state();
         let call = &mut state.calls[index];
-        call.replies.push(said);
+        call.replies.push(speech);
         call.action = action;
         if call.action.is_some() {
             return;

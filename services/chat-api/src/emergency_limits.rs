@@ -53,10 +53,10 @@ impl EmergencyLimiter {
             Source::Network(network) => shares(network, &secret),
             // Senders can be forged, so all phones together count as one wide network.
             Source::Phone(digits) => [(digits, 1), (0, MAX_ALLOWANCE_MULTIPLIER)]
-                .map(|(digits, times)| NetworkQuota {
+                .map(|(digits, multiplier)| NetworkQuota {
                     network: secret.hash(digits, PHONE_BITS),
-                    multiplier: times,
-                    reserved: times,
+                    multiplier,
+                    reserved: multiplier,
                 })
                 .into(),
         })
@@ -107,16 +107,16 @@ pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> i64
 }
 
 fn shares(network: NetworkKey, secret: &DailySecret) -> Vec<NetworkQuota> {
-    let share = |&(bits, times): &(u32, u32)| {
-        let times = times.min(MAX_ALLOWANCE_MULTIPLIER);
+    let share = |&(bits, multiplier): &(u32, u32)| {
+        let multiplier = multiplier.min(MAX_ALLOWANCE_MULTIPLIER);
         let prefix = match network.supernet(bits) {
             NetworkKey::V4(address) => address.to_bits().into(),
             NetworkKey::V6(upper) => upper >> (64 - bits),
         };
         NetworkQuota {
             network: secret.hash(prefix, bits),
-            multiplier: times,
-            reserved: times.min(MAX_RESERVED),
+            multiplier,
+            reserved: multiplier.min(MAX_RESERVED),
         }
     };
     network.prefixes().iter().map(share).collect()

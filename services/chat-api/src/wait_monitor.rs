@@ -66,14 +66,14 @@ pub fn check_wait(
 ) -> (Option<OutboxEvent>, Option<Timestamp>) {
     let Some(first) = waiting.unanswered.first() else { return (None, None) };
     let Some(wait) = current_wait(waiting, first) else { return (None, None) };
-    let WaitCheck { notice, next_check_at: again_at } = wait.check(settings, now);
+    let WaitCheck { notice, next_check_at } = wait.check(settings, now);
     let event = |notice| chat_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
-    (notice.map(event), again_at)
+    (notice.map(event), next_check_at)
 }
 
 /// Like `check_wait`, for messages added since the last notice.
 pub fn check_added_messages(
-    AddedMessages { waiting, notified_unread: told_unread, is_reminder_due, .. }: &AddedMessages,
+    AddedMessages { waiting, notified_unread, is_reminder_due, .. }: &AddedMessages,
     settings: &NotificationSettings,
     clock: &dyn Clock,
     now: Timestamp,
@@ -82,7 +82,7 @@ pub fn check_added_messages(
     let Some(wait) = current_wait(waiting, first) else { return Default::default() };
     let added = ExtraMessages {
         since: first.created_at.min(now),
-        notified_unread: *told_unread,
+        notified_unread: *notified_unread,
         is_reminder_due: *is_reminder_due,
     };
     let check = wait.check_extra_messages(added, settings, now);
@@ -92,7 +92,7 @@ pub fn check_added_messages(
 
 /// `None` when the wait is over.
 fn current_wait(waiting: &WaitingCustomer, first: &Message) -> Option<Wait> {
-    let WaitingCustomer { conversation: chat, last_reply: last_answer, .. } = waiting;
+    let WaitingCustomer { conversation: chat, last_reply, .. } = waiting;
     let since = chat.waiting_since.filter(|_| chat.status != ConversationStatus::Closed)?;
     Some(Wait {
         since,
@@ -104,9 +104,7 @@ fn current_wait(waiting: &WaitingCustomer, first: &Message) -> Option<Wait> {
             _ => None,
         },
         is_read: chat.seen_by_agent >= chat.last_seq,
-        replied_by_phone: last_answer
-            .as_ref()
-            .and_then(|reply| Some((reply.recipient_id?, reply.created_at))),
+        replied_by_phone: last_reply.as_ref().and_then(|reply| Some((reply.recipient_id?, reply.created_at))),
         last_message_at: chat.last_message_at,
         notice_count: u32::try_from(chat.unassigned_repeat).unwrap_or(0),
     })

@@ -120,7 +120,7 @@ fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
 fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
     let conversation_id = Some(parse_id(&chat.conversation_id, "conversation_id")?);
     let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
-    let in_place_of = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
+    let fallback_type = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
     let facts = NoticeFacts {
         customer_name: optional_text(&chat.customer_name),
         preview: truncate_for_storage(&chat.preview),
@@ -148,7 +148,7 @@ fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification,
     Ok(Notification {
         notice: Notice {
             kind: NoticeKind::Chat(kind),
-            fallback_type: in_place_of,
+            fallback_type,
             only,
             group: chat.group_id.parse().ok(),
             assignee: chat.assignee_id.parse().ok(),

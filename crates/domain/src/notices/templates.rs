@@ -127,9 +127,9 @@ impl<'a> ComposeInput<'a> {
     }
 
     fn format_headline(&self) -> String {
-        if let Some(BundleSummary { customers, oldest_since: longest_since, .. }) = self.bundle {
+        if let Some(BundleSummary { customers, oldest_since, .. }) = self.bundle {
             let urgent = if self.kind.is_urgent() { "URGENT, " } else { "" };
-            return format!("{urgent}{customers} chats waiting, oldest since {longest_since}");
+            return format!("{urgent}{customers} chats waiting, oldest since {oldest_since}");
         }
         let minutes = (self.waiting_s.saturating_add(30) / 60).clamp(1, u32::MAX.into());
         let wait = if minutes < 120 { format!("{minutes} min") } else { format!("{} h", minutes / 60) };

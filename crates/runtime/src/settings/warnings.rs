@@ -95,12 +95,10 @@ fn sender_warning(provider: &SmsProviderSettings) -> Option<SettingsWarning> {
     })
 }
 
-fn misspelling_warning(
-    Misspelling { name, source: place, suggestion: meant }: &Misspelling,
-) -> SettingsWarning {
+fn misspelling_warning(Misspelling { name, source, suggestion }: &Misspelling) -> SettingsWarning {
     SettingsWarning {
         topic: WarningTopic::Names,
-        finding: format!("ignoring unknown setting {name} ({place})"),
-        remedy: format!("Did you mean {meant}?"),
+        finding: format!("ignoring unknown setting {name} ({source})"),
+        remedy: format!("Did you mean {suggestion}?"),
     }
 }

@@ -102,11 +102,9 @@ async fn choose_among_three_chats(db: &Db, [second, number]: [&str; 2]) -> ([Vec
     chats.push(notify_of_new_chat(db, &person).await);
     receive_reply(db, &db.store, &person, "SM2", second).await;
     let asked = settle_with_details(db, &db.store, "SM2").await.unwrap();
-    let SmsReplyOutcome::NeedsChoice { candidates: offered, .. } = &asked.outcome else {
-        panic!("{asked:?}")
-    };
+    let SmsReplyOutcome::NeedsChoice { candidates, .. } = &asked.outcome else { panic!("{asked:?}") };
     let numbers: Vec<_> =
-        offered.iter().map(|(number, candidate)| (*number, candidate.conversation.id)).collect();
+        candidates.iter().map(|(number, candidate)| (*number, candidate.conversation.id)).collect();
     let ids: Vec<_> = chats.iter().map(|chat| chat.conversation_id).collect();
     assert_eq!(numbers, [(1, ids[1]), (2, ids[0]), (3, ids[2])]);
     receive_reply(db, &db.store, &person, "SM3", number).await;

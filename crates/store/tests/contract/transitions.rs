@@ -72,10 +72,10 @@ pub fn callback(
     attempt: AttemptId,
     raw_status: &str,
     status: ProviderStatus,
-    repeat_after: Option<Duration>,
+    retry_after: Option<Duration>,
 ) -> DeliveryChange {
     let now = db.now();
-    let report = StatusReport { retry_after: repeat_after, ..status.into() };
+    let report = StatusReport { retry_after, ..status.into() };
     DeliveryChange {
         attempt_id: attempt,
         end: AttemptEnd { status: Some(raw_status.to_owned()), ..Default::default() },

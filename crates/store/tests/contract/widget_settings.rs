@@ -32,12 +32,12 @@ fn settings_for(name: &str) -> WidgetSettings {
     }
 }
 
-async fn change(db: &Db, name: &str, site: &WidgetSettings, version: i64) -> Option<i64> {
+async fn change(db: &Db, name: &str, settings: &WidgetSettings, version: i64) -> Option<i64> {
     let (entry, event) = (db.audit_entry("site.update"), event(db, "settings_changed"));
     let lease_until = db.in_s(30);
     let change = WidgetSettingsChange {
         business_name: name,
-        settings: site,
+        settings,
         version,
         entry: &entry,
         event: &event,

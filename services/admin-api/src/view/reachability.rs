@@ -65,10 +65,11 @@ pub(crate) enum OfflineReplyState {
 
 impl ReachabilityView {
     pub(crate) fn new(
-        OfflineReplyStatus { channel: way, next, is_text_only, was_shortened, progress }: OfflineReplyStatus,
+        OfflineReplyStatus { channel, next, is_text_only, was_shortened, progress }: OfflineReplyStatus,
         now: Timestamp,
     ) -> Self {
-        let by = if let Some(OfflineReplyProgress::Sent(via, ..)) = progress { Some(via) } else { way.ok() };
+        let by =
+            if let Some(OfflineReplyProgress::Sent(via, ..)) = progress { Some(via) } else { channel.ok() };
         let reason = next.err();
         let next = NextReply {
             by: next.ok(),
@@ -79,11 +80,11 @@ impl ReachabilityView {
         };
         let shortened = was_shortened && matches!(progress, Some(OfflineReplyProgress::Sent(..)));
         let view = Self {
-            can_text: way == Ok(Via::Text),
+            can_text: channel == Ok(Via::Text),
             by,
             state: None,
             at: None,
-            why: way.err().map(explain_undelivered),
+            why: channel.err().map(explain_undelivered),
             shortened,
             next,
         };
@@ -96,7 +97,7 @@ impl ReachabilityView {
                     ..view
                 };
             }
-            Some(OfflineReplyProgress::Waiting(_)) if way.is_err() => return view,
+            Some(OfflineReplyProgress::Waiting(_)) if channel.is_err() => return view,
             Some(OfflineReplyProgress::Waiting(until)) if until.since(now) > GRACE_MAX => {
                 (OfflineReplyState::Night, Some(until))
             }

@@ -35,7 +35,7 @@ impl Hello {
 
 /// Waits for `hello`, then sends `welcome` and the backlog. New events queue in the mailbox meanwhile.
 pub(super) async fn perform_handshake(
-    visit: SessionContext,
+    context: SessionContext,
     mut connection: Connection<TcpStream>,
 ) -> Result<Box<Session>, HandshakeFailure> {
     let hello = match connection.next().await {
@@ -49,8 +49,10 @@ pub(super) async fn perform_handshake(
     };
     connection.guard().mark_greeted();
     // Subscribe before reading, so anything committed after the read reaches the mailbox.
-    let subscription = visit.state.live.rooms.subscribe(visit.conversation_id, connection.guard().mailbox());
-    let view = match run_query(visit.state.store.live_view(visit.conversation_id, hello.token_hash)).await {
+    let subscription =
+        context.state.live.rooms.subscribe(context.conversation_id, connection.guard().mailbox());
+    let view = match run_query(context.state.store.live_view(context.conversation_id, hello.token_hash)).await
+    {
         Ok(Some(view)) => view,
         Ok(None) => return Err((connection, Disconnect::Close(CloseCode::UNAUTHORIZED))),
         Err(problem) => {
@@ -61,20 +63,14 @@ pub(super) async fn perform_handshake(
     let is_revocable = view.is_opened_by_link;
 
     let (view, state) = subscription.settle(view);
-    let hours = BusinessHours::new(visit.state.settings.clone(), visit.state.clock.clone());
-    let sent_seq = send_welcome(&visit, &mut connection, &hello, &view);
+    let hours = BusinessHours::new(context.state.settings.clone(), context.state.clock.clone());
+    let sent_seq = send_welcome(&context, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
     let token_hash = hello.token_hash;
     let mut transcript = Transcript::new(subscription, sent_seq);
     transcript.proven_after = view.proven_after;
-    let mut session = Box::new(Session {
-        context: visit,
-        connection,
-        token_hash,
-        is_revocable,
-        typed_at: None,
-        transcript,
-    });
+    let mut session =
+        Box::new(Session { context, connection, token_hash, is_revocable, typed_at: None, transcript });
     match session.send_up_to(view.last_seq).await {
         Ok(()) => Ok(session),
         Err(end) => Err((session.connection, end)),

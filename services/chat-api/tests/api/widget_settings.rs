@@ -22,7 +22,7 @@ async fn get_with_headers(app: &TestApp, path: &str, headers: &[(&str, &str)]) -
 }
 
 /// Saves the settings as admin-api does.
-async fn save(app: &TestApp, site: &WidgetSettings) {
+async fn save(app: &TestApp, settings: &WidgetSettings) {
     let before = app.store.widget_settings().await.unwrap();
     let entry = AuditEntry::new(&*app.clock, "owner", "site.update");
     let event = OutboxEvent {
@@ -32,7 +32,7 @@ async fn save(app: &TestApp, site: &WidgetSettings) {
     };
     let change = WidgetSettingsChange {
         business_name: &before.business_name,
-        settings: site,
+        settings,
         version: before.version,
         entry: &entry,
         event: &event,

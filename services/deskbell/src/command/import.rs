@@ -30,14 +30,11 @@ pub(super) async fn execute(
     let options = ImportOptions { is_dry_run: command.dry_run, with_settings: command.settings };
     let result =
         shutdown.run_until_cancelled(Box::pin(import(&store, &SystemClock, &command.file, options))).await;
-    let ImportSummary { chats, skipped: passed_over, users, recipients, sections, opt_outs, oldest } = result
-        .context(
-            "the import was stopped. Run the same command again to finish it; nothing is duplicated",
-        )??;
+    let ImportSummary { chats, skipped, users, recipients, sections, opt_outs, oldest } = result.context(
+        "the import was stopped. Run the same command again to finish it; nothing is duplicated",
+    )??;
     print_line(if command.dry_run { "The file is valid. Nothing was changed." } else { "Imported." })?;
-    print_line(format_args!(
-        "New chats: {chats}. Existing chats skipped: {passed_over}. New users: {users}."
-    ))?;
+    print_line(format_args!("New chats: {chats}. Existing chats skipped: {skipped}. New users: {users}."))?;
     print_line(format_args!("Opt-outs and blocked numbers in the file: {opt_outs}."))?;
     if opt_outs == 0 {
         print_line(
@@ -47,7 +44,7 @@ pub(super) async fn execute(
     }
     if command.settings {
         print_line(format_args!("New recipients: {recipients}. Settings sections changed: {sections}."))?;
-        if passed_over > 0 {
+        if skipped > 0 {
             print_line(
                 "Existing users and chats are unchanged. Check for disabled users in Settings > Team.",
             )?;

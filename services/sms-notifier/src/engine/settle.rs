@@ -29,19 +29,19 @@ impl Engine {
 
     fn change_for_completed(
         &self,
-        CompletedAttempt { attempt_id, result: sent }: &CompletedAttempt,
+        CompletedAttempt { attempt_id, result }: &CompletedAttempt,
     ) -> DeliveryChange {
-        let sid = match &sent.outcome {
+        let sid = match &result.outcome {
             SendOutcome::Accepted { sid, .. } => Some(sid.clone()),
             _ => None,
         };
         let end = AttemptEnd {
-            outcome: Some((&sent.outcome).into()),
+            outcome: Some((&result.outcome).into()),
             sid,
-            status: sent.status.clone(),
-            code: sent.code,
+            status: result.status.clone(),
+            code: result.code,
         };
-        self.delivery_change(*attempt_id, end, AttemptEvent::Ended(sent.outcome.clone(), self.jitter()))
+        self.delivery_change(*attempt_id, end, AttemptEvent::Ended(result.outcome.clone(), self.jitter()))
     }
 
     pub(super) fn delivery_change(

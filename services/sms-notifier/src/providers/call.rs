@@ -102,9 +102,9 @@ impl Provider for CallProvider {
 
 /// Builds TwiML that reads `body` aloud. Twilio posts keypresses to `action`.
 pub(crate) fn call_twiml(call: &Delivery, body: &str, action: Option<&Url>) -> String {
-    let CallScript { opening, message: words, closing: ending } = CallScript::parse(body);
-    let parts = [(&opening, None), (&words, call.facts.locale.as_deref()), (&ending, None)];
-    announce(&parts.map(|(words, locale)| Speech { text: words, locale }), action)
+    let CallScript { opening, message, closing } = CallScript::parse(body);
+    let parts = [(&opening, None), (&message, call.facts.locale.as_deref()), (&closing, None)];
+    announce(&parts.map(|(message, locale)| Speech { text: message, locale }), action)
 }
 
 /// Voicemail also picks up, so only a keypress counts as delivered.

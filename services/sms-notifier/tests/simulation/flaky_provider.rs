@@ -87,8 +87,8 @@ impl FlakyProvider {
         let lag = Duration::from_secs(rng.random_range(0..LAG_MAX_S));
         let report_of = |status| {
             let bad = matches!(status, ProviderStatus::Undelivered | ProviderStatus::Failed);
-            let repeat_after = (bad && is_transient).then_some(Duration::ZERO);
-            StatusReport { status, code: bad.then_some(30_008), rejection: None, retry_after: repeat_after }
+            let retry_after = (bad && is_transient).then_some(Duration::ZERO);
+            StatusReport { status, code: bad.then_some(30_008), rejection: None, retry_after }
         };
         for status in [ProviderStatus::Accepted, ProviderStatus::Sent, final_status] {
             let copies = match rng.random_range(0..10) {

@@ -52,10 +52,10 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
     let accepted = world.provider.records.lock().unwrap().accepted.clone();
     let mut counted = count_cap_warnings(&world.store, &accepted).await;
     let (mut known, mut texts) = (HashMap::new(), reminders::SendTimes::new());
-    for Chat { event_id, conversation_id, is_external: stranger } in world.started.clone() {
+    for Chat { event_id, conversation_id, is_external } in world.started.clone() {
         let messages = world.store.messages(conversation_id, 0, 100).await.unwrap().messages;
         let written = world.histories.get(&conversation_id).map_or(1, |history| history.messages);
-        if !stranger && !messages.iter().map(|message| message.seq).eq((1..).take(written)) {
+        if !is_external && !messages.iter().map(|message| message.seq).eq((1..).take(written)) {
             return Err(format!("acknowledged messages in {conversation_id} are missing or duplicated"));
         }
         let deliveries = world.store.conversation_deliveries(conversation_id, PAGE_SIZE).await.unwrap();

@@ -29,8 +29,8 @@ fn at(time: &str) -> Timestamp {
     format!("2026-02-03T{time}Z").parse().unwrap()
 }
 
-fn first(time: &str, is_urgent: bool, is_alerted: bool) -> FirstMessage<'static> {
-    FirstMessage { at: at(time), is_urgent, is_team_notified: is_alerted, locale: None }
+fn first(time: &str, is_urgent: bool, is_team_notified: bool) -> FirstMessage<'static> {
+    FirstMessage { at: at(time), is_urgent, is_team_notified, locale: None }
 }
 
 fn texts(rules: &AutoReplyRules, first: FirstMessage<'_>) -> Vec<String> {

@@ -32,9 +32,7 @@ impl EmailText {
 
     /// Composes an offline reply. It contains nothing the customer wrote, because the address may be a
     /// stranger's.
-    pub fn reply(
-        &CustomerText { business_name, replies: answers, locale, link, .. }: &CustomerText<'_>,
-    ) -> Self {
+    pub fn reply(&CustomerText { business_name, replies, locale, link, .. }: &CustomerText<'_>) -> Self {
         let [subject, reply_prompt, unsubscribe] = match &*language(locale) {
             "es" => [
                 "Respondimos a tu mensaje",
@@ -69,7 +67,7 @@ impl EmailText {
         };
         Self {
             subject: format!("{business_name}: {subject}"),
-            body: format!("{answers}\n\n{reply_prompt}\n{link}?by=mail\n\n{unsubscribe}"),
+            body: format!("{replies}\n\n{reply_prompt}\n{link}?by=mail\n\n{unsubscribe}"),
         }
     }
 

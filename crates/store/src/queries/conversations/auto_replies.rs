@@ -56,10 +56,10 @@ pub(crate) async fn send_due_auto_reply(
             return Ok(Some(advice));
         }
         let facts = facts(conn, &chat, safety_seq).await?;
-        let AutoReplyDecision { reply: say, next_check_at: again_at } =
+        let AutoReplyDecision { reply: say, next_check_at } =
             facts.map(|facts| rules.evaluate(&facts, clock.now())).unwrap_or_default();
         let row = conversations::table.find(id);
-        diesel::update(row).set(conversations::auto_due_at.eq(again_at)).execute(conn).await?;
+        diesel::update(row).set(conversations::auto_due_at.eq(next_check_at)).execute(conn).await?;
         match say {
             Some(reply) => insert_auto_reply(conn, &chat, &reply, clock).await.map(Some),
             None => Ok(None),

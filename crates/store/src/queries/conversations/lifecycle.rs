@@ -48,10 +48,10 @@ pub(crate) async fn change(
         ConversationChange::Reopen => reopen(conn, id, &locked, now).await?,
         ConversationChange::Block => blocking::block_chat(conn, id, now).await?,
     };
-    if let ConversationChange::Close { request_rating: asks, .. } = change
+    if let ConversationChange::Close { request_rating, .. } = change
         && locked.status != ConversationStatus::Closed
     {
-        enqueue::on_close(conn, id, asks, now).await?;
+        enqueue::on_close(conn, id, request_rating, now).await?;
     }
     if claimant(change).is_some()
         || matches!(change, ConversationChange::Assign(_) | ConversationChange::Reopen)

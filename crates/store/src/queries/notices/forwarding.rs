@@ -81,15 +81,8 @@ pub(super) async fn forward(
         // The failure gets a notification of its own.
         ReplyForecast::Undeliverable => false,
     };
-    let before = last_reply.filter(|last| last.recipient_id != Some(sender));
-    Ok(SmsReplyOutcome::Sent {
-        customer,
-        messages,
-        is_confirmed,
-        previous_reply: before,
-        outlook,
-        is_shortened,
-    })
+    let previous_reply = last_reply.filter(|last| last.recipient_id != Some(sender));
+    Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
 }
 
 /// Returns the last reply, unless the customer has written since.

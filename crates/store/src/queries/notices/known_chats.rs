@@ -116,7 +116,7 @@ async fn describe(
             Some(Assignee::Recipient(recipient)) => Some(recipient),
             None => None,
         };
-        let is_own = assignee == Some(phone);
+        let is_claimed_by_sender = assignee == Some(phone);
         // After an outage, an earlier SMS may have been stored later than this one arrived.
         let replied_at: Option<Timestamp> = replied.get(&key).copied().flatten();
         let replied_at = replied_at.min(Some(at));
@@ -130,11 +130,12 @@ async fn describe(
             replied_at,
             is_waiting: chat.waiting_since.is_some(),
             is_newly_urgent: chat.waiting_since.is_some() && chat.urgent_since > replied_at,
-            is_claimed_by_sender: is_own,
+            is_claimed_by_sender,
             is_inactive: if notified.thread == Thread::Dedicated {
                 chat.is_blocked
             } else {
-                (has_teammate && !replied_recently && !is_own) || chat.status == ConversationStatus::Closed
+                (has_teammate && !replied_recently && !is_claimed_by_sender)
+                    || chat.status == ConversationStatus::Closed
             },
             thread: notified.thread,
             name: chat.name,

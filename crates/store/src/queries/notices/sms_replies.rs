@@ -151,8 +151,8 @@ async fn process(
             save_choice(conn, sms, &asked).await?;
             build_prompt(conn, &known, &question, sender.id, (is_held, &to_forward)).await?
         }
-        ReplyAction::Forward { chat, text, needs_receipt: is_confirmed, .. } => {
-            forward(conn, &known, chat, (sender.id, &[(text, &sms.files)]), options, is_confirmed).await?
+        ReplyAction::Forward { chat, text, needs_receipt, .. } => {
+            forward(conn, &known, chat, (sender.id, &[(text, &sms.files)]), options, needs_receipt).await?
         }
         ReplyAction::Select(id) | ReplyAction::Claim(id) => {
             let offered = choice.map_or_else(|| vec![id], |choice| choice.offered);
@@ -289,15 +289,15 @@ async fn build_prompt(
     sender: RecipientId,
     (is_held, earlier): (bool, &[&SmsReplyRow]),
 ) -> QueryResult<SmsReplyOutcome> {
-    let mut offered = Vec::with_capacity(question.shown.len());
+    let mut candidates = Vec::with_capacity(question.shown.len());
     for number in &question.shown {
         let id = question.offered[number - 1];
-        offered.extend(
+        candidates.extend(
             known_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
         );
     }
     Ok(SmsReplyOutcome::NeedsChoice {
-        candidates: offered,
+        candidates,
         held: earlier.len() + usize::from(is_held),
         earlier: earlier.first().map(|sms| sms.files.with_localized_label("en", &sms.body)),
         is_invalid_choice: question.wants_number_only,

@@ -134,7 +134,7 @@ impl PendingReplies {
         now: Timestamp,
         default_country: Country,
     ) -> QueryResult<Option<Self>> {
-        let (visitor_location, asked_seq, asked_at) = visitor_location(conn, chat.id, now).await?;
+        let (visitor_location, asked_seq, customer_wrote_at) = visitor_location(conn, chat.id, now).await?;
         let is_reply_to_text = visitor_location == CustomerPresence::Texting;
         let seen = if is_reply_to_text { chat.seen_by_visitor.min(asked_seq) } else { chat.seen_by_visitor };
         let replies = replies_after(conn, chat.id, row.told_seq.max(seen)).await?;
@@ -154,7 +154,7 @@ impl PendingReplies {
             first_at: first.created_at,
             last_at: last.created_at,
             presence: if text_only.is_some() { CustomerPresence::Texting } else { visitor_location },
-            customer_wrote_at: asked_at,
+            customer_wrote_at,
             is_urgent: chat.is_urgent(now),
             can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
         };

@@ -46,11 +46,10 @@ fn format_outcome<'a>(
         {
             return None;
         }
-        SmsReplyOutcome::Sent {
-            customer, messages, previous_reply: before, outlook, is_shortened, ..
-        } => {
-            let mut notes =
-                before.as_ref().map_or_else(String::new, |message| earlier_reply_note(message, names));
+        SmsReplyOutcome::Sent { customer, messages, previous_reply, outlook, is_shortened, .. } => {
+            let mut notes = previous_reply
+                .as_ref()
+                .map_or_else(String::new, |message| earlier_reply_note(message, names));
             if *is_shortened {
                 notes += &format!(". Texts are shortened to {REPLY_CHARS_MAX} characters plus a link");
             }
@@ -67,22 +66,16 @@ fn format_outcome<'a>(
         SmsReplyOutcome::Closed(customer) => {
             (Some(customer), format!("a teammate closed the chat with {}", full_label(customer)))
         }
-        SmsReplyOutcome::NeedsChoice {
-            candidates: offered,
-            held,
-            earlier,
-            is_invalid_choice: wants_number_alone,
-            is_dropped,
-        } => {
-            let holder = match &offered[..] {
+        SmsReplyOutcome::NeedsChoice { candidates, held, earlier, is_invalid_choice, is_dropped } => {
+            let holder = match &candidates[..] {
                 [(_, only)] => assignee_note(&only.conversation, reply, names),
                 _ => String::new(),
             };
-            let asked = format_prompt(&choice_labels(offered, clock), *held > 0, *wants_number_alone);
+            let asked = format_prompt(&choice_labels(candidates, clock), *held > 0, *is_invalid_choice);
             let dropped = if *is_dropped { "last text discarded; " } else { "" };
             let unsent = earlier.as_deref().map_or_else(String::new, |words| unsent_note(words, *held));
             let asked = format!("{holder}{dropped}{asked}{unsent}");
-            (offered.first().map(|(_, customer)| customer), asked)
+            (candidates.first().map(|(_, customer)| customer), asked)
         }
         SmsReplyOutcome::NoChat if reply.is_in_thread => {
             (None, "not sent. This number has no active chat".to_owned())

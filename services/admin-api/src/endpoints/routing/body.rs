@@ -23,9 +23,8 @@ impl RoutingBody {
     pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await?;
         let Self { groups, urgent, share } = self;
-        let invalid = |InvalidRouting { field, message: must }| {
-            Problem::invalid_field(format!("{pointer}{field}"), must)
-        };
+        let invalid =
+            |InvalidRouting { field, message }| Problem::invalid_field(format!("{pointer}{field}"), message);
         Routing { groups, urgent, share }.validated(&recipients).map_err(invalid)
     }
 }

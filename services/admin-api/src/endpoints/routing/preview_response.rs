@@ -95,7 +95,7 @@ impl RoutingPreviewView {
         let can_notify = channels.reachability(settings, &state.store.recipients().await?).urgent;
         let builder =
             StepBuilder { settings, channels, scenario, link, calling: state.store.call_capability().await? };
-        let is_alerted = can_notify
+        let is_team_notified = can_notify
             && result.rounds[0]
                 .people
                 .iter()
@@ -103,7 +103,7 @@ impl RoutingPreviewView {
         let first = FirstMessage {
             at: scenario.at,
             is_urgent: result.first.urgency.is_some(),
-            is_team_notified: is_alerted,
+            is_team_notified,
             locale: None,
         };
         let (rules, _) = state.store.auto_reply_rules(state.site.default_country).await?;

@@ -72,9 +72,7 @@ const fn allowed() -> bool {
 }
 
 impl From<VersionedWidgetSettings> for WidgetSettingsBody {
-    fn from(
-        VersionedWidgetSettings { business_name, settings: site, version }: VersionedWidgetSettings,
-    ) -> Self {
+    fn from(VersionedWidgetSettings { business_name, settings, version }: VersionedWidgetSettings) -> Self {
         let WidgetAppearance {
             colour,
             position,
@@ -84,13 +82,13 @@ impl From<VersionedWidgetSettings> for WidgetSettingsBody {
             label,
             hidden_on,
             refuses_files,
-        } = site.widget;
+        } = settings.widget;
         let hidden_on = hidden_on.into_iter().map(String::from).collect();
         Self {
             version,
             business_name,
-            allowed_origins: site.allowed_origins.into_iter().map(String::from).collect(),
-            emergency_phone: site.emergency_phone,
+            allowed_origins: settings.allowed_origins.into_iter().map(String::from).collect(),
+            emergency_phone: settings.emergency_phone,
             widget: AppearanceBody {
                 colour,
                 position,
@@ -122,7 +120,7 @@ impl TryFrom<WidgetSettingsBody> for VersionedWidgetSettings {
             files_allowed,
         } = body.widget;
         let trimmed = |text: Option<String>| text.map(|text| text.trim().to_owned());
-        let site = WidgetSettings {
+        let settings = WidgetSettings {
             allowed_origins: parse_unique("allowed_origins", &body.allowed_origins)?,
             emergency_phone: trimmed(body.emergency_phone).filter(|text| !text.is_empty()),
             widget: WidgetAppearance {
@@ -136,8 +134,8 @@ impl TryFrom<WidgetSettingsBody> for VersionedWidgetSettings {
                 refuses_files: !files_allowed,
             },
         };
-        site.validate().map_err(|error| field_error(error.field, &error.expected))?;
-        Ok(Self { business_name, settings: site, version: body.version })
+        settings.validate().map_err(|error| field_error(error.field, &error.expected))?;
+        Ok(Self { business_name, settings, version: body.version })
     }
 }
 

@@ -163,10 +163,10 @@ impl<'a> BusinessImporter<'a> {
         check_times([from])?;
         ensure!(from <= until, "time off can't end before it starts");
         if self.options.with_settings && !self.options.is_dry_run {
-            let instead = covered_by.map(|person| self.recipient(person));
+            let substitute = covered_by.map(|person| self.recipient(person));
             let time_off = TimeOff {
                 id,
-                substitute: instead,
+                substitute,
                 from,
                 until,
                 created_by: created_by.and_then(|user| self.listed_user(user)),

@@ -156,10 +156,10 @@ impl System {
     }
 
     pub async fn cover(&self, staff: usize) {
-        let (from, instead) = (self.clock.now(), Some(self.staff[(staff + 1) % STAFF.len()]));
+        let (from, substitute) = (self.clock.now(), Some(self.staff[(staff + 1) % STAFF.len()]));
         let absence = TimeOff {
             id: TimeOffId::mint(&*self.clock),
-            substitute: instead,
+            substitute,
             from,
             until: from.plus(DAY / 4),
             created_by: None,

@@ -69,9 +69,8 @@ async fn randomize_recipient(
     if rng.random_range(0..3) == 0 {
         let from = now.minus(MINUTE * 20).plus(MINUTE * rng.random_range(0..40));
         let until = from.plus(MINUTE * *[25, 120, 5_000].choose(rng).unwrap());
-        let instead = people.choose(rng).map(|other| other.id).filter(|id| *id != person.id);
-        let time_off =
-            TimeOff { id: TimeOffId::mint(clock), substitute: instead, from, until, created_by: None };
+        let substitute = people.choose(rng).map(|other| other.id).filter(|id| *id != person.id);
+        let time_off = TimeOff { id: TimeOffId::mint(clock), substitute, from, until, created_by: None };
         store.add_time_off(person.id, &time_off, &entry()).await.unwrap();
     }
 }
