@@ -5,12 +5,7 @@ import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { seedChats } from "./sample-data.ts";
 
-test("assignee is notified, and the chat stays highlighted until opened", async ({
-  page,
-  context,
-  server,
-  desk,
-}) => {
+test("assigned chat notifies and is highlighted until opened", async ({ page, context, server, desk }) => {
   const { tom, jonas } = seedChats(desk);
   desk.addAgentReply(tom, "My colleague takes over.", desk.teammate);
   await spyOnNotifications(context, "granted");

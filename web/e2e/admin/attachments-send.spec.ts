@@ -132,11 +132,7 @@ test("failed files can be retried or removed individually", async ({ page, serve
   await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
 
-test("files added while writing a note are sent only after “Attach to reply”", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("files added to a note are sent only after “Attach to reply”", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, PDF);

@@ -41,11 +41,7 @@ test("photo uploads, loads, and is removed without layout shift", async ({ page,
   expect((await frame.boundingBox())?.height).toBe(height);
 });
 
-test("photos open, PDFs download, and recordings play after their URLs expire", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("photos, PDFs, and recordings still open after their URLs expire", async ({ page, server, desk }) => {
   test.slow();
   const [tall, wide] = [await makePhoto(page), await makePhoto(page, 500, 200)];
   const { id } = desk.startChat("Maria", "Hello?");
@@ -112,11 +108,7 @@ test("delete dialog says when files are erased if backups are off", async ({ pag
   );
 });
 
-test("missing file storage hides attachment buttons, and the setting explains why", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("missing file storage hides attachment buttons and explains why", async ({ page, server, desk }) => {
   desk.files.storage = undefined;
   await page.goto(`${server.url}/widget`);
   const allowed = page.getByRole("switch", { name: "Let customers send photos, files, and voice messages" });

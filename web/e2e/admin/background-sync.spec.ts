@@ -63,11 +63,7 @@ async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
   };
 }
 
-test("queued replies send in order and aren't duplicated when the app reopens", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("queued replies send in order and aren't resent on reopening", async ({ page, server, desk }) => {
   const { id, sync } = await queueRepliesAndClose(page, server);
   await sync();
   await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);

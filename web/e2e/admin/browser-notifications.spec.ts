@@ -134,11 +134,7 @@ test("notification prompt appears after the first reply and remembers No", async
   await expect(page.getByText("This browser can only notify you while Deskbell is open")).toBeVisible();
 });
 
-test("Yes requests permission, and sound and notifications toggle independently", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("Yes requests permission; sound and notifications toggle separately", async ({ page, server, desk }) => {
   await spyOnNotifications(page.context(), "default");
   const { maria } = seedChats(desk);
   await page.goto(`${server.url}/inbox/${maria}`);

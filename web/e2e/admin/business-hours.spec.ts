@@ -64,11 +64,7 @@ test("split hours, overnight hours, and holidays can be edited", { tag: "@quick"
   });
 });
 
-test("header shows open status from the saved hours, in the inputs' time format", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("open status uses the saved hours and the inputs' time format", async ({ page, server, desk }) => {
   orgOf(desk).settings.country = "GB";
   // Noon on a Tuesday in New York.
   await page.clock.install({ time: "2030-12-03T17:00:00Z" });
@@ -84,11 +80,7 @@ test("header shows open status from the saved hours, in the inputs' time format"
   await expect(page.getByText("December 25, 2030")).toBeVisible();
 });
 
-test("validation errors appear inline and in the save bar, and block saving", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("errors appear inline and in the save bar, and block saving", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/business`);
   await page.getByLabel("Tuesday from").fill("18:00");
   await expect(saveBar(page)).toContainText("Tuesday: Opening and closing times are the same.");

@@ -83,11 +83,7 @@ test("replying reopens a closed chat", async ({ page, server, desk }) => {
   await expect(page.getByText("Replying reopens it.")).toBeHidden();
 });
 
-test("chat shows customer presence and offers to text the draft after they leave", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat shows presence and offers to text a customer who left", async ({ page, server, desk }) => {
   const { maria, jonas } = seedChats(desk);
   await page.goto(`${server.url}/inbox/${maria}`);
   const away = page.getByText("has left the website");
@@ -108,12 +104,7 @@ test("chat shows customer presence and offers to text the draft after they leave
   await expect(page.getByText("and will see your reply if they return")).toBeVisible();
 });
 
-test("deleting a chat is admin-only and removes it from every tab", async ({
-  page,
-  context,
-  server,
-  desk,
-}) => {
+test("deleting a chat is admin-only and updates every tab", async ({ page, context, server, desk }) => {
   const { maria } = seedChats(desk);
   const other = await context.newPage();
   for (const tab of [page, other]) await tab.goto(`${server.url}/inbox/${maria}`);

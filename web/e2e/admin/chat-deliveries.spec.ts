@@ -7,11 +7,7 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 
 test.use(PHONE);
 
-test("urgent chat with many notifications opens with the customer's message in view", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("many notifications don't push an urgent message out of view", async ({ page, server, desk }) => {
   const { id } = desk.startChat("José", "I smell gas in the cellar", {
     minutesAgo: 60,
     urgent_since: ago(60),

@@ -86,11 +86,7 @@ test("rejected reply can be edited and resent", async ({ page, server, desk }) =
   expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
 });
 
-test("chat recovers from dropped frames, duplicate frames, and disconnects", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat recovers from lost or duplicate frames and disconnects", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Maria", "1");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveText(["1"]);
@@ -216,11 +212,7 @@ test("text typed while a note is saving is preserved", async ({ page, server, de
   await expect(noteBox(page)).toHaveValue("Pays late, calls often");
 });
 
-test("note is saved once when the response is lost, and can then be edited", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("note is saved once despite a lost response and stays editable", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Maria", "Hello?");
   const notes = () =>
     (desk.activity.get(id) ?? []).flatMap((item) => (item.type === "note" ? [item.note.body] : []));
@@ -252,11 +244,7 @@ test("note is saved once when the response is lost, and can then be edited", asy
   expect(notes()).toEqual(["Pays late", "Pays late, but pays"]);
 });
 
-test("chat with 10,000 messages opens at the end and loads history on scroll", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("10,000-message chat opens at the end and loads history on scroll", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Maria", "message 1", { minutesAgo: 20_000 });
   for (let i = 2; i <= 10_000; i += 1) desk.addVisitorMessage(id, `message ${i}`, ago(20_000 - i));
   await page.goto(`${server.url}/inbox/${id}`);

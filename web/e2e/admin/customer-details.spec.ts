@@ -7,11 +7,7 @@ import { seedChats } from "./sample-data.ts";
 
 const LIST_LABELS = "nav[aria-label$=chats] :is(h2, a bdi)";
 
-test("agent sees previous chats, and phone numbers and addresses are linked", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("agent sees previous chats and linked phone numbers and addresses", async ({ page, server, desk }) => {
   desk.me.role = "agent";
   const email = "ada@example.org";
   desk.addAgentReply(
@@ -34,12 +30,7 @@ test("agent sees previous chats, and phone numbers and addresses are linked", as
   await expect(chatPane(page).locator("h1")).toHaveText("A. Whitcombe");
 });
 
-test("reminder is listed under Later, notifies when due, and syncs across devices", async ({
-  page,
-  context,
-  server,
-  desk,
-}) => {
+test("reminder shows under Later, notifies when due, and syncs", async ({ page, context, server, desk }) => {
   const { id } = desk.startChat("Wei", "Hello", { minutesAgo: 5 });
   const other = desk.startChat("Tom", "Hello", { minutesAgo: 9 }).id;
   for (const chat of [other, id]) desk.addAgentReply(chat, "I will ask.", desk.me, undefined, ago(4));

@@ -41,11 +41,7 @@ test("email address can be added as a fallback for texts, and removed", async ({
   await expect.poll(() => sam).toMatchObject({ email: null, email_when: "never" });
 });
 
-test("test results and the log distinguish emails from texts, even after STOP", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("test results and the log tell emails from texts, even after STOP", async ({ page, server, desk }) => {
   const notices = noticesOf(desk);
   notices.canEmail = true;
   const sam = notices.addRecipient("Sam", "+14155552671", {

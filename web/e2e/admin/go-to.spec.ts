@@ -25,11 +25,7 @@ test("palette opens a chat without leaking keystrokes into the current reply", {
   expect(desk.messagesOf(maria)).toHaveLength(1);
 });
 
-test("palette finds closed chats, messages, teammates, and settings from any page", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("palette finds closed chats, messages, teammates, and settings", async ({ page, server, desk }) => {
   seedChats(desk);
   await page.goto(`${server.url}/health`);
   const goTo = async (query: string, group: string, option: string) => {

@@ -226,11 +226,7 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk 
   await expect(page.getByRole("heading", { name: "Live Chat", level: 1 })).toBeVisible();
 });
 
-test("empty inbox shows the install snippet, and a search with no results can be cleared", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("empty inbox shows the snippet, and an empty search can be cleared", async ({ page, server, desk }) => {
   const org = orgOf(desk);
   org.installations = [];
   await page.goto(server.url);

@@ -16,10 +16,7 @@ for (const [name, device, instructions] of [
 ] as const)
   test.describe(() => {
     test.use(device);
-    test(`${name}: install instructions stay on the page after the card is dismissed`, async ({
-      page,
-      server,
-    }) => {
+    test(`${name}: install instructions remain after dismissing the card`, async ({ page, server }) => {
       await page.goto(server.url);
       await expect(card(page)).toContainText(instructions);
       await expectAccessible(page);
@@ -35,10 +32,7 @@ for (const [name, device, instructions] of [
 test.describe("on Android", () => {
   test.use(ANDROID);
 
-  test("Install opens the browser prompt, and declining hides the card for a month", async ({
-    page,
-    server,
-  }) => {
+  test("Install opens the prompt, and declining hides the card for a month", async ({ page, server }) => {
     await page.clock.install();
     await page.goto(server.url);
     await page.evaluate(() => {
@@ -62,11 +56,7 @@ test.describe("on Android", () => {
   });
 });
 
-test("page explains what blocks notifications, and an admin can link their own number", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("page explains blocked notifications; admins can link their number", async ({ page, server, desk }) => {
   const dana = noticesOf(desk).addRecipient("Dana", "+14155552671", { verified: false });
   await page.goto(`${server.url}/phone`);
   await expect(page.getByRole("img", { name: `QR code for ${server.url}/phone` })).toBeVisible();

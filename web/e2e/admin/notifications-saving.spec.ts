@@ -37,11 +37,7 @@ test("main switch saves immediately, while other changes use the save bar and ca
     .toMatchObject({ enabled: false, types, visitor_may_mark_urgent: true, quiet_hours: null });
 });
 
-test("failed save shows an error, reverts the main switch, and keeps form edits", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("failed save shows an error, reverts the switch, and keeps edits", async ({ page, server, desk }) => {
   noticesOf(desk).seed();
   await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();

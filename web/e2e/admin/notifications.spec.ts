@@ -67,11 +67,7 @@ test("out-of-range numbers show client and server errors inline", async ({ page,
   await expect(page.getByText("12 of 40 texts")).toBeVisible();
 });
 
-test("urgent keywords can be added, edited, pasted, and removed per language", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("urgent keywords are added, edited, pasted, and removed by language", async ({ page, server, desk }) => {
   const org = orgOf(desk);
   await page.goto(`${server.url}/notifications/rules`);
   await page.getByText("burst pipe, flooding").click();
@@ -137,11 +133,7 @@ test("quiet hours save only when valid", async ({ page, server, desk }) => {
   await expect.poll(() => org.settings.quiet_hours).toBeNull();
 });
 
-test("quiet hours that vary by day are summarized and replaced only on request", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("per-day quiet hours are summarized and replaced only on request", async ({ page, server, desk }) => {
   orgOf(desk).settings.quiet_hours = {
     time_zone: "America/New_York",
     weekly: { monday: [{ from: "20:00", to: "07:00" }], sunday: [{ from: "00:00", to: "24:00" }] },

@@ -30,11 +30,7 @@ async function primeCache(page: Page, server: FakeAdmin, lastMessage: string): P
   await expect.poll(() => dumpStorage(page)).toContain(`"body":"${lastMessage}","created_at"`);
 }
 
-test("cached chats show their last update time and accept replies offline", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("cached chats show their last update and accept replies offline", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   for (let count = 2; count <= 40; count += 1) desk.addVisitorMessage(id, `Line ${count}`);
   desk.update(id, { visitor_online: true });
@@ -63,11 +59,7 @@ test("cached chats show their last update time and accept replies offline", asyn
   await expect(banner(page)).toBeHidden();
 });
 
-test("messages received just before going offline are cached, even for unopened chats", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("last messages before going offline are cached, even if unopened", async ({ page, server, desk }) => {
   const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
   await primeCache(page, server, "Hello?");
   await expect.poll(() => dumpStorage(page)).toContain('"body":"Hi","created_at"');
@@ -108,11 +100,7 @@ test("server-only actions are disabled while offline", async ({ page, server, de
   for (const control of buttons) await expect(control).toBeEnabled();
 });
 
-test("stalled network shows cached chats without marking them seen until the server responds", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("stalled network shows cached chats and delays marking them seen", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   const release = server.hold();
@@ -217,11 +205,7 @@ for (const [when, trigger] of Object.entries(PURGE_TRIGGERS))
     await expect.poll(() => dumpStorage(page)).not.toMatch(/Ada|Hello/);
   });
 
-test("logout warns about unsent replies, requires a network, and clears storage", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("logout warns of unsent replies, fails offline, and clears storage", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   await page.context().route("**/messages", (route) => route.abort());

@@ -36,11 +36,7 @@ test("offline replies queue, can be canceled, then send once in order and claim 
   expect(desk.find(id).assignee?.id).toBe(desk.me.id);
 });
 
-test("new customer message holds queued replies, and editing keeps their order", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("customer message holds queued replies; editing keeps their order", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Tuesday?");
   await openChat(page, server, id);
   server.crash();
@@ -113,11 +109,7 @@ test("reply queued in two tabs is sent once", async ({ page, server, desk, conte
   expect(messageBodies(desk, id)).toEqual(["Hello?", "one"]);
 });
 
-test("teammate's reply holds only that chat's queue until reviewed, even after a reload", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("teammate's reply holds only that chat's queue, even after a reload", async ({ page, server, desk }) => {
   const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
   const toasts = waitForToastChunk(page);
   await openChat(page, server, ada);
@@ -146,11 +138,7 @@ test("teammate's reply holds only that chat's queue until reviewed, even after a
   await expect.poll(() => messageBodies(desk, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
 });
 
-test("Edit reply restores text and files to the draft, and Discard reply deletes them", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("Edit reply restores text and files, and Discard reply deletes them", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   await openChat(page, server, id);
   await chooseFiles(page, { ...PDF, name: "Old.pdf" });

@@ -84,11 +84,7 @@ test("undelivered reply prompts a call until marked done", async ({ page, server
   await expect(chatPane(page)).toContainText("has left the website. (415) 555-0101 gets no texts.");
 });
 
-test("returning customer isn't flagged as undelivered, and their message shows in the list", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("returning customer's message replaces the undelivered flag", async ({ page, server, desk }) => {
   const id = seedRepliedChat(desk, { reach: UNTEXTABLE, waiting_since: ago(4) });
   await page.goto(`${server.url}/inbox/${id}`);
   const row = page.getByRole("link", { name: /^Boris/ });

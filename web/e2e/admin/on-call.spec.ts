@@ -93,11 +93,7 @@ test("cover can't outlast the shift, and the banner tracks schedule changes", {
   );
 });
 
-test("week off can be swapped, appears in the schedule, and can be canceled", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("week off can be swapped, seen in the schedule, and canceled", async ({ page, server, desk }) => {
   const { dana, ana, banner } = await setUpRotation(page, desk);
   await page.goto(`${server.url}/inbox`);
   await banner.getByRole("button", { name: "Ben is on call" }).click();
@@ -135,11 +131,7 @@ test("week off can be swapped, appears in the schedule, and can be canceled", as
   ).toBeVisible();
 });
 
-test("one day off offers no swap, and an unavailable substitute is flagged", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("one day off offers no swap and flags an unavailable substitute", async ({ page, server, desk }) => {
   const { ben, dana, ana, banner } = await setUpRotation(page, desk);
   onCallOf(desk).absences.push({
     id: randomUUID(),
@@ -184,11 +176,7 @@ test("covering a shift ends when the user's own time off begins", async ({ page,
   await expect(page.getByText("Dec 28, 12:00 AM – 8:00 AM Ana")).toBeVisible();
 });
 
-test("people who are away or can't be texted are flagged after a server hint", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("server hint flags people who are away or can't be texted", async ({ page, server, desk }) => {
   const { ben, dana, ana, banner } = await setUpRotation(page, desk);
   const { tom } = seedChats(desk);
   ana.role = "owner";
@@ -208,11 +196,7 @@ test("people who are away or can't be texted are flagged after a server hint", a
   await assignTo(page, "Ana Away until tomorrow");
 });
 
-test("on-call status is hidden without a rotation, but time off can still be added", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("without a rotation, on-call status is hidden but time off works", async ({ page, server, desk }) => {
   await setUpRotation(page, desk);
   routingOf(desk).routing.groups = [];
   onCallOf(desk).shifts = [];

@@ -74,12 +74,7 @@ test("single session can be logged out", async ({ page, server, desk }) => {
   await expect(rows.filter({ hasText: "This browser" })).toHaveCount(1);
 });
 
-test("two-factor setup verifies a code and shows recovery codes once", async ({
-  page,
-  server,
-  desk,
-  context,
-}) => {
+test("2FA setup verifies a code and shows recovery codes once", async ({ page, server, desk, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto(`${server.url}/profile`);
   await page.getByRole("button", { name: "Set up" }).click();
@@ -176,11 +171,7 @@ for (const [how, prepare] of [
     expect(orgOf(desk).passkeys).toEqual([]);
   });
 
-test("no passkey is added if the user declines or the device already has one", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("declined or duplicate passkey isn't added", async ({ page, server, desk }) => {
   await addVirtualAuthenticator(page);
   await page.goto(`${server.url.replace("127.0.0.1", "localhost")}/profile`);
   const dialog = page.getByRole("dialog", { name: "Add a passkey" });

@@ -69,11 +69,7 @@ test("undelivered test push shows next steps", async ({ page, server }) => {
   await expect(button(page, "Test again")).toBeVisible();
 });
 
-test("re-registers automatically after a lost subscription, key change, or new login", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("re-registers after a lost subscription, key change, or new login", async ({ page, server, desk }) => {
   const pushState = pushStateOf(desk);
   const registeredEndpoints = () =>
     pushState.subscriptions.map(({ endpoint }) => String(endpoint).at(-1)).join();
@@ -118,11 +114,7 @@ test("another user on the same device isn't subscribed automatically", async ({ 
   await expect(button(page, "Turn off")).toHaveCount(0);
 });
 
-test("denied permission unregisters the device and shows how to allow notifications", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("denied permission unregisters the device and shows the fix", async ({ page, server, desk }) => {
   await enablePush(page, server);
   await page.evaluate(() => Object.defineProperty(Notification, "permission", { value: "denied" }));
   await returnToApp(page);
@@ -139,11 +131,7 @@ test("setup promises no notifications while they're off for the business", async
   );
 });
 
-test("registered devices show as inactive while notifications are off for the business", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("devices show as inactive while business notifications are off", async ({ page, server, desk }) => {
   await enablePush(page, server);
   await expect(page.getByText("Push notifications go to all of these devices.")).toBeVisible();
   orgOf(desk).settings = { ...orgOf(desk).settings, enabled: false };

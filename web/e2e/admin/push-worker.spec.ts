@@ -72,11 +72,7 @@ test("pushes that arrive while a page lists notifications stay tappable", async 
   expect(await getShownNotifications(page)).toHaveLength(8);
 });
 
-test("a push is shown even if a page never releases the notification lock", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("push is shown even if a page never releases the notification lock", async ({ page, server, desk }) => {
   await page.goto(server.url);
   await page.evaluate(
     (lock) => void navigator.locks.request(lock, () => new Promise(() => {})),
@@ -147,11 +143,7 @@ test("Claim reports the assignee and offers a retry when offline", async ({ page
   await expect(page).toHaveURL(/\/team$/);
 });
 
-test("open admin panel notifies through the worker, and the push replaces that notification", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("open page notifies through the worker, and the push replaces it", async ({ page, server, desk }) => {
   await page.goto(server.url);
   await getServiceWorker(page);
   await expect.poll(() => desk.live.connections).toBe(1);
@@ -160,11 +152,7 @@ test("open admin panel notifies through the worker, and the push replaces that n
   await pushNewChat(page, server, id);
 });
 
-test("seen frame is resent on open, tap, return to the tab, and reconnect", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("seen frame is resent on open, tap, tab focus, and reconnect", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "My sink leaks");
   desk.markSeenByAgent(id, 1);
   const expectSeenFrame = async () => {
@@ -183,11 +171,7 @@ test("seen frame is resent on open, tap, return to the tab, and reconnect", asyn
   await expectSeenFrame();
 });
 
-test("changed subscription is uploaded only if the device is still registered", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("changed subscription is uploaded only for a registered device", async ({ page, server, desk }) => {
   await page.goto(server.url);
   const worker = await getServiceWorker(page);
   const fresh = { endpoint: "https://fcm.googleapis.com/fcm/send/new", keys: { p256dh: "p", auth: "a" } };

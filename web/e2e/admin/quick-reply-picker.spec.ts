@@ -5,11 +5,7 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 
 const replyField = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 
-test("slash search fills in the customer's name, Enter inserts, and a second Enter sends", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("slash search fills in the name, and Enter inserts, then sends", async ({ page, server, desk }) => {
   desk.quickReplies.replies.push({
     id: randomUUID(),
     title: "Late",
@@ -44,11 +40,7 @@ test("unmatched search isn't sent until Escape turns it into a reply", async ({ 
   await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("/prices on our website");
 });
 
-test("button appends a quick reply to the draft and links admins to the editor", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("button appends a quick reply and links admins to the editor", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await replyField(page).fill("Good morning.");

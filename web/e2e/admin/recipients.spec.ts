@@ -63,11 +63,7 @@ test("duplicate number shows a field error", async ({ page, server, desk }) => {
   expect(noticesOf(desk).recipients).toHaveLength(3);
 });
 
-test("opted-out recipient can be opted in, and unconfirmed recipient can be confirmed", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("recipients can be opted back in and confirmed", async ({ page, server, desk }) => {
   const { old, luis } = noticesOf(desk).seed();
   luis.verified = false;
   await page.goto(`${server.url}/notifications`);
@@ -195,11 +191,7 @@ test("removing a recipient requires confirmation", async ({ page, server, desk }
   expect(noticesOf(desk).recipients.map(({ name }) => name)).toEqual(["Dana Whitfield", "Workshop phone"]);
 });
 
-test("form needs only name, number, and consent, and links a matching teammate", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("form needs only name, number, and consent, and links a teammate", async ({ page, server, desk }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "Add your number" }).click();

@@ -112,11 +112,7 @@ for (const [who, text] of [
     await expectToFit(page);
   });
 
-test("last message, reply field, and send button stay visible above the mobile keyboard", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("last message and composer stay visible above the mobile keyboard", async ({ page, server, desk }) => {
   seedLongContent(desk);
   const chat = [...desk.conversations.values()].find(({ name }) => name === ARABIC_NAME);
   await page.setViewportSize({ width: 360, height: 420 });

@@ -133,11 +133,7 @@ test("teammate's change is merged, with a prompt only on conflict", async ({ pag
   expect((await saved).status()).toBe(200);
 });
 
-test("rotation requires a shift time and is mentioned on the Recipients tab", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("rotation requires a shift time and shows on the Recipients tab", async ({ page, server, desk }) => {
   const { sam } = seedRecipients(desk);
   await page.goto(`${server.url}${PATH}`);
   await clickButton(page, "Set up rotation");

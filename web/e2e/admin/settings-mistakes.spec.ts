@@ -29,11 +29,7 @@ test("phone number can be corrected during setup", async ({ page, server, desk }
     .toEqual(["+14155552671", "+14155550135"]);
 });
 
-test("business hours reject likely AM/PM mistakes but allow overnight ranges", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("business hours reject AM/PM mistakes but allow overnight ranges", async ({ page, server, desk }) => {
   const { version } = orgOf(desk).settings;
   await page.goto(`${server.url}/business`);
   for (const [from, to, hours] of [

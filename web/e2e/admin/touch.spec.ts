@@ -50,11 +50,7 @@ test("focus moves to the opened chat and back to its row", async ({ page, server
   await expect(row).toBeFocused();
 });
 
-test("chat opens at the bottom even if the timeline loads after the messages", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("chat opens at the bottom even if the timeline loads last", async ({ page, server, desk }) => {
   const { jonas } = seedChats(desk);
   const last = page.getByRole("log").getByText("Thursday at 14:00 is yours.");
   await page.route("**/timeline", async (route) => {

@@ -14,11 +14,7 @@ const row = (page: Page, name: string) =>
 const chatStates = (desk: Desk) =>
   [...desk.conversations.values()].map(({ status, assignee }) => [status, assignee?.name]);
 
-test("typing reaches the reply field after clicking a row or the log, even while loading", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("typing after a row or log click starts a reply, even while loading", async ({ page, server, desk }) => {
   const { tom } = seedChats(desk);
   const before = chatStates(desk);
   await page.goto(`${server.url}/inbox`);
@@ -44,11 +40,7 @@ test("typing reaches the reply field after clicking a row or the log, even while
   expect(chatStates(desk)).toEqual(before);
 });
 
-test("after Escape, a single letter is a shortcut but a word is still a reply", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("after Escape, one letter is a shortcut but a word is a reply", async ({ page, server, desk }) => {
   const { jonas } = seedChats(desk);
   const before = chatStates(desk);
   await page.clock.install();
@@ -69,11 +61,7 @@ test("after Escape, a single letter is a shortcut but a word is still a reply", 
   await expect.poll(() => desk.find(jonas).status).toBe("closed");
 });
 
-test("chat that opens after closing another ignores typing until selected", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("automatically opened chat ignores typing until selected", async ({ page, server, desk }) => {
   const { jonas, maria } = seedChats(desk);
   await page.goto(`${server.url}/inbox/${jonas}`);
   await expect(row(page, "Maria Keller")).toBeVisible();
@@ -103,11 +91,7 @@ test("typing with a menu open doesn't select an item", async ({ page, server, de
   expect(desk.find(maria)).toMatchObject({ status: "waiting", assignee: null });
 });
 
-test("note draft stays a note, and text typed into an unloaded chat is kept", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("note draft stays a note, and typing in an unloaded chat is kept", async ({ page, server, desk }) => {
   const { tom } = seedChats(desk);
   await page.route(`**/conversations/${tom}`, () => {});
   await page.goto(`${server.url}/inbox`);

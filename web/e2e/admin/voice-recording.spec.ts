@@ -33,11 +33,7 @@ test("recording can be canceled, deleted, or played and sent", async ({ page, se
   expect(desk.messagesOf(id)[1]?.files?.[0]?.duration_ms).toBeGreaterThan(499);
 });
 
-test("automatically stopped recording stays in its chat with an explanation", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("auto-stopped recording stays in its chat with an explanation", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Maria", "Hello?");
   desk.startChat("Tom", "Hi");
   await page.clock.install();

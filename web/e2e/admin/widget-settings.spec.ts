@@ -78,11 +78,7 @@ test("button label is previewed, length-checked, saved, and undone", async ({ pa
   expect(office.site).toMatchObject({ version: 5, widget: { label: null } });
 });
 
-test("hidden pages are normalized, and an invalid one shows a field error", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("hidden pages are normalized, and invalid ones show a field error", async ({ page, server, desk }) => {
   await page.goto(`${server.url}/widget`);
   for (const typed of ["", "checkout", "/?page_id=12", "https://example.com/%C3%9Cber%20uns/?x=1"]) {
     await page.getByRole("button", { name: "Add page" }).click();
@@ -107,11 +103,7 @@ test("hidden pages are limited to 50", async ({ page, server, desk }) => {
   await expect(page.getByRole("button", { name: "Add page" })).toBeDisabled();
 });
 
-test("detected website is allowed with one click, independent of unsaved edits", async ({
-  page,
-  server,
-  desk,
-}) => {
+test("one click allows a detected website, regardless of unsaved edits", async ({ page, server, desk }) => {
   const office = orgOf(desk);
   office.installations = [makeInstallation("https://shop.harbor.example", 1, false)];
   await page.goto(`${server.url}/widget`);

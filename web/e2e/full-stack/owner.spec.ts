@@ -93,10 +93,7 @@ test("owner adds a recipient, gets a test text, and replies from the SMS link", 
   await phoneContext.close();
 });
 
-test("link page reply arrives once, even if written offline or without JavaScript", async ({
-  browser,
-  harness,
-}) => {
+test("link page reply arrives once, even offline or without JavaScript", async ({ browser, harness }) => {
   const question = `${uniqueMarker()} No hot water`;
   const [visitorContext, visitor] = await startChat(browser, harness, question);
   const [phoneContext, phone] = await openIsolatedPage(browser, PHONE);
@@ -209,10 +206,7 @@ test("link page keeps an unsendable reply and explains the error", async ({ brow
   for (const context of [visitorContext, phoneContext]) await context.close();
 });
 
-test("two agents race to claim one of three chats, and a server crash loses no messages", async ({
-  browser,
-  harness,
-}) => {
+test("two agents race to claim a chat, and a crash loses no messages", async ({ browser, harness }) => {
   test.setTimeout(240_000);
   const [firstContext, first] = await openIsolatedPage(browser);
   const [secondContext, second] = await openIsolatedPage(browser);

@@ -2,11 +2,7 @@
 import { expect, test } from "./harness.ts";
 import { bubbles, collectErrors, logIn, sendReply, startChat } from "./helpers.ts";
 
-test("report counts real chats, and its metrics open them", async ({
-  page,
-  browser,
-  freshHarness: harness,
-}) => {
+test("report counts real chats and links to them", async ({ page, browser, freshHarness: harness }) => {
   const errors = collectErrors(page);
   const [answered, reply, waiting] = ["No hot water", "I can come at five", "The drain is slow"];
   const [answeredContext, visitor] = await startChat(browser, harness, answered);

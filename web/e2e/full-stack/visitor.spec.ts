@@ -109,11 +109,7 @@ test("typing indicators and read receipts work in both directions", async ({ pag
   connection.close();
 });
 
-test("markup in the name, message, and URL is stored and shown as plain text", async ({
-  page,
-  harness,
-  visitor,
-}) => {
+test("markup in the name, message, and URL stays plain text", async ({ page, harness, visitor }) => {
   const [name = "", ...others] = XSS_PAYLOADS;
   const query = encodeURIComponent(XSS_PAYLOADS.join(""));
   await page.goto(`${harness.config.chat}/demo?q='${query}<script>#${query}`);

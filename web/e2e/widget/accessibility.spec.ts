@@ -25,11 +25,7 @@ for (const variant of variants) {
     width = 1280,
     height = 800,
   } = { lang: undefined, ...variant } as Variant;
-  test(`no axe violations ${name}: form, validation, chat, failure, away`, async ({
-    page: tab,
-    server,
-    visitor,
-  }) => {
+  test(`no axe violations in any state ${name}`, async ({ page: tab, server, visitor }) => {
     await tab.clock.install();
     await tab.setViewportSize({ width, height });
     await tab.emulateMedia({ colorScheme: "colorScheme" in variant ? variant.colorScheme : "light" });
@@ -71,11 +67,7 @@ for (const variant of variants) {
   });
 }
 
-test("each message is announced once despite duplicates, reconnects, and reloads", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("duplicates, reconnects, and reloads don't repeat announcements", async ({ page, server, visitor }) => {
   const announcements = await recordAnnouncements(page);
   /** Waits for exactly these announcements since the previous call. */
   const expectAnnouncements = async (expected: string[]) => {
@@ -130,11 +122,7 @@ test("each message is announced once despite duplicates, reconnects, and reloads
   expect(live?.value.value, "what the browser tells the screen reader").toBe("polite");
 });
 
-test("confirmation that arrives before the widget renders is announced", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("confirmation received before the first render is announced", async ({ page, server, visitor }) => {
   const announcements = await recordAnnouncements(page);
   await page.clock.install();
   await page.goto(`${server.url}/demo`);

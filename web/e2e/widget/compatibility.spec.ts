@@ -150,7 +150,7 @@ test("loader parses as ES2017", async ({ request, server }) => {
   parse(loader.replace("import(", "load("), { ecmaVersion: 2017 });
 });
 
-test("browser that can't parse the widget gets a fallback link and no error", async ({
+test("unsupported browser gets a fallback link and no error", async ({
   page: tab,
   server,
   site,
@@ -168,7 +168,7 @@ test("browser that can't parse the widget gets a fallback link and no error", as
   expect(errors).toEqual([]);
 });
 
-test("fallback link uses the website's phone number when the server is down", async ({
+test("fallback uses the site's number when the server is down", async ({
   page: tab,
   server,
   site,

@@ -72,11 +72,7 @@ test("stalled connection doesn't lose or duplicate messages", async ({ server, p
   expect(messages.indexOf("second")).toBeLessThan(messages.indexOf("third"));
 });
 
-test("messages fall back to HTTP without duplicates when WebSockets are blocked", async ({
-  server,
-  page,
-  visitor,
-}) => {
+test("blocked WebSockets fall back to HTTP without duplicates", async ({ server, page, visitor }) => {
   server.chat.blockSockets = true;
   server.chat.terminateSockets();
   await page.clock.runFor(2_000);
@@ -91,11 +87,7 @@ test("messages fall back to HTTP without duplicates when WebSockets are blocked"
   expect((await visitor.bubbles()).sort()).toEqual(["first", "fourth", "second", "third"]);
 });
 
-test("Retry sends once, keeps focus, and exposes the result to screen readers", async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("Retry sends once, keeps focus, and has an accessible result", async ({ server, visitor, page }) => {
   server.crash();
   await visitor.send("second");
   const retry = page.getByRole("button", { name: "Retry" });

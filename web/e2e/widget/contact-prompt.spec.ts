@@ -57,11 +57,7 @@ test("prompt survives reloads until skipped and can be reopened", async ({ page,
 });
 
 for (const reloads of [false, true])
-  test(`number is queued while offline${reloads ? ", also over a reload" : ""}`, async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test(`number is queued offline${reloads ? " across a reload" : ""}`, async ({ page, server, visitor }) => {
     await visitor.open();
     await visitor.sendFirstMessage();
     await expect(visitor.replyChannelHint).toHaveText("We'll reply here.");
@@ -142,11 +138,7 @@ test("pre-chat form asks for email when email is the only channel", async ({ pag
   await expect(visitor.replyChannelHint).toContainText("we'll email you at boris@example.com.");
 });
 
-test("email takes priority over a landline, and a mobile number over email", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("mobile number outranks email, and email outranks a landline", async ({ page, server, visitor }) => {
   const tap = (name: string) => page.getByRole("button", { name }).click();
   server.chat.info.answers_by = ["text", "mail"];
   server.chat.landlines = ["(415) 555-0199"];
@@ -189,11 +181,7 @@ test("details from identify() are sent without implying consent", async ({ page,
   expect(server.chat.contactChanges).toEqual([]);
 });
 
-test("pre-chat form shows the carrier consent text and sends consent after the chat starts", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("pre-chat form shows the consent text and records consent", async ({ page, server, visitor }) => {
   const text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
   Object.assign(server.chat.info, { contact_first: true, text_terms });
   await visitor.open();

@@ -140,11 +140,7 @@ test("email field accepts a pasted address with surrounding text", async ({ serv
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual(["Help"]);
 });
 
-test("details rejected by the server return to the form with the message", async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("rejected details return to the form with the message", async ({ server, visitor, page }) => {
   server.rejections.push({
     status: 422,
     body: { code: "invalid_body", errors: [{ pointer: "/phone", message: "?" }] },
@@ -165,11 +161,7 @@ test("details rejected by the server return to the form with the message", async
     await expect(page.locator(field)).toHaveValue(typed);
 });
 
-test("new replies keep the scroll position and offer a jump to the latest", async ({
-  server,
-  visitor,
-  page,
-}) => {
+test("new replies keep the scroll position and offer a jump button", async ({ server, visitor, page }) => {
   await visitor.startChat();
   for (let i = 0; i < 20; i += 1) server.chat.addAgentReply(`Line ${i}`);
   await expect(page.locator(".bubble")).toHaveCount(21);

@@ -85,12 +85,7 @@ test("removed listener stops firing", async ({ page, visit, visitor }) => {
   await expect.poll(() => logged).toEqual(["Opened for the first time", "closed", "closed"]);
 });
 
-test("custom chat button opens the widget and shows the unread count", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("custom button opens the chat and shows the unread count", async ({ page, server, visit, visitor }) => {
   await visit(example("Custom chat button"));
   server.chat.info.contact_first = false;
   const launcher = page.getByRole("button", { name: "Ask us" });

@@ -12,12 +12,7 @@ const test = base.extend<{ visit(path: string, html?: string, attributes?: strin
     }),
 });
 
-test("#chat link opens the widget repeatedly without scrolling or navigating", async ({
-  page,
-  site,
-  visit,
-  visitor,
-}) => {
+test("#chat link works repeatedly and never scrolls or navigates", async ({ page, site, visit, visitor }) => {
   await visit("/", '<p style="height: 3000px"></p>');
   await page.evaluate(`document.body.insertAdjacentHTML("beforeend", '<a href="/#chat"><b>Ask</b></a>')`);
   const link = page.getByRole("link", { name: "Ask", exact: true });
@@ -34,12 +29,7 @@ test("#chat link opens the widget repeatedly without scrolling or navigating", a
   expect(page.url()).toBe(`${site.url}/`);
 });
 
-test("navigating to #chat opens the widget via link, router, or hash change", async ({
-  page,
-  site,
-  visit,
-  visitor,
-}) => {
+test("#chat opens the widget via link, router, or hash change", async ({ page, site, visit, visitor }) => {
   await visit("/prices");
   await visit("/", '<a href="/prices?from=mail#chat">Ask</a>');
   for (const [navigate, expectedPath] of [
@@ -80,12 +70,7 @@ test("page's own #chat anchor takes precedence", async ({ page, visit, visitor }
   await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
 });
 
-test("prefilled message is a draft and never overwrites typed text", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("prefill is a draft and never overwrites typed text", async ({ page, server, visit, visitor }) => {
   await visit("/", '<button id="ask">Ask</button><script>ask.onclick = deskbell.open</script>');
   const prefill = (message: string) => page.evaluate(`deskbell.open({ message: "${message}" })`);
   const field = page.locator("#body");
@@ -118,12 +103,7 @@ test("unavailable notice shows even when the button is hidden", async ({ page, s
   await expect(visitor.button).toBeVisible();
 });
 
-test("button label opens the widget and changes when a reply arrives", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("button label opens the widget and changes on a reply", async ({ page, server, visit, visitor }) => {
   server.appearance.label = "<b>Ask</b> us";
   await visit("/", "<h1>Shop</h1>");
   const label = page.locator("deskbell-chat .label p");
@@ -205,12 +185,7 @@ for (const [attributes, side] of [
   });
 }
 
-test("hidden pages never show the button but can still open the widget", async ({
-  page,
-  server,
-  visit,
-  visitor,
-}) => {
+test("hidden pages have no button but can open the widget", async ({ page, server, visit, visitor }) => {
   server.appearance = { hiddenOn: ["/shop"], label: "Ask us" };
   let release = () => {};
   const gate = new Promise<void>((resolve) => {

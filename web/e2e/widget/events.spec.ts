@@ -57,12 +57,7 @@ test("started fires only after the server has the message", async ({ page, serve
   await expect.poll(() => receivedEvents(page)).toEqual(["opened", "closed", "opened", "started"]);
 });
 
-test("answered fires for a reply received while away, but not for one already read", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("answered fires for a missed reply, but not for a read one", async ({ page, server, site, visitor }) => {
   await visitor.startChat();
   await expect.poll(() => server.chat.connections).toBe(1);
   server.chat.addAgentReply("Yes");

@@ -33,12 +33,7 @@ for (const [how, tag] of Object.entries(TAGS)) {
   });
 }
 
-test("script URL takes precedence over a misconfigured server URL", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("script URL overrides a misconfigured server URL", async ({ page, server, site, visitor }) => {
   Object.assign(server.appearance, { src: `${site.url}/wrong/widget.js` });
   site.addPage("/", plainPage(`<script src="${server.url}/widget.js"></script>`));
   await page.goto(site.url);
@@ -66,12 +61,7 @@ function collectWarnings(page: Page): string[] {
   return warnings;
 }
 
-test("common variants of attribute names and values are accepted", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("common attribute name and value variants are accepted", async ({ page, server, site, visitor }) => {
   const warnings = collectWarnings(page);
   const attributes =
     'data-color="red" data-position="Bottom-Left" data-offset-x="40px" data-lang="de" data-theme="Dark"';
@@ -92,12 +82,7 @@ test("common variants of attribute names and values are accepted", async ({
   expect(warnings).toEqual([]);
 });
 
-test("invalid settings warn once, and plugin attributes are ignored", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("invalid settings warn once; plugin attributes are ignored", async ({ page, server, site, visitor }) => {
   const warnings = collectWarnings(page);
   const attributes = 'data-colour="brand" data-cfasync="false" data-location="footer" data-position="top"';
   site.addPage("/", plainPage(`<script src="${server.url}/widget.js" ${attributes}></script>`));

@@ -18,12 +18,7 @@ for (const [how, capture] of [
   ["on their way up", false],
   ["on their way down", true],
 ] as const) {
-  test(`page that intercepts key and wheel events ${how} gets none from the widget`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`key and wheel events don't reach the page ${how}`, async ({ page, server, site, visitor }) => {
     const script = `<script>window.heard = [];
       for (const type of ["keydown", "keypress", "keyup", "wheel", "paste"])
         document.addEventListener(type, (event) => {
@@ -130,12 +125,7 @@ for (const [what, trap] of Object.entries(FOCUS_TRAPS)) {
 }
 
 for (const ending of ["close()", "remove()"]) {
-  test(`draft and scroll position survive a <dialog> opening and ending with ${ending}`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`draft and scroll position survive dialog.${ending}`, async ({ page, server, site, visitor }) => {
     site.addPage("/", pageWithWidget(server, `<dialog id="offer">${MODAL_CONTENT}</dialog>`));
     await page.goto(site.url);
     await visitor.startChat();
@@ -171,12 +161,7 @@ test("Enter and Escape are ignored during IME composition", async ({ page, serve
   await expect(page.locator(".bubble")).toHaveText([/sink/, "水漏れです"]);
 });
 
-test("host page fields get focus events when focus moves to or from the widget", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("host fields get focus events to and from the widget", async ({ page, server, site, visitor }) => {
   const script = `<script>window.heard = [];
     for (const type of ["focusin", "focusout"]) document.addEventListener(type, () => heard.push(type))</script>`;
   site.addPage("/", pageWithWidget(server, '<input aria-label="Street">', script));

@@ -114,11 +114,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
   test.describe(`on a ${device}`, () => {
     test.use(options);
     for (const wait of [0, 1_500]) {
-      test(`no layout shift on load or open with the widget chunk delayed ${wait} ms`, async ({
-        page,
-        server,
-        visitor,
-      }) => {
+      test(`no layout shift with the widget chunk delayed ${wait} ms`, async ({ page, server, visitor }) => {
         server.addPage(
           "/",
           '<!doctype html><meta name="viewport" content="width=device-width"><title>Shop</title><script src="/widget.js" async></script><body><h1>Shop</h1><p>Things',
@@ -147,11 +143,7 @@ for (const [device, options] of Object.entries({ desktop: {}, phone: PHONE })) {
 }
 
 for (const width of [1280, 360])
-  test(`slow response doesn't shift the widget's layout at ${width} px`, async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test(`slow response causes no layout shift at ${width} px`, async ({ page, server, visitor }) => {
     await page.setViewportSize({ width, height: 800 });
     let release = () => {};
     server.gate = new Promise((resolve) => {
@@ -214,11 +206,7 @@ test("business name stays next to the avatar in right-to-left layouts", async ({
   expect((avatar?.x ?? 0) - nameRight).toBeCloseTo(12);
 });
 
-test("urgent checkbox and Send don't overlap the draft in either text direction", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("urgent checkbox and Send don't overlap the draft in LTR or RTL", async ({ page, server, visitor }) => {
   await page.addInitScript('(window.deskbell ||= []).push(["update", { locale: "ar" }])');
   await page.goto(`${server.url}/demo`);
   await visitor.startChat("مرحبا");

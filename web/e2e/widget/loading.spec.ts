@@ -57,11 +57,7 @@ test("widget opens and closes by keyboard", async ({ page, server, visitor }) =>
   await expect(visitor.button).toHaveAttribute("aria-expanded", "false");
 });
 
-test("first field is focused on render, without a delay that could steal focus", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("first field is focused immediately on render", async ({ page, server, visitor }) => {
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
   await page.clock.pauseAt(Date.now() + 60_000);

@@ -38,12 +38,7 @@ test("widget stays open across pages without stealing focus", async ({ page, ser
   await expect(page.locator("#body")).toBeFocused();
 });
 
-test("pagehide closes the socket, and pageshow picks up changes from other pages", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("pagehide closes the socket, and pageshow catches up", async ({ page, server, site, visitor }) => {
   const dispatchTransition = transitionDispatcher(page);
   serveTwoPages(site, server);
   await page.goto(site.url);
@@ -96,12 +91,7 @@ const PAGE_SWAP_LIBRARIES = {
 };
 
 for (const [name, head] of Object.entries(PAGE_SWAP_LIBRARIES)) {
-  test(`${name} navigation keeps a single widget, forward and back`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`${name} navigation keeps one widget, forward and back`, async ({ page, server, site, visitor }) => {
     serveTwoPages(site, server, head(site));
     await page.goto(site.url);
     await visitor.startChat();
@@ -119,12 +109,7 @@ for (const [name, head] of Object.entries(PAGE_SWAP_LIBRARIES)) {
 test.describe("on a phone", () => {
   test.use(PHONE);
 
-  test("Back closes the full-screen widget and preserves router state", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("Back closes the widget and preserves router state", async ({ page, server, site, visitor }) => {
     serveTwoPages(site, server);
     await page.goto(site.url);
     await followLink(page, "Prices");
@@ -141,12 +126,7 @@ test.describe("on a phone", () => {
     await expect(page.locator("h1")).toHaveText("Shop");
   });
 
-  test("minimizing removes the history entry, even after a reload", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("minimizing removes the history entry, even after reload", async ({ page, server, site, visitor }) => {
     serveTwoPages(site, server);
     await page.goto(site.url);
     await followLink(page, "Prices");
@@ -161,12 +141,7 @@ test.describe("on a phone", () => {
     await expect(page.locator("h1")).toHaveText("Shop");
   });
 
-  test("link to # opens the widget, and closing it doesn't trigger a Turbo visit", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("# link opens the widget; closing causes no Turbo visit", async ({ page, server, site, visitor }) => {
     const body =
       '<input aria-label="Street"><a href="#" data-turbo="false" onclick="deskbell.open()">Ask</a>';
     site.addPage("/", pageWithWidget(server, body, PAGE_SWAP_LIBRARIES.Turbo(site)));

@@ -41,11 +41,7 @@ test("numbers read left to right in Arabic", async ({ page, server, site, visito
     expect(await digitsInVisualOrder(page.locator(selector)), selector).toBe("+14155550142");
 });
 
-test("phone numbers in replies become unbroken links, and other numbers don't", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("only phone numbers in replies become links, and they don't wrap", async ({ page, server, visitor }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/demo`);
   await visitor.startChat(`I am on ${NUMBER}`);

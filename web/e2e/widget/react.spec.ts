@@ -32,12 +32,7 @@ test("widget in a layout renders nothing on the server and survives navigation",
   await expect(page.locator(".avatar")).toHaveCSS("background-color", "rgb(11, 92, 138)");
 });
 
-test("logout clears the chat; guests and pages with unknown login state keep it", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("logout clears the chat; guest or unknown state keeps it", async ({ page, server, site, visitor }) => {
   await serve(site, server);
   const bubbles = page.locator(".bubble");
   const startChat = async (path: string) => {
@@ -67,7 +62,7 @@ for (const [names, loads] of [
   ["deskbell", true],
   ["another", false],
 ] as const) {
-  test(`with trusted-types limited to "${names}", the site ${loads ? "has the chat" : "works without it"}`, async ({
+  test(`trusted-types ${names} ${loads ? "allows" : "blocks only"} the chat`, async ({
     page,
     server,
     site,

@@ -9,12 +9,7 @@ import {
   PDF,
 } from "../widget-attachments.ts";
 
-test("agent's files appear even if their frame is missed, and disappear when removed", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("files appear despite a missed frame and can be removed", async ({ page, server, site, visitor }) => {
   await page.clock.install();
   await openWidget({ server, site, visitor });
   await visitor.sendFirstMessage();
@@ -59,12 +54,7 @@ test("expired file URLs are refreshed on the first tap", async ({ page, server, 
   await expect(await tab).toHaveURL(picture.url ?? "");
 });
 
-test("strict CSP still shows photos and replaces the player with a link", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("strict CSP shows photos and swaps the player for a link", async ({ page, server, site, visitor }) => {
   const chat = server.url;
   const policy = `default-src 'none'; script-src ${chat}; connect-src ${chat} ${chat.replace("http", "ws")}; require-trusted-types-for 'script'`;
   await openWidget({ server, site, visitor }, { "Content-Security-Policy": policy });

@@ -121,11 +121,7 @@ test("hidden widget stays disconnected until shown", async ({ page, server, visi
   await expect.poll(() => server.chat.connections).toBe(1);
 });
 
-test("strings missing from another release's locale file fall back to English", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("strings missing from a locale file fall back to English", async ({ page, server, visitor }) => {
   const body = 'export const words = { hello: "Moin" }';
   await page.route("**/widget/words-de-*", (route) =>
     route.fulfill({ body, contentType: "text/javascript" }),

@@ -28,12 +28,7 @@ test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, 
   ).toEqual(["My code is 4711"]);
 });
 
-test("reset() clears the chat in every tab, even before the widget loads", async ({
-  page,
-  server,
-  visitor,
-  context,
-}) => {
+test("reset() clears every tab, even before the widget loads", async ({ page, server, visitor, context }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.startChat();
   const other = await context.newPage();
@@ -123,12 +118,7 @@ test("unsent messages go out before the next visitor's chat starts", async ({ pa
   await expect.poll(() => stored).toEqual(["From Ann", "From Ben"]);
 });
 
-test("delayed reset event in a background tab keeps the next visitor's chat", async ({
-  page,
-  server,
-  visitor,
-  context,
-}) => {
+test("late reset in a background tab keeps the next chat", async ({ page, server, visitor, context }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.startChat("From Ann");
   const backgroundTab = await context.newPage();
@@ -155,11 +145,7 @@ test("delayed reset event in a background tab keeps the next visitor's chat", as
   await expect(page.locator(".bubble")).toHaveText(["From Ben"]);
 });
 
-test("response that arrives after reset() does not restore the old chat", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("response arriving after reset() doesn't restore the old chat", async ({ page, server, visitor }) => {
   await page.goto(`${server.url}/demo`);
   await visitor.open();
   await expect(page.locator("[name=urgent]")).toBeVisible();

@@ -76,12 +76,7 @@ test("link opens the chat when storage is blocked", async ({ page, server, visit
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...MESSAGES, "Fine"]);
 });
 
-test("another chat's draft and outbox don't leak into the linked chat, even across tabs", async ({
-  page,
-  context,
-  server,
-  visitor,
-}) => {
+test("drafts and outboxes don't leak into a linked chat", async ({ page, context, server, visitor }) => {
   await context.route("**/conversations", (route) => route.abort());
   await page.goto(`${server.url}/chat`);
   await visitor.sendFirstMessage("Unsent");
@@ -145,11 +140,7 @@ for (const [locale, colorScheme] of [
   ["de", "light"],
   ["ar", "dark"],
 ] as const)
-  test(`no axe violations in ${locale}, ${colorScheme}: link, chat, contact prompt`, async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test(`no axe violations in any state in ${locale}, ${colorScheme}`, async ({ page, server, visitor }) => {
     server.chatPage.locale = locale;
     server.chat.info.text_terms = { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` };
     await page.emulateMedia({ colorScheme });
@@ -164,12 +155,7 @@ for (const [locale, colorScheme] of [
     await expectAccessible(page);
   });
 
-test("tab doesn't restore a chat that another tab is still clearing", async ({
-  page,
-  context,
-  server,
-  visitor,
-}) => {
+test("tab doesn't restore a chat another tab is clearing", async ({ page, context, server, visitor }) => {
   await context.route("**/conversations", (route) => route.abort());
   await page.goto(`${server.url}/chat`);
   await visitor.sendFirstMessage("Unsent");

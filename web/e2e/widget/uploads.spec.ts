@@ -39,10 +39,7 @@ test("photo without text starts a chat, shows immediately, and is marked sent on
   await expectAccessible(page);
 });
 
-test("photo is resized, rotated, and stripped of location data, even if sent immediately", async ({
-  page,
-  server,
-}) => {
+test("immediately sent photo is resized, rotated, and stripped of GPS data", async ({ page, server }) => {
   await chooseFiles(page, withExif(await makeJpeg(page, 4000, 3000), "12 Harbor Street"));
   await page.locator("#body").fill("Here is the leak");
   await page.keyboard.press("Enter");
@@ -79,11 +76,7 @@ test("photo survives reloads and network loss, and arrives once", async ({ page,
   await expect(page.locator(".tray li")).toHaveCount(0);
 });
 
-test("rejected file shows an error and can be retried or removed, while the text stays sent", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("rejected file can be retried or removed; its text stays sent", async ({ page, server, visitor }) => {
   server.files.rejections = [
     { status: 503, code: "files_full" },
     { status: 415, code: "unreadable_file" },
@@ -104,10 +97,7 @@ test("rejected file shows an error and can be retried or removed, while the text
   await expect(page.getByText("The PDF didn't come through.")).toBeVisible();
 });
 
-test("unsupported files, HEIC, and more than ten files are rejected before sending", async ({
-  page,
-  server,
-}) => {
+test("unsupported files, HEIC, and over ten files are rejected before sending", async ({ page, server }) => {
   await chooseFiles(page, Buffer.from("<html>"));
   await expect(page.getByRole("alert")).toContainText("This file isn't a supported photo or PDF.");
   await chooseFiles(page, Buffer.from("\0\0\0\x18ftypheic"));
@@ -142,11 +132,7 @@ test("files can be dropped and pasted, and copied text pastes as text", async ({
   await expect(page.locator(".tray li")).toHaveText(["drop.pdf", "paste.pdf"]);
 });
 
-test("failed files chunk shows an error and placeholders, and loses nothing", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("failed chunk shows an error and placeholders, and loses nothing", async ({ page, server, visitor }) => {
   await visitor.sendFirstMessage("Hello");
   await page.route("**/widget/files-*", (route) => route.abort());
   server.chat.addAgentReply("", [server.files.create("photo", await makeJpeg(page))]);

@@ -16,11 +16,7 @@ test.beforeEach(async ({ page, server, visitor }) => {
   await visitor.open();
 });
 
-test("verified customer skips the contact prompt and keeps their chat, separate from the next customer's", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("verified customers skip the prompt and keep separate chats", async ({ page, server, visitor }) => {
   await logIn(page, ZOE);
   await visitor.sendFirstMessage();
   await expect(visitor.replyChannelHint).toContainText(ZOE.email);

@@ -10,12 +10,7 @@ for (const style of [
   "contain: paint",
   "perspective: 900px",
 ]) {
-  test(`button stays in its corner on a long page whose body has ${style}`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`button stays in its corner when the body has ${style}`, async ({ page, server, site, visitor }) => {
     site.addPage(
       "/",
       pageWithWidget(server, "<h1>Shop</h1>", `<style>body { height: 4000px; ${style} }</style>`),
@@ -32,11 +27,7 @@ const computedStyle = (element: Locator, name: string) =>
   element.evaluate((element, name) => getComputedStyle(element).getPropertyValue(name), name);
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test(`button, icon, and widget have borders in forced ${colorScheme} colors`, async ({
-    page,
-    server,
-    visitor,
-  }) => {
+  test(`forced ${colorScheme} colors outline button, icon, and widget`, async ({ page, server, visitor }) => {
     await page.emulateMedia({ forcedColors: "active", colorScheme });
     await page.goto(`${server.url}/demo`);
     await visitor.open();
@@ -80,11 +71,7 @@ test("widget can be used and closed at 400% zoom", async ({ page, server, visito
   await expect(visitor.panel).toBeHidden();
 });
 
-test("composer shrinks to one row above the keyboard, keeping the sent message visible", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("composer shrinks above the keyboard to show the sent message", async ({ page, server, visitor }) => {
   await page.setViewportSize({ width: 360, height: 330 });
   await page.goto(`${server.url}/demo`);
   await visitor.startChat();
@@ -93,12 +80,7 @@ test("composer shrinks to one row above the keyboard, keeping the sent message v
   expect((await page.locator(".box").boundingBox())?.height).toBeLessThan(60);
 });
 
-test("white brand color adds an outline to Send and visitor bubbles", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("white brand color outlines Send and visitor bubbles", async ({ page, server, site, visitor }) => {
   server.appearance.colour = "#fff";
   site.addPage("/", pageWithWidget(server));
   await page.goto(site.url);
@@ -107,11 +89,7 @@ test("white brand color adds an outline to Send and visitor bubbles", async ({
     await expect(page.locator(selector)).toHaveCSS("box-shadow", /1px inset/);
 });
 
-test("replies are announced while the widget is closed, and the button keeps its name", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("closed widget announces replies, and the button keeps its name", async ({ page, server, visitor }) => {
   const announcements = await recordAnnouncements(page);
   await page.goto(`${server.url}/demo`);
   await visitor.startChat();

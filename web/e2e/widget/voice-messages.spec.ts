@@ -54,12 +54,7 @@ test("recording can be previewed and sent without text on the standalone page", 
   ]);
 });
 
-test("Cancel and Delete release the microphone and discard the recording", async ({
-  page,
-  server,
-  site,
-  visitor,
-}) => {
+test("Cancel and Delete free the microphone and discard audio", async ({ page, server, site, visitor }) => {
   await openWidget({ server, site, visitor });
   await startRecording(page);
   await expect.poll(() => countStoredFiles(page)).toBe(1);
@@ -108,12 +103,7 @@ test.describe("without microphone permission", () => {
     await expect(page.locator("#body")).toBeFocused();
   });
 
-  test("hides the microphone button when Permissions-Policy blocks it", async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test("Permissions-Policy can hide the microphone button", async ({ page, server, site, visitor }) => {
     await openWidget({ server, site, visitor }, { "Permissions-Policy": "microphone=()" });
     await expect(page.locator(".box > .icon")).toHaveAccessibleName("Photo or PDF");
   });

@@ -88,11 +88,7 @@ test("header hides availability while a message cannot be sent", async ({ page, 
   await expect(page.locator(".who")).toContainText("Connecting…");
 });
 
-test("urgent after-hours chat shows whether the team is being notified", async ({
-  page,
-  server,
-  visitor,
-}) => {
+test("urgent after-hours chat shows whether the team is notified", async ({ page, server, visitor }) => {
   server.chat.info = { ...server.chat.info, open: false, open_again_at: "2030-01-07T08:00:00Z" };
   server.chat.setStatus({ open: false, open_again_at: "2030-01-07T08:00:00Z", alerted: true, agent: null });
   await page.goto(`${server.url}/demo`);
