@@ -109,13 +109,13 @@ interface Fixtures {
 }
 
 export const test = base.extend<Fixtures>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
   server: async ({}, use) => {
     const server = await FakeServer.listen();
     await use(server);
     await server.close();
   },
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
   site: async ({}, use) => {
     const site = await FakeServer.listen();
     await use(site);

@@ -8,11 +8,11 @@ test("audit log shows the actor and changed values, with filters and pagination"
   server,
   desk,
 }) => {
-  const office = orgOf(desk);
-  office.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 1 });
+  const org = orgOf(desk);
+  org.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 1 });
   for (let index = 0; index < 130; index += 1)
-    office.addAuditEntry("conversation.claim", {}, { minutesAgo: 10 + index, actor: "luis@harbor.example" });
-  office.addAuditEntry(
+    org.addAuditEntry("conversation.claim", {}, { minutesAgo: 10 + index, actor: "luis@harbor.example" });
+  org.addAuditEntry(
     "user.create",
     { name: "Luis Ortega", role: "agent" },
     { minutesAgo: 9_000, target: "user:1" },
@@ -42,10 +42,10 @@ test("health page shows problems with their fixes and refreshes automatically", 
   tag: "@quick",
 }, async ({ page, server, desk }) => {
   await page.clock.install();
-  const office = orgOf(desk);
+  const org = orgOf(desk);
   await page.goto(`${server.url}/health`);
   await expect(page.getByText("Everything is working")).toBeVisible();
-  office.healthItems[1] = {
+  org.healthItems[1] = {
     part: "broker",
     status: "alarm",
     title: "Nobody is texted.",
@@ -67,15 +67,15 @@ test("health page shows problems with their fixes and refreshes automatically", 
     expect(page.getByRole("alert")).toContainText("may be out of date", { timeout: 500 }),
   );
   server.down = false;
-  office.healthItems[1] = { part: "broker", status: "ok", title: "It takes messages.", remedy: null };
+  org.healthItems[1] = { part: "broker", status: "ok", title: "It takes messages.", remedy: null };
   await eventually(() => expect(page.getByText("Everything is working")).toBeVisible({ timeout: 500 }));
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
 test("failed event can be retried", async ({ page, server, desk }) => {
-  const office = orgOf(desk);
-  office.addDeadLetter("urgent_chat", "it names a conversation that is not there");
-  office.addDeadLetter("new_chat", XSS_PAYLOADS[1]);
+  const org = orgOf(desk);
+  org.addDeadLetter("urgent_chat", "it names a conversation that is not there");
+  org.addDeadLetter("new_chat", XSS_PAYLOADS[1]);
   await page.goto(`${server.url}/health`);
   const row = page.getByRole("listitem").filter({ hasText: /Urgent chat/ });
   await expect(row).toContainText("it names a conversation that is not there");
@@ -83,7 +83,7 @@ test("failed event can be retried", async ({ page, server, desk }) => {
   await expect(page.getByText("Retrying event")).toBeVisible();
   await expect(row).toBeHidden();
 
-  office.deadLetters = [];
+  org.deadLetters = [];
   await page
     .getByRole("listitem")
     .filter({ hasText: /New chat/ })

@@ -41,7 +41,7 @@ test("auto-replies can be disabled, edited, and reset to the default", { tag: "@
   await editButton.click();
   await dialog.getByRole("button", { name: "Reset to default" }).click();
   await save.click();
-  await expect(card).toContainText("We are being texted now");
+  await expect(card).toContainText("We're notifying our team now");
   expect(autoRepliesOf(desk).urgent.texts).toEqual({});
 });
 

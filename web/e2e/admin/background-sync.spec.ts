@@ -43,7 +43,7 @@ async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
   server.down = false;
   server.requests.length = 0;
   const [worker] = page.context().serviceWorkers();
-  if (!worker) throw new Error("the worker runs");
+  if (!worker) throw new Error("no service worker is running");
   return {
     id,
     worker,

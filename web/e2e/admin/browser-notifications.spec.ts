@@ -165,7 +165,7 @@ test("“My notifications” explains how to unblock notifications", async ({ pa
 
 test("undelivered reply notifies once, and a blocked chat never does", async ({ page, server, desk }) => {
   await spyOnNotifications(page.context(), "granted");
-  const { id: pest } = desk.startChat("Pest", "Buy this", {
+  const { id: spammer } = desk.startChat("Pest", "Buy this", {
     blocked: true,
     status: "closed",
     waiting_since: null,
@@ -177,7 +177,7 @@ test("undelivered reply notifies once, and a blocked chat never does", async ({ 
   await page.getByRole("link", { name: "Team" }).click();
   await expect(page).toHaveTitle(/^Team/);
   desk.markSeenByAgent(id, 2);
-  desk.addVisitorMessage(pest, "Buy that");
+  desk.addVisitorMessage(spammer, "Buy that");
   desk.update(id, { waiting_since: ago(0), reach: { can_text: false, state: "not_reached" } });
   const first = ["Boris: Not delivered", "sound"];
   await expect.poll(() => getNotifications(page)).toEqual(first);

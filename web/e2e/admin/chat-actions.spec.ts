@@ -50,7 +50,7 @@ test("chat can be claimed, assigned, closed, restored with Undo, and reopened", 
 
   const name = chatPane(page).locator("h1");
   await closeAnyway(page);
-  await expect(name, "the next one who waits").toHaveText("Customer");
+  await expect(name, "opens the next waiting chat").toHaveText("Customer");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveText("Maria Keller");
   await expect.poll(() => desk.find(maria).status).toBe("waiting");

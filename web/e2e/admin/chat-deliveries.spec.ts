@@ -33,7 +33,7 @@ test("many notifications don't push an urgent message out of view", async ({ pag
   await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ sec · 3 people not notified$/);
   await expect(log.getByText("I smell gas")).toBeInViewport({ ratio: 1 });
   await expect(log.getByText("A2P 10DLC").first()).toBeHidden();
-  await expect(page.getByRole("textbox", { name: "Reply" }), "no keyboard covers them").not.toBeFocused();
+  await expect(page.getByRole("textbox", { name: "Reply" }), "the keyboard stays closed").not.toBeFocused();
   await expectAccessible(page);
   await page.getByRole("textbox", { name: "Reply" }).tap();
   await log.locator("summary").tap();

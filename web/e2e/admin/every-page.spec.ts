@@ -372,7 +372,7 @@ for (const {
     });
 
   if (edit)
-    for (const how of ["further", "back to what it was"])
+    for (const how of ["further", "back to its saved value"])
       test(`${path}: keeps a field edited ${how} during a save`, async ({ page, server, desk }) => {
         const stored = () => edit.stored(orgOf(desk)) ?? "";
         const editedValue = how === "further" ? "Harbor & Sons" : stored();

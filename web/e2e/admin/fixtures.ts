@@ -13,7 +13,7 @@ interface Fixtures {
 }
 
 export const test = base.extend<Fixtures>({
-  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
   server: async ({}, use) => {
     const server = await FakeAdmin.listen();
     server.desk.loggedIn = true;

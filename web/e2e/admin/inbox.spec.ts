@@ -29,7 +29,7 @@ test("chats sort by urgency, then wait time, with live timers", { tag: "@quick" 
   await expect(maria).toContainText("4 min");
   await expect(maria.locator("[data-late]")).toBeHidden();
   await page.clock.runFor(60_000);
-  await expect(maria.locator("[data-late]"), "as long as until the reminder").toContainText("5 min");
+  await expect(maria.locator("[data-late]"), "overdue once the reminder is due").toContainText("5 min");
   await expect(page.getByRole("heading", { name: "Needs reply (4)" })).toHaveCount(1);
   await expect(page).toHaveTitle("(4) Live Chat · Deskbell");
 });

@@ -61,8 +61,8 @@ test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, a
 
   await webhook.getByRole("button", { name: "Send test" }).click();
   await expect(webhook).toContainText("Sending test");
-  integrations.settle({ last_status: 500, last_error: "It answered 500. Its own log says why." });
-  await expect(webhook).toContainText("Test failed. It answered 500.");
+  integrations.settle({ last_status: 500, last_error: "It returned 500. Check its log." });
+  await expect(webhook).toContainText("Test failed. It returned 500.");
   await webhook.getByText("Log", { exact: true }).click();
   await expectAccessible(page);
   await webhook.getByRole("button", { name: "Resend" }).click();

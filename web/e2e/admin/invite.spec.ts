@@ -26,7 +26,7 @@ test("invitee joins with a name and a password", { tag: "@quick" }, async ({ pag
   expect(desk.password).toBe("long enough");
   expect(
     server.requests.filter((request) => request.includes(token)),
-    "the token is in no address that reaches the server",
+    "no request URL contains the token",
   ).toEqual([]);
 });
 

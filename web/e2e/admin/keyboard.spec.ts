@@ -38,7 +38,7 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
     await expectFocusVisible(page);
     if (await target.evaluate((element) => element === document.activeElement)) return;
   }
-  throw new Error(`no way by ${key} to ${target}`);
+  throw new Error(`${key} doesn't reach ${target}`);
 }
 
 test("session works by keyboard from login to logout", async ({ page, server, desk }) => {
@@ -72,7 +72,7 @@ test("session works by keyboard from login to logout", async ({ page, server, de
 
   await tabTo(page, chatPane(page).getByRole("button", { name: "Close", exact: true }), "Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(chatPane(page).locator("h1"), "the next one who waits").toHaveText("Customer");
+  await expect(chatPane(page).locator("h1"), "opens the next waiting chat").toHaveText("Customer");
   expect(desk.find(maria)).toMatchObject({ status: "closed", assignee: { id: desk.me.id } });
   await expectFocusVisible(page);
 

@@ -15,7 +15,7 @@ test("logged-out user is sent to login, then back to the requested page", { tag:
   await page.getByLabel("Email").fill(desk.me.email);
   await page.getByLabel("Password").fill("wrong");
   await page.getByRole("button", { name: "Log in", exact: true }).click();
-  await expect(page.getByRole("alert")).toContainText("not right");
+  await expect(page.getByRole("alert")).toContainText("Incorrect email or password");
   await expectAccessibleEverywhere(page);
 
   await page.getByLabel("Password").fill(desk.password);

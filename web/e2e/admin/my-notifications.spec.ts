@@ -12,7 +12,7 @@ for (const [name, device, instructions] of [
   ["Safari", iphone("18_0"), "Add to Home Screen"],
   ["another app", iphone("18_0", "Mobile/15E148"), "Open this page in Safari first."],
   ["an old iPhone", iphone("16_3"), "require iOS 16.4 or later"],
-  ["Android without an offer", ANDROID, "Open the ⋮ menu"],
+  ["Android without an install prompt", ANDROID, "Open the ⋮ menu"],
 ] as const)
   test.describe(() => {
     test.use(device);

@@ -175,7 +175,7 @@ const PURGE_TRIGGERS: Record<string, (page: Page, server: FakeAdmin, id: string)
     desk.loggedIn = false;
     desk.live.closeAll(4401);
   },
-  "when the session has ended in the cellar": async (page, server) => {
+  "when the session ended while offline": async (page, server) => {
     server.crash();
     await page.reload();
     await expect(banner(page)).toBeVisible();

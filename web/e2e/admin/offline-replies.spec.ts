@@ -109,7 +109,7 @@ for (const width of [360, 1440])
     await dialog.getByLabel("Phone number").fill("(415) 555-0102");
     await dialog.getByLabel("Email").fill("boris");
     await dialog.getByRole("button", { name: "Save" }).click();
-    await expect(dialog).toContainText("This is no mail address.");
+    await expect(dialog).toContainText("This is not an email address.");
     desk.update(id, { name: "Boris B." });
     await dialog.getByLabel("Email").clear();
     await dialog.getByRole("button", { name: "Save" }).click();

@@ -129,9 +129,9 @@ async function addVirtualAuthenticator(page: Page): Promise<void> {
 }
 
 for (const [how, prepare] of [
-  ["with the browser's own JSON", () => undefined],
+  ["with WebAuthn JSON methods", () => undefined],
   [
-    "in a browser that knows no JSON",
+    "without WebAuthn JSON methods",
     () => {
       for (const name of ["parseCreationOptionsFromJSON", "parseRequestOptionsFromJSON"])
         Object.defineProperty(PublicKeyCredential, name, { value: undefined });

@@ -52,7 +52,7 @@ test("each push is shown, replaces the chat's previous notification, and is ackn
   await expect
     .poll(() => getShownNotifications(page))
     .toEqual([{ ...notification, body: "Sam has it", renotify: false, buttons: [] }]);
-  expect(server.requests, "the policy lets its icon through").toContain("GET /icon-192.png");
+  expect(server.requests, "the CSP allows the icon").toContain("GET /icon-192.png");
   await deliverPush(page, "{broken");
   await expect.poll(() => bodies(page)).toContain("Tap to open Deskbell.");
 });
@@ -104,7 +104,7 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   await expect(page).toHaveURL(`${server.url}/inbox/${ben}`);
   expect(
     server.requests.filter((request) => request.startsWith("GET /inbox")),
-    "never loaded anew",
+    "the page didn't reload",
   ).toHaveLength(1);
 });
 

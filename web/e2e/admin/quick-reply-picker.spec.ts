@@ -19,7 +19,7 @@ test("slash search fills in the name, and Enter inserts, then sends", async ({ p
   await expectAccessible(page);
   expect(
     desk.live.received.filter(({ type }) => type === "typing"),
-    "a search is no writing",
+    "searching isn't typing",
   ).toEqual([]);
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");

@@ -153,7 +153,7 @@ test("recipients can be reordered by keyboard, menu, and drag", async ({ page, s
   await page.getByRole("button", { name: "Move Dana Whitfield" }).scrollIntoViewIfNeeded();
   const from = await page.getByRole("button", { name: "Move Dana Whitfield" }).boundingBox();
   const to = await page.getByRole("button", { name: "Move Luis Ortega" }).boundingBox();
-  if (!from || !to) throw new Error("handles have a place");
+  if (!from || !to) throw new Error("the drag handles aren't visible");
   await page.mouse.move(from.x + 10, from.y + 10);
   await page.mouse.down();
   await page.mouse.move(from.x + 10, to.y - 10, { steps: 8 });

@@ -158,20 +158,18 @@ function seedLongContent(desk: Desk): void {
   });
   notices.addDelivery("urgent_chat", long, 1);
   notices.addRecipient(ARABIC_NAME, "+14155550177", { verified: false });
-  const office = orgOf(desk);
-  Object.assign(office.settings, { urgent_words: { en: ["burst pipe", LONG_WORD], ar: ["ماء", "حريق"] } });
-  office.teammates.push(
-    office.makeMember(LONG_NAME, { email: `${LONG_WORD}@harbor.example`, role: "admin" }),
-  );
-  office.teammates.push(office.makeMember(ARABIC_NAME, { active: false }));
-  office.invite({ name: LONG_WORD, email: `${LONG_WORD}@harbor.example`, role: "agent" });
-  office.site.allowed_origins.push(`https://${LONG_WORD}.example`);
-  office.addDeadLetter("conversation.message.urgent_words_were_found", LONG_WORD);
-  office.addAuditEntry(
+  const org = orgOf(desk);
+  Object.assign(org.settings, { urgent_words: { en: ["burst pipe", LONG_WORD], ar: ["ماء", "حريق"] } });
+  org.teammates.push(org.makeMember(LONG_NAME, { email: `${LONG_WORD}@harbor.example`, role: "admin" }));
+  org.teammates.push(org.makeMember(ARABIC_NAME, { active: false }));
+  org.invite({ name: LONG_WORD, email: `${LONG_WORD}@harbor.example`, role: "agent" });
+  org.site.allowed_origins.push(`https://${LONG_WORD}.example`);
+  org.addDeadLetter("conversation.message.urgent_words_were_found", LONG_WORD);
+  org.addAuditEntry(
     "recipient.update",
     { name: { from: LONG_NAME, to: LONG_WORD } },
     { minutesAgo: 1, actor: LONG_WORD },
   );
-  office.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 3 });
+  org.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 3 });
   desk.quickReplies.replies.push({ id: desk.me.id, title: LONG_WORD, body: `${LONG_WORD} ${ARABIC}` });
 }

@@ -74,7 +74,7 @@ export function seedChats(desk: Desk): { maria: string; tom: string; jonas: stri
   const old = desk.startChat("Elena Petrova", "Thanks, everything works now!", { minutesAgo: 2_000 }).id;
   desk.addAgentReply(old, "Glad to hear it. Have a good week!", dana, undefined, ago(1_990));
   const closed = desk.startChat("Sam Lee", "Can I get a copy of the invoice?", { minutesAgo: 5_000 }).id;
-  desk.addAgentReply(closed, "Sent to your mail address just now.", desk.teammate, undefined, ago(4_990));
+  desk.addAgentReply(closed, "I just emailed it to you.", desk.teammate, undefined, ago(4_990));
   desk.update(closed, { status: "closed", closed_at: ago(4_980) });
   desk.live.teammates = [{ ...desk.teammate, away_until: null, looking_at: tom }];
   return { maria, tom, jonas };

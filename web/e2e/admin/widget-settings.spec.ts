@@ -6,8 +6,8 @@ import { clickCopy } from "./page-helpers.ts";
 test("installation is detected without a reload", async ({ page, server, desk, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.clock.install();
-  const office = orgOf(desk);
-  office.installations = [];
+  const org = orgOf(desk);
+  org.installations = [];
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Not installed yet.")).toBeVisible();
   await expect(page.getByText("Not detected on your website yet.")).toBeVisible();
@@ -16,7 +16,7 @@ test("installation is detected without a reload", async ({ page, server, desk, c
   await page.getByLabel("Website platform").selectOption("React or Next.js");
   await expect(page.getByText("DeskbellChat src=")).toBeVisible();
 
-  office.installations = [
+  org.installations = [
     makeInstallation("https://harbor.example", 2),
     makeInstallation("https://old.harbor.example", 60 * 24 * 9),
     makeInstallation("https://copycat.example", 5, false),
@@ -57,7 +57,7 @@ test("each platform has its own steps and the same snippet", async ({ page, serv
 });
 
 test("button label is previewed, length-checked, saved, and undone", async ({ page, server, desk }) => {
-  const office = orgOf(desk);
+  const org = orgOf(desk);
   await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Button label");
   const bar = page.getByRole("group", { name: "Unsaved changes" });
@@ -66,16 +66,16 @@ test("button label is previewed, length-checked, saved, and undone", async ({ pa
   await expect(bar).toContainText("Button label: Use 40 characters or fewer.");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(field).toBeFocused();
-  expect(office.site.version).toBe(3);
+  expect(org.site.version).toBe(3);
   await field.fill(" Ask us ");
   await expect(page.getByTestId("preview")).toContainText("Ask us");
   await expect(bar).toContainText("Unsaved changes: Button label");
   await field.press("Enter");
   await expect(bar).toBeHidden();
-  expect(office.site.widget.label).toBe("Ask us");
+  expect(org.site.widget.label).toBe("Ask us");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(field).toHaveValue("");
-  expect(office.site).toMatchObject({ version: 5, widget: { label: null } });
+  expect(org.site).toMatchObject({ version: 5, widget: { label: null } });
 });
 
 test("hidden pages are normalized, and invalid ones show a field error", async ({ page, server, desk }) => {
@@ -104,26 +104,26 @@ test("hidden pages are limited to 50", async ({ page, server, desk }) => {
 });
 
 test("one click allows a detected website, regardless of unsaved edits", async ({ page, server, desk }) => {
-  const office = orgOf(desk);
-  office.installations = [makeInstallation("https://shop.harbor.example", 1, false)];
+  const org = orgOf(desk);
+  org.installations = [makeInstallation("https://shop.harbor.example", 1, false)];
   await page.goto(`${server.url}/widget`);
   await page.getByLabel("Greeting").fill("Hi!");
   await page.getByRole("button", { name: "Allow https://shop.harbor.example" }).click();
   await expect(page.getByText("shop.harbor.example Installed, last seen")).toBeVisible();
-  expect(office.site.allowed_origins).toContain("https://shop.harbor.example");
-  expect(office.site.widget.greeting).toBeNull();
+  expect(org.site.allowed_origins).toContain("https://shop.harbor.example");
+  expect(org.site.widget.greeting).toBeNull();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
   await page.getByRole("link", { name: "Business" }).click();
   await page.getByLabel("Emergency phone number").fill("(415) 555-2671");
   await page.getByRole("button", { name: "Save" }).click();
   await expect
-    .poll(() => office.site)
+    .poll(() => org.site)
     .toMatchObject({
       emergency_phone: "(415) 555-2671",
       widget: { greeting: "Hi!" },
     });
-  expect(office.site.allowed_origins).toContain("https://shop.harbor.example");
+  expect(org.site.allowed_origins).toContain("https://shop.harbor.example");
 });
 
 test("pasted emergency phone text isn't truncated", async ({ page, server, desk }) => {

@@ -6,7 +6,7 @@ export class FakePostChat {
   /** Whether a closed chat asks for a rating. */
   asks = false;
   reviewUrl: string | null = null;
-  mails = false;
+  canEmail = false;
   /** Ratings received. */
   ratings: Rate[] = [];
   emailedTo: string[] = [];
@@ -33,7 +33,7 @@ export class FakePostChat {
       rating,
       has_words: this.ratings.some(({ words }) => words),
       review_url: rating && this.reviewUrl,
-      transcript: this.mails && log.some(({ author, automatic }) => author === "agent" && !automatic),
+      transcript: this.canEmail && log.some(({ author, automatic }) => author === "agent" && !automatic),
     };
   }
 }

@@ -45,13 +45,13 @@ test("chat is found by its note, assigned, and answered from a translated page o
   await translate(phone);
   // Fail only the request: the phone still appears online and its socket stays open.
   await phone.route("**/reply", (route) => route.abort());
-  await phone.getByRole("textbox").fill("I come at five");
+  await phone.getByRole("textbox").fill("See you at five");
   await phone.getByRole("button", { name: /^»?Send$/ }).click();
   await expect(phone.getByText("Not sent")).toBeVisible();
   await phone.unroute("**/reply");
-  await expect(visitor.page.locator(".bubble")).toHaveText([question, "I come at five"]);
-  await expect(phone.getByText("»I come at five")).toBeVisible();
-  await expect(row.locator("mark"), "the hit stays while the chat changes").toBeVisible();
+  await expect(visitor.page.locator(".bubble")).toHaveText([question, "See you at five"]);
+  await expect(phone.getByText("»See you at five")).toBeVisible();
+  await expect(row.locator("mark"), "the search result survives chat updates").toBeVisible();
   expect(errors).toEqual([]);
   for (const context of [visitorContext, phoneContext]) await context.close();
 });

@@ -88,7 +88,9 @@ test("photo survives a dropped connection and a reload, and the owner replies wi
   await clickButton(phone, "Send");
   await expectSize(phone.getByRole("img", { name: /^Photo from You/ }), [400, 300]);
   await expect(phone.getByLabel(/^Voice message from You/)).toBeVisible();
-  expect(await player.first().evaluate(({ paused }: HTMLAudioElement) => paused), "it plays on").toBe(false);
+  expect(await player.first().evaluate(({ paused }: HTMLAudioElement) => paused), "playback continues").toBe(
+    false,
+  );
   await expect(visitor.log.getByRole("link", { name: /^Photo from/ })).toHaveAttribute("href", /\/files\//);
 
   await logIn(page, harness);

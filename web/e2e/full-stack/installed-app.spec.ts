@@ -85,7 +85,7 @@ test("tapping a push opens the chat and cancels the text, and an offline reply p
 
   await phoneContext.setOffline(true);
   await phone.clock.setSystemTime(Date.now() - 120_000);
-  await replyField(phone).fill("I come at five");
+  await replyField(phone).fill("See you at five");
   await button(phone, "Send").click();
   await expect(phone.getByText("Waiting for connection")).toBeVisible();
   await phone.clock.setSystemTime(Date.now());
@@ -94,7 +94,7 @@ test("tapping a push opens the chat and cancels the text, and an offline reply p
   await expect(phone.getByText("already replied: We come at three")).toBeVisible();
   await expect(visitor.page.locator(".bubble")).toHaveText([question, "We come at three"]);
   await button(phone, "Send mine too").click();
-  await expect(visitor.page.locator(".bubble")).toHaveText([question, "We come at three", "I come at five"]);
+  await expect(visitor.page.locator(".bubble")).toHaveText([question, "We come at three", "See you at five"]);
 
   expect(errors).toEqual([]);
   await callApi("DELETE", `notifications/recipients/${recipient.id}`);

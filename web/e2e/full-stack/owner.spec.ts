@@ -171,15 +171,15 @@ test("one phone can handle several customers' chats", async ({ browser, harness 
   const list = await phoneContext.newPage();
   await list.goto(phone.url());
   await phone.getByRole("link", { name: questions[0] ?? "" }).click();
-  await phone.getByRole("textbox").fill("I come at noon");
+  await phone.getByRole("textbox").fill("See you at noon");
   await phone.getByRole("button", { name: "Send", exact: true }).click();
-  await expect(phone.getByText("I come at noon")).toBeVisible();
+  await expect(phone.getByText("See you at noon")).toBeVisible();
   await expect(list.getByRole("heading", { name: "1 customer waiting" })).toBeVisible({
     timeout: RECONNECT_TIMEOUT_MS,
   });
   await phone.goto(links[1] ?? "");
   await expect(phone.getByText(questions[1] ?? "")).toBeVisible();
-  await expect(phone.getByText("I come at noon")).toBeHidden();
+  await expect(phone.getByText("See you at noon")).toBeHidden();
   await phoneContext.close();
 });
 
@@ -196,12 +196,12 @@ test("link page keeps an unsendable reply and explains the error", async ({ brow
   await expect(phone.getByText("can't be longer than 4,000 characters")).toBeVisible();
   await expect(field).toHaveValue(/The end$/);
 
-  await field.fill("I come at five");
+  await field.fill("See you at five");
   const id = new URL(phone.url()).pathname.split("/").at(-1) ?? "";
   await (await harness.agent()).revokeLinks(id);
   await visitor.send("Are you there?");
   await expect(phone.getByText("You don't have access to this chat")).toBeVisible({ timeout: 10_000 });
-  await expect(field).toHaveValue("I come at five");
+  await expect(field).toHaveValue("See you at five");
   await expect(phone.getByText("Are you there?")).toBeHidden();
   for (const context of [visitorContext, phoneContext]) await context.close();
 });
@@ -257,7 +257,7 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   await visitor.send("Thank you");
   await harness.controlService("start", "admin-api");
   await second.goto(drafted);
-  await expect(replyField(second), "a draft outlives servers and pages").toHaveValue("Half a thought");
+  await expect(replyField(second), "the draft survives restarts and reloads").toHaveValue("Half a thought");
   await replyField(second).fill("");
   await second.goto(shared);
   const all = [`${marker} Hello`, "On my way", "Thank you", "written without a server"];

@@ -22,8 +22,10 @@ export async function expectChatSurvivesNavigation(
   page.on("pageerror", (error) => errors.push(error.message));
 
   const html = await (await fetch(url)).text();
-  expect(html, "the page is there before any script runs").toContain("<h1>Shop</h1>");
-  expect(html, "the chat is not").not.toMatch(/deskbell-chat|<script[^>]+src="[^"]*widget\.js/);
+  expect(html, "the page is server-rendered").toContain("<h1>Shop</h1>");
+  expect(html, "the chat isn't server-rendered").not.toMatch(
+    /deskbell-chat|<script[^>]+src="[^"]*widget\.js/,
+  );
 
   await page.goto(url);
   await visitor.startChat("Do you sell taps?");

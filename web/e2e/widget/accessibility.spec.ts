@@ -5,16 +5,16 @@ import { recordAnnouncements } from "../screen-reader.ts";
 /** Disable animations so color contrast is measured reliably. */
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-const page = (lang: string, dir: string) => `<!doctype html>
+const hostPage = (lang: string, dir: string) => `<!doctype html>
   <html lang="${lang}" dir="${dir}"><meta name="viewport" content="width=device-width"><title>Shop</title>
   <script src="/widget.js" data-fallback-url="/contact" async></script><body><main><h1>Shop</h1></main>`;
 
 const variants = [
-  { name: "in light colours" },
-  { name: "in dark colours", colorScheme: "dark" },
+  { name: "in light mode" },
+  { name: "in dark mode", colorScheme: "dark" },
   { name: "from right to left", lang: "ar", dir: "rtl" },
   { name: "at 320 pixels", width: 320 },
-  { name: "at 200 % zoom", width: 640, height: 400 },
+  { name: "at 200% zoom", width: 640, height: 400 },
 ] as const;
 
 for (const variant of variants) {
@@ -25,45 +25,45 @@ for (const variant of variants) {
     width = 1280,
     height = 800,
   } = { lang: undefined, ...variant } as Variant;
-  test(`no axe violations in any state ${name}`, async ({ page: tab, server, visitor }) => {
-    await tab.clock.install();
-    await tab.setViewportSize({ width, height });
-    await tab.emulateMedia({ colorScheme: "colorScheme" in variant ? variant.colorScheme : "light" });
-    server.addPage("/", page(lang, dir));
-    await tab.goto(server.url);
+  test(`no axe violations in any state ${name}`, async ({ page, server, visitor }) => {
+    await page.clock.install();
+    await page.setViewportSize({ width, height });
+    await page.emulateMedia({ colorScheme: "colorScheme" in variant ? variant.colorScheme : "light" });
+    server.addPage("/", hostPage(lang, dir));
+    await page.goto(server.url);
     await expect(visitor.button).toBeVisible();
-    await expectAccessible(tab);
+    await expectAccessible(page);
 
     await visitor.open();
-    await expect(tab.locator("[name=urgent]")).toBeVisible();
-    await expectAccessible(tab);
-    await tab.locator("button.primary").click();
-    await expect(tab.locator("[aria-invalid=true]").first()).toBeVisible();
-    await expectAccessible(tab);
-    await tab.keyboard.press("Escape");
+    await expect(page.locator("[name=urgent]")).toBeVisible();
+    await expectAccessible(page);
+    await page.locator("button.primary").click();
+    await expect(page.locator("[aria-invalid=true]").first()).toBeVisible();
+    await expectAccessible(page);
+    await page.keyboard.press("Escape");
 
     await visitor.startChat();
-    await expect(tab.locator(".who")).toContainText("Dana");
+    await expect(page.locator(".who")).toContainText("Dana");
     for (let i = 0; i < 12; i += 1) server.chat.addAgentReply(`See https://harbor.example/${i}`);
     server.chat.sendAgentTyping();
-    await expect(tab.locator(".typing")).toBeVisible();
-    await tab.locator("[name=urgent]").click();
-    await expectAccessible(tab);
-    await tab.locator(".stage .scroll").evaluate((element) => element.scrollTo(0, 0));
-    await expect(tab.locator(".latest")).toBeVisible();
-    await expectAccessible(tab);
+    await expect(page.locator(".typing")).toBeVisible();
+    await page.locator("[name=urgent]").click();
+    await expectAccessible(page);
+    await page.locator(".stage .scroll").evaluate((element) => element.scrollTo(0, 0));
+    await expect(page.locator(".latest")).toBeVisible();
+    await expectAccessible(page);
 
     const reopensAt = new Date(Date.now() + 40_000_000).toISOString();
     server.chat.setStatus({ open: false, agent: null, open_again_at: reopensAt, closed: true });
-    await expect(tab.locator(".notice")).toHaveCount(2);
-    await expectAccessible(tab);
+    await expect(page.locator(".notice")).toHaveCount(2);
+    await expectAccessible(page);
 
     server.crash();
     await visitor.send("Are you there?");
-    await visitor.waitFor(tab.locator(".trouble"));
-    await visitor.waitFor(tab.locator(".notice a"));
-    await expect(tab.locator(".notice"), "who is away does not matter now").toHaveCount(1);
-    await expectAccessible(tab);
+    await visitor.waitFor(page.locator(".trouble"));
+    await visitor.waitFor(page.locator(".notice a"));
+    await expect(page.locator(".notice"), "no extra away notice appears").toHaveCount(1);
+    await expectAccessible(page);
   });
 }
 
@@ -71,10 +71,10 @@ test("duplicates, reconnects, and reloads don't repeat announcements", async ({ 
   const announcements = await recordAnnouncements(page);
   /** Waits for exactly these announcements since the previous call. */
   const expectAnnouncements = async (expected: string[]) => {
-    const heard: string[] = [];
+    const announced: string[] = [];
     const listen = async () => {
-      heard.push(...(await announcements()).map((text) => text.replace(/ \d+:\d\d\s[AP]M$/, "")));
-      return heard;
+      announced.push(...(await announcements()).map((text) => text.replace(/ \d+:\d\d\s[AP]M$/, "")));
+      return announced;
     };
     await expect.poll(listen).toEqual(expected);
   };
@@ -119,7 +119,7 @@ test("duplicates, reconnects, and reloads don't repeat announcements", async ({ 
   const { nodes } = await chromium.send("Accessibility.getFullAXTree");
   const log = nodes.find(({ role }) => role?.value === "log");
   const live = log?.properties?.find(({ name }) => name === "live");
-  expect(live?.value.value, "what the browser tells the screen reader").toBe("polite");
+  expect(live?.value.value, "computed aria-live value").toBe("polite");
 });
 
 test("confirmation received before the first render is announced", async ({ page, server, visitor }) => {
@@ -134,7 +134,7 @@ test("confirmation received before the first render is announced", async ({ page
   const response = page.waitForResponse(/conversations$/);
   await page.locator("button.primary").click();
   await (await response).finished();
-  await page.evaluate(() => "what it began by this answer is over");
+  await page.evaluate(() => "flush work triggered by the response");
   await visitor.waitFor(page.getByText("We got your message"));
   expect((await announcements()).filter((text) => text.includes("We got your message"))).toHaveLength(1);
 });

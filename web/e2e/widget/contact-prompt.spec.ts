@@ -242,13 +242,13 @@ test.describe("on a phone with the keyboard up", () => {
     await visitor.sendFirstMessage();
   });
 
-  async function expectPromptInView({ contactForm: question, page }: Visitor) {
+  async function expectPromptInView({ contactForm, page }: Visitor) {
     for (const selector of ["h3", "#phone", "#terms", ".primary"])
-      await expect(question.locator(selector)).toBeInViewport({ ratio: 0.95 });
-    const heading = await question
+      await expect(contactForm.locator(selector)).toBeInViewport({ ratio: 0.95 });
+    const heading = await contactForm
       .locator("h3")
       .evaluate((element) => element.getBoundingClientRect().bottom);
-    expect((await question.locator("#phone").boundingBox())?.y).toBeGreaterThanOrEqual(heading);
+    expect((await contactForm.locator("#phone").boundingBox())?.y).toBeGreaterThanOrEqual(heading);
     await expect(page.locator(".latest")).toBeHidden();
   }
 

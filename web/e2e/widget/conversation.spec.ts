@@ -124,7 +124,7 @@ test("number without an area code is flagged once, then accepted", async ({ serv
     await expect(phoneError).toHaveText("Please enter your full phone number.");
   }
   await page.locator("#name").fill("Maria");
-  await expect(phoneError, "is asked until the number changes or is handed in again").not.toBeEmpty();
+  await expect(phoneError, "the error stays until the number is edited or resubmitted").not.toBeEmpty();
   expect(server.chat.started).toBeNull();
   await page.locator("button.primary").click();
   await expect.poll(() => server.chat.started).toMatchObject({ phone: "555-0101" });

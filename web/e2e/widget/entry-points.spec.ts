@@ -122,7 +122,7 @@ test("button label opens the widget and changes on a reply", async ({ page, serv
   await expect.poll(() => server.chat.received).toContainEqual({ type: "seen", seq: 2 });
   await page.keyboard.press("Escape");
   await expect(label).toHaveText("<b>Ask</b> us");
-  await expect(label, "they have done their job").toBeHidden();
+  await expect(label, "the label hides after first use").toBeHidden();
   await page.reload();
   await expect(label).toBeVisible();
   await page.evaluate("deskbell.update({ label: '' })");

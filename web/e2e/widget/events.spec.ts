@@ -4,13 +4,13 @@ import { expect, test } from "../fixtures.ts";
 import { plainPage } from "../host-pages.ts";
 
 const LISTENER_SCRIPT = `<script>
-  heard = [];
+  received = [];
   deskbell = [["on", "opened", () => { throw new Error("the page's own"); }]];
   for (const event of ["opened", "closed", "started", "answered", "unread"])
-    deskbell.push(["on", event, (...given) => heard.push([event, ...given].join(" ").trim())]);
+    deskbell.push(["on", event, (...given) => received.push([event, ...given].join(" ").trim())]);
 </script>`;
 
-const receivedEvents = (page: Page) => page.evaluate<string[]>("heard");
+const receivedEvents = (page: Page) => page.evaluate<string[]>("received");
 
 test.beforeEach(async ({ page, server, site }) => {
   site.addPage("/", plainPage(`${LISTENER_SCRIPT}<script src="${server.url}/widget.js" async></script>`));

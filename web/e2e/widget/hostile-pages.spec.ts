@@ -28,7 +28,7 @@ test("widget works under a strict CSP with Trusted Types and logs no errors", {
 
 /** Ways a host page might patch array methods. Symbols are left intact because nothing works without them. */
 const ARRAY_PATCHES = {
-  "replaces methods of lists": `
+  "replaces array methods": `
     for (const name of ["push", "map", "filter", "some", "forEach", "slice", "indexOf", "includes", "sort"]) {
       const own = Array.prototype[name];
       Array.prototype[name] = function () { return own.apply(this, arguments); };
@@ -36,7 +36,7 @@ const ARRAY_PATCHES = {
     Array.prototype.toJSON = function () { return "broken"; };
     Array.prototype.last = function () { return this[this.length - 1]; };
     Object.prototype.extra = function () {};`,
-  "breaks every method of lists": `
+  "breaks every array method": `
     for (const name of Object.getOwnPropertyNames(Array.prototype))
       if (!["length", "constructor"].includes(name)) broken.push(name);
     broken.forEach((name) => { Array.prototype[name] = () => { throw new Error("the page's own " + name); }; });

@@ -12,7 +12,7 @@ const LEFT = 'data-position="left"';
 const TAGS: Record<string, (chat: string, loader: string) => string> = {
   "copied to the website by a speed plugin": () =>
     `<script src="/cache/min/1/widget.js?ver=7" ${LEFT} defer></script>`,
-  "joined into a bundle": () => `<script src="/all.js" data-page="home" ${LEFT}></script>`,
+  "concatenated into a bundle": () => `<script src="/all.js" data-page="home" ${LEFT}></script>`,
   "pasted inline": (_, loader) => `<script ${LEFT}>${loader}</script>`,
   "loaded as a module": (chat) => `<script type="module" src="${chat}/widget.js" ${LEFT}></script>`,
   "run from a blob by a plugin that delays scripts": (_, loader) =>
@@ -98,7 +98,7 @@ test("invalid settings warn once; plugin attributes are ignored", async ({ page,
   await expect(visitor.button).toHaveCSS("background-color", "rgb(11, 92, 138)");
 });
 
-// biome-ignore lint/correctness/noEmptyPattern: Playwright reads the names of the fixtures from here
+// biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
 test("served React package installs in a new project", ({}, { outputDir }) => {
   mkdirSync(outputDir, { recursive: true });
   writeFileSync(`${outputDir}/package.json`, "{}");

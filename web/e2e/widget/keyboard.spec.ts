@@ -15,14 +15,14 @@ async function typeAndSend(page: Page, visitor: Visitor): Promise<void> {
 }
 
 for (const [how, capture] of [
-  ["on their way up", false],
-  ["on their way down", true],
+  ["while bubbling", false],
+  ["while capturing", true],
 ] as const) {
   test(`key and wheel events don't reach the page ${how}`, async ({ page, server, site, visitor }) => {
-    const script = `<script>window.heard = [];
+    const script = `<script>window.received = [];
       for (const type of ["keydown", "keypress", "keyup", "wheel", "paste"])
         document.addEventListener(type, (event) => {
-          heard.push(type);
+          received.push(type);
           if (event.key === "s") search.focus();
           event.preventDefault();
         }, { capture: ${capture}, passive: false })</script>`;
@@ -36,11 +36,11 @@ for (const [how, capture] of [
     await expect(visitor.panel).toBeHidden();
     await page.keyboard.press("Space");
     await expect(visitor.panel).toBeVisible();
-    expect(await page.evaluate("heard")).toEqual([]);
+    expect(await page.evaluate("received")).toEqual([]);
 
     await page.mouse.click(300, 300);
     await page.keyboard.press("s");
-    await expect(page.locator("#search"), "its own keys are its own").toBeFocused();
+    await expect(page.locator("#search"), "the page's shortcuts still work").toBeFocused();
   });
 }
 
@@ -69,19 +69,19 @@ test("cursor returns to the end of a draft", async ({ page, server, visitor }) =
 
 const MODAL_CONTENT = '<button id="inside">Subscribe</button>';
 const FOCUS_TRAPS: Record<string, (site: FakeServer) => [body: string, head: string, open: string]> = {
-  "a modal of Bootstrap": (site) => [
+  "a Bootstrap modal": (site) => [
     `<div class="modal" tabindex="-1"><div class="modal-dialog"><div class="modal-content">${MODAL_CONTENT}</div></div></div>`,
     serveLibrary(site, "bootstrap/dist/css/bootstrap.min.css") +
       serveLibrary(site, "bootstrap/dist/js/bootstrap.bundle.min.js"),
     "new bootstrap.Modal('.modal').show()",
   ],
-  "the library focus-trap": (site) => [
+  "the focus-trap library": (site) => [
     `<div id="trap">${MODAL_CONTENT}</div>`,
     serveLibrary(site, "tabbable/dist/index.umd.js") +
       serveLibrary(site, "focus-trap/dist/focus-trap.umd.js"),
     "void focusTrap.createFocusTrap('#trap').activate()",
   ],
-  "a trap that takes the focus back when it leaves": () => [
+  "a trap that recaptures focus": () => [
     `<div role="dialog">${MODAL_CONTENT}</div>`,
     "",
     "inside.focus(); document.addEventListener('focusout', () => inside.focus())",
@@ -96,7 +96,7 @@ const FOCUS_TRAPS: Record<string, (site: FakeServer) => [body: string, head: str
     "",
     "outer.showModal(); inner.showModal()",
   ],
-  "a modal <dialog> with a style of its own": () => [
+  "a styled modal <dialog>": () => [
     `<dialog>${MODAL_CONTENT}</dialog>`,
     "<style>dialog { transform: scale(.9); overflow: hidden } ::backdrop { background: #0008 }</style>",
     "document.querySelector('dialog').showModal()",
@@ -120,7 +120,7 @@ for (const [what, trap] of Object.entries(FOCUS_TRAPS)) {
     await typeAndSend(page, visitor);
     await page.keyboard.press("Escape");
     await expect(page.locator(".panel")).toBeHidden();
-    await expect(page.locator("#inside"), "Escape closes the chat alone").toBeVisible();
+    await expect(page.locator("#inside"), "Escape closes only the chat").toBeVisible();
   });
 }
 
@@ -162,13 +162,13 @@ test("Enter and Escape are ignored during IME composition", async ({ page, serve
 });
 
 test("host fields get focus events to and from the widget", async ({ page, server, site, visitor }) => {
-  const script = `<script>window.heard = [];
-    for (const type of ["focusin", "focusout"]) document.addEventListener(type, () => heard.push(type))</script>`;
+  const script = `<script>window.received = [];
+    for (const type of ["focusin", "focusout"]) document.addEventListener(type, () => received.push(type))</script>`;
   site.addPage("/", pageWithWidget(server, '<input aria-label="Street">', script));
   await page.goto(site.url);
   await visitor.open();
-  await page.evaluate("heard = []");
+  await page.evaluate("received = []");
   await page.getByLabel("Street").click();
   await page.locator("#body").click();
-  expect(await page.evaluate("heard")).toEqual(["focusin", "focusout"]);
+  expect(await page.evaluate("received")).toEqual(["focusin", "focusout"]);
 });

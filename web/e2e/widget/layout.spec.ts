@@ -13,20 +13,20 @@ async function expectTapTargets(targets: Locator): Promise<void> {
   const boxes = await targets.evaluateAll((elements) =>
     elements.map((element) => {
       const { left, right, top, bottom } = element.getBoundingClientRect();
-      return { what: element.getAttribute("aria-label") ?? element.textContent, left, right, top, bottom };
+      return { name: element.getAttribute("aria-label") ?? element.textContent, left, right, top, bottom };
     }),
   );
   expect(boxes.length).toBeGreaterThan(0);
   for (const box of boxes) {
     const side = Math.min(box.right - box.left, box.bottom - box.top);
-    expect(side, `size of ${box.what}`).toBeGreaterThanOrEqual(TARGET_MIN_PX);
+    expect(side, `size of ${box.name}`).toBeGreaterThanOrEqual(TARGET_MIN_PX);
     const overlapping = boxes.filter(
       (other) =>
         other !== box &&
         Math.min(box.right, other.right) - Math.max(box.left, other.left) > 0 &&
         Math.min(box.bottom, other.bottom) - Math.max(box.top, other.top) > 0,
     );
-    expect(overlapping, `what lies on ${box.what}`).toEqual([]);
+    expect(overlapping, `elements overlapping ${box.name}`).toEqual([]);
   }
 }
 

@@ -57,7 +57,7 @@ test("pagehide closes the socket, and pageshow catches up", async ({ page, serve
   await dispatchTransition("pageshow");
   await expect(visitor.panel).toBeHidden();
   await visitor.open();
-  await expect(page.locator("#body"), "they have logged out meanwhile").toHaveValue("");
+  await expect(page.locator("#body"), "the customer has logged out").toHaveValue("");
 });
 
 test("restored page with an unloaded widget drops its identity and picks up a newer chat", async ({
@@ -114,14 +114,14 @@ test.describe("on a phone", () => {
     await page.goto(site.url);
     await followLink(page, "Prices");
     await page.evaluate(
-      "history.replaceState({ route: 7 }, ''); onpopstate = ({ state }) => (window.told = state)",
+      "history.replaceState({ route: 7 }, ''); onpopstate = ({ state }) => (window.popped = state)",
     );
     await visitor.open();
     await waitForHistoryEntry(page);
     await page.goBack();
     await expect(visitor.panel).toBeHidden();
     await expect(page.locator("h1")).toHaveText("Prices");
-    expect(await page.evaluate("[history.state, told]")).toEqual([{ route: 7 }, { route: 7 }]);
+    expect(await page.evaluate("[history.state, popped]")).toEqual([{ route: 7 }, { route: 7 }]);
     await page.goBack();
     await expect(page.locator("h1")).toHaveText("Shop");
   });

@@ -50,7 +50,7 @@ test("customer rates a closed chat, changes the rating, comments, and keeps chat
 });
 
 test("transcript can be emailed once an agent has replied", async ({ page, server, visitor }) => {
-  server.postChat.mails = true;
+  server.postChat.canEmail = true;
   const transcriptButton = page.getByRole("button", { name: "Email transcript" });
   const address = page.getByLabel("Email address");
   await page.goto(`${server.url}/demo`);

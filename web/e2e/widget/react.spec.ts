@@ -62,12 +62,7 @@ for (const [names, loads] of [
   ["deskbell", true],
   ["another", false],
 ] as const) {
-  test(`trusted-types ${names} ${loads ? "allows" : "blocks only"} the chat`, async ({
-    page,
-    server,
-    site,
-    visitor,
-  }) => {
+  test(`site works with trusted-types limited to "${names}"`, async ({ page, server, site, visitor }) => {
     const errors: string[] = [];
     page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
     await serve(site, server, {

@@ -14,7 +14,7 @@ test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, 
   const end = page.getByRole("button", { name: "End chat" });
   const confirmButton = page.getByRole("button", { name: "Remove this chat from this device?" });
   await end.dblclick();
-  await expect(confirmButton, "a touch gone wrong ends nothing").toBeHidden();
+  await expect(confirmButton, "an accidental tap doesn't end the chat").toBeHidden();
   await expect(visitor.composer).toBeVisible();
   await end.click();
   await confirmButton.click();
@@ -24,7 +24,7 @@ test("ending the chat clears all local data", { tag: "@quick" }, async ({ page, 
   await expect(page.locator("#body")).toHaveValue("");
   expect(
     server.chat.log.map(({ body }) => body),
-    "the company has it",
+    "the server keeps the chat",
   ).toEqual(["My code is 4711"]);
 });
 
@@ -101,7 +101,7 @@ test("unsent messages go out before the next visitor's chat starts", async ({ pa
   await page.locator("button.primary").click();
   await expect(page.locator(".bubble")).toHaveCount(1);
   await call(page, "identify({ email: 'ben@example.com' })");
-  await expect(page.locator(".bubble"), "the next one sees nothing of it").toHaveCount(0);
+  await expect(page.locator(".bubble"), "the next customer can't see it").toHaveCount(0);
   await page.locator("#body").pressSequentially("From Ben");
   await page.locator("#name").fill("Ben");
   await page.locator("button.primary").click();

@@ -10,11 +10,11 @@ const MESSAGES = ["My sink is leaking", "Tomorrow at ten"] as const;
 const tap = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 /** Seeds an answered chat from another device and returns its link. */
-function createChatLink({ chat, url, linkToken: link }: FakeServer): string {
+function createChatLink({ chat, url, linkToken }: FakeServer): string {
   chat.start({ visitor_token: "key", client_message_id: randomUUID(), body: MESSAGES[0] });
   chat.changeContact({ phone: "(415) 555-2671", agrees_to_texts: true });
   chat.addAgentReply(MESSAGES[1]);
-  return `${url}/c/${link}`;
+  return `${url}/c/${linkToken}`;
 }
 
 test.use({ viewport: { width: 360, height: 720 } });

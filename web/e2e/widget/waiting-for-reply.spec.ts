@@ -40,7 +40,7 @@ test("urgent chat shows the emergency number", async ({ page, server, visitor })
   await page.keyboard.press("Escape");
   await visitor.startChat("Water is coming through the ceiling", true);
   await expect(page.getByText("Thanks, Maria. We got your message.")).toBeVisible();
-  await expect(call, "the number stays until somebody answers").toHaveAttribute("href", PHONE.uri);
+  await expect(call, "the number stays until someone replies").toHaveAttribute("href", PHONE.uri);
   server.chat.addAgentReply("On my way");
   await expect(call).toHaveCount(0);
   await page.locator("[name=urgent]").click();
@@ -57,7 +57,7 @@ test("rate-limited message stays visible and retries automatically", async ({ pa
   await expect(notice).toContainText("Still sending…");
   await expect(page.getByRole("link", { name: /Emergency/ })).toBeVisible();
   await expect(page.getByRole("link", { name: "Contact us another way" })).toHaveAttribute("href", /./);
-  await expect(page.locator(".who"), "nobody is said to be there").toContainText("Connecting…");
+  await expect(page.locator(".who"), "no one is shown as online").toContainText("Connecting…");
   await visitor.waitFor(page.getByText("Thanks, Maria. We got your message."));
   expect(server.chat.log).toHaveLength(1);
 });

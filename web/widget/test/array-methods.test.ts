@@ -20,7 +20,7 @@ const cases: [string, (list: Pair[]) => unknown, (list: Pair[]) => unknown][] = 
   ["push.apply", (list) => arrays.pushAll(list, list.slice(1)), (list) => list.push(...list.slice(1))],
 ];
 
-test.each(cases)("%s does what the browser's does", (_, ours, native) => {
+test.each(cases)("%s matches the native method", (_, ours, native) => {
   fc.assert(
     fc.property(fc.array(pair), (list) => {
       const [actual, expected] = [[...list], [...list]];

@@ -17,7 +17,7 @@ export function autoRepliesOf(desk: Desk): AutoReplies {
   const { closed, urgent, late, safety, ...rest } = STATES.get(desk) ?? {
     version: 0,
     closed: standard("Your message is here and will be answered in the morning."),
-    urgent: standard("We are being texted now, day or night."),
+    urgent: standard("We're notifying our team now."),
     late: standard("Nobody could answer yet, sorry."),
     safety: standard("Get everyone outside now."),
     late_after_min: 10,
@@ -36,7 +36,7 @@ export const AUTO_REPLY_ROUTES = [
   route("PUT", "/auto-answers", ({ desk, body }) => {
     const replies = body as AutoReplies;
     if (replies.version !== autoRepliesOf(desk).version)
-      return problem(409, "auto_answers_changed", "somebody has changed the automatic answers meanwhile");
+      return problem(409, "auto_answers_changed", "someone else changed the auto-replies");
     if (replies.urgent.texts.en?.includes("{name}"))
       return problem(
         422,

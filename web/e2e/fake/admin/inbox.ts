@@ -91,7 +91,7 @@ export const INBOX_ROUTES = [
   route("PUT", "/conversations/{id}/contact", ({ desk, params, body }) => {
     const id = params.id ?? "";
     if (body.email && !String(body.email).includes("@"))
-      return problem(422, "invalid_body", "this is no mail address", "/email");
+      return problem(422, "invalid_body", "this is not an email address", "/email");
     desk.recordActivity(id, {
       type: "change",
       actor: desk.me.email,

@@ -176,7 +176,7 @@ export class NoticeState {
     const delivery = this.deliveries.find(
       ({ kind, recipient }) => kind === "test_notification" && recipient?.name === name,
     );
-    if (!delivery) throw new Error(`no test of ${name}`);
+    if (!delivery) throw new Error(`no test notification for ${name}`);
     delivery.step = step;
     delivery.state = step;
     delivery.updated_at = ago(0);

@@ -7,7 +7,7 @@ export const SESSION_ROUTES = [
     "/session",
     ({ desk, body }) => {
       if (body.email !== desk.me.email || body.password !== desk.password)
-        return problem(401, "wrong_credentials", "the mail address or the password is not right");
+        return problem(401, "wrong_credentials", "incorrect email or password");
       if (desk.code !== null && body.code === undefined)
         return problem(401, "code_required", "this account needs a code");
       if (desk.code !== null && body.code !== desk.code)

@@ -1,12 +1,12 @@
 /** Fake widget settings endpoints. */
-import { unescape as decoded } from "node:querystring";
+import { unescape as percentDecode } from "node:querystring";
 import { orgOf } from "./organization.ts";
 import { ok, problem, route } from "./route.ts";
 
 /** "checkout" and "https://example.com/Checkout/?x=1" both become `/checkout`. */
 function normalizePath(input: string): string {
   const path = input.replace(/^https?:\/\/[^/]*|[?#].*/g, "").replace(/^\/|\/$/g, "");
-  return `/${decoded(path).toLowerCase()}`;
+  return `/${percentDecode(path).toLowerCase()}`;
 }
 
 const QUERY_ONLY_ERROR =
