@@ -10,9 +10,7 @@ export interface FakeSubscription {
   keys: { p256dh: string; auth: string };
 }
 
-export function createFakeSubscription(
-  endpoint = "https://fcm.googleapis.com/fcm/send/test",
-): FakeSubscription {
+function createFakeSubscription(endpoint = "https://fcm.googleapis.com/fcm/send/test"): FakeSubscription {
   const p256dh = createECDH("prime256v1").generateKeys("base64url");
   return { endpoint, keys: { p256dh, auth: randomBytes(16).toString("base64url") } };
 }

@@ -51,6 +51,11 @@ export class Visitor {
     await expect(this.composer).toBeVisible();
   }
 
+  async startChatAndWaitForAgent(): Promise<void> {
+    await this.startChat();
+    await expect(this.page.locator(".who")).toContainText("Dana");
+  }
+
   /** Sends the first message from an open widget with no pre-chat form. */
   async sendFirstMessage(body = "My sink is leaking, can you come today?"): Promise<void> {
     await this.page.locator("#body").fill(body);

@@ -58,9 +58,6 @@ export async function chooseFiles(page: Page, ...files: Buffer[]): Promise<void>
   await (await chooser).setFiles(files.map((buffer) => ({ name: "Offer.pdf", mimeType, buffer })));
 }
 
-export const clickButton = (page: Page, name: string) =>
-  page.getByRole("button", { name, exact: true }).click();
-
 export async function expectPhotoRendered(picture: Locator): Promise<void> {
   const red = (canvas: HTMLCanvasElement) => canvas.getContext("2d")?.getImageData(5, 5, 1, 1).data[0];
   await expect.poll(() => picture.locator("canvas").evaluate(red)).toBeGreaterThan(200);

@@ -1,5 +1,6 @@
 /** Runs axe on each Live Chat state, in light and dark mode, on desktop and mobile. */
 import { expect, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
@@ -14,7 +15,7 @@ test("customer details, shortcuts dialog, and 404 page are accessible", async ({
   await expectAccessibleEverywhere(page);
   await page.keyboard.press("Escape");
   await expect(page.getByRole("dialog")).toBeHidden();
-  await page.getByRole("textbox", { name: "Reply" }).press("Escape");
+  await replyBox(page).press("Escape");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
   await expectAccessibleEverywhere(page);
@@ -66,7 +67,7 @@ test("menu, undo toast, and unsent reply are accessible", async ({ page, server,
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(page.getByRole("log")).toBeVisible();
   server.crash();
-  await page.getByRole("textbox", { name: "Reply" }).fill("Are you there?");
+  await replyBox(page).fill("Are you there?");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByText("Waiting for connection")).toBeVisible({ timeout: 30_000 });
   await expectAccessibleEverywhere(page);

@@ -9,11 +9,10 @@ import {
   fileStates,
   makePhoto,
   PDF,
-  replyBox,
   send,
 } from "./attachments.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { noteButton } from "./live-chat.ts";
+import { noteButton, replyBox } from "./live-chat.ts";
 
 const countStoredFiles = (page: Page) =>
   page.evaluate(async () => {

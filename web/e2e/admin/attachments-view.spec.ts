@@ -1,16 +1,8 @@
 /** Photos, PDFs and voice messages that customers have sent. */
 import { orgOf } from "../fake/admin/organization.ts";
-import {
-  dispatchFile,
-  expectLoaded,
-  fileStates,
-  makePhoto,
-  makeSilentWav,
-  PDF,
-  replyBox,
-} from "./attachments.ts";
+import { dispatchFile, expectLoaded, fileStates, makePhoto, makeSilentWav, PDF } from "./attachments.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { chooseChatAction } from "./live-chat.ts";
+import { chooseChatAction, replyBox } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
 test("photo uploads, loads, and is removed without layout shift", async ({ page, server, desk }) => {

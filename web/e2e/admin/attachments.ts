@@ -3,7 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { Desk } from "../fake/admin/desk.ts";
 import { expect } from "./fixtures.ts";
 
-export interface TestFile {
+interface TestFile {
   name: string;
   mimeType: string;
   buffer: Buffer;
@@ -51,7 +51,6 @@ export function makeSilentWav(seconds: number): Buffer {
   return wav;
 }
 
-export const replyBox = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 export const send = (page: Page) => page.getByRole("button", { name: "Send", exact: true }).click();
 export const draftAttachments = (page: Page) =>
   page.getByRole("list", { name: "Attachments" }).getByRole("button", { name: /^(Remove|Delete)/ });

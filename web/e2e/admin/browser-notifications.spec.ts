@@ -2,6 +2,7 @@
 import type { Page } from "@playwright/test";
 import { ago } from "../fake/admin/desk.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
@@ -106,7 +107,7 @@ test("chats loaded after a reconnect don't notify", async ({ page, server, desk 
 const PERMISSION_PROMPT = "Get notified of new messages on this device?";
 
 async function sendReply(page: Page, text: string): Promise<void> {
-  await page.getByRole("textbox", { name: "Reply" }).fill(text);
+  await replyBox(page).fill(text);
   await page.getByRole("button", { name: "Send" }).click();
   await expect(page.getByRole("log")).toContainText(text);
   await expect(page.getByText("Sending")).toHaveCount(0);

@@ -1,6 +1,6 @@
 import { ago } from "../fake/admin/desk.ts";
 import { chatPane, closeAnyway, expect, test } from "./fixtures.ts";
-import { assigneeSection, assignTo, chooseChatAction } from "./live-chat.ts";
+import { assigneeSection, assignTo, chooseChatAction, replyBox } from "./live-chat.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
@@ -77,7 +77,7 @@ test("replying reopens a closed chat", async ({ page, server, desk }) => {
   desk.update(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByText("Replying reopens it.")).toBeVisible();
-  await page.getByRole("textbox", { name: "Reply" }).fill("Is the tap still dry?");
+  await replyBox(page).fill("Is the tap still dry?");
   await page.getByRole("button", { name: "Send" }).click();
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
   await expect(page.getByText("Replying reopens it.")).toBeHidden();
@@ -94,7 +94,7 @@ test("chat shows presence and offers to text a customer who left", async ({ page
   await expect(away).toBeHidden();
   desk.update(maria, { visitor_online: false, visitor_left_at: ago(4) });
   await expect(header).toContainText("Left the website 4 min ago");
-  await page.getByRole("textbox", { name: "Reply" }).fill("On my way & soon there");
+  await replyBox(page).fill("On my way & soon there");
   const text = page.getByRole("link", { name: "Text them yourself" });
   await expect(text).toHaveAttribute("href", "sms:+14155552671?body=On%20my%20way%20%26%20soon%20there");
   await expectAccessibleEverywhere(page);

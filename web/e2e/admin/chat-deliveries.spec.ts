@@ -4,6 +4,7 @@ import { ago } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { PHONE } from "../host-pages.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 
 test.use(PHONE);
 
@@ -33,9 +34,9 @@ test("many notifications don't push an urgent message out of view", async ({ pag
   await expect(log.locator("summary")).toHaveText(/^Texted Sam and Ana in \d+ sec · 3 people not notified$/);
   await expect(log.getByText("I smell gas")).toBeInViewport({ ratio: 1 });
   await expect(log.getByText("A2P 10DLC").first()).toBeHidden();
-  await expect(page.getByRole("textbox", { name: "Reply" }), "the keyboard stays closed").not.toBeFocused();
+  await expect(replyBox(page), "the keyboard stays closed").not.toBeFocused();
   await expectAccessible(page);
-  await page.getByRole("textbox", { name: "Reply" }).tap();
+  await replyBox(page).tap();
   await log.locator("summary").tap();
   await expect(log.getByText("A2P 10DLC").first()).toBeInViewport();
   await expect(log.locator("summary")).toBeInViewport();

@@ -4,13 +4,11 @@ import { ago } from "../fake/admin/desk.ts";
 import { problem } from "../fake/admin/route.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { noteButton } from "./live-chat.ts";
+import { bubbles, noteButton, replyBox } from "./live-chat.ts";
 import { expectNoXss } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
-const replyBox = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 const noteBox = (page: Page) => page.getByRole("textbox", { name: "Internal note" });
-const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
 
 test("reply is sent and marked seen, and incoming messages are announced once", {
   tag: "@quick",

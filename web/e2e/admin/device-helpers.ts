@@ -1,6 +1,7 @@
 /** Mobile device profiles and push payloads for tests. */
 import { randomUUID } from "node:crypto";
 import type { BrowserContext, Page } from "@playwright/test";
+import { button } from "../buttons.ts";
 import type { Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
@@ -24,8 +25,6 @@ export const emulateInstalledApp = (context: BrowserContext) =>
 
 export const linkNumber = (desk: Desk, verified = true) =>
   noticesOf(desk).addRecipient("Dana", "+14155552671", { user_id: desk.me.id, verified });
-
-export const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 export async function enablePush(page: Page, server: FakeAdmin): Promise<void> {
   await stubPushManager(page.context());

@@ -2,7 +2,7 @@ import type { Route } from "@playwright/test";
 import { ago } from "../fake/admin/desk.ts";
 import { orgOf } from "../fake/admin/organization.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { assigneeSection, search } from "./live-chat.ts";
+import { assigneeSection, replyBox, search } from "./live-chat.ts";
 import { seedChats } from "./sample-data.ts";
 
 const rows = "nav[aria-label$=chats] a";
@@ -198,7 +198,7 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk 
   await page.keyboard.press("t");
   await expect(assigneeSection(page)).toContainText("You");
   await page.keyboard.press("1");
-  await expect(page.getByRole("textbox", { name: "Reply" })).toHaveValue(/\w/);
+  await expect(replyBox(page)).toHaveValue(/\w/);
   await page.keyboard.press("Control+a");
   await page.keyboard.type("On our way. jk/?");
   await page.keyboard.press("Shift+Enter");

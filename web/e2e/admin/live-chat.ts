@@ -8,6 +8,11 @@ export const customerPane = (page: Page): Locator =>
 export const assigneeSection = (page: Page): Locator =>
   customerPane(page).locator("section", { hasText: "Assigned to" });
 
+export const chatRow = (page: Page, name: string): Locator =>
+  page.getByRole("navigation", { name: /chats$/ }).getByRole("link", { name });
+
+export const bubbles = (page: Page): Locator => page.getByRole("log").locator("[class*=bubble]");
+export const replyBox = (page: Page): Locator => page.getByRole("textbox", { name: "Reply" });
 export const noteButton = (page: Page): Locator => page.getByRole("button", { name: "Add internal note" });
 
 /** Chooses an item from the More (⋯) menu. */

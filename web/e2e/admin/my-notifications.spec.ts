@@ -1,9 +1,10 @@
 /** The "My notifications" page and the install card that links to it, on each device type. */
 import { readFile } from "node:fs/promises";
 import type { Page } from "@playwright/test";
+import { button } from "../buttons.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
-import { ANDROID, button, emulateInstalledApp, iphone, linkNumber } from "./device-helpers.ts";
+import { ANDROID, emulateInstalledApp, iphone, linkNumber } from "./device-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 const card = (page: Page) => page.getByRole("region", { name: "Deskbell app" });

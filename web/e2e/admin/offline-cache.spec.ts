@@ -1,19 +1,18 @@
 /** How the installed app caches chats for offline use, and when it purges them. */
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
+import { button } from "../buttons.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
-import { chooseFiles, draftAttachments, makePhoto, PDF, replyBox, send } from "./attachments.ts";
+import { chooseFiles, draftAttachments, makePhoto, PDF, send } from "./attachments.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { search } from "./live-chat.ts";
+import { chatRow, replyBox, search } from "./live-chat.ts";
 import {
-  button,
   dumpStorage,
   emulateStandaloneDisplay,
   logOut,
   messageBodies,
   openChat,
   restoreNetwork,
-  row,
   sendReplies,
   waitForServiceWorker,
 } from "./offline-helpers.ts";
@@ -38,7 +37,7 @@ test("cached chats show their last update and accept replies offline", async ({ 
   server.crash();
   await page.reload();
   await expect(banner(page)).toBeVisible();
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await expect(page.getByRole("log")).toContainText("Line 40");
   await expect(page.getByRole("region", { name: "Chat", exact: true })).not.toContainText("On the website");
   await sendReplies(page, "We come at 5.");
@@ -55,7 +54,7 @@ test("cached chats show their last update and accept replies offline", async ({ 
   await expect(page.getByRole("heading", { name: "Business", exact: true, level: 1 })).toBeVisible();
   await expect.poll(() => messageBodies(desk, id).at(-1)).toBe("We come at 5.");
   await page.getByRole("link", { name: "Live Chat" }).click();
-  await expect(row(page, "Bob")).toBeVisible();
+  await expect(chatRow(page, "Bob")).toBeVisible();
   await expect(banner(page)).toBeHidden();
 });
 
@@ -63,7 +62,7 @@ test("last messages before going offline are cached, even if unopened", async ({
   const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
   await primeCache(page, server, "Hello?");
   await expect.poll(() => dumpStorage(page)).toContain('"body":"Hi","created_at"');
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await expect.poll(() => desk.live.received.map(({ type }) => type)).toContain("follow");
   await page.context().route("**/api/v1/conversations**", (route) => route.abort());
   desk.addVisitorMessage(ada, "The gate code is 4711");
@@ -78,7 +77,7 @@ test("last messages before going offline are cached, even if unopened", async ({
     ["Bob", "Come to the back door"],
     ["Cy", "My boiler is cold"],
   ] as const) {
-    await row(page, name).click();
+    await chatRow(page, name).click();
     await expect(chatPane(page)).toContainText(`Last message: ${lastMessage}`);
   }
 });
@@ -123,7 +122,7 @@ test("open app falls back to the cache and checks replies for conflicts", async 
   await primeCache(page, server, "Hello?");
   server.crash();
   desk.addAgentReply(id, "We come at 3.", desk.teammate);
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await sendReplies(page, "We come at 5.");
   await restoreNetwork(page, server);
   await expect(page.getByText("Luis Ortega already replied: We come at 3.")).toBeVisible();
@@ -133,7 +132,7 @@ test("uncached photo shows a placeholder and loads on reconnect", async ({ page,
   const sink = await makePhoto(page);
   const { id } = desk.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await chooseFiles(page, sink);
   await expect(draftAttachments(page)).toHaveCount(1);
   await replyBox(page).fill("Like this?");
@@ -209,7 +208,7 @@ test("logout warns of unsent replies, fails offline, and clears storage", async 
   const { id } = desk.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   await page.context().route("**/messages", (route) => route.abort());
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await chooseFiles(page, PDF);
   await expect(draftAttachments(page)).toHaveCount(1);
   await sendReplies(page, "Unsent");
@@ -235,5 +234,5 @@ test("offline logout shows an error when no replies are queued", async ({ page, 
   server.crash();
   await logOut(page);
   await expect(page.getByText("Couldn't log out").first()).toBeVisible();
-  await expect(row(page, "Ada")).toBeVisible();
+  await expect(chatRow(page, "Ada")).toBeVisible();
 });

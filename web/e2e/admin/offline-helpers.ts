@@ -3,13 +3,11 @@ import type { BrowserContext, Page } from "@playwright/test";
 import { SEND_LOCK } from "../../admin/src/live/state.ts";
 import type { Desk } from "../fake/admin/desk.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
-import { replyBox, send } from "./attachments.ts";
+import { send } from "./attachments.ts";
 import { expect } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 
 export const messageBodies = (desk: Desk, id: string) => desk.messagesOf(id).map(({ body }) => body);
-export const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-export const row = (page: Page, name: string) =>
-  page.getByRole("navigation", { name: /chats$/ }).getByRole("link", { name });
 
 export async function sendReplies(page: Page, ...texts: string[]): Promise<void> {
   for (const text of texts) {

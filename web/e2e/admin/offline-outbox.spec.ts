@@ -1,13 +1,14 @@
 /** Replies written while the admin panel is offline. */
-import { chooseFiles, draftAttachments, fileStates, PDF, replyBox } from "./attachments.ts";
+
+import { button } from "../buttons.ts";
+import { chooseFiles, draftAttachments, fileStates, PDF } from "./attachments.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
+import { chatRow, replyBox } from "./live-chat.ts";
 import {
-  button,
   dumpStorage,
   messageBodies,
   openChat,
   restoreNetwork,
-  row,
   sendBackdatedReplies,
   sendReplies,
   waitForToastChunk,
@@ -23,15 +24,15 @@ test("offline replies queue, can be canceled, then send once in order and claim 
   await openChat(page, server, id);
   await context.setOffline(true);
   await sendReplies(page, "one");
-  await expect(row(page, "Ada")).toContainText("1 reply pending");
+  await expect(chatRow(page, "Ada")).toContainText("1 reply pending");
   await sendReplies(page, "two", "three");
-  await expect(row(page, "Ada")).toContainText("3 replies pending");
+  await expect(chatRow(page, "Ada")).toContainText("3 replies pending");
   await expect(page.getByText("Waiting for connection")).toHaveCount(3);
   await button(page, "Cancel send").click();
   await expect(replyBox(page)).toHaveValue("three");
   await context.setOffline(false);
   await expect(page.getByRole("log")).toContainText("Sent");
-  await expect(row(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
+  await expect(chatRow(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
   await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
   expect(desk.find(id).assignee?.id).toBe(desk.me.id);
 });
@@ -113,15 +114,15 @@ test("teammate's reply holds only that chat's queue, even after a reload", async
   const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
   const toasts = waitForToastChunk(page);
   await openChat(page, server, ada);
-  await row(page, "Bob").click();
+  await chatRow(page, "Bob").click();
   await expect(page.getByRole("log")).toContainText("Hi");
   await toasts;
   server.crash();
   await sendBackdatedReplies(page, "Soon");
-  await row(page, "Ada").click();
+  await chatRow(page, "Ada").click();
   await expect(page.getByRole("log")).toContainText("Hello?");
   await sendBackdatedReplies(page, "We come at 5.", "Is that fine?");
-  await row(page, "Bob").click();
+  await chatRow(page, "Bob").click();
   await expect(page.getByRole("log")).toContainText("Soon");
   desk.addAgentReply(ada, "We come at 3.", SAM);
   await restoreNetwork(page, server);
@@ -230,6 +231,6 @@ test("rejected reply shows an error and doesn't block later replies", async ({ p
   );
   await restoreNetwork(page, server);
   await expect(page.getByText("Not sent: Must have 1 to 4000 characters.")).toBeVisible();
-  await expect(row(page, "Ada")).toContainText("Not sent");
+  await expect(chatRow(page, "Ada")).toContainText("Not sent");
   await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "short"]);
 });

@@ -7,7 +7,7 @@ import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
 import { routingOf } from "../fake/admin/routing.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { assignTo } from "./live-chat.ts";
+import { assignTo, replyBox } from "./live-chat.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { seedChats } from "./sample-data.ts";
 
@@ -241,7 +241,7 @@ test("offer notifies, sorts below urgent chats, moves on, and is claimed by typi
   await expect(page.getByRole("dialog", { name: "Urgent chat for you from Maria" })).toBeVisible();
   await rows.filter({ hasText: "Maria" }).click();
   await expect(chatPane(page).locator("header")).toContainText("Urgent · For you");
-  await page.getByRole("textbox", { name: "Reply" }).pressSequentially("Coming");
+  await replyBox(page).pressSequentially("Coming");
   await expect(chatPane(page).locator("header")).not.toContainText("For you");
   expect(desk.find(maria).assignee?.id).toBe(desk.me.id);
   expect(claims).toHaveLength(1);

@@ -3,17 +3,11 @@
 import { randomUUID } from "node:crypto";
 import { devices, type Page } from "@playwright/test";
 import { FULL_BROWSER } from "../browser.ts";
+import { button } from "../buttons.ts";
 import { orgOf } from "../fake/admin/organization.ts";
 import { generatePublicKey, pushStateOf } from "../fake/admin/push.ts";
 import { deliverPush, expireSubscription } from "../fake-push.ts";
-import {
-  ANDROID,
-  buildPushPayload,
-  button,
-  emulateInstalledApp,
-  enablePush,
-  linkNumber,
-} from "./device-helpers.ts";
+import { ANDROID, buildPushPayload, emulateInstalledApp, enablePush, linkNumber } from "./device-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });

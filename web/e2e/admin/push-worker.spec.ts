@@ -3,6 +3,7 @@
 import type { Page } from "@playwright/test";
 import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
 import { FULL_BROWSER } from "../browser.ts";
+import { button } from "../buttons.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import {
@@ -12,14 +13,14 @@ import {
   stubPushManager,
   tapNotification,
 } from "../fake-push.ts";
-import { ANDROID, buildPushPayload, button } from "./device-helpers.ts";
+import { ANDROID, buildPushPayload } from "./device-helpers.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 
 test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
 test.beforeEach(({ context }) => stubPushManager(context));
 
 const bodies = async (page: Page) => (await getShownNotifications(page)).map(({ body }) => body);
-const replyField = (page: Page) => page.getByRole("textbox", { name: "Reply" });
 
 async function pushNewChat(page: Page, server: FakeAdmin, chat: string): Promise<void> {
   await deliverPush(page, buildPushPayload(server, chat));
@@ -90,7 +91,7 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   const [ada, ben] = [desk.startChat("Ada", "My sink leaks").id, desk.startChat("Ben", "Hello").id];
   const loaded = page.waitForResponse(/\/notify-.*js/);
   await page.goto(`${server.url}/inbox/${ben}`);
-  await replyField(page).fill("Half a thou");
+  await replyBox(page).fill("Half a thou");
   await loaded;
   await extendWorkerTimeouts(page);
   await pushNewChat(page, server, ada);
@@ -99,8 +100,8 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   await expect.poll(() => bodies(page)).toEqual([]);
   await pushNewChat(page, server, ben);
   await tapNotification(page, `chat-${ben}`, "answer");
-  await expect(replyField(page)).toHaveValue("Half a thou");
-  await expect(replyField(page)).toBeFocused();
+  await expect(replyBox(page)).toHaveValue("Half a thou");
+  await expect(replyBox(page)).toBeFocused();
   await expect(page).toHaveURL(`${server.url}/inbox/${ben}`);
   expect(
     server.requests.filter((request) => request.startsWith("GET /inbox")),

@@ -1,9 +1,7 @@
 /** Inserting quick replies in the composer. */
 import { randomUUID } from "node:crypto";
-import type { Page } from "@playwright/test";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-
-const replyField = (page: Page) => page.getByRole("textbox", { name: "Reply" });
+import { replyBox } from "./live-chat.ts";
 
 test("slash search fills in the name, and Enter inserts, then sends", async ({ page, server, desk }) => {
   desk.quickReplies.replies.push({
@@ -13,7 +11,7 @@ test("slash search fills in the name, and Enter inserts, then sends", async ({ p
   });
   const { id } = desk.startChat("Ada Whitcombe", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect(replyField(page)).toBeFocused();
+  await expect(replyBox(page)).toBeFocused();
   await page.keyboard.type("/WAY on");
   await expect(page.getByRole("option")).toHaveText([/^On my way/, "Sorry Ada, we are on our way."]);
   await expectAccessible(page);
@@ -23,7 +21,7 @@ test("slash search fills in the name, and Enter inserts, then sends", async ({ p
   ).toEqual([]);
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
-  await expect(replyField(page)).toHaveValue("Sorry Ada, we are on our way.");
+  await expect(replyBox(page)).toHaveValue("Sorry Ada, we are on our way.");
   expect(desk.messagesOf(id)).toHaveLength(1);
   await page.keyboard.press("Enter");
   await expect.poll(() => desk.messagesOf(id)[1]?.body).toBe("Sorry Ada, we are on our way.");
@@ -32,7 +30,7 @@ test("slash search fills in the name, and Enter inserts, then sends", async ({ p
 test("unmatched search isn't sent until Escape turns it into a reply", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Where are your prices?");
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect(replyField(page)).toBeFocused();
+  await expect(replyBox(page)).toBeFocused();
   await page.keyboard.type("/prices\n");
   await expect(page.getByText("No matching quick replies.")).toBeVisible();
   await page.keyboard.press("Escape");
@@ -43,11 +41,11 @@ test("unmatched search isn't sent until Escape turns it into a reply", async ({ 
 test("button appends a quick reply and links admins to the editor", async ({ page, server, desk }) => {
   const { id } = desk.startChat("Ada", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
-  await replyField(page).fill("Good morning.");
+  await replyBox(page).fill("Good morning.");
   await page.getByRole("button", { name: "Quick replies" }).click();
   await page.getByRole("option", { name: "What is the address" }).click();
-  await expect(replyField(page)).toHaveValue("Good morning. What is the address, please?");
-  await expect(replyField(page)).toBeFocused();
+  await expect(replyBox(page)).toHaveValue("Good morning. What is the address, please?");
+  await expect(replyBox(page)).toBeFocused();
   await page.getByRole("button", { name: "Quick replies" }).click();
   await page.getByRole("link", { name: "Edit quick replies" }).click();
   await expect(page).toHaveURL(/\/replies$/);

@@ -1,6 +1,6 @@
 /** The Routing tab, and how calls appear alongside other deliveries. */
 import { readFile } from "node:fs/promises";
-import type { Page } from "@playwright/test";
+import { clickButton } from "../buttons.ts";
 import { ago, type Desk } from "../fake/admin/desk.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
@@ -9,7 +9,6 @@ import { previewOf, previewStep, routingOf } from "../fake/admin/routing.ts";
 import { expect, test } from "./fixtures.ts";
 
 const PATH = "/notifications/routing";
-const clickButton = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 function seedRecipients(desk: Desk) {
   const notices = noticesOf(desk);

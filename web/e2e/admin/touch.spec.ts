@@ -1,6 +1,7 @@
 /** Live Chat on a touch screen. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 import { seedChats } from "./sample-data.ts";
 
 const TARGET_PX = 44;
@@ -113,7 +114,7 @@ test("last two messages stay visible above the keyboard despite banners", async 
   desk.update(tom, { visitor_left_at: new Date().toISOString() });
   desk.followUps.set(tom, new Date().toISOString());
   await page.goto(`${server.url}/inbox/${tom}`);
-  await page.getByRole("textbox", { name: "Reply" }).tap();
+  await replyBox(page).tap();
   await page.setViewportSize({ width: 360, height: 360 });
   for (const text of ["That is usually sediment", "Tomorrow works"])
     await expect(page.getByRole("log").getByText(text)).toBeInViewport({ ratio: 1 });

@@ -2,8 +2,9 @@
 
 import type { Page } from "@playwright/test";
 import { FULL_BROWSER } from "../browser.ts";
-import { draftAttachments, fileStates, replyBox, send } from "./attachments.ts";
+import { draftAttachments, fileStates, send } from "./attachments.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
+import { replyBox } from "./live-chat.ts";
 
 test.use({ launchOptions: FULL_BROWSER, permissions: ["microphone"] });
 

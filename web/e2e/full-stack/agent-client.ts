@@ -4,7 +4,7 @@ import { WebSocket } from "ws";
 import { expect } from "../fixtures.ts";
 
 /** A conversation as returned by admin-api. */
-export interface ConversationDetails {
+interface ConversationDetails {
   name: string;
   page_url: string;
   messages: string[];
@@ -79,7 +79,7 @@ export class AgentClient {
   }
 }
 
-export class LiveConnection {
+class LiveConnection {
   readonly frames: Frame[] = [];
 
   constructor(

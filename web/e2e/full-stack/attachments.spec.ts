@@ -2,8 +2,9 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { FULL_BROWSER } from "../browser.ts";
+import { clickButton } from "../buttons.ts";
 import { Visitor } from "../fixtures.ts";
-import { chooseFiles, clickButton, makeJpeg, withExif } from "../widget-attachments.ts";
+import { chooseFiles, makeJpeg, withExif } from "../widget-attachments.ts";
 import { expect, test } from "./harness.ts";
 import {
   collectErrors,

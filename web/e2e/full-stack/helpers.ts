@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContext, Page } from "@playwright/test";
 import { devices } from "@playwright/test";
 import { expectAccessible } from "../admin/fixtures.ts";
+import { replyBox } from "../admin/live-chat.ts";
 import { Visitor } from "../fixtures.ts";
 import { expect, type Harness } from "./harness.ts";
 
@@ -66,11 +67,8 @@ export async function startChat(
   return [context, visitor];
 }
 
-export const replyField = (page: Page) => page.getByRole("textbox", { name: "Reply" });
-export const bubbles = (page: Page) => page.getByRole("log").locator("[class*=bubble]");
-
 export async function sendReply(page: Page, text: string): Promise<void> {
-  await replyField(page).fill(text);
+  await replyBox(page).fill(text);
   await page.keyboard.press("Control+Enter");
 }
 

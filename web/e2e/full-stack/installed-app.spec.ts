@@ -2,9 +2,10 @@
  * The installed app against real servers. Pushes decrypted by the simulator are relayed to the real service worker.
  */
 
-import { button } from "../admin/device-helpers.ts";
+import { replyBox } from "../admin/live-chat.ts";
 import { emulateStandaloneDisplay, waitForServiceWorker } from "../admin/offline-helpers.ts";
 import { FULL_BROWSER } from "../browser.ts";
+import { button } from "../buttons.ts";
 import {
   deliverPush,
   type FakeSubscription,
@@ -18,7 +19,6 @@ import {
   logIn,
   openIsolatedPage,
   PHONE,
-  replyField,
   SMS_TIMEOUT_MS,
   startChat,
   uniqueMarker,
@@ -85,7 +85,7 @@ test("tapping a push opens the chat and cancels the text, and an offline reply p
 
   await phoneContext.setOffline(true);
   await phone.clock.setSystemTime(Date.now() - 120_000);
-  await replyField(phone).fill("See you at five");
+  await replyBox(phone).fill("See you at five");
   await button(phone, "Send").click();
   await expect(phone.getByText("Waiting for connection")).toBeVisible();
   await phone.clock.setSystemTime(Date.now());

@@ -1,19 +1,17 @@
 /** Owner and agent workflows against real servers, in the admin panel and through SMS links. */
 
 import type { BrowserContext, Page } from "@playwright/test";
-import { assigneeSection, search } from "../admin/live-chat.ts";
+import { assigneeSection, bubbles, replyBox, search } from "../admin/live-chat.ts";
 import { Visitor } from "../fixtures.ts";
 import { expect, test } from "./harness.ts";
 import {
   addRecipient,
-  bubbles,
   collectErrors,
   expectMobileFriendly,
   logIn,
   openIsolatedPage,
   PHONE,
   RECONNECT_TIMEOUT_MS,
-  replyField,
   SMS_TIMEOUT_MS,
   sendReply,
   startChat,
@@ -236,7 +234,7 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   await expect(assignee(first)).toHaveText(firstWon ? "You" : teammate.name);
   await expect(assignee(second)).toHaveText(firstWon ? /^(?!You$)/ : "You");
 
-  await replyField(first).pressSequentially("On my");
+  await replyBox(first).pressSequentially("On my");
   await expect(visitor.page.locator("[class*=typing]").first()).toBeVisible();
   await sendReply(first, "On my way");
   await expect(visitor.log).toContainText("On my way");
@@ -249,7 +247,7 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
     .getByText(markers[1] ?? "")
     .first()
     .click();
-  await replyField(second).fill("Half a thought");
+  await replyBox(second).fill("Half a thought");
   const drafted = second.url();
 
   await harness.controlService("kill", "admin-api");
@@ -257,8 +255,8 @@ test("two agents race to claim a chat, and a crash loses no messages", async ({ 
   await visitor.send("Thank you");
   await harness.controlService("start", "admin-api");
   await second.goto(drafted);
-  await expect(replyField(second), "the draft survives restarts and reloads").toHaveValue("Half a thought");
-  await replyField(second).fill("");
+  await expect(replyBox(second), "the draft survives restarts and reloads").toHaveValue("Half a thought");
+  await replyBox(second).fill("");
   await second.goto(shared);
   const all = [`${marker} Hello`, "On my way", "Thank you", "written without a server"];
   for (const agent of [first, second]) {

@@ -1,6 +1,8 @@
 /** Reports against real servers. */
+
+import { bubbles } from "../admin/live-chat.ts";
 import { expect, test } from "./harness.ts";
-import { bubbles, collectErrors, logIn, sendReply, startChat } from "./helpers.ts";
+import { collectErrors, logIn, sendReply, startChat } from "./helpers.ts";
 
 test("report counts real chats and links to them", async ({ page, browser, freshHarness: harness }) => {
   const errors = collectErrors(page);

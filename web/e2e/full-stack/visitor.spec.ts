@@ -1,19 +1,14 @@
-/** Visitor workflows against real servers, including the resulting SMS. */
-import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./harness.ts";
+import { RECONNECT_TIMEOUT_MS, uniqueMarker } from "./helpers.ts";
 
 const SMS_TIMEOUT_MS = 20_000;
-const RECONNECT_TIMEOUT_MS = 40_000;
 
 async function conversationId(page: Page): Promise<string> {
   const identity = await page.evaluate(() => localStorage.getItem("deskbell:identity"));
   return (JSON.parse(identity ?? "{}") as { conversationId: string }).conversationId;
 }
-
-/** Identifies a message. Put it first, because SMS previews are truncated. */
-const uniqueMarker = () => randomUUID().slice(0, 8);
 
 test.beforeEach(async ({ page, harness }) => {
   await page.goto(`${harness.config.chat}/demo`);

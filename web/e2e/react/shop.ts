@@ -2,7 +2,7 @@
 import { createElement as h, type MouseEvent, useEffect, useState } from "react";
 import { DeskbellChat } from "../../react/dist/index.js";
 
-export interface ShopProps {
+interface ShopProps {
   path: string;
   /** URL of the widget loader. */
   chat: string;

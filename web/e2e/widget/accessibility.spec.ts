@@ -42,8 +42,7 @@ for (const variant of variants) {
     await expectAccessible(page);
     await page.keyboard.press("Escape");
 
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     for (let i = 0; i < 12; i += 1) server.chat.addAgentReply(`See https://harbor.example/${i}`);
     server.chat.sendAgentTyping();
     await expect(page.locator(".typing")).toBeVisible();
@@ -80,8 +79,7 @@ test("duplicates, reconnects, and reloads don't repeat announcements", async ({ 
   };
   await page.clock.install();
   await page.goto(`${server.url}/demo`);
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await expect(visitor.replyChannelHint).toContainText("We'll reply here.");
   await visitor.send("Mine");
   await expect(page.locator(".meta").last()).toContainText("Sent");

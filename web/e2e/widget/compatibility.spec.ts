@@ -29,8 +29,7 @@ for (const [how, code] of Object.entries(DOM_REPLACEMENTS)) {
     await expect(visitor.button).toBeVisible();
     await page.evaluate(code);
     await expect(visitor.button).toBeVisible();
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     await visitor.composer.fill("I am at 12 Elm");
     await page.evaluate(code);
     await page.evaluate(code);
@@ -125,8 +124,7 @@ for (const [what, code] of Object.entries(MISSING_FEATURES)) {
     const errors = collectErrors(page);
     site.addPage("/", hostPage(server.url, "", `<script>${code}</script>`));
     await page.goto(site.url);
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     await expect(page.locator(".panel")).toHaveCSS("border-radius", "22px");
     await page.evaluate("deskbell.reset()");
     await expect(page.locator("#name")).toHaveValue("");

@@ -32,8 +32,7 @@ test("messages and typing indicators are sent over the socket", { tag: "@quick" 
   visitor,
   page,
 }) => {
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await visitor.composer.fill("One more thing");
   await page.getByRole("button", { name: "Send" }).click();
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toContain("One more thing");
@@ -79,8 +78,7 @@ test("partly filled form survives closing the widget", async ({ visitor, page })
 
 test("urgent checkbox is hidden when disabled", async ({ server, visitor, page }) => {
   server.chat.info = { ...server.chat.info, urgent_allowed: false };
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await expect(page.getByLabel("This is urgent")).toBeHidden();
 });
 
@@ -177,8 +175,7 @@ test("new replies keep the scroll position and offer a jump button", async ({ se
 });
 
 test("closed widget shows the unread count", async ({ server, visitor, page }) => {
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await page.keyboard.press("Escape");
   server.chat.addAgentReply("Are you there?");
   server.chat.addAgentReply("Hello?");
@@ -202,8 +199,7 @@ test("replies missed while disconnected play a sound on reconnect", async ({ ser
   });
   await page.clock.install();
   await page.reload();
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await page.getByRole("button", { name: "Turn sound on" }).click();
   expect(await page.evaluate("tones")).toEqual(["tone"]);
   await page.clock.runFor(2_000);
@@ -225,8 +221,7 @@ test("draft and conversation survive a reload", { tag: "@quick" }, async ({ serv
 });
 
 test("ended chat shows a notice, and a new message reopens it", async ({ server, visitor, page }) => {
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   server.chat.setStatus({ closed: true });
   await expect(page.getByText("This chat has ended.")).toBeVisible();
   await visitor.send("One more question");
@@ -235,8 +230,7 @@ test("ended chat shows a notice, and a new message reopens it", async ({ server,
 });
 
 test("unavailable conversation falls back to the new chat form", async ({ server, visitor, page }) => {
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   server.chat.closeSockets(4401);
   await expect(page.getByText("Your previous chat is no longer available.")).toBeVisible();
   await expect(page.locator("#name")).toHaveValue("Maria");

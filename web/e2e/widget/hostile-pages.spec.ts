@@ -18,8 +18,7 @@ test("widget works under a strict CSP with Trusted Types and logs no errors", {
     { "Content-Security-Policy": policy },
   );
   await page.goto(site.url);
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   server.chat.addAgentReply("Hello https://harbor.example");
   await visitor.send("Hi");
   await expect(page.locator(".bubble")).toHaveCount(3);
@@ -82,8 +81,7 @@ for (const [description, arrayPatch] of Object.entries(ARRAY_PATCHES)) {
     await page.goto(site.url);
     await expect(visitor.button).toBeVisible();
     expect(await visitor.button.boundingBox()).toMatchObject({ width: 60, height: 60 });
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     server.chat.addAgentReply("See https://harbor.example/price");
     server.chat.sendAgentTyping();
     await visitor.send("Hi");

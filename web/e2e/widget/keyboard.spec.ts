@@ -128,8 +128,7 @@ for (const ending of ["close()", "remove()"]) {
   test(`draft and scroll position survive dialog.${ending}`, async ({ page, server, site, visitor }) => {
     site.addPage("/", pageWithWidget(server, `<dialog id="offer">${MODAL_CONTENT}</dialog>`));
     await page.goto(site.url);
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     for (let line = 1; line <= 20; line += 1) server.chat.addAgentReply(`Line ${line}`);
     const last = page.getByText("Line 20");
     await expect(last).toBeInViewport();

@@ -164,8 +164,7 @@ for (const width of [1280, 360])
 
     server.gate = Promise.resolve();
     await page.keyboard.press("Escape");
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     server.gate = new Promise((resolve) => {
       release = resolve;
     });

@@ -1,7 +1,7 @@
+import { clickButton } from "../buttons.ts";
 import { expect, test } from "../fixtures.ts";
 import {
   chooseFiles,
-  clickButton,
   expectPhotoRendered,
   makeJpeg,
   makeWav,

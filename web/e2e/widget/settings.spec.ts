@@ -100,8 +100,7 @@ test("NUL characters are stripped from pasted text", async ({ page, server, visi
 
 test("hidden widget stays disconnected until shown", async ({ page, server, visitor }) => {
   await visit(page, server, "");
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await page.evaluate("deskbell.hide()");
   await expect(visitor.button).toBeHidden();
   await expect.poll(() => server.chat.connections).toBe(0);
@@ -131,8 +130,7 @@ test("strings missing from a locale file fall back to English", async ({ page, s
   await page.evaluate("deskbell.update({ locale: 'de' })");
   await expect(page.locator("h3").first()).toHaveText("Moin");
   await page.keyboard.press("Escape");
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await expect(visitor.composer).toHaveAttribute("placeholder", "Write a message…");
   await page.evaluate("deskbell.update({ theme: 'dark' })");
   await expect(visitor.composer).toBeFocused();
@@ -141,8 +139,7 @@ test("strings missing from a locale file fall back to English", async ({ page, s
 for (const locale of LOCALES) {
   test(`button and chat are localized in ${locale}`, async ({ page, server, visitor }) => {
     await visit(page, server, "", `${locale}-XX`);
-    await visitor.startChat();
-    await expect(page.locator(".who")).toContainText("Dana");
+    await visitor.startChatAndWaitForAgent();
     await expect(visitor.panel).toHaveCSS("direction", locale === "ar" ? "rtl" : "ltr");
     await expect(page.locator("deskbell-chat .at")).toHaveAttribute("lang", locale);
     await expect(page.locator(".panel")).not.toContainText("undefined");

@@ -1,13 +1,11 @@
 /** The standalone `/chat` page, and chat links in texts and emails. */
 import { randomUUID } from "node:crypto";
-import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessibility.ts";
+import { clickButton } from "../buttons.ts";
 import type { FakeServer } from "../fake/server.ts";
 import { expect, test } from "../fixtures.ts";
 
 const MESSAGES = ["My sink is leaking", "Tomorrow at ten"] as const;
-
-const tap = (page: Page, name: string) => page.getByRole("button", { name, exact: true }).click();
 
 /** Seeds an answered chat from another device and returns its link. */
 function createChatLink({ chat, url, linkToken }: FakeServer): string {
@@ -55,13 +53,13 @@ test("link ignores trailing punctuation and makes no API calls before the tap", 
   await page.goto(`${createChatLink(server)}).%E2%80%9D`, { waitUntil: "networkidle" });
   await expect(page.getByText("New reply from Harbor Plumbing")).toBeVisible();
   expect(server.requests.join()).not.toContain("/api/");
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await expect(page.locator(".bubble")).toHaveText(MESSAGES);
   await expect(page).toHaveURL(`${server.url}/chat`);
   await page.reload();
   await expect(page.locator(".bubble")).toHaveText(MESSAGES);
-  await tap(page, "Chat beenden");
-  await tap(page, "Diesen Chat von diesem Gerät entfernen?");
+  await clickButton(page, "Chat beenden");
+  await clickButton(page, "Diesen Chat von diesem Gerät entfernen?");
   await expect(page.locator("#body")).toBeVisible();
   expect(await page.evaluate(() => localStorage.length)).toBe(0);
 });
@@ -71,7 +69,7 @@ test("link opens the chat when storage is blocked", async ({ page, server, visit
     `Object.defineProperty(window, "localStorage", { get() { throw new Error("blocked") } })`,
   );
   await page.goto(createChatLink(server));
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await visitor.send("Fine");
   await expect.poll(() => server.chat.log.map(({ body }) => body)).toEqual([...MESSAGES, "Fine"]);
 });
@@ -83,7 +81,7 @@ test("drafts and outboxes don't leak into a linked chat", async ({ page, context
   await visitor.composer.fill("A draft");
   const other = await context.newPage();
   await other.goto(createChatLink(server));
-  await tap(other, "Open chat");
+  await clickButton(other, "Open chat");
   for (const tab of [other, page]) {
     await expect(tab.locator(".bubble")).toHaveText(MESSAGES);
     await expect(tab.locator(".composer textarea")).toHaveValue("");
@@ -94,21 +92,21 @@ test("drafts and outboxes don't leak into a linked chat", async ({ page, context
 test("reopening a link to the same chat keeps the draft", async ({ page, server, visitor }) => {
   const link = createChatLink(server);
   await page.goto(link);
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await visitor.composer.fill("A draft");
   await page.goto(link);
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await expect(visitor.composer).toHaveValue("A draft");
 });
 
 test("failed link can be retried, and an invalid link offers a new chat", async ({ page, server }) => {
   server.rejections.push({ status: 503, body: { code: "storage_unavailable" } });
   await page.goto(`${server.url}/c/Ab3`);
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await expect(page.getByRole("alert")).toContainText("Please try again");
-  await tap(page, "Open chat");
+  await clickButton(page, "Open chat");
   await expect(page.getByText("This link isn't valid.")).toBeVisible();
-  await tap(page, "Start a new chat");
+  await clickButton(page, "Start a new chat");
   await expect(page.locator("#body")).toBeFocused();
   await expect(page).toHaveURL(`${server.url}/chat`);
 });
@@ -116,12 +114,12 @@ test("failed link can be retried, and an invalid link offers a new chat", async 
 for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop texts" }))
   test(`"${label}" requires confirmation`, async ({ page, server }) => {
     await page.goto(createChatLink(server));
-    await tap(page, label);
-    await tap(page, "Back");
+    await clickButton(page, label);
+    await clickButton(page, "Back");
     await page.getByRole("button", { name: label }).dblclick();
     await expectAccessible(page);
     expect(server.revocations).toEqual([]);
-    await tap(page, "Yes, stop texts");
+    await clickButton(page, "Yes, stop texts");
     await expect(page.getByText(/You won't get any more texts from us\.$/)).toBeFocused();
     expect(server.revocations).toEqual([reason]);
   });
@@ -129,9 +127,9 @@ for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat",
 for (const [reason, label] of Object.entries({ not_theirs: "This isn't my chat", stopped: "Stop emails" }))
   test(`"${label}" uses email wording for an emailed link`, async ({ page, server }) => {
     await page.goto(`${createChatLink(server)}?by=mail).`);
-    await tap(page, label);
+    await clickButton(page, label);
     await expect(page.locator("#step")).not.toContainText(/text|number/);
-    await tap(page, "Yes, stop emails");
+    await clickButton(page, "Yes, stop emails");
     await expect(page.getByText(/You won't get any more emails from us\.$/)).toBeFocused();
     expect(server.revocations).toEqual([reason]);
   });

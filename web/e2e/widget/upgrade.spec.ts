@@ -1,9 +1,10 @@
 /** Pages that were opened before an upgrade run the old main bundle, and load their chunks from the new server. */
 import { readdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
+import { clickButton } from "../buttons.ts";
 import { expect, test } from "../fixtures.ts";
 import { fakeJwt } from "../host-pages.ts";
-import { chooseFiles, clickButton, PDF } from "../widget-attachments.ts";
+import { chooseFiles, PDF } from "../widget-attachments.ts";
 
 const CHUNKS = new URL("../../widget/dist/widget/", import.meta.url);
 const OLD_MAIN_BUNDLE = fileURLToPath(new URL("../../widget/legacy/window.min.js", import.meta.url));

@@ -1,8 +1,8 @@
 import { expectAccessible } from "../accessibility.ts";
+import { clickButton } from "../buttons.ts";
 import { expect, test } from "../fixtures.ts";
 import {
   chooseFiles,
-  clickButton,
   countStoredFiles,
   expectPhotoRendered,
   makeJpeg,

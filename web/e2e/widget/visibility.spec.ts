@@ -92,8 +92,7 @@ test("white brand color outlines Send and visitor bubbles", async ({ page, serve
 test("closed widget announces replies, and the button keeps its name", async ({ page, server, visitor }) => {
   const announcements = await recordAnnouncements(page);
   await page.goto(`${server.url}/demo`);
-  await visitor.startChat();
-  await expect(page.locator(".who")).toContainText("Dana");
+  await visitor.startChatAndWaitForAgent();
   await page.keyboard.press("Escape");
   await announcements();
   for (const count of [1, 2]) {

@@ -1,8 +1,9 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessibility.ts";
 import { FULL_BROWSER } from "../browser.ts";
+import { clickButton } from "../buttons.ts";
 import { expect, test } from "../fixtures.ts";
-import { clickButton, countStoredFiles, openWidget } from "../widget-attachments.ts";
+import { countStoredFiles, openWidget } from "../widget-attachments.ts";
 
 test.use({
   permissions: ["microphone"],

@@ -6,7 +6,7 @@ import type { Message } from "../src/chat/timeline.ts";
 import type { FakeClock } from "./fake-clock.ts";
 
 /** How many more times to inject each fault. */
-export interface Faults {
+interface Faults {
   loseRequests: number;
   loseAnswers: number;
   loseFrames: number;

@@ -14,9 +14,9 @@ export interface StoredConversation extends Omit<Schemas["Conversation"], "assig
 }
 
 /** A timeline entry other than a message. */
-export type ActivityEntry = Exclude<Schemas["TimelineEntry"], { type: "message" }>;
+type ActivityEntry = Exclude<Schemas["TimelineEntry"], { type: "message" }>;
 /** An `ActivityEntry` without its timestamp. */
-export type ActivityEvent = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
+type ActivityEvent = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
 
 const PREVIEW_CHARS = 120;
 

@@ -23,7 +23,7 @@ const NOT_REGISTERED: Partial<Delivery> = {
   },
 };
 
-export class NoticeState {
+class NoticeState {
   recipients: Recipient[] = [];
   /** Newest first. */
   deliveries: Delivery[] = [];
