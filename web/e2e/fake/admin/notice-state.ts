@@ -196,8 +196,9 @@ class NoticeState {
       types: ["urgent_chat", "unassigned_chat"],
     });
     const old = this.addRecipient("Workshop phone", "+14155550199", { disabled_reason: "opted_out" });
-    const maria = { event_id: randomUUID(), customer: "Maria Keller" };
-    const tom = { event_id: randomUUID(), customer: "Tom Becker" };
+    // Deliveries of one event share a timestamp, so a clock tick can't reorder them.
+    const maria = { event_id: randomUUID(), customer: "Maria Keller", created_at: ago(4) };
+    const tom = { event_id: randomUUID(), customer: "Tom Becker", created_at: ago(52) };
     this.addDelivery("urgent_chat", dana, 4, maria);
     this.addDelivery("urgent_chat", luis, 4, {
       ...maria,
