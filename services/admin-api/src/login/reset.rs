@@ -15,6 +15,7 @@ use serde_json::json;
 
 use crate::audit::{self, Actor};
 use crate::credentials::identity::EmailAddress;
+use crate::login::find_user;
 use crate::site_config::SiteConfig;
 use crate::view::invitation::invitation_url;
 
@@ -55,7 +56,7 @@ pub async fn reset_link(
 ) -> anyhow::Result<String> {
     let address =
         EmailAddress::parse(email).with_context(|| format!("{email:?} is not a valid email address"))?;
-    let Some(user) = store.user_by_email(address.as_str()).await? else {
+    let Some(user) = find_user(store, &address).await? else {
         let users = store.users(USER_SCAN_LIMIT).await?.into_iter();
         let admins: Vec<String> = users
             .filter(|user| user.role == UserRole::Admin && user.disabled_at.is_none())

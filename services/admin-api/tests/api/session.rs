@@ -1,9 +1,13 @@
 //! Logging in and out, cookies, rate limits and cross-site requests.
 
-use deskbell_testkit::service::Database;
-use deskbell_testkit::wait_until;
 use std::time::Duration;
 
+use deskbell_domain::UserId;
+use deskbell_runtime::Settings;
+use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::user::User;
+use deskbell_testkit::service::Database;
+use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
 
 use crate::client::TestResponse;
@@ -331,4 +335,18 @@ async fn requests_are_rate_limited_per_ip() {
     assert_eq!((page.status, page.header("content-type")), (429, "text/html; charset=utf-8"));
     assert!(!page.header("retry-after").is_empty());
     app.anonymous().get("/api/v1/me").await.assert_problem(429, "too_many_requests");
+}
+
+#[tokio::test]
+async fn reset_command_finds_account_stored_in_punycode() {
+    let app = TestApp::on_sqlite().await;
+    let admin = app.store.user_by_email(ADMIN_EMAIL).await.unwrap().unwrap();
+    let user =
+        User { id: UserId::mint(&*app.clock), email: "info@xn--mller-kva.example".to_owned(), ..admin };
+    app.store.add_user(&user, &AuditEntry::new(&*app.clock, "owner", "user.add")).await.unwrap();
+    let settings = Settings::from_sources(None, []).unwrap();
+    for typed in ["info@müller.example", &user.email] {
+        let link = deskbell_admin_api::reset_link(&settings, &app.store, &*app.clock, typed).await;
+        assert!(link.unwrap().contains("/invite#"), "{typed}");
+    }
 }

@@ -14,7 +14,7 @@ use validator::Validate;
 use crate::credentials::identity::EmailAddress;
 use crate::credentials::passwords::{Caller, Password};
 use crate::login::sessions::LoginMethod;
-use crate::login::{known_browser, sessions, two_factor};
+use crate::login::{find_user, known_browser, sessions, two_factor};
 use crate::state::AppState;
 
 /// Login credentials.
@@ -72,15 +72,9 @@ pub(crate) async fn handle(
     sessions::begin(&state, &request, client, &user, LoginMethod::Password).await
 }
 
-/// Matches both the Unicode and the Punycode form of the host. `None` for a disabled user.
 async fn find_active_user(state: &AppState, email: Option<&EmailAddress>) -> Result<Option<User>, Problem> {
-    let spellings = email.into_iter().flat_map(EmailAddress::stored_forms);
-    for spelling in spellings {
-        if let Some(user) = state.store.user_by_email(&spelling).await? {
-            return Ok(Some(user).filter(|user| user.disabled_at.is_none()));
-        }
-    }
-    Ok(None)
+    let Some(email) = email else { return Ok(None) };
+    Ok(find_user(&state.store, email).await?.filter(|user| user.disabled_at.is_none()))
 }
 
 fn wrong_credentials() -> Problem {

@@ -26,6 +26,7 @@ use crate::bootstrap::generate_password;
 use crate::credentials::identity::EmailAddress;
 use crate::credentials::passwords::{NewPassword, Passwords};
 use crate::export::format::{RecipientLine, TimeOffLine, UserLine};
+use crate::login::find_user;
 
 const NAME_MAX: usize = 100;
 
@@ -70,8 +71,8 @@ impl<'a> BusinessImporter<'a> {
 
     /// Returns whether the user is new. New users get a random password.
     pub(super) async fn add_user(&mut self, line: UserLine) -> anyhow::Result<bool> {
-        let email = EmailAddress::parse(&line.email).context("email")?.into_string();
-        if let Some(existing) = self.store.user(line.id).await?.or(self.store.user_by_email(&email).await?) {
+        let email = EmailAddress::parse(&line.email).context("email")?;
+        if let Some(existing) = self.store.user(line.id).await?.or(find_user(self.store, &email).await?) {
             self.users.insert(line.id, existing.id);
             self.active.extend(existing.disabled_at.is_none().then_some(existing.id));
             return Ok(false);
@@ -85,7 +86,7 @@ impl<'a> BusinessImporter<'a> {
         let password = NewPassword::try_from(SecretString::from(generate_password()))?;
         let user = User {
             id: line.id,
-            email,
+            email: email.into_string(),
             name: preview(&line.name, NAME_MAX),
             role: line.role,
             password_hash: Passwords::new().hash(password, "the password").await?,
