@@ -4,13 +4,8 @@ import type { Delivery } from "../src/api/types.ts";
 import { describeDeliveryOutcome } from "../src/features/inbox/chat/delivery-outcome.ts";
 import { describeChange } from "../src/features/inbox/chat/describe-change.ts";
 import { safeHttpUrl } from "../src/features/inbox/strings.ts";
-import {
-  formatRelativeTime,
-  formatTime,
-  formatUpcoming,
-  formatWaitTime,
-} from "../src/features/inbox/time.ts";
 import { parseFrame } from "../src/live/frames.ts";
+import { formatRelativeTime, formatTime, formatUpcoming, formatWaitTime } from "../src/time/format.ts";
 
 test("only HTTP and HTTPS URLs become links", () => {
   expect(safeHttpUrl("https://a.example/x?y=1")).toBe("https://a.example/x?y=1");

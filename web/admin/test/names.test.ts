@@ -2,7 +2,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { matchesQuery, splitAtMatch } from "../src/app/go-to/match.ts";
 import { interpolateName } from "../src/conversations/customer-name.ts";
 import { pageName } from "../src/features/inbox/strings.ts";
-import { tomorrowMorning } from "../src/features/inbox/time.ts";
+import { tomorrowMorning } from "../src/time/calendar.ts";
 import { locale, setCountry } from "../src/ui/locale.ts";
 
 afterEach(() => vi.unstubAllGlobals());

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { describeResend, formatLogTime } from "../src/features/notifications/log/format.ts";
+import { describeResend } from "../src/features/notifications/log/format.ts";
 import { formatNoticeTypes } from "../src/features/notifications/recipients/format-types.ts";
 import { parseNotificationsSearch } from "../src/features/notifications/search-params.ts";
 import { deliveryStages } from "../src/features/notifications/send-test/stages.ts";
@@ -13,6 +13,7 @@ import {
   multiplyMoney,
 } from "../src/features/notifications/strings.ts";
 import type { Delivery, DeliveryStep } from "../src/features/notifications/types.ts";
+import { formatLogTime } from "../src/time/format.ts";
 import { setCountry } from "../src/ui/locale.ts";
 
 describe("money", () => {

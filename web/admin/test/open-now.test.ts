@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
-import { addDays } from "../src/features/business/holidays.ts";
 import { defaultHours, type Hours } from "../src/features/business/hours.ts";
 import { formatOpenStatus, getOpenStatus } from "../src/features/business/open-status.ts";
+import { addDays } from "../src/time/calendar.ts";
 
 const plain = (time: string) => time;
 /** Weekdays 9:00 AM to 5:00 PM, plus Friday night until 2:00 AM, in New York (UTC-5 in winter). */

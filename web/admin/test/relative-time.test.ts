@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { formatTimeAgo, formatTimeUntil } from "../src/ui/format-time.ts";
+import { formatTimeAgo, formatTimeUntil } from "../src/time/format.ts";
 
 vi.stubGlobal("navigator", { language: "en-GB" });
 

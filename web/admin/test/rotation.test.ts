@@ -7,7 +7,8 @@ import {
   withStartWeekday,
 } from "../src/features/routing/rotation.ts";
 import type { Group, Rotation } from "../src/features/routing/types.ts";
-import { parseWallClock, toWallClock } from "../src/features/routing/wall-clock.ts";
+import { BusinessClock } from "../src/time/business-clock.ts";
+import { parseWallClock } from "../src/time/calendar.ts";
 
 const turns: Rotation = { every: "week", since: "2026-12-14", at: "08:00" };
 const group: Group = { ...newGroup("Plumbers", ["sam", "ana", "ben"]), turns };
@@ -15,12 +16,13 @@ const SATURDAY = parseWallClock("2026-12-26", "12:00");
 
 function describeShift({ turns, members }: Group, now = SATURDAY) {
   if (!turns) return null;
-  const { index: place, until } = shiftAt(turns, members.length, now);
-  return `${members[place]} until ${new Date(until).toISOString().slice(0, 16)}`;
+  const { index, until } = shiftAt(turns, members.length, now);
+  return `${members[index]} until ${new Date(until).toISOString().slice(0, 16)}`;
 }
 
 test("shifts change in the business's time zone, even before the start date", () => {
-  const at = (instant: string) => describeShift(group, toWallClock(Date.parse(instant), "America/New_York"));
+  const at = (instant: string) =>
+    describeShift(group, new BusinessClock("America/New_York").toWallClock(instant));
   expect(at("2026-12-28T12:59Z")).toBe("ana until 2026-12-28T08:00");
   expect(at("2026-12-28T13:00Z")).toBe("ben until 2027-01-04T08:00");
   expect(at("2026-10-26T12:00Z")).toBe("ben until 2026-11-02T08:00");

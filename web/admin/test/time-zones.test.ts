@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { groupTimeZones } from "../src/features/business/time-zones.ts";
+import { groupTimeZones } from "../src/time/zones.ts";
 
 test("zones are labeled by city and grouped by region", () => {
   const zones = ["Europe/Berlin", "America/Argentina/Buenos_Aires", "UTC", "America/New_York"];

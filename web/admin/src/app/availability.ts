@@ -2,16 +2,11 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../api/client.ts";
 import type { Me } from "../api/types.ts";
-import {
-  formatAwayUntil,
-  formatTime,
-  formatUpcoming,
-  inHours,
-  tomorrowMorning,
-} from "../features/inbox/time.ts";
 import { recipientsQuery } from "../features/notifications/queries.ts";
+import { inHours, tomorrowMorning } from "../time/calendar.ts";
+import { formatAwayUntil, formatTime, formatUpcoming } from "../time/format.ts";
+import { useNow } from "../time/use-now.ts";
 import type { IconName } from "../ui/icon.tsx";
-import { useNow } from "../ui/relative-time.tsx";
 import { toastError } from "../ui/toast.tsx";
 import { queryClient } from "./query-client.ts";
 import { meQuery, useMe } from "./session.ts";

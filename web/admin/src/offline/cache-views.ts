@@ -1,7 +1,7 @@
 /** Pure functions that turn the offline cache into display data. */
 import type { Conversation } from "../api/types.ts";
 import { type ConversationPages, type Filter, upsertConversation } from "../conversations/lists.ts";
-import { formatDayHeading, formatTime } from "../features/inbox/time.ts";
+import { formatDayHeading, formatTime } from "../time/format.ts";
 
 const EMPTY: ConversationPages = { pages: [{ conversations: [], next_cursor: null }], pageParams: [""] };
 

@@ -1,5 +1,5 @@
+import { useNow } from "../time/use-now.ts";
 import { Badge } from "./badge.tsx";
-import { useNow } from "./relative-time.tsx";
 
 export function AwayBadge({ until }: { until?: string | null | undefined }) {
   const now = useNow();

@@ -1,8 +1,8 @@
 /** An audit log row, linked to the affected chat or page. */
+
 import { Link } from "@tanstack/react-router";
-import { formatTimestamp } from "../../ui/format-time.ts";
+import { formatTime, formatTimestamp } from "../../time/format.ts";
 import { Icon } from "../../ui/icon.tsx";
-import { locale } from "../../ui/locale.ts";
 import styles from "./page.module.css";
 import { type AuditRow, CATEGORIES } from "./rows.ts";
 
@@ -37,7 +37,7 @@ function RowContent({
   return (
     <>
       <time dateTime={at} title={formatTimestamp(at)}>
-        {new Date(at).toLocaleTimeString(locale(), { timeStyle: "short" })}
+        {formatTime(at)}
       </time>
       <p>
         <bdi className={styles.who}>{actor}</bdi>{" "}

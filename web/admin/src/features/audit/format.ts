@@ -1,4 +1,5 @@
 /** Formats logged values for display. Entries may come from older releases, so no shape is assumed. */
+import { formatTimeOfDay } from "../../time/format.ts";
 import { locale } from "../../ui/locale.ts";
 
 export type ValueFormatter = (value: unknown) => string;
@@ -67,5 +68,4 @@ export const formatDate: ValueFormatter = (value) =>
   new Date(`${value}T00:00:00Z`).toLocaleDateString(locale(), { dateStyle: "long", timeZone: "UTC" });
 
 /** Formats a time in the business's time zone, such as "08:00". */
-export const formatTime: ValueFormatter = (value) =>
-  new Date(`2000-01-01T${value}:00Z`).toLocaleTimeString(locale(), { timeStyle: "short", timeZone: "UTC" });
+export const formatTime: ValueFormatter = (value) => formatTimeOfDay(String(value));

@@ -1,6 +1,7 @@
 /** Describes changes to business hours and quiet hours, grouping days that changed the same way. */
+
+import { zoneName } from "../../time/zones.ts";
 import { DAYS, type Day } from "../business/hours.ts";
-import { zoneName } from "../business/time-zones.ts";
 import { type ChangeFormatter, diffFields, diffList, diffValue, settingLabel } from "./diff.ts";
 import { asArray, asRecord, capitalize, formatDate, formatList, formatTime, isBlank } from "./format.ts";
 import { phrase } from "./sentence.ts";

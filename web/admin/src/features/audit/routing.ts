@@ -1,4 +1,5 @@
 /** Audit log formatters for routing and time off. */
+import { formatWeekday } from "../../time/format.ts";
 import { locale } from "../../ui/locale.ts";
 import { pluralize } from "../notifications/strings.ts";
 import type { ActionFormatter } from "./actions.ts";
@@ -32,7 +33,7 @@ const diffEscalationStep = (label: string) =>
 
 const formatCadence: ValueFormatter = (rotation) => {
   const { every, since, at } = asRecord(rotation);
-  const day = new Date(`${since}T00:00Z`).toLocaleDateString("en", { weekday: "long", timeZone: "UTC" });
+  const day = formatWeekday(String(since), "UTC");
   return `every ${every === "week" ? day : "day"} at ${formatTime(at)}`;
 };
 

@@ -3,11 +3,11 @@ import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { useMe } from "../../app/session.ts";
 import { useSaveEdit } from "../../settings/save.ts";
+import { browserTimeZone, zoneLabel } from "../../time/zones.ts";
 import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import { settingsModel } from "../notifications/settings/model.ts";
 import type { Settings } from "../notifications/types.ts";
-import { browserTimeZone, zoneLabel } from "./time-zones.ts";
 
 /** Returns `null` if the zone is unknown, in which case the server uses UTC. */
 export function getBusinessTimeZone({

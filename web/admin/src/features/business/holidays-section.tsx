@@ -1,13 +1,14 @@
 /** Lists the dates when the business is closed despite its weekly hours. */
+
 import { useState } from "react";
+import { BusinessClock } from "../../time/business-clock.ts";
+import { useNow } from "../../time/use-now.ts";
 import { Button, IconButton } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
-import { useNow } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { HolidayForm } from "./holiday-form.tsx";
 import { formatDateRange, formatWeekdayRange, groupIntoRanges } from "./holidays.ts";
 import type { Hours } from "./hours.ts";
-import { toLocalTime } from "./open-status.ts";
 import styles from "./page.module.css";
 
 interface Props {
@@ -18,7 +19,7 @@ interface Props {
 
 export function HolidaysSection({ hours, canWrite, onChange }: Props) {
   const [adding, setAdding] = useState(false);
-  const { date: today } = toLocalTime(new Date(useNow()), hours.timeZone);
+  const today = new BusinessClock(hours.timeZone).toDate(useNow());
   const upcoming = hours.holidays.filter((date) => date >= today);
   const pastCount = hours.holidays.length - upcoming.length;
   const removeDates = (shouldRemove: (date: string) => boolean) =>

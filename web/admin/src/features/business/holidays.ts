@@ -1,6 +1,8 @@
 /** Converts between the individual dates the API stores and the date ranges the UI shows. */
+
+import { addDays, daysBetween, parseWallClock } from "../../time/calendar.ts";
+import { formatWeekday } from "../../time/format.ts";
 import { locale } from "../../ui/locale.ts";
-import { DAYS, type Day, dayName } from "./hours.ts";
 
 export interface DateRange {
   first: string;
@@ -8,19 +10,8 @@ export interface DateRange {
 }
 
 const HOLIDAYS_MAX = 366;
-const DAY_MS = 86_400_000;
 
-const noon = (date: string) => new Date(`${date}T12:00:00Z`);
-const countDays = ({ first, last }: DateRange) => (noon(last).getTime() - noon(first).getTime()) / DAY_MS + 1;
-
-export function addDays(date: string, days: number): string {
-  return new Date(noon(date).getTime() + days * DAY_MS).toISOString().slice(0, 10);
-}
-
-/** Monday is 0. */
-export function weekdayIndex(date: string): number {
-  return (noon(date).getUTCDay() + 6) % 7;
-}
+const countDays = ({ first, last }: DateRange) => daysBetween(first, last) + 1;
 
 /** Groups sorted dates into consecutive ranges. */
 export function groupIntoRanges(dates: readonly string[]): DateRange[] {
@@ -38,7 +29,7 @@ export type AddRangeResult = { dates: string[] } | { errors: Partial<DateRange> 
 /** Returns the dates with the range added, or validation errors by field. */
 export function addRange(dates: readonly string[], range: DateRange, today: string): AddRangeResult {
   const { first, last } = range;
-  if (Number.isNaN(noon(first).getTime())) return { errors: { first: "Choose a date." } };
+  if (Number.isNaN(parseWallClock(first))) return { errors: { first: "Choose a date." } };
   if (last < first) return { errors: { last: "Choose a date after the start date, or leave this blank." } };
   if (last < today) return { errors: { first: "This date is in the past. Check the year." } };
   const tooMany = {
@@ -55,12 +46,12 @@ export function addRange(dates: readonly string[], range: DateRange, today: stri
 /** "December 25 – 28, 2026". */
 export function formatDateRange({ first, last }: DateRange): string {
   const format = new Intl.DateTimeFormat(locale(), { dateStyle: "long", timeZone: "UTC" });
-  return format.formatRange(noon(first), noon(last));
+  return format.formatRange(parseWallClock(first), parseWallClock(last));
 }
 
 /** "Friday", or "Friday to Monday, 4 days". */
 export function formatWeekdayRange(range: DateRange): string {
-  const name = (date: string) => dayName(DAYS[weekdayIndex(date)] as Day);
   const { first, last } = range;
+  const name = (date: string) => formatWeekday(date, "UTC");
   return first === last ? name(first) : `${name(first)} to ${name(last)}, ${countDays(range)} days`;
 }

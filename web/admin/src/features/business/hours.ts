@@ -27,7 +27,7 @@ export interface Hours {
 type Wire = Schemas["OpeningHours"];
 
 export const SLOTS_PER_DAY_MAX = 12;
-const MINUTES_PER_DAY = 24 * 60;
+export const MINUTES_PER_DAY = 24 * 60;
 const MAX_OVERNIGHT_MINUTES = 18 * 60;
 const ALL_DAY: Slot = { from: "00:00", to: "00:00" };
 
@@ -143,7 +143,7 @@ export function parseMinutes(time: string): number {
   return Number(hours) * 60 + Number(rest);
 }
 
-function toTimeString(minute: number): string {
+export function toTimeString(minute: number): string {
   const inDay = minute % MINUTES_PER_DAY;
   return `${String(Math.floor(inDay / 60)).padStart(2, "0")}:${String(inDay % 60).padStart(2, "0")}`;
 }

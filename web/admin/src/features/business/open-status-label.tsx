@@ -1,5 +1,5 @@
 /** Shows whether customers currently see the business as open. */
-import { useNow } from "../../ui/relative-time.tsx";
+import { useNow } from "../../time/use-now.ts";
 import type { Hours } from "./hours.ts";
 import { formatOpenStatus, getOpenStatus } from "./open-status.ts";
 

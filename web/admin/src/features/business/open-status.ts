@@ -1,7 +1,18 @@
 /** Computes whether the business is open and when that next changes, so users can check their hours. */
+
+import { BusinessClock } from "../../time/business-clock.ts";
+import { addDays, DAY_MS, dateOf, MINUTE_MS, weekdayOf } from "../../time/calendar.ts";
 import { locale } from "../../ui/locale.ts";
-import { addDays, weekdayIndex } from "./holidays.ts";
-import { DAYS, type Day, dayName, formatInputTime, type Hours, toMinuteRange } from "./hours.ts";
+import {
+  DAYS,
+  type Day,
+  dayName,
+  formatInputTime,
+  type Hours,
+  MINUTES_PER_DAY,
+  toMinuteRange,
+  toTimeString,
+} from "./hours.ts";
 
 export interface OpenStatus {
   open: boolean;
@@ -9,12 +20,13 @@ export interface OpenStatus {
   next: { day: Day; date: string; time: string; inDays: number } | null;
 }
 
-const MINUTES_PER_DAY = 24 * 60;
 const LOOK_AHEAD_DAYS = 15;
 
 export function getOpenStatus(hours: Hours, at: Date): OpenStatus {
-  const { date, weekday, minute } = toLocalTime(at, hours.timeZone);
-  const spans = spansAround(hours, date, weekday);
+  const wall = new BusinessClock(hours.timeZone).toWallClock(at.getTime());
+  const date = dateOf(wall);
+  const minute = Math.floor((wall % DAY_MS) / MINUTE_MS);
+  const spans = spansAround(hours, date);
   const current = spans.find(({ begin, end }) => begin <= minute && minute < end);
   if (!current) {
     const later = spans.map(({ begin }) => begin).filter((begin) => begin > minute);
@@ -26,11 +38,12 @@ export function getOpenStatus(hours: Hours, at: Date): OpenStatus {
 }
 
 /** Returns the sorted slots from yesterday onward, in minutes since the start of today. */
-function spansAround(hours: Hours, today: string, weekday: number): { begin: number; end: number }[] {
+function spansAround(hours: Hours, today: string): { begin: number; end: number }[] {
   const spans: { begin: number; end: number }[] = [];
   for (let offset = -1; offset <= LOOK_AHEAD_DAYS; offset += 1) {
-    if (hours.holidays.includes(addDays(today, offset))) continue;
-    for (const slot of hours.week[dayAt(weekday + offset)]) {
+    const date = addDays(today, offset);
+    if (hours.holidays.includes(date)) continue;
+    for (const slot of hours.week[dayOf(date)]) {
       const { begin, end } = toMinuteRange(slot);
       spans.push({ begin: begin + offset * MINUTES_PER_DAY, end: end + offset * MINUTES_PER_DAY });
     }
@@ -41,30 +54,12 @@ function spansAround(hours: Hours, today: string, weekday: number): { begin: num
 function toTransition(minute: number, today: string): OpenStatus["next"] {
   if (!Number.isFinite(minute) || minute >= LOOK_AHEAD_DAYS * MINUTES_PER_DAY) return null;
   const inDays = Math.floor(minute / MINUTES_PER_DAY);
-  const rest = minute - inDays * MINUTES_PER_DAY;
-  const time = `${String(Math.floor(rest / 60)).padStart(2, "0")}:${String(rest % 60).padStart(2, "0")}`;
   const date = addDays(today, inDays);
-  return { day: dayAt(weekdayIndex(date)), date, time, inDays };
+  return { day: dayOf(date), date, time: toTimeString(minute), inDays };
 }
 
-function dayAt(index: number): Day {
-  return DAYS[((index % 7) + 7) % 7] as Day;
-}
-
-/** Returns the date and time in `timeZone`. Monday is weekday 0. */
-export function toLocalTime(at: Date, timeZone: string): { date: string; weekday: number; minute: number } {
-  const parts = new Intl.DateTimeFormat("en-GB", {
-    timeZone,
-    year: "numeric",
-    month: "2-digit",
-    day: "2-digit",
-    hour: "2-digit",
-    minute: "2-digit",
-    hourCycle: "h23",
-  }).formatToParts(at);
-  const part = (type: string) => parts.find((item) => item.type === type)?.value ?? "0";
-  const date = `${part("year")}-${part("month")}-${part("day")}`;
-  return { date, weekday: weekdayIndex(date), minute: Number(part("hour")) * 60 + Number(part("minute")) };
+function dayOf(date: string): Day {
+  return DAYS[weekdayOf(date)] as Day;
 }
 
 /** "Open until 6:00 PM", "Closed now. Opens tomorrow at 8:00 AM". */

@@ -1,5 +1,5 @@
+import { groupTimeZones, listTimeZones } from "../../time/zones.ts";
 import { SelectField } from "../../ui/field.tsx";
-import { groupTimeZones, listTimeZones } from "./time-zones.ts";
 
 interface Props {
   zone: string;

@@ -1,6 +1,6 @@
 /** Labels for chat state. */
 import type { ChatFile, Conversation } from "../../api/types.ts";
-import { formatTime } from "./time.ts";
+import { formatTime } from "../../time/format.ts";
 
 /** The assigned teammate, or the person who claimed the chat from a text link. */
 export function assigneeName({ assignee, taker }: Conversation): string | null {

@@ -2,11 +2,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
+import { formatFullDate, formatTimeAgo } from "../../time/format.ts";
+import { useNow } from "../../time/use-now.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
-import { formatFullDate, formatTimeAgo } from "../../ui/format-time.ts";
-import { useNow } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { ROLES } from "../team/strings.ts";
 import { snippetQuery } from "../widget-settings/queries.ts";

@@ -1,8 +1,8 @@
 /** Lists recent transcript emails that failed to send. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { useNow } from "../../ui/relative-time.tsx";
-import { formatDueTime } from "../inbox/time.ts";
+import { formatDueTime } from "../../time/format.ts";
+import { useNow } from "../../time/use-now.ts";
 import styles from "./page.module.css";
 import { failedEmailsQuery } from "./queries.ts";
 import { ResendButton } from "./resend-button.tsx";

@@ -1,6 +1,7 @@
 /** Strings for the Integrations page. */
+
+import { formatUpcoming } from "../../time/format.ts";
 import { locale } from "../../ui/locale.ts";
-import { formatUpcoming } from "../inbox/time.ts";
 import { isSending, type OutboundJob } from "./outbound-jobs.ts";
 import type { Webhook, WebhookEvent } from "./queries.ts";
 

@@ -1,11 +1,11 @@
 /** A webhook's delivery log. */
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
+import { formatDueTime } from "../../time/format.ts";
+import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useNow } from "../../ui/relative-time.tsx";
-import { formatDueTime } from "../inbox/time.ts";
 import { isSending, type OutboundJob } from "./outbound-jobs.ts";
 import styles from "./page.module.css";
 import { refetchWebhooks, webhookLogQuery } from "./queries.ts";

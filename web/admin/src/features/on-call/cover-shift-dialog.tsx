@@ -1,13 +1,13 @@
 /** Covers a shift by adding time off for the on-call person, with the current user as substitute. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
+import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { DAY_MS } from "./business-clock.ts";
 import styles from "./on-call.module.css";
 import { hasStarted, type NamedRecipient, type OnCall } from "./shifts.ts";
 import { describeCover, SHIFT_TOAST_MS } from "./strings.ts";

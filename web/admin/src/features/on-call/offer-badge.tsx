@@ -1,12 +1,12 @@
 /** Shows who a chat is offered to, with a countdown if it's the current user. */
 import type { Conversation } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
+import { useNowEverySecond } from "../../time/use-now.ts";
 import { Badge } from "../../ui/badge.tsx";
-import { useNow } from "../inbox/clock.ts";
 
 export function OfferBadge({ offer: { to, until } }: { offer: NonNullable<Conversation["offer"]> }) {
   const me = useMe();
-  const secondsLeft = Math.floor((Date.parse(until) - useNow()) / 1_000);
+  const secondsLeft = Math.floor((Date.parse(until) - useNowEverySecond()) / 1_000);
   if (to.id !== me.id) return <Badge>Offered to {to.name.split(" ")[0]}</Badge>;
   return (
     <Badge tone="accent">

@@ -1,10 +1,10 @@
 /** The next six weeks of shifts, and scheduled time off. */
 import { useRef, useState } from "react";
 import { queryClient } from "../../app/query-client.ts";
+import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { DAY_MS } from "./business-clock.ts";
 import styles from "./on-call.module.css";
 import { onCallQuery } from "./queries.ts";
 import { ScheduleFallback } from "./schedule-fallback.tsx";

@@ -1,12 +1,12 @@
 /** Collects the teammate, dates, and substitute for time off. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
+import { addDays } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { addDays } from "../business/holidays.ts";
 import styles from "./on-call.module.css";
 import { dayBounds, isAway, type NamedRecipient } from "./shifts.ts";
 import { UnlinkedAccountNotice } from "./unlinked-account-notice.tsx";
@@ -20,7 +20,7 @@ interface Props {
 
 export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
   const { recipients, ownRecipient, groups, shifts, absences, clock, now } = schedule;
-  const today = clock.toWallTime(now).slice(0, 10);
+  const today = clock.toDate(now);
   const [draft, setDraft] = useState({ who: ownRecipient?.id ?? "", first: today, last: "", instead: "" });
   const { who, first } = draft;
   const [last, instead] = [draft.last || first, draft.instead === who ? "" : draft.instead];

@@ -1,10 +1,10 @@
 /** Shows the shifts affected by new time off and offers a swap. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useEffect, useRef } from "react";
+import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { DAY_MS } from "./business-clock.ts";
 import styles from "./on-call.module.css";
 import { ShiftRow } from "./shift-row.tsx";
 import { findSwapShift, type Shift } from "./shifts.ts";

@@ -1,17 +1,17 @@
 /** Hooks for reading the on-call schedule and editing time off. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
 import type { Me } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { meQuery, useMe } from "../../app/session.ts";
-import { useNow } from "../../ui/relative-time.tsx";
+import { BusinessClock } from "../../time/business-clock.ts";
+import { MINUTE_MS } from "../../time/calendar.ts";
+import { useNow } from "../../time/use-now.ts";
 import { recipientsQuery } from "../notifications/queries.ts";
-import { BusinessClock } from "./business-clock.ts";
 import { onCallQuery, routingQuery } from "./queries.ts";
 import type { TimeOff } from "./shifts.ts";
-
-const MINUTE_MS = 60_000;
 
 /** The schedule is undefined until all queries load. It includes future shifts, so handoffs need no refetch. */
 export function useSchedule() {

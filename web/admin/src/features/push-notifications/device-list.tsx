@@ -1,10 +1,10 @@
 /** The user's devices registered for push notifications. */
 import { useMutation } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
+import { formatLogTime } from "../../time/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
-import { formatLogTime } from "../notifications/log/format.ts";
 import styles from "./page.module.css";
 import { type Device, type PushSettings, useIsPushSuppressed } from "./queries.ts";
 import { disablePush, removeDevice } from "./subscription.ts";

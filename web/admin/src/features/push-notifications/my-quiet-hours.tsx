@@ -3,11 +3,11 @@
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
 import { useIsOffline } from "../../app/network.ts";
+import { inHours } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { inHours } from "../inbox/time.ts";
 import { QuietHoursField, type RecipientQuietHours } from "../notifications/recipients/quiet-hours-field.tsx";
 import styles from "./page.module.css";
 import { useAreTextsOff } from "./queries.ts";

@@ -1,19 +1,13 @@
 /** Shows the routing preview as a timeline. */
 import { Fragment } from "react";
+import { BusinessClock } from "../../time/business-clock.ts";
+import { DAY_MS } from "../../time/calendar.ts";
+import { formatLongDay } from "../../time/format.ts";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import styles from "./preview-result.module.css";
 import { buildTimeline, type TimelineEntry } from "./preview-timeline.ts";
 import type { PreviewResult, StoredRouting } from "./types.ts";
-import {
-  DAY_MS,
-  dateOf,
-  formatWallDay,
-  formatWallTime,
-  toWallClock,
-  WEEKDAYS,
-  weekdayOf,
-} from "./wall-clock.ts";
 
 const LIST = new Intl.ListFormat("en-US");
 const LISTED_REPEATS_MAX = 3;
@@ -28,13 +22,12 @@ interface Props {
 
 export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props) {
   const { kind, word, group, customer_reads, steps } = preview;
-  const wall = (at: string) => toWallClock(Date.parse(at), stored.time_zone ?? "UTC");
-  const start = wall(preview.at);
+  const clock = new BusinessClock(stored.time_zone);
   const formatWhen = (at: string) => {
-    const then = wall(at);
-    if (dateOf(then) === dateOf(start)) return formatWallTime(then);
-    const day = then - start < 6 * DAY_MS ? WEEKDAYS[weekdayOf(then)]?.slice(0, 3) : formatWallDay(then);
-    return `${day} ${formatWallTime(then)}`;
+    if (clock.toDate(at) === clock.toDate(preview.at)) return clock.formatTime(at);
+    const isWithinWeek = clock.toWallClock(at) - clock.toWallClock(preview.at) < 6 * DAY_MS;
+    const day = isWithinWeek ? clock.formatWeekday(at, "short") : formatLongDay(at, clock.zone);
+    return `${day} ${clock.formatTime(at)}`;
   };
   const moments = buildTimeline(steps);
   const [first] = moments;
@@ -65,7 +58,10 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
           )}
           {isImmediate && "Everyone is notified immediately."}
         </p>
-        <ol className={styles.timeline} aria-label={`Timeline starting ${formatWallDay(start)}`}>
+        <ol
+          className={styles.timeline}
+          aria-label={`Timeline starting ${formatLongDay(preview.at, clock.zone)}`}
+        >
           {moments.map((moment) => (
             <TimelineStep key={moment.at} moment={moment} formatWhen={formatWhen} />
           ))}

@@ -1,8 +1,10 @@
 /** Preset and custom scenarios for the routing preview. */
+
+import { nextDate, WEEKDAYS } from "../../time/calendar.ts";
+import { formatTimeOfDay } from "../../time/format.ts";
+import { zoneLabel } from "../../time/zones.ts";
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { zoneLabel } from "../business/time-zones.ts";
 import styles from "./page.module.css";
-import { formatWallTime, nextDate, parseWallClock, WEEKDAYS } from "./wall-clock.ts";
 
 const PRESETS = [
   { about: "Burst pipe", weekday: 6, time: "03:00", message: "Burst pipe, water everywhere" },
@@ -21,17 +23,17 @@ export interface Scenario {
 
 function presetScenario(
   { about, weekday, time, message }: (typeof PRESETS)[number],
-  today: number,
+  today: string,
 ): Scenario {
   return { preset: about, date: nextDate(weekday, today), time, message, page: "" };
 }
 
-export const defaultScenario = (today: number) => presetScenario(PRESETS[0], today);
+export const defaultScenario = (today: string) => presetScenario(PRESETS[0], today);
 
 interface Props {
   scenario: Scenario;
   onChange: (scenario: Scenario) => void;
-  today: number;
+  today: string;
   zone: string;
   hasGroups: boolean;
 }
@@ -53,7 +55,7 @@ export function ScenarioFields({ scenario, onChange, today, zone, hasGroups }: P
       >
         {PRESETS.map(({ about, weekday, time }) => (
           <option key={about} value={about}>
-            {about}, {WEEKDAYS[weekday]} at {formatWallTime(parseWallClock("2000-01-01", time))}
+            {about}, {WEEKDAYS[weekday]} at {formatTimeOfDay(time)}
           </option>
         ))}
         <option value="">Custom scenario…</option>

@@ -4,6 +4,7 @@ import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
+import { BusinessClock } from "../../time/business-clock.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
@@ -16,7 +17,6 @@ import { PreviewResultView } from "./preview-result.tsx";
 import { defaultScenario, ScenarioFields } from "./preview-scenario.tsx";
 import type { PreviewResult } from "./types.ts";
 import { serverFieldErrors } from "./validation.ts";
-import { toWallClock } from "./wall-clock.ts";
 
 const DEBOUNCE_MS = 300;
 
@@ -28,7 +28,7 @@ export function RoutingPreview({
   isDirty,
 }: RoutingSectionProps & { isDirty: boolean }) {
   const zone = stored.time_zone ?? "UTC";
-  const [today] = useState(() => toWallClock(Date.now(), zone));
+  const [today] = useState(() => new BusinessClock(zone).toDate(Date.now()));
   const [scenario, setScenario] = useState(() => defaultScenario(today));
   const hasGroups = value.groups.length > 1;
   const isComplete = scenario.date !== "" && scenario.time !== "";

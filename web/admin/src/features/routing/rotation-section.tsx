@@ -1,9 +1,10 @@
 /** The on-call rotation of the first group. */
 import { Link } from "@tanstack/react-router";
 import { isEqual } from "../../settings/merge.ts";
+import { BusinessClock } from "../../time/business-clock.ts";
+import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { useNow } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { receivesTexts } from "../notifications/channel.ts";
 import type { RoutingSectionProps } from "./form.tsx";
@@ -12,7 +13,6 @@ import styles from "./page.module.css";
 import { defaultGroup, withDefaultRotation } from "./rotation.ts";
 import { ShiftFields } from "./shift-fields.tsx";
 import type { Group } from "./types.ts";
-import { toWallClock } from "./wall-clock.ts";
 
 export function RotationSection(props: RoutingSectionProps) {
   const [first, ...others] = props.value.groups;
@@ -54,7 +54,7 @@ export function GroupRotation({
   readOnly,
   index,
 }: RoutingSectionProps & { index: number }) {
-  const now = toWallClock(useNow(), stored.time_zone ?? "UTC");
+  const now = new BusinessClock(stored.time_zone).toWallClock(useNow());
   const { groups } = value;
   const group = groups[index];
   const isOnlyGroup = groups.length <= 1;

@@ -1,6 +1,7 @@
 /** Shift calculations for a group being edited, ignoring time off. `now` is a wall-clock timestamp. */
+
+import { addDays, DAY_MS, dateOf, parseWallClock, weekdayOf } from "../../time/calendar.ts";
 import type { Group, Rotation } from "./types.ts";
-import { DAY_MS, dateOf, parseWallClock, weekdayOf } from "./wall-clock.ts";
 
 const shiftLengthMs = ({ every }: Rotation) => (every === "week" ? 7 : 1) * DAY_MS;
 
@@ -34,8 +35,7 @@ export function updateGroup(group: Group, change: Partial<Group>, now: number): 
 }
 
 export function withStartWeekday(turns: Rotation, weekday: number): Rotation {
-  const since = parseWallClock(turns.since);
-  return { ...turns, since: dateOf(since + (weekday - weekdayOf(since)) * DAY_MS) };
+  return { ...turns, since: addDays(turns.since, weekday - weekdayOf(turns.since)) };
 }
 
 /** Weekly shifts from Monday at 8:00 AM, starting with the first member. */

@@ -1,11 +1,13 @@
 /** Fields for the shift schedule and the current shift. */
+
+import { WEEKDAYS, weekdayOf } from "../../time/calendar.ts";
+import { formatLongDay, formatTime } from "../../time/format.ts";
+import { zoneLabel } from "../../time/zones.ts";
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { zoneLabel } from "../business/time-zones.ts";
 import { type GroupEditorProps, recipientName } from "./group-members.tsx";
 import styles from "./page.module.css";
 import { assignCurrentShift, shiftAt, updateGroup, withStartWeekday } from "./rotation.ts";
 import type { Rotation } from "./types.ts";
-import { formatWallDay, formatWallTime, parseWallClock, WEEKDAYS, weekdayOf } from "./wall-clock.ts";
 
 interface Props extends GroupEditorProps {
   turns: Rotation;
@@ -44,7 +46,7 @@ export function ShiftFields(props: Props) {
           <SelectField
             label="On"
             disabled={readOnly}
-            value={weekdayOf(parseWallClock(turns.since))}
+            value={weekdayOf(turns.since)}
             onChange={({ target }) => set(withStartWeekday(turns, Number(target.value)))}
           >
             {WEEKDAYS.map((day, index) => (
@@ -81,7 +83,7 @@ export function ShiftFields(props: Props) {
             <b>{name(index)}</b> is on call now, unless they have time off
             {members.length > 1 && (
               <>
-                . {name(index + 1)} takes over on {formatWallDay(until)} at {formatWallTime(until)},{" "}
+                . {name(index + 1)} takes over on {formatLongDay(until, "UTC")} at {formatTime(until, "UTC")},{" "}
                 {zoneLabel(zone ?? "UTC")}
               </>
             )}

@@ -6,6 +6,7 @@ import { useEffect, useState } from "react";
 import { api } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { queryClient } from "../../app/query-client.ts";
+import { browserTimeZone } from "../../time/zones.ts";
 import { Button } from "../../ui/button.tsx";
 import { TextField } from "../../ui/field.tsx";
 import {
@@ -20,7 +21,6 @@ import { PasswordField } from "../../ui/password-field.tsx";
 import { guessCountry } from "../business/countries.ts";
 import { CountryField } from "../business/country-field.tsx";
 import { TimeZoneField } from "../business/time-zone-field.tsx";
-import { browserTimeZone } from "../business/time-zones.ts";
 import styles from "./page.module.css";
 import { setupQuery } from "./route-guards.ts";
 import { parseSetupCode } from "./steps.ts";

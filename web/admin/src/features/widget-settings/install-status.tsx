@@ -4,9 +4,10 @@ import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import type { Site } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
+import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { TimeAgo, useNow } from "../../ui/relative-time.tsx";
+import { TimeAgo } from "../../ui/relative-time.tsx";
 import styles from "./page.module.css";
 import { installationsQuery } from "./queries.ts";
 

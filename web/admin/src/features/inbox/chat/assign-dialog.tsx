@@ -4,6 +4,7 @@ import type { Assign, Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { useLive } from "../../../live/provider.tsx";
+import { formatAwayUntil, formatUpcoming } from "../../../time/format.ts";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { receivesTexts } from "../../notifications/channel.ts";
@@ -12,7 +13,6 @@ import type { Recipient } from "../../notifications/types.ts";
 import { TransferOptions } from "../../on-call/transfer-options.tsx";
 import type { ChatActions } from "../actions.ts";
 import { assigneeName } from "../strings.ts";
-import { formatAwayUntil, formatUpcoming } from "../time.ts";
 import styles from "./customer-details.module.css";
 
 interface Props {

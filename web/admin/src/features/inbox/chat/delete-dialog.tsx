@@ -4,13 +4,13 @@ import { useState } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
+import { formatRelativeTime } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
 import type { ChatActions } from "../actions.ts";
-import { useNow } from "../clock.ts";
 import { describeDeletion } from "../files/strings.ts";
-import { formatRelativeTime } from "../time.ts";
 
 /** The maximum number of other chats to list by name. */
 const MAX_LISTED = 8;
@@ -24,7 +24,7 @@ interface Props {
 }
 
 export function DeleteDialog({ conversation, actions, onClose }: Props) {
-  const now = useNow();
+  const now = useNowEverySecond();
   const storage = useFileStorage();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));
   const [withOthers, setWithOthers] = useState(false);

@@ -1,5 +1,6 @@
 /** Describes delivery outcomes for the chat timeline. */
 import type { Delivery } from "../../../api/types.ts";
+import { formatTimeWithSeconds } from "../../../time/format.ts";
 import {
   deliveredAt,
   isCall,
@@ -12,7 +13,6 @@ import {
 import { getKindInfo } from "../../notifications/notice-kinds.ts";
 import { scheduledSendTime } from "../../notifications/scheduled-time.ts";
 import { recipientLabel, stepTitle } from "../../notifications/strings.ts";
-import { formatExactTime } from "../time.ts";
 
 /** Heading for a group of deliveries of the same kind. */
 export function deliveryHeading(...deliveries: readonly Delivery[]): string {
@@ -39,7 +39,7 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
   const { recipient, step, explanation, code } = delivery;
   const byEmail = isEmail(delivery);
   const who = isForCustomer(delivery) ? (recipient?.phone ?? "Customer") : recipientLabel(delivery);
-  const at = formatExactTime(deliveredAt(delivery));
+  const at = formatTimeWithSeconds(deliveredAt(delivery));
   const reason = explanation ? `. ${explanation.title}${code ? ` (${code})` : ""}` : code ? ` (${code})` : "";
   // Suggested fixes are written for staff phones. A failed customer delivery has its own "Not delivered" warning.
   const remedy =
@@ -57,7 +57,7 @@ export function describeDeliveryOutcome(delivery: Delivery): DeliveryOutcome {
       const scheduledTime = scheduledSendTime(delivery);
       return {
         who,
-        text: `${scheduledTime ? `scheduled for ${formatExactTime(scheduledTime)} if still needed` : "queued"}${reason}`,
+        text: `${scheduledTime ? `scheduled for ${formatTimeWithSeconds(scheduledTime)} if still needed` : "queued"}${reason}`,
         remedy,
         tone: "plain",
       };

@@ -8,16 +8,15 @@ import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
 import { useMe } from "../../../app/session.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { useLive } from "../../../live/provider.tsx";
+import { formatTimeAgo, formatWaitTime } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
-import { formatTimeAgo } from "../../../ui/format-time.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { OfferBadge } from "../../on-call/offer-badge.tsx";
 import { routingQuery } from "../../on-call/queries.ts";
-import { useNow } from "../clock.ts";
 import { isFocusLost } from "../focus.ts";
 import { assigneeName } from "../strings.ts";
-import { formatWaitTime } from "../time.ts";
 import type { ChatProps } from "./dialogs.tsx";
 import styles from "./header.module.css";
 import { MoreMenu } from "./more-menu.tsx";
@@ -90,7 +89,7 @@ function BackButton() {
 function StatusLine({ conversation }: { conversation: Conversation }) {
   // Cached presence is stale while offline.
   const isCached = useLive(({ asOf }) => asOf !== null);
-  const now = useNow();
+  const now = useNowEverySecond();
   const me = useMe();
   const { id, assignee, urgent_since, offer, group_id } = conversation;
   const groups = useQuery({ ...routingQuery, enabled: !!group_id }).data?.routing.groups;

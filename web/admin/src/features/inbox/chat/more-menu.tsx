@@ -3,11 +3,12 @@
 import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
 import { useDisabledWhenOffline } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
+import { inHours, tomorrowMorning } from "../../../time/calendar.ts";
+import { formatTime } from "../../../time/format.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
 import { assigneeName } from "../strings.ts";
-import { formatTime, inHours, tomorrowMorning } from "../time.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import type { ChatProps } from "./dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";

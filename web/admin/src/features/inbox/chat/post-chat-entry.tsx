@@ -1,9 +1,9 @@
 /** Timeline entries for ratings and emailed transcripts, which few chats have. */
 import type { Conversation } from "../../../api/types.ts";
 import { firstName } from "../../../conversations/customer-name.ts";
+import { formatTime, formatUpcoming } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { isSending, type OutboundJob } from "../../integrations/outbound-jobs.ts";
-import { useNow } from "../clock.ts";
-import { formatTime, formatUpcoming } from "../time.ts";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
 
@@ -32,7 +32,7 @@ export default function PostChatEntry({ item, conversation }: Props) {
 }
 
 function Transcript({ job }: { job: OutboundJob }) {
-  const now = useNow();
+  const now = useNowEverySecond();
   const { event, address, state, next_at, last_at, last_error, created_at } = job;
   const at = last_at ?? created_at;
   const retryText = next_at ? ` yet, retrying ${formatUpcoming(next_at, now)}` : "";

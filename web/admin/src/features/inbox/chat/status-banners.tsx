@@ -4,14 +4,14 @@ import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
+import { formatTime, formatUpcoming } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { receivesTexts } from "../../notifications/channel.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
 import { useChatActions } from "../actions.ts";
-import { useNow } from "../clock.ts";
 import { undeliveredLabel } from "../strings.ts";
-import { formatTime, formatUpcoming } from "../time.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import { OnlineButton } from "./online-button.tsx";
 import styles from "./status-banners.module.css";
@@ -76,7 +76,7 @@ function OfflinePreview({ conversation: { id, last_seq, preview } }: { conversat
 
 function Reminder({ id }: { id: string }) {
   const { dueAt, set } = useFollowUp(id);
-  const now = useNow();
+  const now = useNowEverySecond();
   const me = useMe();
   const isTextedToo = useQuery(recipientsQuery).data?.some(
     (recipient) => recipient.user_id === me.id && receivesTexts(recipient),

@@ -1,10 +1,10 @@
 /** Merges a chat's messages, notes, notifications, and changes into one chronological list. */
 import type { Conversation, Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { PendingReply } from "../../../live/state.ts";
+import { isSameDay } from "../../../time/calendar.ts";
 import type { OutboundJob } from "../../integrations/outbound-jobs.ts";
 import { isForCustomer } from "../../notifications/channel.ts";
 import { getKindInfo } from "../../notifications/notice-kinds.ts";
-import { isSameDay } from "../time.ts";
 
 type Rating = NonNullable<Conversation["rating"]>;
 

@@ -6,12 +6,12 @@ import { useMe } from "../../../app/session.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import type { Thread } from "../../../live/thread.ts";
+import { formatDayHeading, formatTime, formatTimeWithSeconds } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
-import { useNow } from "../clock.ts";
 import { Attachments } from "../files/attachments.tsx";
 import { replyStatusLabel } from "../strings.ts";
-import { formatDayHeading, formatExactTime, formatTime } from "../time.ts";
 import { describeChange } from "./describe-change.ts";
 import { LinkifiedText } from "./linkified-text.tsx";
 import { Notices } from "./notices.tsx";
@@ -64,7 +64,7 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
 });
 
 function DayDivider({ at }: { at: string }) {
-  return <p className={styles.day}>{formatDayHeading(at, useNow())}</p>;
+  return <p className={styles.day}>{formatDayHeading(at, useNowEverySecond())}</p>;
 }
 
 function AutoReplyEntry({ message: { body, created_at } }: { message: Message }) {
@@ -116,7 +116,7 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
       )}
       <p className={isContinued && !via ? "unseen" : styles.meta}>
         {isOutgoing && agent?.id !== me.id && <bdi aria-hidden="true">{`${senderName} · `}</bdi>}
-        <time dateTime={created_at} title={formatExactTime(created_at)}>
+        <time dateTime={created_at} title={formatTimeWithSeconds(created_at)}>
           {formatTime(created_at)}
         </time>
         {via === "text" && <span> · by text</span>}

@@ -5,12 +5,12 @@ import type { ChatFile } from "../../../api/types.ts";
 import { useDisabledWhenOffline, useIsOffline } from "../../../app/network.ts";
 import { useMe } from "../../../app/session.ts";
 import { isWithinUploadWindow } from "../../../live/thread-sync.ts";
+import { formatTime } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Button, buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import { useNow } from "../clock.ts";
 import { FILE_NOUNS } from "../strings.ts";
-import { formatTime } from "../time.ts";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
 import { Picture } from "./picture.tsx";
@@ -122,7 +122,8 @@ function AttachmentPlaceholder({
   ours,
 }: AttachmentSource & { file: ChatFile; ours: boolean }) {
   const isAbandoned = useFileStore().entries.get(id)?.stage === "given_up";
-  const isLate = useNow((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
+  const isLate =
+    useNowEverySecond((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
   if (state === "removed") return <p className={styles.absent}>{fileKindTitle(kind)} removed</p>;
   const noun = FILE_NOUNS[kind];
   if (!(isLate || isAbandoned || refused)) return <p className={styles.absent}>A {noun} is uploading…</p>;

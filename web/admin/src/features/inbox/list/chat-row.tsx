@@ -7,14 +7,14 @@ import { useMe } from "../../../app/session.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { blockedReplies } from "../../../live/outbox.ts";
 import { useLive } from "../../../live/provider.tsx";
+import { formatDueTime, formatRelativeTime, formatWaitTime } from "../../../time/format.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/queries.ts";
 import { OfferBadge } from "../../on-call/offer-badge.tsx";
-import { useNow } from "../clock.ts";
 import { useHasDraft } from "../drafts.ts";
 import { useHasDraftAttachments } from "../files/use-file-store.ts";
 import { assigneeName, previewWarning, undeliveredLabel, unseenAssignment } from "../strings.ts";
-import { formatDueTime, formatRelativeTime, formatWaitTime } from "../time.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import styles from "./chat-row.module.css";
 import { rowElementId } from "./use-restore-focus.ts";
@@ -28,7 +28,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
   const { id, waiting_since } = conversation;
   const isNewlyAssigned = unseenAssignment(useMe().id, conversation) !== undefined;
   const { dueAt } = useFollowUp(id);
-  const isDue = useNow((now) => Number(dueAt !== undefined && Date.parse(dueAt) <= now)) === 1;
+  const isDue = useNowEverySecond((now) => Number(dueAt !== undefined && Date.parse(dueAt) <= now)) === 1;
   return (
     <Link
       id={rowElementId(id)}
@@ -85,7 +85,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
 }
 
 function Timestamp({ conversation, followUp }: { conversation: Conversation; followUp: string | undefined }) {
-  const now = useNow();
+  const now = useNowEverySecond();
   const { data: settings } = useQuery(settingsQuery);
   const { waiting_since, last_message_at } = conversation;
   if (!waiting_since)

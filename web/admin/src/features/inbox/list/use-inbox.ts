@@ -13,7 +13,7 @@ import {
 } from "../../../conversations/lists.ts";
 import { countsQuery, followUpsQuery, listQuery } from "../../../conversations/queries.ts";
 import { waitingQuery } from "../../../live/chat-notifications.ts";
-import { useNow } from "../clock.ts";
+import { useNowEverySecond } from "../../../time/use-now.ts";
 
 export interface InboxSection {
   title: string;
@@ -100,7 +100,7 @@ function useSectionsWithFollowUps(
   enabled: boolean,
 ): readonly InboxSection[] {
   const { data = [] } = useQuery(followUpsQuery);
-  const dueCount = useNow((now) => data.filter(({ due_at }) => Date.parse(due_at) <= now).length);
+  const dueCount = useNowEverySecond((now) => data.filter(({ due_at }) => Date.parse(due_at) <= now).length);
   const above = sections.filter(({ title }) => title !== REPLIED);
   const waiting = new Set(above.flatMap((section) => section.conversations).map(({ id }) => id));
   const toSection = (title: string, followUps: readonly FollowUp[]): InboxSection => ({

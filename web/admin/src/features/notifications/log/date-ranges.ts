@@ -1,6 +1,6 @@
 /** Date filters for the delivery log. Days use the device's time zone, like the log's timestamps. */
 
-import { formatFullDate } from "../../../ui/format-time.ts";
+import { formatFullDate } from "../../../time/format.ts";
 import { locale } from "../../../ui/locale.ts";
 
 /** `from` and `until` are day offsets from today. */
@@ -34,9 +34,4 @@ export function resolveDateRange(days: string | undefined, now: number): { from?
   const { from, until } = preset;
   const today = new Date(now);
   return { from: midnight(today, from), ...(until !== undefined && { until: midnight(today, until) }) };
-}
-
-/** For example, "2026-11-23". */
-export function toDateInputValue(now: number): string {
-  return new Date(now - new Date(now).getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }

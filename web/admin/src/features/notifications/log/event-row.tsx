@@ -1,8 +1,8 @@
 /** A delivery log event that expands to show each recipient's status. */
 import { Link } from "@tanstack/react-router";
 import { Fragment, useState } from "react";
+import { formatLogTime, formatTimestamp } from "../../../time/format.ts";
 import { Disclosure } from "../../../ui/disclosure.tsx";
-import { formatTimestamp } from "../../../ui/format-time.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { deliveredAt, isCall, isEmail, isPush, isText, isUnanswered, sortPushFirst } from "../channel.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";
@@ -12,7 +12,6 @@ import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { DeliveryDetails } from "./delivery-details.tsx";
 import styles from "./event-row.module.css";
 import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./events.ts";
-import { formatLogTime } from "./format.ts";
 import { ResolveButton } from "./resolve-button.tsx";
 
 export function EventRow({ event }: { event: LogEvent }) {

@@ -1,11 +1,12 @@
 /** Groups deliveries by event and summarizes each event's outcome. */
 
+import { formatLogTime } from "../../../time/format.ts";
 import { deliveredAt, isCall, isEmail, isForCustomer, isPush, isUnanswered } from "../channel.ts";
 import { NOTICE_KINDS } from "../notice-kinds.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";
 import { DELIVERY_STEPS, STEP_LABELS, stepTitle } from "../strings.ts";
 import type { Delivery, DeliveryStep } from "../types.ts";
-import { formatLatency, formatLogTime } from "./format.ts";
+import { formatLatency } from "./format.ts";
 
 export type LogEvent = readonly [Delivery, ...Delivery[]];
 

@@ -1,6 +1,7 @@
 /** Delivery log filters: date, search text, status, type, and recipient. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
+import { toDateInputValue } from "../../../time/calendar.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { Icon } from "../../../ui/icon.tsx";
@@ -11,7 +12,7 @@ import { recipientsQuery } from "../queries.ts";
 import { type NotificationsSearch, parseNotificationsSearch, SEARCH_CHARS_MAX } from "../search-params.ts";
 import { DELIVERY_STEPS, STEP_LABELS } from "../strings.ts";
 import { useDebounced } from "../use-debounced.ts";
-import { DATE_PRESETS, dateRangeLabel, isSingleDay, toDateInputValue } from "./date-ranges.ts";
+import { DATE_PRESETS, dateRangeLabel, isSingleDay } from "./date-ranges.ts";
 import styles from "./delivery-log.module.css";
 
 /** An empty value clears that filter. */

@@ -1,22 +1,6 @@
-/** Formats times and reasons for the delivery log. */
-import { locale } from "../../../ui/locale.ts";
 import { deliveredAt } from "../channel.ts";
 import { pluralize } from "../strings.ts";
 import type { Delivery } from "../types.ts";
-
-const DAY_MS = 24 * 60 * 60 * 1_000;
-
-/** "2:02 PM" today, "Mon 2:02 PM" within a week, otherwise "Nov 3 2:02 PM". */
-export function formatLogTime(at: string, now: number): string {
-  const then = new Date(at);
-  const today = new Date(now);
-  const time = then.toLocaleTimeString(locale(), { timeStyle: "short" });
-  if (then.toDateString() === today.toDateString()) return time;
-  if (Math.abs(now - then.getTime()) < 6 * DAY_MS)
-    return `${then.toLocaleDateString("en", { weekday: "short" })} ${time}`;
-  const year = then.getFullYear() !== today.getFullYear() && { year: "numeric" as const };
-  return `${then.toLocaleDateString(locale(), { day: "numeric", month: "short", ...year })} ${time}`;
-}
 
 /** Excludes time spent waiting for quiet hours to end. */
 export function latencySeconds(delivery: Delivery): number {

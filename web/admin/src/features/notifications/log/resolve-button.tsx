@@ -2,8 +2,8 @@
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../../api/client.ts";
 import { queryClient } from "../../../app/query-client.ts";
+import { formatTimestamp } from "../../../time/format.ts";
 import { Button } from "../../../ui/button.tsx";
-import { formatTimestamp } from "../../../ui/format-time.ts";
 import { toastError } from "../../../ui/toast.tsx";
 import { healthQuery } from "../../health/queries.ts";
 import { isCall, isForCustomer } from "../channel.ts";

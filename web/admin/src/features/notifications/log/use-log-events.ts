@@ -1,7 +1,7 @@
 /** Fetches enough log pages to fill the visible rows. */
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { useNow } from "../../../ui/relative-time.tsx";
+import { useNow } from "../../../time/use-now.ts";
 import { deliveriesQuery } from "../queries.ts";
 import type { NotificationsSearch } from "../search-params.ts";
 import { resolveDateRange } from "./date-ranges.ts";

@@ -1,7 +1,7 @@
 /** A recipient's quiet hours: the business default or a custom schedule. */
 import { useState } from "react";
+import { browserTimeZone } from "../../../time/zones.ts";
 import { RadioGroup } from "../../../ui/radio-group.tsx";
-import { browserTimeZone } from "../../business/time-zones.ts";
 import {
   DEFAULT_SCHEDULE,
   formatQuietHours,

@@ -1,7 +1,7 @@
 /** Notes on how rotations and groups affect recipients. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { useNow } from "../../../ui/relative-time.tsx";
+import { useNow } from "../../../time/use-now.ts";
 import { onCallQuery, routingQuery } from "../../on-call/queries.ts";
 import type { Group } from "../../routing/types.ts";
 import type { Recipient } from "../types.ts";

@@ -1,6 +1,6 @@
 /** Status of one test text, email, or push notification. */
 import { useQuery } from "@tanstack/react-query";
-import { formatTimeWithSeconds } from "../../../ui/format-time.ts";
+import { formatTimeWithSeconds } from "../../../time/format.ts";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { deliveredAt, isEmail, isPush, isText } from "../channel.ts";

@@ -1,7 +1,7 @@
 /** Live delivery progress of a test for each recipient. */
 import { useQuery } from "@tanstack/react-query";
+import { useNow } from "../../../time/use-now.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import { useNow } from "../../../ui/relative-time.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { isCall, sortPushFirst } from "../channel.ts";
 import { TEST_TIMEOUT_MS, testQuery } from "../queries.ts";

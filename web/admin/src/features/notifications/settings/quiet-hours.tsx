@@ -1,8 +1,9 @@
 /** Hours during which only urgent texts are sent. */
+
+import { browserTimeZone } from "../../../time/zones.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
-import { browserTimeZone } from "../../business/time-zones.ts";
 import type { QuietHours as Hours } from "../types.ts";
 import styles from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";

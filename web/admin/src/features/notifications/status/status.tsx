@@ -2,11 +2,12 @@
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
+import { formatLogTime } from "../../../time/format.ts";
 import { Disclosure } from "../../../ui/disclosure.tsx";
 import { healthQuery } from "../../health/queries.ts";
 import { toFinding } from "../../health/strings.ts";
 import { isForCustomer, isText } from "../channel.ts";
-import { formatLatency, formatLogTime } from "../log/format.ts";
+import { formatLatency } from "../log/format.ts";
 import { latestDeliveriesQuery, sendersQuery } from "../queries.ts";
 import type { Delivery, Recipient, Settings } from "../types.ts";
 import { getReachability } from "./reachability.ts";
