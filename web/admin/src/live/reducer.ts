@@ -1,5 +1,5 @@
 /** A pure reducer that maps an event to the next live state and its effects. */
-import { CLOSE_CODES, reconnectDelayMs } from "./backoff.ts";
+import { CLOSE, reconnectDelayMs } from "../../../widget/src/chat/backoff.ts";
 import type { ServerFrame } from "./frames.ts";
 import {
   ADOPT_TIMER,
@@ -212,7 +212,7 @@ function onSocketClosed(step: ReducerStep, code: number): void {
   if (step.state.connection === "off" || step.state.connection === "ended") return;
   step.effects.push({ type: "cancel", name: "hello" }, { type: "cancel", name: "stable" });
   step.state.agents = [];
-  if (code === CLOSE_CODES.loggedOut) {
+  if (code === CLOSE.notAllowed) {
     step.state.connection = "ended";
     return void step.effects.push({ type: "expired" });
   }

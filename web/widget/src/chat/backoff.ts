@@ -1,7 +1,7 @@
-/** Reconnect delays. */
+/** Reconnect delays, shared with the admin panel. */
 
-export const RECONNECT_MIN_MS = 500;
-export const RECONNECT_MAX_MS = 30_000;
+const RECONNECT_MIN_MS = 500;
+const RECONNECT_MAX_MS = 30_000;
 const RESTART_SPREAD_MS = 5_000;
 
 /** WebSocket close codes that need special handling. */
