@@ -7,12 +7,21 @@ import type { Conversation, ConversationPage } from "../api/types.ts";
 import { collapsePages, type Filter, restoreTail, upsertConversation } from "../conversations/lists.ts";
 
 type Pages = InfiniteData<ConversationPage>;
-type Updates = Map<Conversation["id"], Conversation>;
 
-/** Bounded by the socket updates received during one request. */
-const updatesDuringFetch = new WeakMap<Query, Updates>();
-const needsRefetch = new WeakSet<Query>();
-const pagesBeforeRefetch = new WeakMap<Query, Pages>();
+/** What to reconcile when a query's response arrives. */
+interface PendingFetch {
+  updates: Map<Conversation["id"], Conversation>;
+  needsRefetch?: boolean;
+  previousPages?: Pages | undefined;
+}
+
+const pendingFetches = new WeakMap<Query, PendingFetch>();
+
+function pendingFetch(query: Query): PendingFetch {
+  const pending = pendingFetches.get(query) ?? { updates: new Map() };
+  pendingFetches.set(query, pending);
+  return pending;
+}
 
 /** Writes a conversation to all cached and in-flight queries. */
 export function cacheConversation(queries: QueryClient, conversation: Conversation, userId: string): void {
@@ -20,14 +29,9 @@ export function cacheConversation(queries: QueryClient, conversation: Conversati
   const lists = cache.findAll({ queryKey: ["conversations"] });
   const details = cache.findAll({ queryKey: ["conversation", conversation.id], exact: true });
   for (const query of [...lists, ...details]) {
-    if (query.state.fetchStatus !== "idle") recordUpdate(query, conversation);
+    if (query.state.fetchStatus !== "idle") pendingFetch(query).updates.set(conversation.id, conversation);
     applyUpdates(queries, query, [conversation], userId);
   }
-}
-
-function recordUpdate(query: Query, conversation: Conversation): void {
-  const previous = updatesDuringFetch.get(query) ?? new Map();
-  updatesDuringFetch.set(query, previous.set(conversation.id, conversation));
 }
 
 function applyUpdates(
@@ -51,25 +55,9 @@ function applyUpdates(
 /** Refetches cached queries, and also in-flight initial loads, which TanStack Query skips. */
 export function invalidate(queries: QueryClient, queryKey: QueryKey): void {
   for (const query of queries.getQueryCache().findAll({ queryKey }))
-    if (query.state.data === undefined && query.state.fetchStatus !== "idle") needsRefetch.add(query);
+    if (query.state.data === undefined && query.state.fetchStatus !== "idle")
+      pendingFetch(query).needsRefetch = true;
   void queries.invalidateQueries({ queryKey });
-}
-
-function snapshotPages(query: Query, isFetchingMore: boolean): void {
-  if (isFetchingMore || query.state.data === undefined) pagesBeforeRefetch.delete(query);
-  else if (query.queryKey[0] === "conversations") pagesBeforeRefetch.set(query, query.state.data as Pages);
-}
-
-/** Reattaches a list's tail, merged into only as many pages as the next refetch loads. */
-function withLoadedPages(queries: QueryClient, query: Query): void {
-  const [kind, filter] = query.queryKey as [string, Filter];
-  if (kind !== "conversations") return;
-  const previous = pagesBeforeRefetch.get(query);
-  pagesBeforeRefetch.delete(query);
-  queries.setQueryData<Pages>(
-    query.queryKey,
-    (list) => list && collapsePages(previous ? restoreTail(list, previous, filter) : list),
-  );
 }
 
 /** Returns an unsubscribe function. */
@@ -77,15 +65,22 @@ export function reconcileStaleResponses(queries: QueryClient, userId: string): (
   return queries.getQueryCache().subscribe((event) => {
     if (event.type !== "updated") return;
     const { query, action } = event;
+    const [kind, filter] = query.queryKey as [string, Filter];
     if (action.type === "fetch") {
-      updatesDuringFetch.delete(query);
-      snapshotPages(query, action.meta?.fetchMore !== undefined);
+      pendingFetches.delete(query);
+      if (kind === "conversations" && !action.meta?.fetchMore)
+        pendingFetch(query).previousPages = query.state.data;
     }
     if (action.type !== "success" || action.manual) return;
-    withLoadedPages(queries, query);
-    const updates = updatesDuringFetch.get(query);
-    updatesDuringFetch.delete(query);
-    if (updates) applyUpdates(queries, query, updates.values(), userId);
-    if (needsRefetch.delete(query)) void queries.invalidateQueries({ queryKey: query.queryKey, exact: true });
+    const { updates, needsRefetch, previousPages } = pendingFetch(query);
+    pendingFetches.delete(query);
+    // Reattach a list's tail, merged into only as many pages as the next refetch loads.
+    if (kind === "conversations")
+      queries.setQueryData<Pages>(
+        query.queryKey,
+        (list) => list && collapsePages(previousPages ? restoreTail(list, previousPages, filter) : list),
+      );
+    applyUpdates(queries, query, updates.values(), userId);
+    if (needsRefetch) void queries.invalidateQueries({ queryKey: query.queryKey, exact: true });
   });
 }
