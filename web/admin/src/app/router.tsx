@@ -36,6 +36,8 @@ function uncheckedSearch<Search>(search: Record<string, unknown>): Search {
   return search as Search;
 }
 
+const lazyPage: typeof lazyRouteComponent = (load, name) => lazyRouteComponent(lazyImport(load), name);
+
 const root = createRootRoute({
   beforeLoad: ({ location }): void => {
     const page = findRedirect(location);
@@ -54,19 +56,13 @@ const login = createRoute({
     await redirectIfLoggedIn();
     await redirectIfSetupNeeded();
   },
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/login/page.tsx")),
-    "LoginPage",
-  ),
+  component: lazyPage(() => import("../features/login/page.tsx"), "LoginPage"),
 });
 
 const invite = createRoute({
   getParentRoute: () => root,
   path: "/invite",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/invite/page.tsx")),
-    "InvitePage",
-  ),
+  component: lazyPage(() => import("../features/invite/page.tsx"), "InvitePage"),
 });
 
 const setup = createRoute({
@@ -74,10 +70,7 @@ const setup = createRoute({
   path: "/setup",
   validateSearch: parseSetupSearch,
   beforeLoad: requireSetupAccess,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/setup/page.tsx")),
-    "SetupPage",
-  ),
+  component: lazyPage(() => import("../features/setup/page.tsx"), "SetupPage"),
 });
 
 /** Parent of all routes that require a session. */
@@ -87,10 +80,7 @@ const shell = createRoute({
   beforeLoad: requireSession,
   // Settings determine date formats, but the app still opens if they fail to load.
   loader: () => queryClient.prefetchQuery({ ...settingsQuery, retry: false }),
-  component: lazyRouteComponent(
-    lazyImport(() => import("./shell.tsx")),
-    "Shell",
-  ),
+  component: lazyPage(() => import("./shell.tsx"), "Shell"),
 });
 
 const home = createRoute({
@@ -105,84 +95,57 @@ const inbox = createRoute({
   getParentRoute: () => shell,
   path: "/inbox",
   validateSearch: parseInboxSearch,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/inbox/page.tsx")),
-    "InboxPage",
-  ),
+  component: lazyPage(() => import("../features/inbox/page.tsx"), "InboxPage"),
 });
 const noChat = createRoute({
   getParentRoute: () => inbox,
   path: "/",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/inbox/no-chat-selected.tsx")),
-    "NoChatSelected",
-  ),
+  component: lazyPage(() => import("../features/inbox/no-chat-selected.tsx"), "NoChatSelected"),
 });
 const chat = createRoute({
   getParentRoute: () => inbox,
   path: "$id",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/inbox/chat/chat.tsx")),
-    "ChatPage",
-  ),
+  component: lazyPage(() => import("../features/inbox/chat/chat.tsx"), "ChatPage"),
 });
 
 const reports = createRoute({
   getParentRoute: () => shell,
   path: "/reports",
   validateSearch: uncheckedSearch<ReportsSearch>,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/reports/page.tsx")),
-    "ReportsPage",
-  ),
+  component: lazyPage(() => import("../features/reports/page.tsx"), "ReportsPage"),
 });
 
 const reportChats = createRoute({
   getParentRoute: () => shell,
   path: "/reports/chats",
   validateSearch: uncheckedSearch<ChatsSearch>,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/reports/chats-page.tsx")),
-    "ReportChatsPage",
-  ),
+  component: lazyPage(() => import("../features/reports/chats-page.tsx"), "ReportChatsPage"),
 });
 
 const team = createRoute({
   getParentRoute: () => shell,
   path: "/team",
   loader: () => queryClient.ensureQueryData(teamQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/team/page.tsx")),
-    "TeamPage",
-  ),
+  component: lazyPage(() => import("../features/team/page.tsx"), "TeamPage"),
 });
 
 const integrations = createRoute({
   getParentRoute: () => shell,
   path: "/integrations",
   beforeLoad: requireAdmin,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/integrations/page.tsx")),
-    "IntegrationsPage",
-  ),
+  component: lazyPage(() => import("../features/integrations/page.tsx"), "IntegrationsPage"),
 });
 
 const profile = createRoute({
   getParentRoute: () => shell,
   path: "/profile",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/profile/page.tsx")),
-    "ProfilePage",
-  ),
+  component: lazyPage(() => import("../features/profile/page.tsx"), "ProfilePage"),
 });
 
 const myNotifications = createRoute({
   getParentRoute: () => shell,
   path: "/phone",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/push-notifications/page.tsx")),
-    "MyNotificationsPage",
-  ),
+  component: lazyPage(() => import("../features/push-notifications/page.tsx"), "MyNotificationsPage"),
 });
 
 const business = createRoute({
@@ -190,29 +153,20 @@ const business = createRoute({
   path: "/business",
   loader: () =>
     Promise.all([queryClient.ensureQueryData(settingsQuery), queryClient.ensureQueryData(siteQuery)]),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/business/page.tsx")),
-    "BusinessPage",
-  ),
+  component: lazyPage(() => import("../features/business/page.tsx"), "BusinessPage"),
 });
 
 const widget = createRoute({
   getParentRoute: () => shell,
   path: "/widget",
   loader: () => queryClient.ensureQueryData(siteQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/widget-settings/page.tsx")),
-    "WidgetPage",
-  ),
+  component: lazyPage(() => import("../features/widget-settings/page.tsx"), "WidgetPage"),
 });
 
 const widgetSetup = createRoute({
   getParentRoute: () => widget,
   path: "/",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/widget-settings/page.tsx")),
-    "SetupTab",
-  ),
+  component: lazyPage(() => import("../features/widget-settings/page.tsx"), "SetupTab"),
 });
 
 const ratings = createRoute({
@@ -220,30 +174,21 @@ const ratings = createRoute({
   path: "ratings",
   beforeLoad: requireAdmin,
   loader: () => queryClient.ensureQueryData(postChatQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/integrations/post-chat-form.tsx")),
-    "RatingsTab",
-  ),
+  component: lazyPage(() => import("../features/integrations/post-chat-form.tsx"), "RatingsTab"),
 });
 
 const audit = createRoute({
   getParentRoute: () => shell,
   path: "/audit",
   loader: () => queryClient.ensureInfiniteQueryData(auditQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/audit/page.tsx")),
-    "AuditPage",
-  ),
+  component: lazyPage(() => import("../features/audit/page.tsx"), "AuditPage"),
 });
 
 const health = createRoute({
   getParentRoute: () => shell,
   path: "/health",
   loader: () => queryClient.ensureQueryData(healthQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/health/page.tsx")),
-    "HealthPage",
-  ),
+  component: lazyPage(() => import("../features/health/page.tsx"), "HealthPage"),
 });
 
 const notifications = createRoute({
@@ -256,105 +201,72 @@ const notifications = createRoute({
       queryClient.ensureQueryData(recipientsQuery),
       queryClient.ensureQueryData(sendersQuery),
     ]),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/page.tsx")),
-    "NotificationsPage",
-  ),
+  component: lazyPage(() => import("../features/notifications/page.tsx"), "NotificationsPage"),
 });
 
 const recipients = createRoute({
   getParentRoute: () => notifications,
   path: "/",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/page.tsx")),
-    "RecipientsTab",
-  ),
+  component: lazyPage(() => import("../features/notifications/page.tsx"), "RecipientsTab"),
 });
 
 const rules = createRoute({
   getParentRoute: () => notifications,
   path: "rules",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/page.tsx")),
-    "RulesTab",
-  ),
+  component: lazyPage(() => import("../features/notifications/page.tsx"), "RulesTab"),
 });
 
 const routing = createRoute({
   getParentRoute: () => notifications,
   path: "routing",
   loader: () => queryClient.ensureQueryData(routingQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/routing/page.tsx")),
-    "RoutingTab",
-  ),
+  component: lazyPage(() => import("../features/routing/page.tsx"), "RoutingTab"),
 });
 
 const log = createRoute({
   getParentRoute: () => notifications,
   path: "log",
   validateSearch: uncheckedSearch<NotificationsSearch>,
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/log/delivery-log.tsx")),
-    "DeliveryLog",
-  ),
+  component: lazyPage(() => import("../features/notifications/log/delivery-log.tsx"), "DeliveryLog"),
 });
 
 const usage = createRoute({
   getParentRoute: () => notifications,
   path: "usage",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/page.tsx")),
-    "UsageTab",
-  ),
+  component: lazyPage(() => import("../features/notifications/page.tsx"), "UsageTab"),
 });
 
 const replies = createRoute({
   getParentRoute: () => shell,
   path: "/replies",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/replies/page.tsx")),
-    "RepliesPage",
-  ),
+  component: lazyPage(() => import("../features/replies/page.tsx"), "RepliesPage"),
 });
 
 const quickReplies = createRoute({
   getParentRoute: () => replies,
   path: "/",
   loader: () => queryClient.ensureQueryData(quickRepliesQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/quick-replies/page.tsx")),
-    "QuickRepliesTab",
-  ),
+  component: lazyPage(() => import("../features/quick-replies/page.tsx"), "QuickRepliesTab"),
 });
 
 const autoReplies = createRoute({
   getParentRoute: () => replies,
   path: "auto",
   loader: () => queryClient.ensureQueryData(settingsQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/replies/page.tsx")),
-    "AutoRepliesTab",
-  ),
+  component: lazyPage(() => import("../features/replies/page.tsx"), "AutoRepliesTab"),
 });
 
 const offlineReplies = createRoute({
   getParentRoute: () => replies,
   path: "offline",
   loader: () => queryClient.ensureQueryData(settingsQuery),
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/replies/page.tsx")),
-    "OfflineRepliesTab",
-  ),
+  component: lazyPage(() => import("../features/replies/page.tsx"), "OfflineRepliesTab"),
 });
 
 const blockedNumbers = createRoute({
   getParentRoute: () => replies,
   path: "blocked",
-  component: lazyRouteComponent(
-    lazyImport(() => import("../features/notifications/blocked-numbers.tsx")),
-    "BlockedNumbers",
-  ),
+  component: lazyPage(() => import("../features/notifications/blocked-numbers.tsx"), "BlockedNumbers"),
 });
 
 const settingsRoutes = [team, integrations, profile, myNotifications, business, audit, health] as const;
