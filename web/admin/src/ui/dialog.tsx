@@ -1,7 +1,7 @@
 /** A modal dialog, shown as a bottom sheet on phones. */
 import { Dialog as Base } from "@base-ui/react/dialog";
-import { type ReactNode, use, useRef } from "react";
-import { IconButton } from "./button.tsx";
+import { type ComponentProps, type ReactNode, use, useRef } from "react";
+import { Button, IconButton } from "./button.tsx";
 import styles from "./dialog.module.css";
 import { NestedDialogContext } from "./nested-dialog-context.ts";
 
@@ -55,4 +55,20 @@ export function Dialog({ open, onOpenChange, title, description, sticky = false,
 /** The dialog's footer. Put the primary action last. */
 export function DialogActions({ children }: { children: ReactNode }) {
   return <footer className={styles.actions}>{children}</footer>;
+}
+
+interface FormActionsProps extends Pick<ComponentProps<typeof Button>, "busy" | "disabled" | "icon"> {
+  submitLabel: string;
+  onCancel: () => void;
+}
+
+export function FormActions({ submitLabel, onCancel, ...submit }: FormActionsProps) {
+  return (
+    <DialogActions>
+      <Button onClick={onCancel}>Cancel</Button>
+      <Button variant="primary" type="submit" {...submit}>
+        {submitLabel}
+      </Button>
+    </DialogActions>
+  );
 }

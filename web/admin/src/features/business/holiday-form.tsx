@@ -1,7 +1,7 @@
 /** Adds a holiday of one or more days. */
+
 import { type FormEvent, useState } from "react";
-import { Button } from "../../ui/button.tsx";
-import { DialogActions } from "../../ui/dialog.tsx";
+import { FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { addRange, type DateRange } from "./holidays.ts";
@@ -52,12 +52,7 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
         error={errors.last}
         onChange={({ target }) => set({ first, last: target.value })}
       />
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit">
-          Add
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Add" onCancel={onClose} />
     </form>
   );
 }

@@ -1,10 +1,11 @@
 /** Creates an API token and displays it once. */
+
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -74,12 +75,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
             onChange={(id) => setDays(id)}
           />
           {formError && <Notice kind="bad">{formError}</Notice>}
-          <DialogActions>
-            <Button onClick={onClose}>Cancel</Button>
-            <Button variant="primary" type="submit" busy={create.isPending}>
-              Create
-            </Button>
-          </DialogActions>
+          <FormActions submitLabel="Create" busy={create.isPending} onCancel={onClose} />
         </form>
       )}
     </Dialog>

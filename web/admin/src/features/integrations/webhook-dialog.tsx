@@ -1,11 +1,11 @@
 /** Adds a webhook, or edits its URL and events. */
+
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
-import { Button } from "../../ui/button.tsx";
 import { Checkbox, CheckboxGroup } from "../../ui/checkbox.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -74,12 +74,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
             {isDeleted ? "Someone else removed this webhook. Add it again." : formError}
           </Notice>
         )}
-        <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button variant="primary" type="submit" busy={save.isPending}>
-            {webhook ? "Save" : "Add"}
-          </Button>
-        </DialogActions>
+        <FormActions submitLabel={webhook ? "Save" : "Add"} busy={save.isPending} onCancel={onClose} />
       </form>
     </Dialog>
   );

@@ -1,9 +1,10 @@
 /** Covers a shift by adding time off for the on-call person, with the current user as substitute. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -80,12 +81,7 @@ function CoverShiftForm({
         onChange={({ target }) => setWallTime(target.value)}
       />
       {formError && <Notice kind="bad">{formError}</Notice>}
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={add.isPending}>
-          Cover shift
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Cover shift" busy={add.isPending} onCancel={onClose} />
     </form>
   );
 }

@@ -1,9 +1,9 @@
 /** Collects the teammate, dates, and substitute for time off. */
+
 import type { Schemas } from "@deskbell/api-client/admin";
 import { useState } from "react";
 import { addDays } from "../../time/calendar.ts";
-import { Button } from "../../ui/button.tsx";
-import { DialogActions } from "../../ui/dialog.tsx";
+import { FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -104,12 +104,7 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
           : "People on time off are still notified about urgent chats. Other notifications go to teammates, or wait if the time off ends within a day."}
       </small>
       {formError && <Notice kind="bad">{formError}</Notice>}
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={add.isPending}>
-          Save
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Save" busy={add.isPending} onCancel={onClose} />
     </form>
   );
 }

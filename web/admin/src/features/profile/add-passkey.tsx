@@ -4,8 +4,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
-import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateCurrentPassword, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -79,12 +78,12 @@ function PasskeyForm({ onClose }: { onClose: () => void }) {
       />
       {formError && <Notice kind="bad">{formError}</Notice>}
       {isCanceled && <Notice>No passkey was added. Try again when you're ready.</Notice>}
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" icon="key" type="submit" busy={adding.isPending}>
-          {adding.isPending ? "Waiting for your device…" : "Continue"}
-        </Button>
-      </DialogActions>
+      <FormActions
+        submitLabel={adding.isPending ? "Waiting for your device…" : "Continue"}
+        icon="key"
+        busy={adding.isPending}
+        onCancel={onClose}
+      />
     </form>
   );
 }

@@ -1,4 +1,5 @@
 /** Changes the password, which ends every session, including this one. */
+
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
@@ -6,7 +7,7 @@ import { api } from "../../api/client.ts";
 import type { Me } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { PASSWORD_HINT, useForm, validateCurrentPassword, validateNewPassword } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
@@ -76,12 +77,7 @@ function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) 
         aria-hidden="true"
       />
       {formError && <Notice kind="bad">{formError}</Notice>}
-      <DialogActions>
-        <Button onClick={onCancel}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={change.isPending}>
-          Change password
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Change password" busy={change.isPending} onCancel={onCancel} />
     </form>
   );
 }

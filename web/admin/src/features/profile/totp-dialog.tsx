@@ -6,7 +6,7 @@ import { api, unwrap } from "../../api/client.ts";
 import type { Me, TotpSecret } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -111,12 +111,7 @@ function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret
         </li>
       </ol>
       {formError && <Notice kind="bad">{formError}</Notice>}
-      <DialogActions>
-        <Button onClick={onCancel}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={confirm.isPending}>
-          Turn on
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Turn on" busy={confirm.isPending} onCancel={onCancel} />
     </form>
   );
 }

@@ -1,11 +1,12 @@
 /** Dialog for adding or editing a quick reply. */
+
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { flushSync } from "react-dom";
 import { Problem } from "../../api/problem.ts";
 import type { QuickReplies, QuickReply } from "../../api/types.ts";
 import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { locale } from "../../ui/locale.ts";
@@ -104,12 +105,11 @@ function ReplyForm({ stored, reply, onClose, onAdded }: FormProps) {
           Insert {NAME_PLACEHOLDER}
         </Button>
       </div>
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={isSaving}>
-          {isSaving ? "Saving…" : reply ? "Save" : "Add"}
-        </Button>
-      </DialogActions>
+      <FormActions
+        submitLabel={isSaving ? "Saving…" : reply ? "Save" : "Add"}
+        busy={isSaving}
+        onCancel={onClose}
+      />
       {dialog}
     </form>
   );

@@ -5,8 +5,7 @@ import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import type { Member } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
-import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateEmail, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -86,12 +85,11 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
             onChange={(role) => setPerson({ ...person, role })}
           />
           {formError && <Notice kind="bad">{formError}</Notice>}
-          <DialogActions>
-            <Button onClick={close}>Cancel</Button>
-            <Button variant="primary" type="submit" busy={invite.isPending}>
-              {invite.isPending ? "Creating link…" : "Create link"}
-            </Button>
-          </DialogActions>
+          <FormActions
+            submitLabel={invite.isPending ? "Creating link…" : "Create link"}
+            busy={invite.isPending}
+            onCancel={close}
+          />
         </form>
       )}
     </Dialog>

@@ -7,8 +7,7 @@ import { Problem } from "../../api/problem.ts";
 import type { Member } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { meQuery } from "../../app/session.ts";
-import { Button } from "../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -84,12 +83,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
             : formError}
         </Notice>
       )}
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={save.isPending}>
-          Save
-        </Button>
-      </DialogActions>
+      <FormActions submitLabel="Save" busy={save.isPending} onCancel={onClose} />
     </form>
   );
 }

@@ -3,8 +3,7 @@
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, useState } from "react";
 import type { Conversation, EditContact } from "../../../api/types.ts";
-import { Button } from "../../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
@@ -48,12 +47,7 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
           {...field("phone")}
         />
         <TextField label="Email" inputMode="email" {...field("email")} />
-        <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button variant="primary" type="submit" busy={isPending}>
-            {isPending ? "Saving…" : "Save"}
-          </Button>
-        </DialogActions>
+        <FormActions submitLabel={isPending ? "Saving…" : "Save"} busy={isPending} onCancel={onClose} />
       </form>
     </Dialog>
   );

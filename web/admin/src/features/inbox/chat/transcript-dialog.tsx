@@ -1,10 +1,10 @@
 /** Emails a chat transcript to one address. */
+
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../../api/client.ts";
 import type { Conversation } from "../../../api/types.ts";
-import { Button } from "../../../ui/button.tsx";
-import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm, validateEmail } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
@@ -48,12 +48,7 @@ export function TranscriptDialog({ conversation: { id, email }, onClose }: Props
           onChange={({ target }) => setInput(target.value)}
         />
         {formError && <Notice kind="bad">{formError}</Notice>}
-        <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
-          <Button variant="primary" type="submit" busy={isPending}>
-            Send
-          </Button>
-        </DialogActions>
+        <FormActions submitLabel="Send" busy={isPending} onCancel={onClose} />
       </form>
     </Dialog>
   );

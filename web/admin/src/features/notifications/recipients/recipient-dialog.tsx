@@ -1,10 +1,10 @@
 /** Dialog for adding or editing a recipient. */
+
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
-import { Button } from "../../../ui/button.tsx";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
-import { Dialog, DialogActions } from "../../../ui/dialog.tsx";
+import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { OperatorDetails } from "../../../ui/disclosure.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { focusFirstInvalid } from "../../../ui/focus-invalid.ts";
@@ -220,12 +220,11 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
         </CheckboxGroup>
       )}
       <QuietHoursField hours={hours} submitted={submitted} />
-      <DialogActions>
-        <Button onClick={onClose}>Cancel</Button>
-        <Button variant="primary" type="submit" busy={mutation.isPending}>
-          {mutation.isPending ? "Saving…" : recipient ? "Save" : "Add"}
-        </Button>
-      </DialogActions>
+      <FormActions
+        submitLabel={mutation.isPending ? "Saving…" : recipient ? "Save" : "Add"}
+        busy={mutation.isPending}
+        onCancel={onClose}
+      />
     </form>
   );
 }
