@@ -43,21 +43,14 @@ export function Button({
   );
 }
 
-interface IconButtonProps extends Omit<Props, "children" | "variant" | "small"> {
+interface IconButtonProps extends Omit<Props, "busy" | "children" | "variant" | "small"> {
   icon: IconName;
   label: string;
 }
 
-export function IconButton({ icon, label, className = "", type = "button", busy, ...rest }: IconButtonProps) {
+export function IconButton({ icon, label, className = "", type = "button", ...rest }: IconButtonProps) {
   return (
-    <button
-      {...rest}
-      type={type}
-      className={`${styles.icon} ${className}`}
-      aria-label={label}
-      aria-disabled={busy || undefined}
-      title={label}
-    >
+    <button {...rest} type={type} className={`${styles.icon} ${className}`} aria-label={label} title={label}>
       <Icon name={icon} />
     </button>
   );
