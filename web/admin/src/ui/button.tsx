@@ -3,7 +3,7 @@ import type { ButtonHTMLAttributes, Ref } from "react";
 import styles from "./button.module.css";
 import { Icon, type IconName } from "./icon.tsx";
 
-type Variant = "primary" | "plain" | "quiet" | "grey" | "danger";
+type Variant = "primary" | "plain" | "quiet" | "gray" | "danger";
 
 /** For links and menus that look like a button. */
 export const buttonClass = (variant: Variant | "icon") =>

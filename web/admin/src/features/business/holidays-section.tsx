@@ -56,7 +56,7 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
                 {pastCount === 1 ? "1 past date" : `${pastCount} past dates`}
               </small>
               {canWrite && (
-                <Button variant="grey" onClick={() => removeDates((date) => date < today)}>
+                <Button variant="gray" onClick={() => removeDates((date) => date < today)}>
                   Remove <span className="unseen">past dates</span>
                 </Button>
               )}

@@ -78,7 +78,7 @@ function DismissButton({ letter: { id, name } }: { letter: DeadLetter }) {
     onSettled: refetch,
   });
   return (
-    <Button variant="grey" busy={dismiss.isPending} onClick={() => dismiss.mutate()}>
+    <Button variant="gray" busy={dismiss.isPending} onClick={() => dismiss.mutate()}>
       Dismiss <span className="unseen">{eventTitle(name)}</span>
     </Button>
   );

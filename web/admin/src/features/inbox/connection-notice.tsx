@@ -8,7 +8,7 @@ const WARN_AFTER_FAILURES = 2;
 
 export function ConnectionNotice() {
   const isDisconnected = useLive(
-    ({ connection: link, failures }) => link !== "live" && failures >= WARN_AFTER_FAILURES,
+    ({ connection, failures }) => connection !== "live" && failures >= WARN_AFTER_FAILURES,
   );
   // A socket can take minutes to detect that the network is down.
   const offline = useIsOffline();

@@ -90,7 +90,7 @@ function TokenRow({
           </small>
         )}
       </span>
-      <Button variant="grey" onClick={() => setConfirming(true)}>
+      <Button variant="gray" onClick={() => setConfirming(true)}>
         Revoke <span className="unseen">token {name}</span>
       </Button>
       <ConfirmDialog

@@ -58,7 +58,7 @@ export function IdentityVerification({ identity: { secret, old_secret_until } }:
           {secret ? toggleLabel : "Create secret"}
         </Button>
         {secret && (
-          <Button small variant="grey" onClick={() => setConfirming(true)}>
+          <Button small variant="gray" onClick={() => setConfirming(true)}>
             Remove secret
           </Button>
         )}

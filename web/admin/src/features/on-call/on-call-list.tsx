@@ -11,7 +11,7 @@ import TimeOffDialog from "./time-off-dialog.tsx";
 import { type OnCallSchedule, useSchedule } from "./use-schedule.ts";
 
 export default function OnCallList() {
-  const { known: schedule, error } = useSchedule();
+  const { schedule, error } = useSchedule();
   // Holds a snapshot of the shift to cover, in case shifts change while the dialog is open.
   const [dialog, setDialog] = useState<"weeks" | "away" | OnCall | null>(null);
   if (!schedule) return error && <small className={styles.now}>Couldn't load the on-call schedule.</small>;

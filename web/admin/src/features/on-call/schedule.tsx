@@ -28,7 +28,7 @@ export function Schedule() {
 }
 
 export function ScheduleDetails({ onAddTimeOff }: { onAddTimeOff: () => void }) {
-  const { known: schedule, error } = useSchedule();
+  const { schedule, error } = useSchedule();
   if (!schedule) return <ScheduleFallback error={error} />;
   return (
     <div>

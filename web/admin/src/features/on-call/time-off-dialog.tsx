@@ -8,7 +8,7 @@ import { TimeOffSummary } from "./time-off-summary.tsx";
 import { useSchedule } from "./use-schedule.ts";
 
 export default function TimeOffDialog({ onClose }: { onClose: () => void }) {
-  const { known: schedule, error } = useSchedule();
+  const { schedule, error } = useSchedule();
   const [added, setAdded] = useState<Schemas["AbsenceAdded"]>();
   return (
     <Dialog open onOpenChange={onClose} title="Time off">

@@ -32,10 +32,10 @@ export function useSchedule() {
       ownRecipient: recipients.data.find(({ user_id }) => user_id === me.id),
       now: Date.now(),
     };
-  return { known: schedule, error: routing.error ?? onCall.error ?? recipients.error };
+  return { schedule, error: routing.error ?? onCall.error ?? recipients.error };
 }
 
-export type OnCallSchedule = NonNullable<ReturnType<typeof useSchedule>["known"]>;
+export type OnCallSchedule = NonNullable<ReturnType<typeof useSchedule>["schedule"]>;
 
 function refetchSchedule() {
   void queryClient.invalidateQueries(recipientsQuery);

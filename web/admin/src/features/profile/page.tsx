@@ -20,7 +20,7 @@ import { TwoFactor } from "./two-factor.tsx";
 
 export function ProfilePage() {
   const me = useMe();
-  const { name, isChanged, type: setName, save } = useName(me.name);
+  const { name, isChanged, setName, save } = useName(me.name);
   const { form, errorOf, formError } = useForm(
     { name: validateRequired(name, "Enter your name.") },
     save.error,
@@ -90,5 +90,5 @@ function useName(saved: string) {
     setInput(name);
     if (save.isError) save.reset();
   };
-  return { name: input ?? saved, isChanged: input !== null && input !== saved, type: setName, save };
+  return { name: input ?? saved, isChanged: input !== null && input !== saved, setName, save };
 }

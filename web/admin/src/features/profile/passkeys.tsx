@@ -67,7 +67,7 @@ function PasskeyRow({ passkey: { id, name, created_at, last_used_at } }: { passk
           )}
         </small>
       </span>
-      <Button variant="grey" onClick={() => setConfirming(true)}>
+      <Button variant="gray" onClick={() => setConfirming(true)}>
         Remove <span className="unseen">passkey {name}</span>
       </Button>
       <ConfirmDialog

@@ -56,7 +56,7 @@ export function Sessions() {
               </span>
               {!current && (
                 <Button
-                  variant="grey"
+                  variant="gray"
                   aria-label={`Log out of the session started ${formatTimestamp(created_at)}`}
                   busy={endSession.isPending && endSession.variables === id}
                   onClick={() => endSession.mutate(id)}

@@ -41,7 +41,7 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
               </span>
               <DeviceStatus device={device} />
             </span>
-            <Button variant="grey" busy={removing.isPending} onClick={() => removing.mutate(device)}>
+            <Button variant="gray" busy={removing.isPending} onClick={() => removing.mutate(device)}>
               Remove <span className="unseen">{device.name}</span>
             </Button>
           </li>

@@ -141,7 +141,7 @@ function EnableStep({
   });
   if (state === "ahead") return <SetupStep title="Push notifications" state="ahead" />;
   const action = status === "on" && !enable.isPending && (
-    <Button variant="grey" busy={disable.isPending} onClick={() => disable.mutate()}>
+    <Button variant="gray" busy={disable.isPending} onClick={() => disable.mutate()}>
       {state === "done" ? "Turn off" : "Don't notify me here"}
     </Button>
   );

@@ -61,7 +61,7 @@ export function TestStep({
   };
   if (preference?.heard && stage.is === "none") {
     const action = (
-      <Button variant="grey" {...testButtonProps}>
+      <Button variant="gray" {...testButtonProps}>
         Test again
       </Button>
     );

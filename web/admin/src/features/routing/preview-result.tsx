@@ -94,18 +94,18 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
 }
 
 function TimelineStep({
-  moment: { at, notified: told, skipped: notTold, repeatsAt: again },
+  moment: { at, notified, skipped, repeatsAt },
   formatWhen,
 }: {
   moment: TimelineEntry;
   formatWhen: (at: string) => string;
 }) {
-  const times = again.map(formatWhen);
+  const times = repeatsAt.map(formatWhen);
   return (
     <li>
       <time dateTime={at}>{formatWhen(at)}</time>
       <div>
-        {told.map(({ by, waitsUntil, warning, names }) => (
+        {notified.map(({ by, waitsUntil, warning, names }) => (
           <p key={`${by} ${waitsUntil} ${warning}`} className={styles.told}>
             <Icon name={by === "call" ? "phone" : "sms"} size={18} />
             <span>
@@ -115,7 +115,7 @@ function TimelineStep({
             </span>
           </p>
         ))}
-        {notTold.map(({ why, names }) => (
+        {skipped.map(({ why, names }) => (
           <small key={why}>
             Skips <Names names={names} />: <bdi>{why}</bdi>
           </small>

@@ -29,12 +29,12 @@ function useInstallations(site: Site) {
     const state: keyof typeof STATE_LABELS = !isAllowed ? "refused" : isStale ? "quiet" : "works";
     return { origin, name: origin.replace(/^https:\/\//, ""), at, state };
   });
-  return { seen: installations, error };
+  return { installations, error };
 }
 
 /** One-line status for the page header. */
 export function InstallSummary({ site }: { site: Site }) {
-  const { seen: installations } = useInstallations(site);
+  const { installations } = useInstallations(site);
   if (!installations) return "Set up chat on your website.";
   const working = installations.find(({ state }) => state === "works");
   const refused = installations.find(({ state }) => state === "refused");
@@ -55,7 +55,7 @@ export function InstallSummary({ site }: { site: Site }) {
 
 export function InstallStatus({ site, allow }: { site: Site; allow: (origin: string) => void }) {
   const canAllow = useMe().role === "admin";
-  const { seen: installations, error } = useInstallations(site);
+  const { installations, error } = useInstallations(site);
   if (!installations) return error && <Notice kind="bad">{error.message}</Notice>;
   if (installations.length === 0)
     return (

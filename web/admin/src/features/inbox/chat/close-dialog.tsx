@@ -16,7 +16,7 @@ interface Props {
 
 export function CloseDialog({ conversation, actions, onClose }: Props) {
   const { urgent_since, preview } = conversation;
-  const { willAskForRating: wouldAsk } = usePostChat(conversation);
+  const { willAskForRating } = usePostChat(conversation);
   const [ask, setAsk] = useState(true);
   return (
     <ConfirmDialog
@@ -38,7 +38,7 @@ export function CloseDialog({ conversation, actions, onClose }: Props) {
         )}
       </p>
       <p>They'll see “This chat has ended,” and your team won't be reminded to reply.</p>
-      {wouldAsk && <Checkbox label="Ask for a rating" checked={ask} onChange={setAsk} />}
+      {willAskForRating && <Checkbox label="Ask for a rating" checked={ask} onChange={setAsk} />}
     </ConfirmDialog>
   );
 }

@@ -50,7 +50,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const attachments = useDraftAttachments(id, isReply);
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
-  const hasFiles = isReply && attachments.forAnswer.length > 0;
+  const hasFiles = isReply && attachments.forReply.length > 0;
   const isOffline = useIsOffline();
   const acceptOffer = useAcceptOffer(conversation);
   const remaining = MAX_LENGTH - text.trim().length;
@@ -88,7 +88,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
     setText("");
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    if (replies.takesKey(event)) return event.preventDefault();
+    if (replies.handleKey(event)) return event.preventDefault();
     if (event.key === "Escape") textarea.current?.blur();
     if (event.key !== "Enter") return;
     // On touch keyboards, Enter inserts a newline.
@@ -200,7 +200,7 @@ function useAcceptOffer(conversation: Conversation): () => void {
 /** Saves a note immediately and switches back to reply mode. The draft is kept if saving fails. */
 function useSaveNote(conversationId: string, onKind: Props["onKind"]) {
   const queries = useQueryClient();
-  const { clearIfUnchanged: done } = useDraft(conversationId, "note");
+  const { clearIfUnchanged } = useDraft(conversationId, "note");
   const reply = useDraft(conversationId, "reply").draft;
   const replyAtSave = useRef(reply);
   const { mutate, isPending } = useMutation({
@@ -210,7 +210,7 @@ function useSaveNote(conversationId: string, onKind: Props["onKind"]) {
         body: { client_note_id: id, body: text.trim() },
       }),
     onSuccess: (_, draft) => {
-      done(draft);
+      clearIfUnchanged(draft);
       void queries.invalidateQueries({ queryKey: ["timeline", conversationId] });
     },
     onError: (error) => {

@@ -52,7 +52,7 @@ export function CustomerDetails(chat: ChatProps) {
           <DetailRow icon="chat" text={languageName(locale)} hint="Chat language" />
         )}
         <OnlineButton
-          variant="grey"
+          variant="gray"
           className={styles.first}
           aria-label="Edit customer details"
           onClick={() => openDialog("contact")}
@@ -135,7 +135,7 @@ function OtherChats({ conversation }: { conversation: Conversation }) {
         </Link>
       ))}
       {!isExpanded && others.length > COLLAPSED_CHAT_COUNT && (
-        <Button variant="grey" className={styles.first} onClick={() => setExpanded(true)}>
+        <Button variant="gray" className={styles.first} onClick={() => setExpanded(true)}>
           Show {others.length - COLLAPSED_CHAT_COUNT} more
         </Button>
       )}

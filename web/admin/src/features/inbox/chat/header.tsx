@@ -60,7 +60,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
         </a>
       )}
       {!isPhone && (
-        <OnlineButton variant="grey" onClick={closeOrReopen}>
+        <OnlineButton variant="gray" onClick={closeOrReopen}>
           {status !== "closed" ? "Close" : blocked ? "Unblock" : "Reopen"}
         </OnlineButton>
       )}

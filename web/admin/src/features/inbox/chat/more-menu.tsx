@@ -16,14 +16,14 @@ import { usePostChat } from "./use-post-chat.ts";
 export function MoreMenu({
   conversation: chat,
   actions,
-  openDialog: ask,
+  openDialog,
   closeOrReopen,
 }: ChatProps & { closeOrReopen: () => void }) {
   const isAdmin = useMe().role === "admin";
   const [isPhone, isWide] = [useIsPhone(), useIsWide()];
   const remind = useFollowUp(chat.id).set;
   const online = useDisabledWhenOffline();
-  const { hasEmail, willAskForRating: wouldAsk } = usePostChat(chat);
+  const { hasEmail, willAskForRating } = usePostChat(chat);
   const isOpen = chat.status !== "closed";
   const reopenLabel = chat.blocked ? "Unblock" : "Reopen chat";
   return (
@@ -40,14 +40,14 @@ export function MoreMenu({
             ...online,
           },
           // If the customer is waiting, the close dialog offers this option instead.
-          wouldAsk &&
+          willAskForRating &&
             !chat.waiting_since && {
               icon: "check",
               label: "Close without asking for a rating",
               run: () => actions.close(chat, { ask: false }),
               ...online,
             },
-          !isWide && { icon: "person", label: "Customer details", run: () => ask("customer") },
+          !isWide && { icon: "person", label: "Customer details", run: () => openDialog("customer") },
           isOpen &&
             !assigneeName(chat) && {
               icon: "forward",
@@ -55,7 +55,7 @@ export function MoreMenu({
               run: () => actions.claim(chat),
               ...online,
             },
-          isOpen && { icon: "people", label: "Assign…", run: () => ask("give"), ...online },
+          isOpen && { icon: "people", label: "Assign…", run: () => openDialog("give"), ...online },
           !!chat.waiting_since && {
             icon: "archive",
             label: "No reply needed",
@@ -72,14 +72,14 @@ export function MoreMenu({
           },
         ],
         [
-          hasEmail && { icon: "mail", label: "Email transcript…", run: () => ask("mail"), ...online },
-          !chat.blocked && { icon: "stop", label: "Block…", run: () => ask("block"), ...online },
+          hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },
+          !chat.blocked && { icon: "stop", label: "Block…", run: () => openDialog("block"), ...online },
           { icon: "link", label: "Revoke chat links", run: () => actions.revokeLinks(chat), ...online },
           isAdmin && {
             icon: "trash",
             label: "Delete chat…",
             danger: true,
-            run: () => ask("delete"),
+            run: () => openDialog("delete"),
             ...online,
           },
         ],

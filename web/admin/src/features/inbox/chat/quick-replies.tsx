@@ -5,7 +5,7 @@ import styles from "./quick-replies.module.css";
 import { LIST_ID, type QuickReplies } from "./use-quick-replies.ts";
 
 /** A row of quick reply buttons for phones. */
-export function QuickReplyRow({ replies: { all, matches, take: insert } }: { replies: QuickReplies }) {
+export function QuickReplyRow({ replies: { all, matches, insert } }: { replies: QuickReplies }) {
   if (all.length === 0 || matches) return null;
   return (
     <div
@@ -25,7 +25,7 @@ export function QuickReplyRow({ replies: { all, matches, take: insert } }: { rep
 }
 
 export function QuickReplyList({
-  replies: { matches, isLoaded, place: activeIndex, isSearching, take: insert },
+  replies: { matches, isLoaded, activeIndex, isSearching, insert },
 }: {
   replies: QuickReplies;
 }) {

@@ -18,11 +18,11 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
   const [isOpened, setOpened] = useState(false);
   /** Dismissed with Escape, so the leading slash is literal text. */
   const [isDismissed, setDismissed] = useState(false);
-  const [selection, setSelection] = useState({ text, place: 0 });
+  const [selection, setSelection] = useState({ text, activeIndex: 0 });
   const hasSlash = text?.startsWith("/") === true;
   if (isDismissed && !hasSlash) setDismissed(false);
   if (selection.text !== text) {
-    setSelection({ text, place: 0 });
+    setSelection({ text, activeIndex: 0 });
     if (selection.text !== null) setOpened(false);
   }
   const isSearching = hasSlash && !isDismissed;
@@ -31,7 +31,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     words.every((word) => `${title} ${body}`.toLowerCase().includes(word)),
   );
   const isListOpen = isSearching || (isOpened && text !== null);
-  const activeIndex = Math.min(selection.place, matches.length - 1);
+  const activeIndex = Math.min(selection.activeIndex, matches.length - 1);
 
   const insert = (body: string) => {
     setOpened(false);
@@ -47,7 +47,7 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     const step = { ArrowDown: 1, ArrowUp: -1 }[key];
     if (step && matches.length > 0) {
       const next = (activeIndex + step + matches.length) % matches.length;
-      setSelection({ text, place: next });
+      setSelection({ text, activeIndex: next });
       document.getElementById(`${LIST_ID}-${next}`)?.scrollIntoView({ block: "nearest" });
     } else if (key === "Enter") {
       // Swallow Enter even with no match, so the search isn't sent to the customer.
@@ -63,10 +63,10 @@ export function useQuickReplies({ name }: Conversation, text: string | null, wri
     all,
     isLoaded: data !== undefined,
     matches: isListOpen ? matches : null,
-    place: activeIndex,
+    activeIndex,
     isSearching,
-    take: insert,
-    takesKey: handleKey,
+    insert,
+    handleKey,
     open: () => setOpened(!isOpened),
     /** ARIA attributes for the composer input. */
     inputProps:

@@ -20,7 +20,7 @@ export function AttachmentTray({
   attachments: DraftAttachments;
   isReply: boolean;
 }) {
-  const { all, forAnswer: forReply, aside, preparing } = attachments;
+  const { all, forReply, aside, preparing } = attachments;
   const warnings = forReply.length > FILES_MAX ? [TOO_MANY_FILES] : attachments.warnings;
   const waiting = isReply ? aside : all;
   const remove = (id: string) => {

@@ -70,7 +70,7 @@ export default function PhotoViewer({ chat, id, open }: Props) {
             )}
             <span />
             {isAdmin && (
-              <Button variant="grey" disabled={isOffline} onClick={() => open({ removing: photo.file })}>
+              <Button variant="gray" disabled={isOffline} onClick={() => open({ removing: photo.file })}>
                 Remove photo…
               </Button>
             )}

@@ -71,7 +71,7 @@ function startRecording(
   let isUnmounted = false;
   const onRecorded = (draft: Draft | undefined, reason: Ending) => {
     const wasInterrupted = isUnmounted || reason !== "stopped";
-    if (!draft) attachments.say("Nothing was recorded. Speak first, then press Stop.");
+    if (!draft) attachments.setWarnings("Nothing was recorded. Speak first, then press Stop.");
     else attachments.addRecording(draft, wasInterrupted ? interruptionMessage(draft, reason) : undefined);
     if (!isUnmounted) onEnd();
   };
@@ -83,7 +83,7 @@ function startRecording(
     },
     (error: Error) => {
       if (isUnmounted) return;
-      attachments.say(error.name === "NotAllowedError" ? MIC_DENIED : MIC_UNAVAILABLE);
+      attachments.setWarnings(error.name === "NotAllowedError" ? MIC_DENIED : MIC_UNAVAILABLE);
       onEnd();
     },
   );

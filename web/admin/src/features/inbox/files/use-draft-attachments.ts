@@ -72,9 +72,9 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
   return {
     ...preparation,
     all,
-    forAnswer: forReply,
+    forReply,
     aside,
-    say: setWarnings,
+    setWarnings,
     isReady: preparation.preparing === 0 && forReply.length <= FILES_MAX,
     addFiles(files: readonly File[]): void {
       if (storage === null) return setWarnings(STORAGE_NOT_CONFIGURED);

@@ -30,7 +30,7 @@ const SEEK_SECONDS: Partial<Record<string, number>> = {
 let activeAudio: HTMLAudioElement | undefined;
 
 export function VoicePlayer({ url, durationMs = 0, refresh }: Props) {
-  const { audio, isPlaying, at: position, trouble: error, toggle, seek } = usePlayer(url, refresh);
+  const { audio, isPlaying, position, error, toggle, seek } = usePlayer(url, refresh);
   const [isFast, setFast] = useState(false);
   const length = durationMs / 1000;
   const changeSpeed = () => {
@@ -135,5 +135,5 @@ function usePlayer(url: string | undefined, refresh: RefreshFile | undefined) {
     audio.currentTime = seconds;
     setPosition(seconds);
   };
-  return { audio, isPlaying, at: position, trouble: error, toggle, seek };
+  return { audio, isPlaying, position, error, toggle, seek };
 }

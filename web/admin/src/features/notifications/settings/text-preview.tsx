@@ -12,7 +12,7 @@ import { NOTICE_KINDS, NOTICE_TYPES } from "../notice-kinds.ts";
 import { onEnter } from "../on-enter.ts";
 import { recipientsForTypes } from "../status/reachability.ts";
 import { formatPrice, multiplyMoney, pluralize } from "../strings.ts";
-import type { NoticeType, Recipient, Preview as Shown } from "../types.ts";
+import type { NoticeType, Preview, Recipient } from "../types.ts";
 import { useDebounced } from "../use-debounced.ts";
 import form from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
@@ -45,7 +45,7 @@ export function TextPreview({
   const { data, error } = useQuery({
     queryKey: ["preview", request],
     queryFn: ({ signal }) =>
-      unwrap<Shown>(api.POST("/api/v1/notifications/preview", { body: request, signal })),
+      unwrap<Preview>(api.POST("/api/v1/notifications/preview", { body: request, signal })),
     placeholderData: keepPreviousData,
     retry: false,
   });
@@ -118,7 +118,7 @@ function SampleEditor({
   );
 }
 
-function describeLengthAndCost(preview: Shown, phones: number): string {
+function describeLengthAndCost(preview: Preview, phones: number): string {
   const { segments, septets_or_units: used, max_in_segment: capacity, encoding, cost } = preview;
   const totalCost = cost && phones > 1 ? `, ${formatPrice(multiplyMoney(cost, phones))} for ${phones}` : "";
   return [

@@ -6,7 +6,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { usageQuery } from "../queries.ts";
 import { formatPrice, formatUsage, pluralize } from "../strings.ts";
-import type { Spend as Spent } from "../types.ts";
+import type { Spend } from "../types.ts";
 import { DailyUsage } from "./daily-usage.tsx";
 import styles from "./usage.module.css";
 
@@ -39,7 +39,7 @@ export function Usage() {
 
 const WARNING_RATIO = 0.8;
 
-function TodayUsage({ today }: Pick<Spent, "today">) {
+function TodayUsage({ today }: Pick<Spend, "today">) {
   const { cap_segments: cap, customer_segments: customers, customer_cap_segments: customerCap } = today;
   const teamTexts = today.segments - customers;
   return (
