@@ -1,6 +1,6 @@
 /** Saves the browser's install prompt event, which fires once, before the page that needs it has loaded. */
 
-export interface BeforeInstallPromptEvent extends Event {
+interface BeforeInstallPromptEvent extends Event {
   prompt(): Promise<{ outcome: "accepted" | "dismissed" }>;
 }
 

@@ -13,7 +13,7 @@ export interface NavItem {
   adminOnly?: boolean;
 }
 
-export interface NavGroup {
+interface NavGroup {
   title?: string;
   items: readonly NavItem[];
 }

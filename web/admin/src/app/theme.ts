@@ -16,7 +16,7 @@ export function setTheme(chosen: Theme): void {
 }
 
 /** Runs before the first render and whenever another tab changes the theme. */
-export function applyTheme(): void {
+function applyTheme(): void {
   const chosen = getTheme();
   if (chosen === "auto") delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = chosen;

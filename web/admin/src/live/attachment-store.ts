@@ -8,7 +8,7 @@ import { LocalStore } from "../app/local-store.ts";
 import { lazyImport } from "../ui/lazy-import.tsx";
 
 /** `aside`: added while writing a note, so not sent with a reply. `announced`: the server has its message. */
-export type AttachmentStage = "chosen" | "aside" | "announced" | "given_up";
+type AttachmentStage = "chosen" | "aside" | "announced" | "given_up";
 
 interface AttachmentEntry {
   chat: string;

@@ -63,7 +63,7 @@ export const SEND_LOCK = "deskbell:send";
 /** Otherwise, a stalled request takes minutes to fail. */
 export const SEND_TIMEOUT_MS = 15_000;
 
-export type ConnectionStatus = "off" | "connecting" | "live" | "waiting" | "ended";
+type ConnectionStatus = "off" | "connecting" | "live" | "waiting" | "ended";
 
 export interface LiveState {
   connection: ConnectionStatus;

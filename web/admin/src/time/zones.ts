@@ -1,5 +1,5 @@
 /** The browser's time zones, grouped for a select. */
-export interface ZoneGroup {
+interface ZoneGroup {
   region: string;
   zones: readonly { id: string; label: string }[];
 }

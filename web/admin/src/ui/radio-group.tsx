@@ -43,7 +43,7 @@ export function RadioGroup<Id extends string>(props: Props<Id>) {
               aria-describedby={option.hint ? `${id}-${option.id}` : undefined}
             />
             {option.icon && <Icon name={option.icon} size={17} />}
-            <span className={styles.name}>{option.label}</span>
+            <span>{option.label}</span>
             {option.hint && (
               <span id={`${id}-${option.id}`} className={styles.hint}>
                 {option.hint}

@@ -15,7 +15,7 @@ export interface ToastEntry extends ToastOptions {
   timeoutMs: number;
 }
 
-export interface ToastRenderer {
+interface ToastRenderer {
   show: (toast: ToastEntry) => void;
   close: (id: string) => void;
 }

@@ -1,6 +1,6 @@
 /** Decides which requests the service worker serves from its cache. */
 
-export type FetchStrategy = "page" | "file" | "network";
+type FetchStrategy = "page" | "file" | "network";
 
 /** Never cached or served the app shell: the API and SMS link pages. */
 const SERVER_PATHS = ["/api", "/r", "/healthz", "/readyz", "/metrics", "/openapi.json", "/docs"];

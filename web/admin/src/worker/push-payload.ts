@@ -23,7 +23,7 @@ export interface NotificationContent {
   };
 }
 
-export interface PushReceipt {
+interface PushReceipt {
   delivery: string;
   device: string;
 }

@@ -1,6 +1,6 @@
 /** Push subscription helpers, shared by the page and the service worker. */
 
-export function decodeKey(base64url: string): Uint8Array<ArrayBuffer> {
+function decodeKey(base64url: string): Uint8Array<ArrayBuffer> {
   return Uint8Array.from(atob(base64url.replaceAll("-", "+").replaceAll("_", "/")), (char) =>
     char.charCodeAt(0),
   );

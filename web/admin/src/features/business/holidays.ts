@@ -24,7 +24,7 @@ export function groupIntoRanges(dates: readonly string[]): DateRange[] {
   return ranges;
 }
 
-export type AddRangeResult = { dates: string[] } | { errors: Partial<DateRange> };
+type AddRangeResult = { dates: string[] } | { errors: Partial<DateRange> };
 
 /** Returns the dates with the range added, or validation errors by field. */
 export function addRange(dates: readonly string[], range: DateRange, today: string): AddRangeResult {

@@ -138,7 +138,7 @@ export function formatInputTime(time: string): string {
   return time && at.toLocaleTimeString(undefined, { timeStyle: "short", timeZone: "UTC" });
 }
 
-export function parseMinutes(time: string): number {
+function parseMinutes(time: string): number {
   const [hours = "0", rest = "0"] = time.split(":");
   return Number(hours) * 60 + Number(rest);
 }

@@ -14,7 +14,7 @@ import {
   toTimeString,
 } from "./hours.ts";
 
-export interface OpenStatus {
+interface OpenStatus {
   open: boolean;
   /** The next change, in local time: `{ day: "monday", date: "2026-11-23", time: "08:00", inDays: 1 }`. */
   next: { day: Day; date: string; time: string; inDays: number } | null;

@@ -2,7 +2,7 @@
 import type { HealthItem } from "../../api/types.ts";
 import { locale } from "../../ui/locale.ts";
 
-export type Severity = "good" | "warning" | "bad";
+type Severity = "good" | "warning" | "bad";
 
 const SEVERITIES: Readonly<Record<string, Severity>> = {
   ok: "good",

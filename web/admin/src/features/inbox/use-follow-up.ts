@@ -4,7 +4,7 @@ import { api } from "../../api/client.ts";
 import { followUpsQuery } from "../../conversations/queries.ts";
 import { toastError } from "../../ui/toast.tsx";
 
-export interface FollowUpControls {
+interface FollowUpControls {
   dueAt: string | undefined;
   /** Pass `null` to clear the reminder. */
   set: (dueAt: string | null) => void;

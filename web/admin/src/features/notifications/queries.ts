@@ -54,7 +54,7 @@ export const usageQuery = queryOptions({
   refetchInterval: POLL_INTERVAL_MS,
 });
 
-export interface LogFilter {
+interface LogFilter {
   step?: DeliveryStep;
   kind?: NoticeKind;
   recipient_id?: string;
@@ -89,7 +89,7 @@ export const latestDeliveriesQuery = queryOptions({
 const TEST_POLL_MS = 1_000;
 const TEST_SLOW_POLL_MS = 5_000;
 /** Most tests finish by now. If the carrier sends no receipt, a test never finishes. */
-export const TEST_SLOWS_AFTER_MS = 30_000;
+const TEST_SLOWS_AFTER_MS = 30_000;
 export const TEST_TIMEOUT_MS = 10 * 60_000;
 
 export const testQuery = (eventId: string, startedAt: number) =>

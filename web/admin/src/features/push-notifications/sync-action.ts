@@ -1,7 +1,7 @@
 /** Decides how to reconcile the browser's push subscription with the server once push is turned on. */
 import type { PushPreference } from "./preference.ts";
 
-export interface SubscriptionState {
+interface SubscriptionState {
   told: PushPreference["told"];
   /** The browser's subscription endpoint, if it has one for the server's key. */
   endpoint: string | null;

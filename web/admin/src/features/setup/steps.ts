@@ -10,7 +10,7 @@ export const STEP_TITLES: Record<Step, string> = {
   website: "Website",
 };
 
-export interface SetupState {
+interface SetupState {
   loggedIn: boolean;
   recipients: number;
 }

@@ -1,4 +1,4 @@
-export type ParsedOrigin = { origin: string } | { error: string };
+type ParsedOrigin = { origin: string } | { error: string };
 
 /** Parses user input: "www.shop.example/contact" becomes `https://www.shop.example`. */
 export function parseOrigin(input: string): ParsedOrigin {

@@ -26,7 +26,7 @@ export function deliveryHeading(...deliveries: readonly Delivery[]): string {
   return `${channelList.charAt(0).toUpperCase()}${channelList.slice(1)}${getKindInfo(deliveries[0]?.kind)?.timelineSuffix ?? ""}`;
 }
 
-export interface DeliveryOutcome {
+interface DeliveryOutcome {
   who: string;
   text: string;
   /** Suggested fix. */

@@ -1,7 +1,7 @@
 /** Detects URLs, email addresses, phone numbers, and street addresses in messages. */
 import { safeHttpUrl } from "../strings.ts";
 
-export interface TextSegment {
+interface TextSegment {
   text: string;
   href?: string;
 }

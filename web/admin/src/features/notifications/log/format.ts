@@ -3,7 +3,7 @@ import { pluralize } from "../strings.ts";
 import type { Delivery } from "../types.ts";
 
 /** Excludes time spent waiting for quiet hours to end. */
-export function latencySeconds(delivery: Delivery): number {
+function latencySeconds(delivery: Delivery): number {
   const { created_at, due_at } = delivery;
   const startedAt = Math.max(Date.parse(created_at), Date.parse(due_at));
   return Math.max(1, Math.round((Date.parse(deliveredAt(delivery)) - startedAt) / 1_000));

@@ -3,7 +3,7 @@ import type { Delivery, DeliveryStep } from "../types.ts";
 
 export type StageStatus = "done" | "now" | "ahead" | "failed" | "unknown";
 
-export interface Stage {
+interface Stage {
   title: string;
   mark: StageStatus;
 }

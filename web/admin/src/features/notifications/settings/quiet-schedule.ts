@@ -37,7 +37,7 @@ export function scheduleToWeekly({ from, to, days }: QuietSchedule): Weekly {
   return Object.fromEntries(DAYS.filter((day) => days.includes(day)).map((day) => [day, [slot]]));
 }
 
-export function slotsForDay(weekly: Weekly, day: Day): readonly Slot[] {
+function slotsForDay(weekly: Weekly, day: Day): readonly Slot[] {
   return weekly[day] ?? [];
 }
 

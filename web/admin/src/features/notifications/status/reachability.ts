@@ -5,7 +5,7 @@ import { receivesEmail } from "../recipients/email-status.ts";
 import { pluralize } from "../strings.ts";
 import type { NoticeType, Recipient, Senders, Settings } from "../types.ts";
 
-export interface Reachability {
+interface Reachability {
   by: "text" | "mail" | "nothing";
   message: string;
 }
