@@ -2,7 +2,7 @@
 
 pub(crate) mod all_data;
 pub(crate) mod coverage;
+pub(crate) mod csv_and_json;
 pub(crate) mod download;
 mod format;
 pub(crate) mod import;
-pub(crate) mod tabular;

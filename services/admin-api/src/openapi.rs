@@ -10,8 +10,8 @@ use utoipa::openapi::{Content, Ref, RefOr, Response, ResponseBuilder, Tag};
 use utoipa::{OpenApi, openapi};
 
 use crate::access::Access;
+use crate::integration_jobs::WebhookPayload;
 use crate::live::frames::{ClientFrame, ServerFrame};
-use crate::outbound::WebhookPayload;
 use crate::routes::{Operations, endpoints};
 
 const SCHEME: &str = "session";

@@ -142,7 +142,7 @@ api! {
     User:          blocked_numbers::list,
     User:          blocked_numbers::block,
     User:          blocked_numbers::unblock,
-    User:          quick_replies::show,
+    User:          quick_replies::list,
     Admin:         quick_replies::save,
     User:          auto_replies::show,
     Admin:         auto_replies::save,

@@ -88,7 +88,7 @@ impl Application {
             installations,
             reply_time,
         });
-        background.spawn_inbound_sms(&state.clone().into_inner());
+        background.spawn_customer_texts(&state.clone().into_inner());
         let routes = Routes {
             state,
             probes: probes.clone(),

@@ -12,7 +12,7 @@ use deskbell_runtime::{CancellationToken, Schedule, Settings, Tasks};
 use deskbell_store::{IngestLimits, IngestWriter, Store};
 
 use crate::business_hours::BusinessHours;
-use crate::inbound_sms;
+use crate::customer_texts;
 use crate::installations::InstallationRecorder;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{SettingsRefresher, SettingsWatch};
@@ -76,8 +76,8 @@ impl Background {
         self.tasks.spawn("recording widget installations", recorder.run(stop.clone()));
     }
 
-    pub(crate) fn spawn_inbound_sms(&mut self, state: &Arc<AppState>) {
-        self.tasks.every("customer texts", Schedule::POLL, state, inbound_sms::process_batch);
+    pub(crate) fn spawn_customer_texts(&mut self, state: &Arc<AppState>) {
+        self.tasks.every("customer texts", Schedule::POLL, state, customer_texts::process_batch);
     }
 
     pub(crate) fn spawn_live_tasks(

@@ -1,14 +1,14 @@
 //! Decides which auto-replies a waiting customer gets, and when. Each must be accurate when sent, and none
 //! counts as a staff reply.
 
-mod language;
+mod default_texts;
 mod safety;
 mod settings;
 mod templates;
 
 use std::time::Duration;
 
-pub use language::language_tags;
+pub use default_texts::language_tags;
 pub use settings::{AutoReplySettings, AutoReplyTemplate, InvalidAutoReply};
 
 use crate::business::business_hours::is_open;

@@ -14,7 +14,7 @@ use futures_util::future::join_all;
 use tokio::sync::Mutex;
 use tokio::task::JoinHandle;
 
-use crate::outbound::attempt;
+use crate::integration_jobs::attempt;
 use crate::state::AppState;
 
 const CONCURRENCY: i64 = 4;

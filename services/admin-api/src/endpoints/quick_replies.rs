@@ -2,5 +2,5 @@
 
 mod body;
 
+pub(crate) mod list;
 pub(crate) mod save;
-pub(crate) mod show;

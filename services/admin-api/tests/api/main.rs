@@ -41,7 +41,7 @@ mod harness;
 mod import_fuzz;
 mod inbox;
 mod invitations;
-mod link_pages;
+mod link_page_security;
 mod linked_recipients;
 mod live;
 mod notes;

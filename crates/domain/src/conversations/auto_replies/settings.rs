@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use serde::{Deserialize, Serialize};
 
 use super::AutoReplyKind;
-use super::language::language_tags;
+use super::default_texts::language_tags;
 use super::templates::{EMERGENCY, OPENS, PHONE};
 
 const TEXT_CHARS_MAX: usize = 500;

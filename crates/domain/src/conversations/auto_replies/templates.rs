@@ -1,6 +1,6 @@
 //! Renders auto-reply templates. Sentences with a placeholder that can't be filled are dropped.
 
-use super::language::Language;
+use super::default_texts::Language;
 use super::safety::emergency_number;
 use super::{AutoReplyContext, AutoReplyKind, AutoReplyRules};
 use crate::time::Timestamp;

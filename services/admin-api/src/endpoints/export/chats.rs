@@ -7,8 +7,8 @@ use utoipa::{IntoParams, ToSchema};
 use validator::Validate;
 
 use super::{Separator, separator};
+use crate::export::csv_and_json;
 use crate::export::download::start;
-use crate::export::tabular;
 use crate::pagination::date_range_filter;
 use crate::principal::AdminUser;
 use crate::state::AppState;
@@ -56,10 +56,10 @@ pub(crate) async fn handle(
     let (filter, separator) =
         (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
     match query.format {
-        Some(Format::Json) => start(state, &admin, ("chats.json", filter), tabular::chats_as_json).await,
+        Some(Format::Json) => start(state, &admin, ("chats.json", filter), csv_and_json::chats_as_json).await,
         _ => {
             start(state, &admin, ("chats.csv", filter), async move |to| {
-                tabular::chats_as_csv(to, separator).await
+                csv_and_json::chats_as_csv(to, separator).await
             })
             .await
         }

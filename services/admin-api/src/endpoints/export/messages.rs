@@ -7,8 +7,8 @@ use utoipa::IntoParams;
 use validator::Validate;
 
 use super::{Separator, separator};
+use crate::export::csv_and_json;
 use crate::export::download::start;
-use crate::export::tabular;
 use crate::pagination::date_range_filter;
 use crate::principal::AdminUser;
 use crate::state::AppState;
@@ -44,7 +44,7 @@ pub(crate) async fn handle(
     let (filter, separator) =
         (date_range_filter(&state, query.from, query.to).await?, separator(query.separator));
     start(state, &admin, ("messages.csv", filter), async move |to| {
-        tabular::messages_as_csv(to, separator).await
+        csv_and_json::messages_as_csv(to, separator).await
     })
     .await
 }

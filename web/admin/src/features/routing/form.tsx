@@ -28,7 +28,7 @@ export interface RoutingSectionProps {
 const routingModel: SettingsModel<StoredRouting, Routing> = {
   resource: {
     query: routingQuery,
-    // The form has already decided who is on call.
+    // The form sets who is on call now, so the server must not preserve the current shift.
     put: ({ version, routing }) =>
       unwrap<StoredRouting>(
         api.PUT("/api/v1/routing", { body: { version, routing, keep_current_shift: false } }),
