@@ -304,10 +304,9 @@ fn sender_accepts_common_formats() {
             ("TWILIO_PHONE_NUMBER", number),
             ("DEFAULT_COUNTRY", country),
         ]);
-        match settings.unwrap_or_else(|error| panic!("{number}: {error}")).sms_provider().unwrap() {
-            SmsProviderSettings::Twilio(account) => account.sender,
-            SmsProviderSettings::DryRun { .. } => panic!("expected a Twilio account"),
-        }
+        let provider = settings.unwrap_or_else(|error| panic!("{number}: {error}")).sms_provider().unwrap();
+        let SmsProviderSettings::Twilio(account) = provider else { panic!("expected a Twilio account") };
+        account.sender
     };
     for (input, country, number) in [
         ("+1 (415) 555-2671", "", "+14155552671"),

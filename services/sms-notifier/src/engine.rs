@@ -36,7 +36,7 @@ use rand::{RngExt as _, SeedableRng as _};
 use tokio::sync::Notify;
 
 use crate::fault_injection::{Crash, Faults};
-use crate::providers::{Provider, SmsProvider};
+use crate::providers::{Provider, SMS_PROVIDER_NAMES, SmsProvider};
 
 pub use consume::{ConsumedBatch, RawEvent};
 
@@ -174,6 +174,7 @@ impl Engine {
         faults: Faults,
         seed: [u8; 32],
     ) -> Self {
+        assert!(SMS_PROVIDER_NAMES.contains(&sms.name()), "add {} to SMS_PROVIDER_NAMES", sms.name());
         let rng = Arc::new(Mutex::new(StdRng::from_seed(seed)));
         let is_email_enabled = Arc::new(options.has_email.into());
         Self {

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::conversations::files::FileKind;
-use deskbell_domain::delivery::{Delivery, Lookup, SendOutcome, TWILIO};
+use deskbell_domain::delivery::{DRY_RUN, Delivery, Lookup, SendOutcome, TWILIO};
 use deskbell_domain::notices::calls::CallCapability;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
@@ -128,6 +128,7 @@ pub trait SmsProvider: Provider {
         &[]
     }
 
+    /// `TwoWay` invites replies and STOP, so return it only if [`Self::received_since`] is implemented.
     fn kind(&self) -> SenderKind;
 
     /// If this provider can't send, the provider to plan notices for when another notifier has it configured.
@@ -159,6 +160,9 @@ pub trait MmsMedia: Send + Sync {
     async fn fetch(&self, sid: &str, media_id: &str) -> anyhow::Result<Vec<u8>>;
     async fn delete(&self, sid: &str, media_id: &str) -> anyhow::Result<()>;
 }
+
+/// Any real SMS provider sends texts stored under these names, so switching providers strands none.
+pub(crate) const SMS_PROVIDER_NAMES: &[&str] = &[TWILIO, DRY_RUN];
 
 /// Returns the configured provider and the secret that signs its callbacks.
 pub fn open(

@@ -83,9 +83,9 @@ pub(crate) fn is_web_url(address: &str) -> bool {
 pub enum SenderKind {
     /// Only displays texts, for trying Deskbell out.
     Simulated,
-    /// Sends from an alphanumeric sender ID, which can't receive replies, even STOP.
+    /// Can't receive replies, even STOP. An example is an alphanumeric sender ID.
     OneWay,
-    /// Sends from a number.
+    /// Also receives texts.
     TwoWay,
 }
 

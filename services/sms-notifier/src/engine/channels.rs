@@ -4,11 +4,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::delivery::{Channel, DRY_RUN, TWILIO};
+use deskbell_domain::delivery::Channel;
 use deskbell_domain::offline_replies::SenderKind;
 
 use super::{Engine, EngineOptions};
-use crate::providers::{Provider, PushProvider, PushService};
+use crate::providers::{Provider, PushProvider, PushService, SMS_PROVIDER_NAMES};
 
 impl EngineOptions {
     /// Adjusts the configured options, which are those for SMS.
@@ -71,14 +71,13 @@ impl Engine {
         if self.channel() == Channel::Sms { self.sms.chat_numbers() } else { &[] }
     }
 
-    /// The stored provider names of the deliveries that this engine sends. A real SMS provider also takes texts
-    /// planned by admin-api or during a dry run. A dry run never takes texts that others can really send.
+    /// The stored provider names of the deliveries that this engine sends. A dry run never takes texts that
+    /// another notifier can really send.
     pub(super) fn claims_for(&self) -> Vec<&'static str> {
-        let mut names = vec![self.provider.name()];
         if self.channel() == Channel::Sms && self.sms.kind() != SenderKind::Simulated {
-            names.extend([TWILIO, DRY_RUN]);
-            names.dedup();
+            SMS_PROVIDER_NAMES.to_vec()
+        } else {
+            vec![self.provider.name()]
         }
-        names
     }
 }
