@@ -2,7 +2,7 @@
 # Fast checks to run after every change. Needs no servers or browser.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-. scripts/parts.sh
+. scripts/timed-steps.sh
 
 part lint make --no-print-directory lint || true
 part units cargo test --quiet --workspace --lib || true

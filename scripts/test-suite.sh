@@ -10,7 +10,7 @@ case ${1:-} in
   *) echo "usage: $0 quick|all" >&2; exit 2 ;;
 esac
 export DESKBELL_TEST_SUITE=$1
-. scripts/parts.sh
+. scripts/timed-steps.sh
 . scripts/test-build.sh
 
 if ! command -v npm >/dev/null; then

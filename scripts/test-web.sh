@@ -6,6 +6,6 @@ cd "$(dirname "$0")/.."
 
 scripts/web.sh
 bin_dir=${CARGO_TARGET_DIR:-target}/debug
-DESKBELL_STAGE=$(realpath "$bin_dir/deskbell-stage")
-export DESKBELL_STAGE
+DESKBELL_HARNESS=$(realpath "$bin_dir/deskbell-harness")
+export DESKBELL_HARNESS
 "$bin_dir/with-servers" npm run e2e --prefix web -- "$@"

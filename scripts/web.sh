@@ -18,7 +18,7 @@ if [ ! -d web/node_modules ] || [ "$(cat "$stamps/installed" 2>/dev/null)" != "$
   echo "$lock" >"$stamps/installed"
 fi
 
-sources=$(scripts/state-of-web.sh)
+sources=$(scripts/web-hash.sh)
 if [ "$(cat "$stamps/built" 2>/dev/null)" != "$sources" ]; then
   npm run build --prefix web
   echo "$sources" >"$stamps/built"

@@ -1,19 +1,19 @@
 //! `make bench`: benchmarks Deskbell on this machine, alternating runs with a baseline stack.
 
-mod chat;
 mod connection_holder;
-mod http;
-mod load;
+mod http_client;
+mod latency_stats;
+mod load_generator;
+mod message_tag;
 mod metrics;
 mod procfs;
-mod report;
+mod results_table;
 mod runner;
 mod scenario;
 mod servers;
-mod sms_sink;
 mod stack;
-mod tag;
-mod timing;
+mod start_chats;
+mod twilio_stub;
 mod websocket;
 mod widget_client;
 

@@ -5,7 +5,7 @@ use anyhow::Result;
 use clap::Parser;
 
 use crate::connection_holder;
-use crate::report::Report;
+use crate::results_table::Report;
 use crate::scenario::{Bench, Scenario};
 use crate::servers::Servers;
 use crate::stack::{BaselineStack, Deskbell, Stack};

@@ -12,9 +12,9 @@ pub use baseline::BaselineStack;
 pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, uuid};
 pub use service::{ReadinessProbe, Service, ServiceSpec, free_address};
 
-use crate::chat::Chat;
-use crate::load::RequestFactory;
+use crate::load_generator::RequestFactory;
 use crate::servers::Sandbox;
+use crate::start_chats::Chat;
 use crate::widget_client::Handshake;
 
 /// The message body, after its tag. Contains no urgent keyword.

@@ -7,7 +7,7 @@ use diesel_async::{AsyncConnection as _, AsyncPgConnection, RunQueryDsl as _};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use crate::checker::{RecordedEvent, Stored};
+use crate::invariant_checker::{RecordedEvent, Stored};
 
 /// Chats with replies that the customer hasn't read.
 const UNREAD_CHATS: &str = "customer_reach AS reach JOIN conversations ON id = conversation_id WHERE EXISTS (SELECT 1 FROM messages \

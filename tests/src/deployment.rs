@@ -13,14 +13,14 @@ use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until, workspace_
 use deskbell_twilio_sim::{AcceptedMessage, Behavior, RequestRecord, SimHandle, SimSettings, TwilioSim};
 use tempfile::TempDir;
 
-use crate::checker::{self, Facts};
 use crate::database::{Backlog, Database};
-use crate::ledger::Ledger;
-use crate::setup::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
-use crate::{Admin, EVENTUALLY, Mode, SOON, Setup, TestResponse, Website, eventually, http};
+use crate::deployment_settings::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
+use crate::invariant_checker::{self, Facts};
+use crate::message_ledger::Ledger;
+use crate::{Admin, EVENTUALLY, Mode, SOON, Setup, TestResponse, Website, eventually, http_client};
 use addresses::Addresses;
 use backends::Backends;
-use deskbell_testkit::roles::{apply_roles, url_as};
+use deskbell_testkit::postgres_roles::{apply_roles, url_as};
 use serde_json::json;
 
 /// Delay between an SMS's status changes.
@@ -77,7 +77,7 @@ impl Deployment {
     /// service.
     pub async fn prepare(mode: Mode, setup: Setup) -> Self {
         // Creating a client installs the TLS provider, which the callback client needs.
-        let _installed = http::client();
+        let _installed = http_client::client();
         let folder = tempfile::tempdir().expect("temp directory is created");
         let addresses = Addresses::allocate();
         let ledger = Arc::new(Ledger::default());
@@ -298,19 +298,19 @@ impl Deployment {
     /// Compares what customers wrote with what is stored and with what Twilio was asked to send.
     pub async fn check_invariants(&self) {
         let facts = self.facts().await;
-        let violations = checker::violations(&facts);
+        let violations = invariant_checker::violations(&facts);
         let lines: Vec<String> = violations.iter().map(ToString::to_string).collect();
         assert!(lines.is_empty(), "{} invariant violations:\n{}", lines.len(), lines.join("\n"));
     }
 
     pub async fn facts(&self) -> Facts {
         let (sent, mut texts, emails) =
-            (self.ledger.sent(), checker::texts(&self.twilio.messages()), self.smtp.emails());
+            (self.ledger.sent(), invariant_checker::texts(&self.twilio.messages()), self.smtp.emails());
         let stored = self.database().snapshot().await;
         let transcripts = self.database().outbound_job_ids().await;
-        let notices = emails.into_iter().map(|email| checker::Text::from_email(email, &stored));
+        let notices = emails.into_iter().map(|email| invariant_checker::Text::from_email(email, &stored));
         texts.extend(notices.filter(|email| !transcripts.iter().any(|id| email.sid.contains(id))));
-        texts.extend(self.twilio.calls().into_iter().map(checker::Text::from_call));
+        texts.extend(self.twilio.calls().into_iter().map(invariant_checker::Text::from_call));
         Facts { sent, stored, texts }
     }
 
@@ -342,7 +342,7 @@ impl Drop for Deployment {
 }
 
 pub async fn is_ready(url: &str) -> bool {
-    let response = TestResponse::fetch(http::client().get(format!("{url}/readyz"))).await;
+    let response = TestResponse::fetch(http_client::client().get(format!("{url}/readyz"))).await;
     response.is_ok_and(|response| response.status.is_success())
 }
 

@@ -5,27 +5,27 @@
 //! [`checker`] reads the database directly, because "nothing lost or duplicated" applies to every row. Only
 //! `tests/days` runs the services in-process, so that it can control their clock.
 
-mod admin;
-pub mod checker;
+mod admin_client;
 mod database;
 mod deployment;
-mod http;
-mod ledger;
-mod load;
-mod mobile_app;
-mod setup;
-mod visitor;
+mod deployment_settings;
+mod http_client;
+pub mod invariant_checker;
+mod load_generator;
+mod message_ledger;
+mod mobile_app_client;
+mod visitor_client;
 mod wait;
 
-pub use admin::{Admin, ChatLink};
+pub use admin_client::{Admin, ChatLink};
 pub use database::{Backlog, Database, ScheduledWork};
 pub use deployment::{Deployment, Service, is_ready};
-pub use http::TestResponse;
-pub use ledger::{Ledger, SentMessage};
-pub use load::Load;
-pub use mobile_app::MobileApp;
-pub use setup::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup};
-pub use visitor::{Chat, FirstMessage, StoredMessage, Website};
+pub use deployment_settings::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup};
+pub use http_client::TestResponse;
+pub use load_generator::Load;
+pub use message_ledger::{Ledger, SentMessage};
+pub use mobile_app_client::MobileApp;
+pub use visitor_client::{Chat, FirstMessage, StoredMessage, Website};
 pub use wait::eventually;
 
 use std::time::Duration;

@@ -3,8 +3,8 @@
  * process and as three services.
  */
 import { defineConfig, devices } from "@playwright/test";
-import { DEFAULT_BROWSER } from "./browser.ts";
-import { isQuickSuite } from "./suite.ts";
+import { isQuickSuite } from "./is-quick-suite.ts";
+import { DEFAULT_BROWSER } from "./launch-options.ts";
 
 // For the fake servers, which run in the test's process.
 process.env.TZ = "UTC";

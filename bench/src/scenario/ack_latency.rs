@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use super::ingest::WARMUP;
 use super::{Bench, Sample};
-use crate::load::{StopAfter, closed_loop};
+use crate::load_generator::{StopAfter, closed_loop};
 use crate::metrics;
 use crate::stack::Stack;
 

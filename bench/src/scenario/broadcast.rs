@@ -10,12 +10,12 @@ use tokio::task::spawn_local;
 use tokio::time::{sleep, timeout};
 
 use super::{Bench, Sample};
-use crate::chat;
+use crate::latency_stats::Latencies;
+use crate::message_tag;
 use crate::metrics;
 use crate::procfs::cpu_time;
 use crate::stack::{Stack, Urgency};
-use crate::tag;
-use crate::timing::Latencies;
+use crate::start_chats;
 use crate::widget_client::WidgetClient;
 
 /// Message count and urgency of each phase; the first is the warm-up.
@@ -38,7 +38,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
-    let chat = chat::start_many(stack, server.address, 1).await?.pop().context("no chat was created")?;
+    let chat =
+        start_chats::start_many(stack, server.address, 1).await?.pop().context("no chat was created")?;
     let audience = Rc::new(Audience { size: bench.options.audience, ..Audience::default() });
     for _ in 0..audience.size {
         let widget = WidgetClient::open(server.address, &stack.handshake(&chat)).await?;
@@ -71,7 +72,7 @@ impl Audience {
     async fn listen(self: Rc<Self>, mut widget: WidgetClient) {
         // A dropped connection shows up as a timeout in `time_broadcast`.
         while let Ok(text) = widget.receive().await {
-            let number = tag::find(text.as_bytes());
+            let number = message_tag::find(text.as_bytes());
             if number.is_some() && number == self.number.get() {
                 self.received.set(self.received.get() + 1);
                 if self.received.get() == self.size {

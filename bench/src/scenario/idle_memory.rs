@@ -8,8 +8,8 @@ use tokio::time::sleep;
 use super::{Bench, Sample};
 use crate::metrics;
 use crate::procfs::memory;
-use crate::sms_sink::SmsSink;
 use crate::stack::Stack;
+use crate::twilio_stub::SmsSink;
 
 /// Long enough for start-up work to finish.
 const SETTLE: Duration = Duration::from_secs(3);

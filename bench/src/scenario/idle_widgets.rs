@@ -6,11 +6,11 @@ use anyhow::{Result, ensure};
 use tokio::time::sleep;
 
 use super::{Bench, Sample};
-use crate::chat;
 use crate::connection_holder::ConnectionHolder;
 use crate::metrics;
 use crate::procfs::anonymous_memory;
 use crate::stack::Stack;
+use crate::start_chats;
 
 /// Long enough for start-up work to finish.
 const SETTLE: Duration = Duration::from_secs(3);
@@ -22,7 +22,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
-    let chats = chat::start_many(stack, server.address, count).await?;
+    let chats = start_chats::start_many(stack, server.address, count).await?;
     server.stop();
 
     // Restart, so that memory used to create the conversations is not counted.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::Result;
 
 use super::{Bench, Sample};
-use crate::load::{LoadResult, StopAfter, closed_loop};
+use crate::load_generator::{LoadResult, StopAfter, closed_loop};
 use crate::metrics;
 use crate::procfs::{cpu_time, memory};
 use crate::servers::Sandbox;

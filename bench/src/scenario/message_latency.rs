@@ -6,11 +6,11 @@ use anyhow::Result;
 use tokio::time::{sleep, timeout};
 
 use super::{Bench, Sample};
-use crate::chat::{self, Chat};
+use crate::latency_stats::Latencies;
+use crate::message_tag;
 use crate::metrics;
 use crate::stack::{Stack, Urgency};
-use crate::tag;
-use crate::timing::Latencies;
+use crate::start_chats::{self, Chat};
 use crate::widget_client::WidgetClient;
 
 /// The pairs take turns, because frames are rate-limited per client.
@@ -32,7 +32,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     stack.prepare(&sandbox).await?;
     let server = stack.chat(&sandbox).start().await?;
     let mut pairs = Vec::new();
-    for chat in chat::start_many(stack, server.address, PAIRS).await? {
+    for chat in start_chats::start_many(stack, server.address, PAIRS).await? {
         let handshake = stack.handshake(&chat);
         let sender = WidgetClient::open(server.address, &handshake).await?;
         let receiver = WidgetClient::open(server.address, &handshake).await?;
@@ -76,6 +76,6 @@ async fn measure(
 }
 
 async fn wait_for_message(receiver: &mut WidgetClient, number: u64) -> Result<()> {
-    while tag::find(receiver.receive().await?.as_bytes()) != Some(number) {}
+    while message_tag::find(receiver.receive().await?.as_bytes()) != Some(number) {}
     Ok(())
 }

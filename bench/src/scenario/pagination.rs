@@ -6,10 +6,10 @@ mod seed;
 use anyhow::{Context as _, Result};
 
 use super::{Bench, Sample};
+use crate::latency_stats::median;
 use crate::metrics::{self, Metric};
 use crate::servers::Sandbox;
 use crate::stack::{Deskbell, Stack};
-use crate::timing::median;
 use reader::{Page, PageReader};
 
 /// Each round reads a page [`READS`] times from each database in turn.

@@ -7,10 +7,10 @@ use deskbell_testkit::wait_until;
 use tokio::time::timeout;
 
 use super::{Bench, Sample};
-use crate::load::{StopAfter, closed_loop};
+use crate::load_generator::{StopAfter, closed_loop};
 use crate::metrics;
-use crate::sms_sink::SmsSink;
 use crate::stack::Stack;
+use crate::twilio_stub::SmsSink;
 
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(120);
 const PUBLISH_TIMEOUT: Duration = Duration::from_secs(60);

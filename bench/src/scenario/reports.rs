@@ -10,10 +10,10 @@ use serde_json::Value;
 
 use super::pagination::reader::log_in;
 use super::{Bench, Sample};
-use crate::http::{Connection, get};
+use crate::http_client::{Connection, get};
+use crate::latency_stats::median;
 use crate::metrics::{MONTH_POSTGRES, MONTH_SQLITE, YEAR_POSTGRES, YEAR_SQLITE};
 use crate::stack::{ServiceSpec, Stack};
-use crate::timing::median;
 
 const READS: usize = 7;
 /// Just under a year, so retention deletes nothing during the run.

@@ -8,11 +8,11 @@ use anyhow::Result;
 use tokio::time::timeout;
 
 use super::{Bench, Sample};
-use crate::load::{RequestFactory, open_loop};
+use crate::latency_stats::Latencies;
+use crate::load_generator::{RequestFactory, open_loop};
 use crate::metrics;
-use crate::sms_sink::SmsSink;
 use crate::stack::{Service, Stack};
-use crate::timing::Latencies;
+use crate::twilio_stub::SmsSink;
 
 const WARMUP_MESSAGES: u64 = 60;
 const WARMUP_RATE: u64 = 20;

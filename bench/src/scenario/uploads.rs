@@ -13,9 +13,9 @@ use tokio::time::interval;
 
 use super::sms_latency::measure;
 use super::{Bench, Sample};
-use crate::http::{Connection, post_json};
-use crate::sms_sink::SmsSink;
+use crate::http_client::{Connection, post_json};
 use crate::stack::{Stack, uuid};
+use crate::twilio_stub::SmsSink;
 use crate::{metrics, procfs};
 
 const SENDERS: usize = 10;

@@ -10,10 +10,10 @@ use tokio::time::sleep;
 
 use super::{Bench, Sample};
 use crate::connection_holder::ConnectionHolder;
+use crate::latency_stats::Latencies;
 use crate::metrics;
 use crate::procfs::anonymous_memory;
 use crate::stack::{ReadinessProbe, ServiceSpec, free_address};
-use crate::timing::Latencies;
 use crate::websocket::Socket;
 use crate::widget_client::Handshake;
 

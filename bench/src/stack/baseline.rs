@@ -7,11 +7,11 @@ use std::rc::Rc;
 
 use super::service::{ReadinessProbe, ServiceSpec, free_address};
 use super::{TEXT, Urgency};
-use crate::chat::Chat;
-use crate::http::post_json;
-use crate::load::RequestFactory;
+use crate::http_client::post_json;
+use crate::load_generator::RequestFactory;
+use crate::message_tag;
 use crate::servers::Sandbox;
-use crate::tag;
+use crate::start_chats::Chat;
 use crate::widget_client::Handshake;
 
 /// Messages are spread across this many visitors. All are urgent, so each raises an event.
@@ -57,7 +57,7 @@ pub(super) fn request(server: SocketAddr) -> RequestFactory {
         let visitor = scatter(number) % VISITORS;
         let json = format!(
             r#"{{"visitorId":"visitor-{visitor}","name":"Visitor {visitor}","body":"{} {TEXT}","urgent":true}}"#,
-            tag::encode(number)
+            message_tag::encode(number)
         );
         post_json("/api/chat/messages", server, &json)
     })
@@ -81,7 +81,7 @@ pub(super) fn message_frame(chat: &Chat, number: u64, urgency: Urgency) -> Strin
 }
 
 fn message(chat: &Chat, number: u64, urgency: Urgency) -> String {
-    let (visitor, tag, urgent) = (&chat.id, tag::encode(number), urgency == Urgency::Urgent);
+    let (visitor, tag, urgent) = (&chat.id, message_tag::encode(number), urgency == Urgency::Urgent);
     format!(r#"{{"visitorId":"{visitor}","name":"{visitor}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }
 

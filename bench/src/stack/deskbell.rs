@@ -17,11 +17,11 @@ use serde::Deserialize;
 
 use super::service::{ReadinessProbe, ServiceSpec, free_address};
 use super::{TEXT, Urgency};
-use crate::chat::Chat;
-use crate::http::post_json;
-use crate::load::RequestFactory;
+use crate::http_client::post_json;
+use crate::load_generator::RequestFactory;
+use crate::message_tag;
 use crate::servers::Sandbox;
-use crate::tag;
+use crate::start_chats::Chat;
 use crate::widget_client::Handshake;
 
 const OWNER_PHONE: &str = "+14155552671";
@@ -147,7 +147,7 @@ pub(super) fn request(server: SocketAddr) -> RequestFactory {
         let (high, low) = ((number >> 48) & 0xfff, number & 0xffff_ffff_ffff);
         let json = format!(
             r#"{{"client_message_id":"{run:08x}-0000-4{high:03x}-8000-{low:012x}","name":"Visitor {number}","body":"{} {TEXT}"}}"#,
-            tag::encode(number)
+            message_tag::encode(number)
         );
         post_json("/api/v1/conversations", server, &json)
     })
@@ -173,7 +173,7 @@ pub(super) fn handshake(chat: &Chat) -> Handshake {
 }
 
 pub(super) fn message_frame(number: u64, urgency: Urgency) -> String {
-    let (id, tag): (u128, _) = (rand::random(), tag::encode(number));
+    let (id, tag): (u128, _) = (rand::random(), message_tag::encode(number));
     let (id, urgent) = (uuid(id), urgency == Urgency::Urgent);
     format!(r#"{{"type":"send","client_message_id":"{id}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
 }

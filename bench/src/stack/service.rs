@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use anyhow::{Context as _, Result, ensure};
 use deskbell_testkit::{Process, free_port, wait_until};
 
-use crate::http::{Connection, get};
+use crate::http_client::{Connection, get};
 
 const READY_TIMEOUT: Duration = Duration::from_secs(60);
 const STOP_TIMEOUT: Duration = Duration::from_secs(30);

@@ -1,13 +1,13 @@
 //! File-level SQLite operations: locking, checkpoints, backups, and restores. Every function blocks.
 
 mod attachments;
-mod carry_over;
 mod checkpoint;
 mod integrity;
 mod lock;
 mod nightly;
+mod preserve_on_restore;
 mod restore;
-mod scrub;
+mod scrub_deleted_data;
 mod snapshot;
 
 pub use attachments::FileCounts;

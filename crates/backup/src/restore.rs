@@ -6,7 +6,7 @@ use diesel::connection::SimpleConnection as _;
 use jiff::Timestamp;
 
 use crate::attachments::{FileCounts, list_files, sync_files};
-use crate::carry_over::Migrate;
+use crate::preserve_on_restore::Migrate;
 use crate::snapshot::Snapshot;
 use crate::{Lock, SqliteFile};
 

@@ -4,14 +4,14 @@
 //! start again. lapin's own recovery is off because it leaves pending confirms hanging after a disconnect. Publishers
 //! and consumers never repair a session: they report it broken ([`open_connection::OpenConnection::fail`]) and use the next one.
 
+mod acknowledge;
 mod consumer;
 mod declare;
 mod hints;
 mod open_connection;
 mod properties;
 mod publisher;
-mod session;
-mod settle;
+mod supervisor;
 pub mod topology;
 
 use std::sync::Arc;
@@ -24,10 +24,10 @@ use tokio_util::sync::{CancellationToken, DropGuard};
 
 use crate::backoff::Backoff;
 use crate::{BusSettings, Event, Health, Hint, PublishError, hint};
+pub(crate) use acknowledge::RabbitDelivery;
 pub(crate) use consumer::RabbitConsumer;
 use open_connection::OpenConnection;
-use session::{SessionSenders, Supervisor};
-pub(crate) use settle::RabbitDelivery;
+use supervisor::{SessionSenders, Supervisor};
 
 /// How many hints may wait for the connection before further ones are dropped.
 const OUTGOING_HINTS: usize = 256;

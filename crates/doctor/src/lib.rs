@@ -6,7 +6,7 @@
 mod backups;
 mod calls;
 mod check;
-mod data;
+mod database_contents;
 mod email;
 mod files;
 mod integrations;
@@ -18,7 +18,7 @@ mod twilio_account;
 
 pub use backups::check_archived_backups;
 pub use check::{Check, Status};
-pub use data::{check_chat_numbers, check_sms_rejection, late_remedy};
+pub use database_contents::{check_chat_numbers, check_sms_rejection, late_remedy};
 pub use email::check_email_queue;
 pub use integrations::check_integrations;
 
@@ -220,7 +220,7 @@ impl Doctor {
 
     /// A service's own database user may not see every table; that gives a warning, not a failure.
     pub async fn check_data(&self, store: &Store, now: Timestamp) -> Vec<Check> {
-        data::checks(store, self.default_country, now).await
+        database_contents::checks(store, self.default_country, now).await
     }
 }
 

@@ -1,9 +1,9 @@
 //! Conversation states, message content, and message classification.
 
 pub mod auto_replies;
-pub mod body;
-pub mod courtesy;
 pub mod files;
+pub mod message_input;
+pub mod no_reply_needed;
 pub mod quick_reply;
 pub mod rating;
 pub mod search;

@@ -17,23 +17,23 @@
 
 mod backoff;
 mod channel;
-mod claim;
-mod outcome;
+mod claim_transitions;
 mod reason;
 mod reconcile;
 mod record;
+mod send_outcome;
 mod state;
-mod status;
+mod status_report;
 
 pub use backoff::{Backoff, Jitter};
 pub use channel::{CALL, Channel, DRY_RUN, EMAIL, NON_SMS_PROVIDERS, PUSH, TWILIO};
-pub use claim::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
-pub use outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
+pub use claim_transitions::{begin_attempt, cancel_obsolete, fail_if_expired, hold_back, postpone, suppress};
 pub use reason::DeliveryReason;
 pub use reconcile::{Lookup, after_crash, after_lookup, next_poll_at};
 pub use record::{Delivery, DeliveryRecipient, NewAttempt, NewDelivery, URGENT_PRIORITY_LIMIT};
+pub use send_outcome::{AttemptOutcome, Rejection, SendOutcome, after_send, fall_back_to_main_number};
 pub use state::{DeliveryState, Resend};
-pub use status::{ProviderStatus, StatusReport, after_status};
+pub use status_report::{ProviderStatus, StatusReport, after_status};
 
 use std::time::Duration;
 

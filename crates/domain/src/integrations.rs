@@ -8,8 +8,8 @@ pub mod webhooks;
 
 use serde::{Deserialize, Serialize};
 
-use crate::conversations::body::normalize_email;
-use crate::offline_replies::policy::is_web_url;
+use crate::conversations::message_input::normalize_email;
+use crate::offline_replies::eligibility::is_web_url;
 use crate::settings::InvalidSetting;
 
 /// Ratings and transcripts. Everything is off by default.

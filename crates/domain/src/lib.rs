@@ -6,9 +6,11 @@
 pub mod business;
 pub mod conversations;
 pub mod delivery;
+#[cfg(feature = "diesel")]
+pub mod diesel_mappings;
+pub mod enum_names;
 pub mod ids;
 pub mod integrations;
-pub mod names;
 pub mod notices;
 pub mod offline_replies;
 #[cfg(feature = "openapi")]
@@ -18,8 +20,6 @@ pub mod reports;
 pub mod routing;
 pub mod settings;
 pub mod sms;
-#[cfg(feature = "diesel")]
-pub mod sql;
 pub mod team;
 pub mod text;
 pub mod time;

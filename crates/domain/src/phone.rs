@@ -2,7 +2,7 @@
 //!
 //! A [`PhoneNumber`] is valid by Google's libphonenumber metadata (the `phonenumber` crate), in E.164 form,
 //! without extension, and never premium-rate or shared-cost. Numbers typed by customers stay
-//! [`ContactPhone`](crate::conversations::body::ContactPhone)s until they have been checked for texting.
+//! [`ContactPhone`](crate::conversations::message_input::ContactPhone)s until they have been checked for texting.
 
 mod country;
 mod extract;
@@ -18,7 +18,7 @@ use phonenumber::metadata::DATABASE;
 use phonenumber::{Mode, Type};
 use serde::Serialize;
 
-use crate::text::input::normalize_digits;
+use crate::text::clean_input::normalize_digits;
 
 /// Twice the longest real number with all its spaces and brackets.
 pub const INPUT_MAX_CHARS: usize = 64;

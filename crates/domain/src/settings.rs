@@ -6,8 +6,8 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
 
 use crate::business::business_hours::{BusinessHours, QuietHours};
-use crate::business::clock::{BusinessClock, LocalDay};
-use crate::business::money::{Amount, Currency};
+use crate::business::local_time::{BusinessClock, LocalDay};
+use crate::business::sms_prices::{Amount, Currency};
 use crate::business::time_zone::NamedTimeZone;
 use crate::conversations::urgency::UrgentKeywords;
 use crate::notices::kind::{NoticeType, known_types};

@@ -1,4 +1,4 @@
 //! Cleanup and comparison of user input.
 
-pub mod input;
+pub mod clean_input;
 pub(crate) mod simplify;

@@ -15,7 +15,7 @@ use serde::Serialize;
 use tokio::sync::Mutex;
 
 use crate::api_docs;
-use crate::method::get_or_head;
+use crate::get_or_head::get_or_head;
 
 const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long `/readyz` caches its result, so that public requests cannot load the database.

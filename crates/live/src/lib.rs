@@ -9,14 +9,14 @@ mod frame;
 mod handshake;
 pub mod hint;
 mod mailbox;
+mod message_cursor;
 mod registry;
 mod rooms;
-mod transcript;
 
 pub use connection::{Connection, Disconnect, Event, reject_connection};
 pub use frame::{CloseCode, Frame};
 pub use handshake::{accept, verify};
 pub use mailbox::{MAILBOX_CAPACITY, Mailbox, QueuedFrame};
+pub use message_cursor::{Interrupted, Transcript};
 pub use registry::{ConnectionGuard, ConnectionLimits, ConnectionRegistry};
 pub use rooms::{ConversationState, FrameEncoder, RoomEvent, RoomUpdater, Rooms, RoomsOptions, Subscription};
-pub use transcript::{Interrupted, Transcript};

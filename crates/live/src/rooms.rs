@@ -17,7 +17,7 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, Timestamp, UserId};
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::live::LiveView;
+use deskbell_store::model::widget_state::LiveView;
 use tokio::sync::{Notify, mpsc};
 
 use crate::frame::{CloseCode, Frame};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_domain::{Clock as _, DeviceId, SystemClock};
 use deskbell_push::{Client, Message, PushOutcome, ServiceAllowlist, generate_key, parse_device_keys};
 use deskbell_twilio_sim::{SimSettings, TwilioSim};

@@ -4,16 +4,16 @@
 //! or a full queue they remain in the outbox, where any process's sweeper finds them. Consumers deduplicate,
 //! so publishing twice is harmless.
 
-mod clock;
-mod connect;
 mod heartbeat;
+mod open_backends;
 mod publish;
+mod shared_clock;
 mod sweep;
 
-pub use clock::SharedClock;
-pub use connect::{open_bus, open_servers, open_store, open_store_unchecked};
 pub use heartbeat::start_heartbeat;
+pub use open_backends::{open_bus, open_servers, open_store, open_store_unchecked};
 pub use publish::publish_batch;
+pub use shared_clock::SharedClock;
 pub use sweep::Sweeper;
 
 use std::sync::Arc;

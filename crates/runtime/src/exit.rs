@@ -3,8 +3,8 @@
 use std::error::Error;
 use std::process::ExitCode;
 
-use crate::retry::StartError;
 use crate::settings::SettingsError;
+use crate::startup_retry::StartError;
 
 /// `EX_UNAVAILABLE`: the database or the broker could not be reached.
 pub const UNAVAILABLE: u8 = 69;

@@ -5,25 +5,25 @@
 //! the process, with a message that names each such key, where it was set and what is expected.
 
 mod admin;
+mod deserializers;
 mod dotenv;
 mod email;
 mod env_names;
 mod error;
 mod files;
+mod first_start;
 mod layers;
 mod listeners;
-mod notifications;
 mod notifier;
-mod outgoing;
 mod process;
 mod push;
-mod reachability;
 mod sms_provider;
 mod storage;
 mod twilio;
+mod url_reachability;
 mod validation;
-mod values;
 mod warnings;
+mod webhooks;
 
 use std::io::ErrorKind;
 use std::path::Path;
@@ -35,21 +35,21 @@ pub use email::EmailSettings;
 pub use env_names::{SHORT_NAMES, environment_name};
 pub use error::{SettingProblem, SettingsError};
 pub use files::{Bucket, FileLocation, FilesSettings};
+pub use first_start::{FirstStartSettings, SeedRecipients};
 pub use layers::{SettingsFile, SettingsFormat, keys};
 pub use listeners::{
     AdminApiSettings, ChatApiSettings, DemoPage, ForwardedHeader, HttpSettings, MonitoringSettings,
     PublicSettings, SmsNotifierSettings,
 };
-pub use notifications::{FirstStartSettings, SeedRecipients};
 pub use notifier::NotifierSettings;
-pub use outgoing::OutgoingSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
-pub use reachability::Reachability;
 pub use sms_provider::{DryRunReason, SmsProviderSettings, SmsSender, TwilioAccount, TwilioApiKey};
 pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
+pub use url_reachability::Reachability;
 pub use warnings::{SettingsWarning, WarningTopic};
+pub use webhooks::OutgoingSettings;
 
 use env_names::FILE_VARIABLE;
 use layers::{Layers, Misspelling};

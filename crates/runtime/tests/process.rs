@@ -1,4 +1,4 @@
-//! Runs the `smallest` example as a real process: exit codes, error output and signals.
+//! Runs the `minimal-service` example as a real process: exit codes, error output and signals.
 
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
@@ -61,7 +61,7 @@ impl Process {
 /// Cargo builds examples beside the tests.
 fn example() -> PathBuf {
     let deps = std::env::current_exe().unwrap();
-    deps.ancestors().nth(2).unwrap().join("examples/smallest")
+    deps.ancestors().nth(2).unwrap().join("examples/minimal-service")
 }
 
 #[test]
@@ -105,7 +105,7 @@ fn invalid_settings_exit_78_and_are_all_listed() {
     let process = Process::start(&[("DESKBELL__NOTIFIER__IN_FLIGHT", "many"), ("CHAT_API_BIND", "here")]);
     let (code, output) = process.wait();
     assert_eq!(code, 78);
-    assert!(output.starts_with("smallest: 2 configuration errors:\n"), "{output}");
+    assert!(output.starts_with("minimal-service: 2 configuration errors:\n"), "{output}");
     assert!(output.contains("DESKBELL__NOTIFIER__IN_FLIGHT") && output.contains("CHAT_API_BIND"), "{output}");
 }
 
@@ -170,7 +170,7 @@ fn unreachable_database_is_retried_then_exits_69() {
     let (code, rest) = process.wait();
     assert_eq!(code, 69);
     assert!(
-        rest.ends_with("smallest: couldn't connect to the database within 0.4 s: connection refused"),
+        rest.ends_with("minimal-service: couldn't connect to the database within 0.4 s: connection refused"),
         "{rest}"
     );
     assert!(!rest.contains("hunter22") && !retry_line.contains("hunter22"));

@@ -2,7 +2,7 @@ use std::cell::Cell;
 use std::time::Duration;
 
 use anyhow::{Context, anyhow};
-use deskbell_runtime::retry::{AttemptError, StartError, with_backoff};
+use deskbell_runtime::startup_retry::{AttemptError, StartError, with_backoff};
 use deskbell_runtime::{CancellationToken, exit};
 
 #[tokio::test]

@@ -3,7 +3,7 @@
 use deskbell_domain::{AuditId, UserId};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in audit:

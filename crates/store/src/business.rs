@@ -12,7 +12,7 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 
 use crate::backend::methods;
-use crate::model::admin::{AuditEntry, SettingsChange, VersionedReplies, VersionedSettings};
+use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedReplies, VersionedSettings};
 use crate::model::widget_settings::{
     Installation, VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange,
 };

@@ -5,24 +5,24 @@ use std::collections::HashMap;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::auto_replies::AutoReplyRules;
 use deskbell_domain::conversations::search::SearchMatch;
-use deskbell_domain::notices::network::{DailySecret, UrgentQuotaUsage};
+use deskbell_domain::notices::network_hash::{DailySecret, UrgentQuotaUsage};
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, MessageId, Timestamp, UserId};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
 use crate::ingest::{Batch, CommittedBatch};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::{
     AddedPlan, Assignee, Assignment, ChangeOutcome, Contact, Conversation, ConversationChange,
     ConversationCounts, ConversationFilter, FollowUp, Message, MessagePage, NewReply, NewUrgentMark, Preview,
     ReplyOutcome, WaitPlan,
 };
 use crate::model::event::OutboxEvent;
-use crate::model::live::{FirstReply, LiveView};
 use crate::model::note::{Note, NoteOutcome};
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome};
+use crate::model::settings_and_audit::AuditEntry;
+use crate::model::widget_state::{FirstReply, LiveView};
 
 /// Erasing can deadlock with sms-notifier, which may lock the same rows in another order.
 const ERASE_ATTEMPTS: usize = 3;
@@ -103,16 +103,16 @@ methods! {
     pub read notes(id: ConversationId, limit: i64) -> Vec<Note> => notes;
 
     /// `None` unless the token grants access to the conversation.
-    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> => live_views;
+    pub read live_view(id: ConversationId, token: TokenHash) -> Option<LiveView> => widget_state;
     /// The message that introduces a chat to a teammate: the urgent one, or else the first.
     pub read topic_message(chat: &Conversation) -> Option<Message> => conversation;
     /// Returns false if the message was already seen or does not exist.
-    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool => live_views;
+    pub change mark_seen(id: ConversationId, by: Author, seq: i64) -> bool => widget_state;
     /// Newest first.
-    pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply> => live_views;
+    pub read first_replies(since: Timestamp, limit: u16) -> Vec<FirstReply> => widget_state;
     /// Epoch of the sequence numbers. A different one means that a backup was restored.
-    pub read epoch() -> String => live_views;
-    read live_views_chunk(ids: Vec<ConversationId>) -> Vec<LiveView> => live_views;
+    pub read epoch() -> String => widget_state;
+    read live_views_chunk(ids: Vec<ConversationId>) -> Vec<LiveView> => widget_state;
 
     /// Omits customers who never had the chat open or left long ago.
     pub read visitors_online_until(ids: &[ConversationId]) -> HashMap<ConversationId, Timestamp> => presence;
@@ -130,11 +130,11 @@ methods! {
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub change check_waits(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &WaitPlan<'_>,
-    ) -> Vec<OutboxEvent> => waiting_chats;
+    ) -> Vec<OutboxEvent> => wait_reminders;
     /// Like [`Self::check_waits`], for messages added during a wait.
     pub change check_added_messages(
         now: Timestamp, lease_until: Timestamp, limit: i64, plan: &AddedPlan<'_>,
-    ) -> Vec<OutboxEvent> => waiting_chats;
+    ) -> Vec<OutboxEvent> => wait_reminders;
 }
 
 impl Store {

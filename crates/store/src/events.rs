@@ -6,9 +6,9 @@ use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
-use crate::model::admin::AuditEntry;
-use crate::model::claim::{PlanEvent, RecordedEvent};
+use crate::model::delivery_claim::{PlanEvent, RecordedEvent};
 use crate::model::event::{DeadLetter, OutboxEvent};
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in events:

@@ -5,8 +5,8 @@ use deskbell_domain::conversations::files::Attachment;
 use deskbell_domain::{ConversationId, FileId, Timestamp};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::file::{FileMetadata, FileUsage, MessageFile, MmsFile};
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in files:

@@ -8,15 +8,15 @@ use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ApiTokenId, Clock, ConversationId, OutboundJobId, Timestamp, WebhookId};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::integration::{
     ApiToken, AttemptResult, ConversationExtras, EditWebhook, OutboundJob, OutboundJobFilter, RatingOutcome,
     TranscriptRequestOutcome,
 };
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in integrations:

@@ -22,7 +22,6 @@ pub mod model;
 mod notices;
 mod offline_replies;
 mod pg;
-mod prepared;
 mod push;
 mod reports;
 mod retention;
@@ -31,6 +30,7 @@ mod schema;
 mod sql;
 mod sqlite;
 mod sqlite_to_postgres;
+mod statement_cache;
 mod team;
 
 pub use backend::{MigrationStatus, Store, StoreOptions};
@@ -39,10 +39,12 @@ pub use ingest::{
     AppendMessage, EncodeEvent, IngestError, IngestLimits, IngestWriter, IngestedMessage, PendingEvent,
     StartConversation, Visitor,
 };
-pub use model::admin::SettingsChange;
-pub use model::claim::{AppliedChange, AttemptEnd, Claim, ClaimedAttempt, DeliveryChange, RecordedEvent};
 pub use model::conversation::NewUrgentMark;
+pub use model::delivery_claim::{
+    AppliedChange, AttemptEnd, Claim, ClaimedAttempt, DeliveryChange, RecordedEvent,
+};
 pub use model::link::DescribeLinkOpened;
 pub use model::recipient::{EditRecipient, RecipientEditOutcome};
+pub use model::settings_and_audit::SettingsChange;
 pub use sqlite::migrate_sqlite_file;
 pub use sqlite_to_postgres::CopiedTable;

@@ -1,11 +1,11 @@
 //! The links in notices, and the chats that browsers have opened with them.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::link::{DescribeLinkOpened, Link, OpenLinkOutcome, OpenedChat};
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in links:

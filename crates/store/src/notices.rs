@@ -2,7 +2,7 @@
 
 use deskbell_domain::delivery::{Delivery, DeliveryPolicy};
 use deskbell_domain::notices::budget::SenderBudget;
-use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::staff_reachability::ChannelStatus;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
@@ -10,11 +10,11 @@ use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientI
 
 use crate::backend::{Store, methods};
 use crate::error::StoreResult;
-use crate::model::admin::AuditEntry;
-use crate::model::claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth};
+use crate::model::delivery_claim::{AppliedChange, Claim, DeliveryChange, PlanEvent, RecordedEvent};
 use crate::model::event::OutboxEvent;
 use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply};
 
 methods! {
@@ -79,13 +79,13 @@ methods! {
 
     /// Each notifier calls this every few seconds with the audience it can email. Returns whether any
     /// notifier can send email; if none can, pending emails are abandoned.
-    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool => email;
+    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool => email_deliveries;
     /// Reschedules emails that were rejected under a notifier's earlier configuration.
-    pub change retry_rejected_emails(now: Timestamp) -> () => email;
+    pub change retry_rejected_emails(now: Timestamp) -> () => email_deliveries;
     /// Prefers emails to recipients. Includes the server's last response.
-    pub read oldest_overdue_email(due_before: Timestamp) -> Option<(Delivery, Option<String>)> => email;
+    pub read oldest_overdue_email(due_before: Timestamp) -> Option<(Delivery, Option<String>)> => email_deliveries;
     /// The names of recipients whose latest email failed.
-    pub read recipients_with_failing_email() -> Vec<String> => email;
+    pub read recipients_with_failing_email() -> Vec<String> => email_deliveries;
 
     /// Ids of the oldest unprocessed SMS.
     pub read pending_sms_replies(limit: i64) -> Vec<String> => sms_replies;
@@ -100,12 +100,12 @@ methods! {
     /// only one process looks each up.
     pub change claim_ambiguous(
         providers: &[&str], now: Timestamp, lease_until: Timestamp, limit: i64,
-    ) -> Vec<(Delivery, Attempt)> => unconfirmed;
+    ) -> Vec<(Delivery, Attempt)> => status_lookups;
     /// Latest attempts of deliveries that the provider accepted but whose final status is overdue. Schedules
     /// each one's next poll, with backoff.
     pub change claim_unconfirmed(
         providers: &[&str], now: Timestamp, policy: &DeliveryPolicy, limit: i64,
-    ) -> Vec<Attempt> => unconfirmed;
+    ) -> Vec<Attempt> => status_lookups;
 }
 
 impl Store {

@@ -2,15 +2,15 @@
 
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{
     InboundText, OfflineReplyStatus, OptOutReason, TextedChat, VisitorChannels,
 };
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in offline_replies:
@@ -28,7 +28,7 @@ methods! {
     /// for opt-outs.
     pub read visitor_reachability(id: ConversationId) -> VisitorChannels => reachability;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
-    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => privacy;
+    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => unverified_numbers;
 
     /// Failed texts to customers that have not been followed up yet.
     pub read undelivered_replies(limit: i64) -> Vec<Delivery> => undelivered;
@@ -43,9 +43,9 @@ methods! {
     ) -> Option<Timestamp> => unseen_replies;
 
     /// Makes `key` a visitor token for the link's chat. `None` if the link is invalid.
-    pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation> => visitor_keys;
+    pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation> => customer_links;
     /// Opts out the number or address that got the link. `None` if the link is invalid.
-    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => visitor_keys;
+    pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => customer_links;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
-    pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => visitor_keys;
+    pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => customer_links;
 }

@@ -1,13 +1,13 @@
 //! Push notifications: devices, the VAPID key, and the fallback texts that follow a push.
 
 use deskbell_domain::delivery::Delivery;
-use deskbell_domain::team::device::{Device, DevicePushResult};
+use deskbell_domain::team::push_device::{Device, DevicePushResult};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, RecipientId, Timestamp, UserId};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::Assignee;
 use crate::model::push::PushTarget;
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in push:

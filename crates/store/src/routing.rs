@@ -8,22 +8,22 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, GroupId, Timestamp, UserId};
 
 use crate::backend::methods;
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
 use crate::model::event::OutboxEvent;
+use crate::model::settings_and_audit::AuditEntry;
 
 methods! {
     in routing:
 
     /// Whether [`Self::notify_on_call`] has anything to do.
-    pub read has_on_call_changed(now: Timestamp) -> bool => on_call;
+    pub read has_on_call_changed(now: Timestamp) -> bool => shift_notices;
     /// Plans one notice for each person whose shift has started or is now covered by someone else.
-    pub change notify_on_call(clock: &dyn Clock, default_country: Country) -> () => on_call;
+    pub change notify_on_call(clock: &dyn Clock, default_country: Country) -> () => shift_notices;
     /// Notifies people who gain or lose an upcoming shift because `author` changed time off. `before` is the
     /// previous recipient list.
     pub change notify_substitutes(
         before: &[Recipient], author: UserId, clock: &dyn Clock, default_country: Country,
-    ) -> () => on_call;
+    ) -> () => shift_notices;
 
     /// Returns the skipped texts to send because a waiting chat's notice failed for everyone on call.
     pub read fail_over(now: Timestamp) -> Vec<DeliveryId> => failover;

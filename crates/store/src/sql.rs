@@ -1,6 +1,6 @@
 //! SQL types and functions shared by both databases.
 
-pub use deskbell_domain::sql::{Id, Instant, Json, SqlJson};
+pub use deskbell_domain::diesel_mappings::{Id, Instant, Json, SqlJson};
 pub use diesel::sql_types::{BigInt, Binary, Bool, Integer, Nullable, Text};
 
 #[diesel::declare_sql_function]

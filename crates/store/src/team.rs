@@ -1,8 +1,8 @@
 //! Users, their sessions and credentials, and recipients.
 
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::time_off::TimeOff;
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{
     ChallengeId, Clock, InvitationId, PasskeyId, RecipientId, TimeOffId, Timestamp, UserId,
 };
@@ -13,13 +13,13 @@ use crate::error::StoreResult;
 use crate::model::account::{
     EditUser, OpenSession, Setup, SetupOutcome, SignInStatus, SignInStatuses, UserEditOutcome,
 };
-use crate::model::admin::AuditEntry;
-use crate::model::claim::PlanUnreachable;
 use crate::model::credential::{AddPasskeyOutcome, NewChallenge, Passkey, Totp, TotpConfirmation};
+use crate::model::delivery_claim::PlanUnreachable;
 use crate::model::invitation::{
     AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, Invitation, InviteOutcome,
 };
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Session, Teammate, User};
 
 methods! {

@@ -7,19 +7,19 @@
 //! Most tests use [`shared`]: their own database or virtual host on a server that the whole run shares. Tests
 //! that kill a server start their own.
 
+#[cfg(feature = "service")]
+pub mod in_process_service;
 mod openapi;
 mod photo;
 mod postgres;
+pub mod postgres_roles;
 mod process;
 mod process_group;
 mod rabbit;
 mod rabbit_management;
-pub mod roles;
 mod s3;
 mod server_binaries;
-#[cfg(feature = "service")]
-pub mod service;
-pub mod shared;
+pub mod shared_servers;
 mod smtp;
 mod tcp_proxy;
 mod wait;

@@ -19,7 +19,7 @@ use serde_json::json;
 
 use crate::faults::Operation;
 use crate::server::{Reply, WireResponse, full_response, has_content_type, json_reply};
-use crate::sim::{RequestRecord, Sim};
+use crate::state::{RequestRecord, Sim};
 
 pub(crate) const VERSION: &str = "2010-04-01";
 pub(crate) const ROOT: &str = "/2010-04-01/Accounts/";

@@ -10,7 +10,7 @@ use tokio::time::Instant;
 use url::Url;
 
 use crate::settings::CallbackMode;
-use crate::sim::{CallbackRecord, Sim};
+use crate::state::{CallbackRecord, Sim};
 use crate::twiml::Script;
 use crate::webhooks::Form;
 

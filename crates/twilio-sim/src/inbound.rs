@@ -10,7 +10,7 @@ use crate::api::{ROOT, is_phone_number};
 use crate::media::{Media, NewMedia};
 use crate::message::{Direction, Message, plan_steps};
 use crate::settings::Outcome;
-use crate::sim::{Sim, State};
+use crate::state::{Sim, State};
 use crate::webhooks::Form;
 
 /// Used when neither the settings nor an earlier message name an account.

@@ -6,17 +6,17 @@
 
 mod api;
 mod call;
-mod control;
+mod control_api;
 mod faults;
 mod inbound;
 mod media;
 mod message;
-mod page;
-mod push;
+mod phones_page;
 mod server;
 mod settings;
-mod sim;
+mod state;
 mod twiml;
+mod web_push_service;
 mod webhooks;
 
 pub use call::{CalleeAction, SimCall};
@@ -24,6 +24,6 @@ pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
 pub use media::NewMedia;
 pub use message::AcceptedMessage;
-pub use push::Push;
 pub use settings::{Behavior, CallbackMode, Outcome, RecipientRule, SimSettings};
-pub use sim::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};
+pub use state::{CallbackRecord, Counts, RequestRecord, SimHandle, TwilioSim};
+pub use web_push_service::Push;

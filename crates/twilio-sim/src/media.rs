@@ -10,7 +10,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::json;
 
 use crate::server::{Reply, json_reply, reply};
-use crate::sim::State;
+use crate::state::State;
 
 pub(crate) const CDN: &str = "/cdn/";
 

@@ -16,8 +16,8 @@ use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::net::{TcpListener, TcpStream};
 
-use crate::sim::Sim;
-use crate::{api, control, media, page, push};
+use crate::state::Sim;
+use crate::{api, control_api, media, phones_page, web_push_service};
 
 /// Fits a Base64-encoded 5 MB MMS.
 const BODY_BYTES_MAX: usize = 7_000_000;
@@ -69,13 +69,13 @@ async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> WireResponse {
     if let Some(path) = path.strip_prefix(api::ROOT) {
         api::handle(&sim, path, &request).await
     } else if let Some(path) = path.strip_prefix("/control/") {
-        full_response(control::handle(&sim, path, &request).await)
+        full_response(control_api::handle(&sim, path, &request).await)
     } else if let Some(sid) = path.strip_prefix(media::CDN) {
         full_response(media::download(&sim.state(), sid, &request))
-    } else if let Some(device) = path.strip_prefix(push::ROOT) {
-        full_response(push::handle(&sim, device, &request).await)
+    } else if let Some(device) = path.strip_prefix(web_push_service::ROOT) {
+        full_response(web_push_service::handle(&sim, device, &request).await)
     } else {
-        full_response(page::handle(&sim, path))
+        full_response(phones_page::handle(&sim, path))
     }
 }
 

@@ -12,7 +12,7 @@ use url::{Host, Url};
 use crate::api;
 use crate::message::{Message, Step, strftime};
 use crate::settings::{CallbackMode, SimSettings};
-use crate::sim::{CallbackRecord, Sim};
+use crate::state::{CallbackRecord, Sim};
 
 const IN_FLIGHT_MAX: usize = 256;
 

@@ -2,7 +2,7 @@
 
 #![expect(clippy::unwrap_used, reason = "tests panic on setup failure")]
 
-mod script;
+mod scripted_server;
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, MessageStatus, NewMessage, ReadError,
     SendError, Sender,
 };
-use script::{ScriptedServer, Step, respond};
+use scripted_server::{ScriptedServer, Step, respond};
 use secrecy::SecretString;
 
 const CREATED: &str = r#"{"sid":"SM1","status":"queued","num_segments":"2","error_code":null,

@@ -2,9 +2,9 @@
 //! user that it has authenticated.
 
 pub(crate) mod api_token;
-mod origin;
+mod csrf;
 
-pub(crate) use origin::require_same_origin;
+pub(crate) use csrf::require_same_origin;
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use actix_web::dev::ServiceRequest;
 use actix_web::web::Data;
 use actix_web::{FromRequest as _, HttpMessage as _};
 use deskbell_domain::ConversationId;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::Session;
@@ -46,7 +46,7 @@ pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Resul
     let Ok(client) = ClientIp::extract(request.request()).await;
     state.limits.requests.check(client.network())?;
     if !request.method().is_safe() {
-        origin::check(request.headers(), &state.site)?;
+        csrf::check(request.headers(), &state.site)?;
     }
     match access {
         Access::Anyone => Ok(()),

@@ -1,10 +1,10 @@
 //! Audit log entries. They never contain a secret or a full phone number.
 
-use deskbell_domain::conversations::body::mask_email;
+use deskbell_domain::conversations::message_input::mask_email;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, InvitationId, UserId};
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::User;
 use serde_json::{Map, Value, json};
 

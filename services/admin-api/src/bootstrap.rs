@@ -9,8 +9,8 @@ use anyhow::{Context as _, bail};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::SetupCode;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
-use deskbell_domain::team::token::SetupCode;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock, RecipientId, UserId};
 use deskbell_runtime::Settings;
@@ -23,7 +23,7 @@ use serde_json::json;
 
 use crate::audit;
 use crate::audit::Actor;
-use crate::credentials::identity::EmailAddress;
+use crate::credentials::email_and_name::EmailAddress;
 use crate::credentials::passwords::{NewPassword, Passwords};
 
 const DEFAULT_EMAIL: &str = "admin@localhost";

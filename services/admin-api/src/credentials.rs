@@ -1,6 +1,6 @@
 //! Validates account details, passwords, and passkeys, without database access.
 
-pub(crate) mod identity;
+pub(crate) mod email_and_name;
 pub(crate) mod passkeys;
 pub(crate) mod passwords;
 

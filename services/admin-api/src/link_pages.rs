@@ -5,32 +5,32 @@
 
 use actix_web::HttpRequest;
 use deskbell_domain::ConversationId;
-use deskbell_domain::business::clock::BusinessClock;
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_http::Problem;
 
 use crate::state::AppState;
 
+mod attachments;
 mod chat_view;
-mod files;
-mod form;
 mod icons;
 mod layout;
 mod linkify;
+mod parse_form;
 mod status_line;
 
-pub(crate) mod actions;
 pub(crate) mod assets;
+pub(crate) mod chat_actions;
 pub(crate) mod list_chats;
 pub(crate) mod live_events;
-pub(crate) mod open_link;
+pub(crate) mod redeem_link;
 pub(crate) mod renew_link;
 pub(crate) mod reply;
 pub(crate) mod send_files;
 pub(crate) mod show_chat;
-pub(crate) mod show_link;
+pub(crate) mod show_landing_page;
 
 pub(crate) use layout::problem_page;
-pub(crate) use show_link::not_found_page;
+pub(crate) use show_landing_page::not_found_page;
 
 async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
     let settings = state.store.settings().await?.settings;

@@ -4,11 +4,11 @@
 //! frames (changed conversations, delivery updates, presence) are best effort: they may be lost, so panels also
 //! reload their lists periodically.
 
-pub(crate) mod encoder;
+mod broadcaster;
+pub(crate) mod connected_panels;
+pub(crate) mod frame_encoder;
 pub(crate) mod frames;
 mod name_cache;
-mod panel_notifier;
-pub(crate) mod panels;
 mod presence;
 
 use std::sync::Arc;
@@ -22,9 +22,9 @@ use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, Ro
 use deskbell_runtime::{CancellationToken, Tasks};
 use deskbell_store::{Store, StoreResult};
 
+use broadcaster::PanelNotifier;
+use connected_panels::Panels;
 use name_cache::NameCache;
-use panel_notifier::PanelNotifier;
-use panels::Panels;
 
 /// Per process.
 const PANELS_MAX: usize = 2_000;
@@ -62,7 +62,7 @@ impl Live {
         let name_cache = NameCache::load(store.clone()).await?;
         let panels = Arc::new(Panels::default());
         let options = RoomsOptions { refresh_interval: POLL_INTERVAL };
-        let encoder = encoder::agent_encoder(name_cache.clone(), addresses.clone());
+        let encoder = frame_encoder::agent_encoder(name_cache.clone(), addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
         let panel_notifier = PanelNotifier::new(

@@ -11,18 +11,18 @@ use deskbell_store::Store;
 
 use crate::background::Background;
 use crate::business_hours::BusinessHours;
-use crate::chat_page::BasePath;
-use crate::emergency_limits::EmergencyLimiter;
-use crate::installations::Installations;
 use crate::landing_page::AdminUrl;
 use crate::live::{Live, VisitorPresence};
 use crate::rate_limits::RateLimits;
 use crate::readiness::probes;
-use crate::reply_time::ReplyTimeCache;
 use crate::routes::Routes;
 use crate::settings_watch::SettingsWatch;
+use crate::standalone_chat_page::BasePath;
 use crate::state::AppState;
 use crate::static_files;
+use crate::typical_reply_time::ReplyTimeCache;
+use crate::urgent_chat_limits::EmergencyLimiter;
+use crate::widget_installations::Installations;
 use crate::widget_loader::Loader;
 
 /// The chat API, bound to its port but not yet serving.

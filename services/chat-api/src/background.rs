@@ -13,11 +13,11 @@ use deskbell_store::{IngestLimits, IngestWriter, Store};
 
 use crate::business_hours::BusinessHours;
 use crate::customer_texts;
-use crate::installations::InstallationRecorder;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{SettingsRefresher, SettingsWatch};
 use crate::state::AppState;
-use crate::wait_monitor::{self, WaitMonitor};
+use crate::wait_reminders::{self, WaitMonitor};
+use crate::widget_installations::InstallationRecorder;
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -62,7 +62,7 @@ impl Background {
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
         start_heartbeat(&mut tasks, store, clock, "chat-api");
-        tasks.every("reminders", wait_monitor::SCHEDULE, &Arc::new(waits), WaitMonitor::poll);
+        tasks.every("reminders", wait_reminders::SCHEDULE, &Arc::new(waits), WaitMonitor::poll);
         let mut relay_tasks = Tasks::new(shutdown.clone());
         relay_tasks.watch("publishing events", relay);
         (Self { tasks, relay: relay_tasks, relay_stop }, ingest)

@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use deskbell_domain::conversations::body::preview;
+use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::conversations::urgency::UrgentKeywords;
 use deskbell_domain::notices::first_message::{MessageNotice, Urgency};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::notices::network::UrgentQuotaUsage;
+use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::reminders::WaitNotice;
 use deskbell_domain::{Clock, ConversationId, EventId, MessageId, Timestamp};
 use deskbell_events::v1;

@@ -6,19 +6,19 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::is_automatic;
 use deskbell_domain::offline_replies::sms_sender_name;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::Visitor;
 use deskbell_store::model::offline_reply::InboundText;
 
-use crate::emergency_limits::Source;
 use crate::first_message::{FirstMessage, create_conversation};
 use crate::problems::run_query;
 use crate::state::AppState;
 use crate::store_message::{IncomingMessage, append};
+use crate::urgent_chat_limits::Source;
 
 const BATCH_SIZE: i64 = 100;
 

@@ -1,10 +1,10 @@
 pub(crate) mod change_contact;
-pub(crate) mod follow_conversation;
 pub(crate) mod list_messages;
 pub(crate) mod message_view;
-pub(crate) mod open_link;
+pub(crate) mod open_websocket;
 pub(crate) mod opt_out;
 pub(crate) mod rate_conversation;
+pub(crate) mod redeem_link;
 pub(crate) mod request_transcript;
 pub(crate) mod send_message;
 pub(crate) mod show_contact;

@@ -1,19 +1,19 @@
 //! Starts a conversation with a first message, from a website or by text.
 
-use deskbell_domain::conversations::body::{MessageBody, preview};
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::{MessageBody, preview};
 use deskbell_domain::notices::first_message::{detect_urgency, notice_for_first_message};
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
 use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
-use crate::emergency_limits::Source;
 use crate::state::AppState;
 use crate::store_message::{StoredMessage, finish_write};
-use crate::{chat_events, emergency_limits};
+use crate::urgent_chat_limits::Source;
+use crate::{chat_events, urgent_chat_limits};
 
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
@@ -48,7 +48,7 @@ async fn build_command(
     let (clock, now) = (&*state.clock, state.clock.now());
     let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
-    let network = emergency_limits::event_network_hash(source, &shares);
+    let network = urgent_chat_limits::event_network_hash(source, &shares);
     let urgency = detect_urgency(body.as_str(), urgent, &settings);
     let share = match urgency {
         Some(urgency) => state.emergency_limiter.admit(urgency, message_id, shares, now).await?,

@@ -5,7 +5,7 @@ use actix_web::http::header::{self, ContentType};
 use actix_web::web::Data;
 use maud::{DOCTYPE, html};
 
-use crate::chat_page::BasePath;
+use crate::standalone_chat_page::BasePath;
 use crate::static_files::PAGE_CSP;
 
 /// `PUBLIC_ADMIN_URL`.

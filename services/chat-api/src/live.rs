@@ -1,6 +1,6 @@
 //! WebSocket connections from open widgets.
 
-mod encoder;
+mod frame_encoder;
 pub(crate) mod frames;
 mod handshake;
 mod presence;
@@ -38,7 +38,7 @@ impl Live {
             per_network: settings.live_connections_per_ip,
         });
         let options = RoomsOptions { refresh_interval: settings.live_refresh_interval() };
-        let encoder = encoder::visitor_encoder(hours, files.addresses.clone());
+        let encoder = frame_encoder::visitor_encoder(hours, files.addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
         Ok((Self { rooms, registry, visits: Arc::default() }, updater))

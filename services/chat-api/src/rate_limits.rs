@@ -1,6 +1,6 @@
 //! Rate limits per IP address and per customer.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_files::NetworkLimits;
 use deskbell_http::{NetworkKey, NetworkLimiter, Problem, RateLimiter};
 use deskbell_runtime::settings::ChatApiSettings;

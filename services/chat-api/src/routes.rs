@@ -2,13 +2,13 @@ use actix_web::Scope;
 use actix_web::web::{Data, ServiceConfig, get, head, resource, scope};
 use deskbell_http::{Origins, Probes, StrictTransport};
 
-use crate::chat_page::{self, BasePath};
 use crate::endpoints::{
-    change_contact, follow_conversation, list_messages, open_link, opt_out, rate_conversation,
+    change_contact, list_messages, open_websocket, opt_out, rate_conversation, redeem_link,
     request_transcript, send_message, show_contact, show_post_chat, show_widget, start_conversation,
     upload_file,
 };
 use crate::landing_page::{self, AdminUrl};
+use crate::standalone_chat_page::{self, BasePath};
 use crate::state::AppState;
 use crate::widget_loader::{self, Loader};
 use crate::{serve_file, static_files};
@@ -20,13 +20,13 @@ deskbell_http::documented_routes! {
     list_messages,
     send_message,
     upload_file,
-    follow_conversation,
+    open_websocket,
     show_contact,
     change_contact,
     show_post_chat,
     rate_conversation,
     request_transcript,
-    open_link,
+    redeem_link,
     opt_out,
     show_widget,
 }
@@ -68,7 +68,9 @@ impl Routes {
         config.service(file.route(get().to(serve_file::handle)).route(head().to(serve_file::handle)));
         config.app_data(Data::new(self.base_path.clone()));
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
-        config.service(page.route(get().to(chat_page::handle)).route(head().to(chat_page::handle)));
+        config.service(
+            page.route(get().to(standalone_chat_page::handle)).route(head().to(standalone_chat_page::handle)),
+        );
         config.service(
             resource("/chat/{file}")
                 .route(get().to(static_files::page_asset))

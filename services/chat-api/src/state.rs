@@ -8,12 +8,12 @@ use deskbell_domain::{Clock, ConversationId};
 use deskbell_files::Files;
 use deskbell_store::{IngestWriter, Store};
 
-use crate::emergency_limits::EmergencyLimiter;
-use crate::installations::Installations;
 use crate::live::Live;
 use crate::rate_limits::RateLimits;
-use crate::reply_time::ReplyTimeCache;
 use crate::settings_watch::{SendCapabilities, SettingsWatch};
+use crate::typical_reply_time::ReplyTimeCache;
+use crate::urgent_chat_limits::EmergencyLimiter;
+use crate::widget_installations::Installations;
 
 pub(crate) struct AppState {
     /// For reading; messages go through `ingest`.

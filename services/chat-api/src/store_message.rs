@@ -2,14 +2,14 @@
 
 use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
-use deskbell_domain::conversations::body::{MessageBody, preview};
-use deskbell_domain::conversations::courtesy::{is_all_clear, needs_no_reply};
 use deskbell_domain::conversations::files::{Attachment, Attachments};
+use deskbell_domain::conversations::message_input::{MessageBody, preview};
+use deskbell_domain::conversations::no_reply_needed::{is_all_clear, needs_no_reply};
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
-use deskbell_domain::notices::network::UrgentQuotaUsage;
+use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::reminders::should_raise_urgent;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_events::v1::ChatEvent;
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
@@ -21,9 +21,9 @@ use tokio::time::timeout;
 
 use crate::chat_events;
 use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
-use crate::emergency_limits::Source;
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
+use crate::urgent_chat_limits::Source;
 
 #[derive(Clone, Copy)]
 pub(crate) struct Sender {

@@ -4,7 +4,7 @@ use actix_web::dev::Payload;
 use actix_web::http::header;
 use actix_web::{FromRequest, HttpRequest};
 use deskbell_domain::ConversationId;
-use deskbell_domain::team::token::{TokenHash, VisitorToken};
+use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
 use deskbell_http::Problem;
 use deskbell_store::Store;
 

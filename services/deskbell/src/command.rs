@@ -1,6 +1,5 @@
 mod admin;
 mod backup;
-mod database;
 mod dead_letters;
 mod demo;
 mod doctor;
@@ -8,6 +7,7 @@ mod healthcheck;
 mod import;
 mod migrate;
 mod move_to_postgres;
+mod open_database;
 mod run;
 
 use std::io::Write as _;

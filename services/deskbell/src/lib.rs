@@ -1,9 +1,9 @@
 //! Deskbell in one process: the three services on one store and one bus.
 
-mod owned_store;
+mod exclusive_store;
 mod sqlite_maintenance;
 
-pub use owned_store::{OwnedStore, open_owned_store};
+pub use exclusive_store::{OwnedStore, open_owned_store};
 
 use std::sync::Arc;
 

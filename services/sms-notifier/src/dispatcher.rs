@@ -8,8 +8,8 @@ use deskbell_store::{Claim, ClaimedAttempt};
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
 
+use crate::concurrency_slots::Slots;
 use crate::engine::{CompletedAttempt, Engine};
-use crate::slots::Slots;
 
 /// Maximum completed requests waiting to be recorded. Senders block when the queue is full.
 const SETTLE_QUEUE_MAX: usize = 256;

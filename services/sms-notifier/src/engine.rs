@@ -1,7 +1,7 @@
 //! The steps of a notice's lifecycle. Each is one function that reads, decides, and commits; callers do the
 //! looping.
 
-mod channels;
+mod channel_limits;
 mod claim;
 mod consume;
 mod expire_leases;
@@ -10,7 +10,7 @@ mod inbound;
 mod offline_replies;
 mod poll_status;
 mod reconcile;
-mod registration;
+mod register_capabilities;
 mod send;
 mod settle;
 mod status_report;

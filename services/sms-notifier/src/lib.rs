@@ -12,16 +12,16 @@
 
 mod application;
 mod background;
+mod concurrency_slots;
 pub mod consumer;
+pub mod decode_event;
 mod dispatcher;
 pub mod engine;
-pub mod events;
 pub mod fault_injection;
 mod inbound_sms;
 mod mms;
 pub mod providers;
 mod routes;
-mod slots;
 mod standalone;
 
 pub use application::Application;

@@ -13,7 +13,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::delivery::{DRY_RUN, Delivery, Lookup, SendOutcome, TWILIO};
-use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;

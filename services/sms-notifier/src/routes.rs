@@ -1,8 +1,8 @@
-mod auth;
 mod call_keypress;
 mod call_status;
 mod inbound;
-mod status;
+mod message_status;
+mod verify_signature;
 
 use std::error::Error;
 use std::sync::Arc;
@@ -36,7 +36,7 @@ pub(crate) struct AppState {
 ))]
 struct Document;
 
-deskbell_http::documented_routes!(status, inbound, call_keypress, call_status);
+deskbell_http::documented_routes!(message_status, inbound, call_keypress, call_status);
 
 pub(crate) fn document() -> utoipa::openapi::OpenApi {
     Document::openapi().merge_from(Operations::openapi())

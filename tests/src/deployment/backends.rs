@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use deskbell_testkit::{TestDatabase, TestVhost, shared};
+use deskbell_testkit::{TestDatabase, TestVhost, shared_servers};
 
 use crate::{Mode, Setup};
 
@@ -20,8 +20,8 @@ impl Backends {
             let database_url = format!("sqlite://{}", folder.join("deskbell.sqlite").display());
             return Self { database_url, amqp_url: "memory:".to_owned(), _database: None, _vhost: None };
         }
-        let database = setup.database_url.is_none().then(shared::database);
-        let vhost = setup.amqp_url.is_none().then(shared::vhost);
+        let database = setup.database_url.is_none().then(shared_servers::database);
+        let vhost = setup.amqp_url.is_none().then(shared_servers::vhost);
         let own_database = database.as_ref().map(|database| database.url().to_owned());
         let own_vhost = vhost.as_ref().map(TestVhost::url);
         Self {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_e2e::{Deployment, Load, Mode};
-use deskbell_testkit::{RabbitServer, shared};
+use deskbell_testkit::{RabbitServer, shared_servers};
 
 use crate::{MESSAGES_BETWEEN_KILLS, chaos_setup, is_long, start, start_load_with, stop_and_verify};
 
@@ -13,7 +13,7 @@ const VISITORS: usize = 3;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn notices_survive_broker_crash_outage_and_data_loss() {
     let mut broker = RabbitServer::start().expect("RabbitMQ starts");
-    let database = shared::database();
+    let database = shared_servers::database();
     let setup = chaos_setup().with_servers(database.url(), &broker.url());
     let deskbell = start(Mode::Services, setup).await;
 

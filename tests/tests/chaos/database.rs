@@ -1,7 +1,7 @@
 //! PostgreSQL is killed under load.
 
 use deskbell_e2e::Mode;
-use deskbell_testkit::{PostgresServer, shared};
+use deskbell_testkit::{PostgresServer, shared_servers};
 
 use crate::{MESSAGES_BETWEEN_KILLS, chaos_setup, kill_count, start, start_load, stop_and_verify};
 
@@ -9,7 +9,7 @@ use crate::{MESSAGES_BETWEEN_KILLS, chaos_setup, kill_count, start, start_load, 
 async fn acknowledged_messages_survive_postgres_crash() {
     let mut server = PostgresServer::start().expect("PostgreSQL starts");
     let database = server.create_database("deskbell").expect("database is created");
-    let vhost = shared::vhost();
+    let vhost = shared_servers::vhost();
     let setup = chaos_setup().with_servers(database.url(), &vhost.url());
     let deskbell = start(Mode::Services, setup).await;
     let load = start_load(&deskbell);

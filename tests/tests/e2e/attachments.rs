@@ -6,7 +6,7 @@ use std::time::Duration;
 use deskbell_e2e::{
     Chat, ChatLink, Deployment, FirstMessage, Mode, OWNER, SOON, Service, Setup, e2e_tests, eventually,
 };
-use deskbell_testkit::{PHOTO_LOCATION, S3Server, TcpProxy, photo, shared, wait_until};
+use deskbell_testkit::{PHOTO_LOCATION, S3Server, TcpProxy, photo, shared_servers, wait_until};
 use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;
@@ -229,7 +229,7 @@ async fn backup_and_move_include_files() {
     assert!(!deskbell.run(&["restore", "copy"]).unwrap().contains("Missing attachments"));
     assert_eq!(deskbell.files().len(), 2, "restore removes the newer photo");
 
-    let target = shared::database();
+    let target = shared_servers::database();
     let message = deskbell.run(&["move", "--to", target.url()]).unwrap();
     deskbell.use_database(target.url());
     assert!(deskbell.run(&["doctor"]).unwrap_err().contains("attachments, but file storage isn't set up"));

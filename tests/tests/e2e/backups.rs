@@ -7,7 +7,7 @@ use std::path::Path;
 use deskbell_e2e::{
     Database, Deployment, EVENTUALLY, FirstMessage, Load, Mode, OWNER, SOON, Service, Setup, eventually,
 };
-use deskbell_testkit::{postgres_program, shared};
+use deskbell_testkit::{postgres_program, shared_servers};
 use serde_json::Value;
 use uuid::Uuid;
 
@@ -77,7 +77,8 @@ async fn backup_taken_under_load_can_be_restored() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn move_to_postgres_and_backup_preserve_data() {
     let (mut deskbell, load) = start_seeded_with_load().await;
-    let (target, before, owner) = (shared::database(), acknowledged(&deskbell), deskbell.admin().await);
+    let (target, before, owner) =
+        (shared_servers::database(), acknowledged(&deskbell), deskbell.admin().await);
     let move_args = ["move", "--to", target.url()];
     let trial = deskbell.run(&move_args).unwrap();
     assert!(trial.contains("stop Deskbell and run this command again"), "{trial}");
@@ -109,7 +110,7 @@ async fn move_to_postgres_and_backup_preserve_data() {
 
 /// Follows deploy/postgres/README.md.
 async fn back_up_and_restore_postgresql(deskbell: &Deployment, url: &str) {
-    let (before, restored) = (acknowledged(deskbell), shared::database());
+    let (before, restored) = (acknowledged(deskbell), shared_servers::database());
     let hint = deskbell.run(&["backup", "copy"]).expect_err("backup refers to pg_dump");
     let dump = ["--format=custom", "--no-privileges", "--file=deskbell.dump"];
     assert!(hint.contains(&format!("pg_dump {}", dump.join(" "))), "{hint}");

@@ -1,7 +1,7 @@
 use std::process::Output;
 
 use deskbell_e2e::{Deployment, EVENTUALLY, Mode, SOON, Service, Setup, e2e_tests, eventually, is_ready};
-use deskbell_testkit::{TestDatabase, shared};
+use deskbell_testkit::{TestDatabase, shared_servers};
 
 e2e_tests! {
     healthy_deployment_passes,
@@ -42,7 +42,7 @@ async fn failures_include_suggested_fix() {
 #[tokio::test(flavor = "multi_thread")]
 async fn restricted_database_user_gets_skipped_check_note() {
     let deskbell = Deployment::prepare(Mode::Services, Setup::standard()).await;
-    let database = shared::postgres().create_test_database().unwrap();
+    let database = shared_servers::postgres().create_test_database().unwrap();
     let (user, password) = (format!("{}_blind", database.name()), "blind");
     let mut migrate = deskbell.command("deskbell");
     assert!(migrate.arg("migrate").env("DATABASE_URL", database.url()).status().unwrap().success());

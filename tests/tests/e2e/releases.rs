@@ -8,7 +8,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use deskbell_e2e::{Admin, Database, Deployment, FirstMessage, Mode, Service, Setup};
-use deskbell_testkit::shared;
+use deskbell_testkit::shared_servers;
 use serde_json::Value;
 
 use crate::attachments::download;
@@ -154,7 +154,7 @@ async fn released_sqlite_data_upgrades_and_moves_to_postgres() {
         let on_sqlite = assert_api_returns(&deskbell, &release, &stored).await;
         deskbell.stop();
 
-        let target = shared::database();
+        let target = shared_servers::database();
         deskbell.run(&["move", "--to", target.url()]).unwrap();
         deskbell.use_database(target.url());
         deskbell.start_all().await;
@@ -170,7 +170,7 @@ async fn released_sqlite_data_upgrades_and_moves_to_postgres() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn released_postgres_data_upgrades() {
     for release in releases() {
-        let (database, vhost) = (shared::database(), shared::vhost());
+        let (database, vhost) = (shared_servers::database(), shared_servers::vhost());
         database.execute_file(&release.join("postgres.sql")).unwrap();
         let stored = read_tables(&Database::from_url(database.url())).await;
         let mut deskbell = Deployment::prepare(

@@ -4,7 +4,7 @@ use std::process::{Command, ExitStatus};
 use std::time::Duration;
 
 use deskbell_e2e::{BUSINESS, Deployment, FirstMessage, Mode, SOON, Service, Setup};
-use deskbell_testkit::{Process, TestDatabase, free_port, shared};
+use deskbell_testkit::{Process, TestDatabase, free_port, shared_servers};
 use serde_json::Value;
 
 /// `EX_UNAVAILABLE` of `sysexits.h`.
@@ -96,7 +96,7 @@ async fn unreachable_database_fails_startup() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn unmigrated_database_fails_startup() {
-    let empty = shared::database();
+    let empty = shared_servers::database();
     let setup = Setup::standard()
         .with("DATABASE_URL", TestDatabase::url(&empty))
         .with("AMQP_URL", "amqp://127.0.0.1:1");

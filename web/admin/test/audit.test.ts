@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from "vitest";
-import { type AuditEntry, buildNameIndex } from "../src/features/audit/names.ts";
-import { buildRows, matchesFilter } from "../src/features/audit/rows.ts";
+import { buildRows, matchesFilter } from "../src/features/audit/build-rows.ts";
+import { type AuditEntry, buildNameIndex } from "../src/features/audit/resolve-names.ts";
 import { toPlainText } from "../src/features/audit/sentence.ts";
 
 beforeEach(() => void vi.stubGlobal("navigator", { language: "en-GB" }));

@@ -6,7 +6,7 @@ import {
   getSections,
   needsAttention,
   upsertConversation,
-} from "../src/conversations/lists.ts";
+} from "../src/conversations/filter-and-sort.ts";
 
 const at = (minute: number) => `2026-03-01T10:${String(minute).padStart(2, "0")}:00Z`;
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { matchesQuery, splitAtMatch } from "../src/app/go-to/match.ts";
+import { matchesQuery, splitAtMatch } from "../src/app/command-palette/match.ts";
 import { interpolateName } from "../src/conversations/customer-name.ts";
 import { pageName } from "../src/features/inbox/strings.ts";
 import { tomorrowMorning } from "../src/time/calendar.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { describeResend } from "../src/features/notifications/log/format.ts";
-import { formatNoticeTypes } from "../src/features/notifications/recipients/format-types.ts";
+import { formatNoticeTypes } from "../src/features/notifications/recipients/format-notice-types.ts";
 import { parseNotificationsSearch } from "../src/features/notifications/search-params.ts";
 import { deliveryStages } from "../src/features/notifications/send-test/stages.ts";
 import {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { claimResultNotification } from "../src/worker/claim-result.ts";
+import { claimResultNotification } from "../src/worker/claim-result-notification.ts";
 import { parsePush } from "../src/worker/push-payload.ts";
 
 const push = (deskbell: object = {}, notification: object = {}) =>

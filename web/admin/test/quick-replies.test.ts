@@ -5,7 +5,7 @@ import {
   restoreReply,
   upsertReply,
   validateReply,
-} from "../src/features/quick-replies/changes.ts";
+} from "../src/features/quick-replies/list-edits.ts";
 import { nextStep, parseSetupCode, resolveStep } from "../src/features/setup/steps.ts";
 
 const reply = (id: string) => ({ id, title: `Title ${id}`, body: `Body ${id}` });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeGroups } from "../src/features/routing/merge.ts";
+import { mergeGroups } from "../src/features/routing/merge-conflicts.ts";
 import type { Group } from "../src/features/routing/types.ts";
 import { findConflicts, rebaseEdit } from "../src/settings/merge.ts";
 

@@ -1,6 +1,6 @@
 /** Runs axe on each Live Chat state, in light and dark mode, on desktop and mobile. */
 import { expect, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 

@@ -1,6 +1,6 @@
 /** Sending photos and PDFs to a customer. */
 import type { Page } from "@playwright/test";
-import { problem } from "../fake/admin/route.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import {
   chooseFiles,
   dispatchFile,
@@ -10,9 +10,9 @@ import {
   makePhoto,
   PDF,
   send,
-} from "./attachments.ts";
+} from "./attachment-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { noteButton, replyBox } from "./live-chat.ts";
+import { noteButton, replyBox } from "./live-chat-helpers.ts";
 
 const countStoredFiles = (page: Page) =>
   page.evaluate(async () => {

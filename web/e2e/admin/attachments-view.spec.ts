@@ -1,8 +1,15 @@
 /** Photos, PDFs and voice messages that customers have sent. */
-import { orgOf } from "../fake/admin/organization.ts";
-import { dispatchFile, expectLoaded, fileStates, makePhoto, makeSilentWav, PDF } from "./attachments.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
+import {
+  dispatchFile,
+  expectLoaded,
+  fileStates,
+  makePhoto,
+  makeSilentWav,
+  PDF,
+} from "./attachment-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { chooseChatAction, replyBox } from "./live-chat.ts";
+import { chooseChatAction, replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
 test("photo uploads, loads, and is removed without layout shift", async ({ page, server, desk }) => {

@@ -1,4 +1,4 @@
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectNoXss } from "./page-helpers.ts";

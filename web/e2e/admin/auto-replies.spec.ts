@@ -1,6 +1,6 @@
 /** Auto-replies in the chat log and in settings. */
 import { autoRepliesOf } from "../fake/admin/auto-replies.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 

@@ -3,8 +3,8 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
-import { FULL_BROWSER } from "../browser.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
 import { expect, test } from "./fixtures.ts";
 import {
   dumpStorage,

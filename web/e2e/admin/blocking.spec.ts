@@ -1,8 +1,8 @@
 /** Blocking chats and phone numbers. */
 
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { chooseChatAction } from "./live-chat.ts";
+import { chooseChatAction } from "./live-chat-helpers.ts";
 
 test("agent blocks a chat, still sees new messages, and unblocks it", async ({ page, server, desk }) => {
   desk.me.role = "agent";

@@ -1,8 +1,8 @@
 /** Sounds, badges, and browser notifications while the admin panel is open. */
 import type { Page } from "@playwright/test";
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";

@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 
 const saveBar = (page: Page) => page.getByRole("group", { name: "Unsaved changes" });

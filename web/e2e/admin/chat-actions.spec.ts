@@ -1,6 +1,6 @@
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { chatPane, closeAnyway, expect, test } from "./fixtures.ts";
-import { assigneeSection, assignTo, chooseChatAction, replyBox } from "./live-chat.ts";
+import { assigneeSection, assignTo, chooseChatAction, replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 

@@ -1,10 +1,10 @@
 /** Notification deliveries in the chat timeline. */
 import { randomUUID } from "node:crypto";
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { PHONE } from "../host-pages.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 
 test.use(PHONE);
 

@@ -1,10 +1,10 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
-import { ago } from "../fake/admin/desk.ts";
-import { problem } from "../fake/admin/route.ts";
+import { ago } from "../fake/admin/chat-state.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { bubbles, noteButton, replyBox } from "./live-chat.ts";
+import { bubbles, noteButton, replyBox } from "./live-chat-helpers.ts";
 import { expectNoXss } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 

@@ -1,7 +1,7 @@
 /** The customer sidebar and "Remind me". */
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { chooseChatAction, customerPane } from "./live-chat.ts";
+import { chooseChatAction, customerPane } from "./live-chat-helpers.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { seedChats } from "./sample-data.ts";
 

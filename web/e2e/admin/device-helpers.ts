@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { BrowserContext, Page } from "@playwright/test";
 import { button } from "../buttons.ts";
-import type { Desk } from "../fake/admin/desk.ts";
+import type { Desk } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";

@@ -1,6 +1,6 @@
 /** Email to recipients and customers: setup, and labeling that distinguishes it from texts. */
 
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 

@@ -1,10 +1,10 @@
 /** Checks that apply to every page except Live Chat, which has its own tests. */
 import type { Page } from "@playwright/test";
-import { ago, type Desk } from "../fake/admin/desk.ts";
+import { ago, type Desk } from "../fake/admin/chat-state.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
-import { makeInstallation, type Organization, orgOf } from "../fake/admin/organization.ts";
+import { makeInstallation, type Organization, orgOf } from "../fake/admin/organization-state.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
 import { reportOf } from "../fake/admin/reports.ts";
 import { previewOf, previewStep, routingOf } from "../fake/admin/routing.ts";

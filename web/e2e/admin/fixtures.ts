@@ -1,7 +1,7 @@
 /** Admin panel fixtures: a fake admin-api and a logged-in user. Console errors fail the test. */
 
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/desk.ts";
+import type { Desk } from "../fake/admin/chat-state.ts";
 import { FakeAdmin } from "../fake/admin/server.ts";
 import { test as base } from "../fixed-date.ts";
 

@@ -1,8 +1,8 @@
 import type { Route } from "@playwright/test";
-import { ago } from "../fake/admin/desk.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { ago } from "../fake/admin/chat-state.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { assigneeSection, replyBox, search } from "./live-chat.ts";
+import { assigneeSection, replyBox, search } from "./live-chat-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
 const rows = "nav[aria-label$=chats] a";

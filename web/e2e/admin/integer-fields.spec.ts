@@ -1,5 +1,5 @@
 /** Integer fields accept any thousands separator. */
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 
 const CASES = [

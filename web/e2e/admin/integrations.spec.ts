@@ -1,10 +1,10 @@
 /** Integrations, ratings, and transcripts, in settings and in a chat. */
 
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
-import { problem } from "../fake/admin/route.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { chooseChatAction, customerPane } from "./live-chat.ts";
+import { chooseChatAction, customerPane } from "./live-chat-helpers.ts";
 
 test("owner enables ratings and resends a failed transcript email", async ({ page, server, desk }) => {
   const integrations = integrationsOf(desk);

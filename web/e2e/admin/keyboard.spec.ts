@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { assigneeSection } from "./live-chat.ts";
+import { assigneeSection } from "./live-chat-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
 const MAX_TABS = 60;

@@ -1,7 +1,7 @@
 /** Which Mobile Notifications settings save immediately, and which use the save bar. */
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { orgOf } from "../fake/admin/organization.ts";
-import { problem } from "../fake/admin/route.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { expect, test } from "./fixtures.ts";
 
 test("main switch saves immediately, while other changes use the save bar and can be undone", {

@@ -1,7 +1,7 @@
 /** Sending a test notification and tracking its delivery. */
 import type { Page } from "@playwright/test";
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { problem } from "../fake/admin/route.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 

@@ -1,7 +1,7 @@
 /** Mobile Notifications settings: notification types, timing, and cost. */
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { orgOf } from "../fake/admin/organization.ts";
-import { problem } from "../fake/admin/route.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 

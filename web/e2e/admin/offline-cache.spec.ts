@@ -3,9 +3,9 @@ import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
 import { button } from "../buttons.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
-import { chooseFiles, draftAttachments, makePhoto, PDF, send } from "./attachments.ts";
+import { chooseFiles, draftAttachments, makePhoto, PDF, send } from "./attachment-helpers.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { chatRow, replyBox, search } from "./live-chat.ts";
+import { chatRow, replyBox, search } from "./live-chat-helpers.ts";
 import {
   dumpStorage,
   emulateStandaloneDisplay,

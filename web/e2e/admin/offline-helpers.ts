@@ -1,11 +1,11 @@
 /** Helpers for testing offline behavior. */
 import type { BrowserContext, Page } from "@playwright/test";
 import { SEND_LOCK } from "../../admin/src/live/state.ts";
-import type { Desk } from "../fake/admin/desk.ts";
+import type { Desk } from "../fake/admin/chat-state.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
-import { send } from "./attachments.ts";
+import { send } from "./attachment-helpers.ts";
 import { expect } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 
 export const messageBodies = (desk: Desk, id: string) => desk.messagesOf(id).map(({ body }) => body);
 

@@ -1,9 +1,9 @@
 /** Replies written while the admin panel is offline. */
 
 import { button } from "../buttons.ts";
-import { chooseFiles, draftAttachments, fileStates, PDF } from "./attachments.ts";
+import { chooseFiles, draftAttachments, fileStates, PDF } from "./attachment-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { chatRow, replyBox } from "./live-chat.ts";
+import { chatRow, replyBox } from "./live-chat-helpers.ts";
 import {
   dumpStorage,
   messageBodies,

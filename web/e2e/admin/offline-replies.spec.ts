@@ -1,9 +1,9 @@
 /** Replies to customers who have left the website: delivery status and failure handling. */
 
-import { ago, type Desk, type StoredConversation } from "../fake/admin/desk.ts";
+import { ago, type Desk, type StoredConversation } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { chooseChatAction } from "./live-chat.ts";
+import { chooseChatAction } from "./live-chat-helpers.ts";
 
 test.use({ timezoneId: "UTC" });
 

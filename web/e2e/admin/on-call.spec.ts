@@ -2,12 +2,12 @@
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/desk.ts";
+import type { Desk } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
 import { routingOf } from "../fake/admin/routing.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
-import { assignTo, replyBox } from "./live-chat.ts";
+import { assignTo, replyBox } from "./live-chat-helpers.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { seedChats } from "./sample-data.ts";
 

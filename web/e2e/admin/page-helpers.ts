@@ -1,7 +1,7 @@
 /** Helpers shared by the settings page tests. */
 import type { Locator, Page } from "@playwright/test";
 import { COLOR_RULES } from "../accessibility.ts";
-import { isQuickSuite } from "../suite.ts";
+import { isQuickSuite } from "../is-quick-suite.ts";
 import { expect, expectAccessible } from "./fixtures.ts";
 
 export async function expectNoXss(page: Page): Promise<void> {

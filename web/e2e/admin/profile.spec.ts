@@ -1,5 +1,5 @@
 import type { Page } from "@playwright/test";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy, expectNoXss } from "./page-helpers.ts";

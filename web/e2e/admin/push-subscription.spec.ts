@@ -2,11 +2,11 @@
 
 import { randomUUID } from "node:crypto";
 import { devices, type Page } from "@playwright/test";
-import { FULL_BROWSER } from "../browser.ts";
 import { button } from "../buttons.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { generatePublicKey, pushStateOf } from "../fake/admin/push.ts";
 import { deliverPush, expireSubscription } from "../fake-push.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
 import { ANDROID, buildPushPayload, emulateInstalledApp, enablePush, linkNumber } from "./device-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 

@@ -2,7 +2,6 @@
 
 import type { Page } from "@playwright/test";
 import { NOTIFICATION_LOCK } from "../../admin/src/worker/notification-lock.ts";
-import { FULL_BROWSER } from "../browser.ts";
 import { button } from "../buttons.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
@@ -13,9 +12,10 @@ import {
   stubPushManager,
   tapNotification,
 } from "../fake-push.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
 import { ANDROID, buildPushPayload } from "./device-helpers.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 
 test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
 test.beforeEach(({ context }) => stubPushManager(context));

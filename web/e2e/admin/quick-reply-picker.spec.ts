@@ -1,7 +1,7 @@
 /** Inserting quick replies in the composer. */
 import { randomUUID } from "node:crypto";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 
 test("slash search fills in the name, and Enter inserts, then sends", async ({ page, server, desk }) => {
   desk.quickReplies.replies.push({

@@ -1,5 +1,5 @@
 /** The Reports page and its drill-down chat lists. */
-import { ago } from "../fake/admin/desk.ts";
+import { ago } from "../fake/admin/chat-state.ts";
 import { reportOf } from "../fake/admin/reports.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
 

@@ -1,8 +1,8 @@
 /** Checks every page at every width, with sample data, long names, Arabic, and 200% text size. */
 import type { Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/desk.ts";
+import type { Desk } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { requireSetup } from "../fake/admin/setup.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectValidLayout } from "./layout-checks.ts";

@@ -1,10 +1,10 @@
 /** The Routing tab, and how calls appear alongside other deliveries. */
 import { readFile } from "node:fs/promises";
 import { clickButton } from "../buttons.ts";
-import { ago, type Desk } from "../fake/admin/desk.ts";
+import { ago, type Desk } from "../fake/admin/chat-state.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { previewOf, previewStep, routingOf } from "../fake/admin/routing.ts";
 import { expect, test } from "./fixtures.ts";
 

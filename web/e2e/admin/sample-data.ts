@@ -1,6 +1,6 @@
 /** Realistic sample data for tests and screenshots. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "../fake/admin/desk.ts";
+import { ago, type Desk } from "../fake/admin/chat-state.ts";
 
 export function seedChats(desk: Desk): { maria: string; tom: string; jonas: string } {
   const { id, name } = desk.me;

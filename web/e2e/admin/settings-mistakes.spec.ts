@@ -1,6 +1,6 @@
 /** Catching and correcting mistakes in settings. */
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 test("phone number can be corrected during setup", async ({ page, server, desk }) => {

@@ -1,8 +1,8 @@
 /** First-run setup, from the link in the server log to Live Chat. */
 import type { Page } from "@playwright/test";
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { orgOf } from "../fake/admin/organization.ts";
-import { problem } from "../fake/admin/route.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
+import { problem } from "../fake/admin/route-helpers.ts";
 import { requireSetup } from "../fake/admin/setup.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";

@@ -1,4 +1,4 @@
-import { orgOf } from "../fake/admin/organization.ts";
+import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy, expectAccessibleEverywhere } from "./page-helpers.ts";
 

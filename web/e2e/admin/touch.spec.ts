@@ -1,7 +1,7 @@
 /** Live Chat on a touch screen. */
 import type { Page } from "@playwright/test";
 import { expect, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
 const TARGET_PX = 44;

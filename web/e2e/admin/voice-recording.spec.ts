@@ -1,10 +1,10 @@
 /** Voice messages, recorded with Chromium's fake microphone. */
 
 import type { Page } from "@playwright/test";
-import { FULL_BROWSER } from "../browser.ts";
-import { draftAttachments, fileStates, send } from "./attachments.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
+import { draftAttachments, fileStates, send } from "./attachment-helpers.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
-import { replyBox } from "./live-chat.ts";
+import { replyBox } from "./live-chat-helpers.ts";
 
 test.use({ launchOptions: FULL_BROWSER, permissions: ["microphone"] });
 

@@ -1,5 +1,5 @@
 import { noticesOf } from "../fake/admin/notice-state.ts";
-import { makeInstallation, orgOf } from "../fake/admin/organization.ts";
+import { makeInstallation, orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy } from "./page-helpers.ts";
 

@@ -1,6 +1,6 @@
 /** The admin panel against real servers: assignment, search, widget appearance, and offline startup. */
-import { assignTo, noteButton, search } from "../admin/live-chat.ts";
-import { translate } from "../translate.ts";
+import { assignTo, noteButton, search } from "../admin/live-chat-helpers.ts";
+import { translate } from "../fake-translator.ts";
 import { expect, test } from "./harness.ts";
 import {
   collectErrors,

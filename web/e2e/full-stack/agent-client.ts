@@ -1,7 +1,7 @@
 /** A test client that acts as an agent, over HTTP and the admin panel's WebSocket. */
 import { randomUUID } from "node:crypto";
 import { WebSocket } from "ws";
-import { expect } from "../fixtures.ts";
+import { expect } from "../widget-fixtures.ts";
 
 /** A conversation as returned by admin-api. */
 interface ConversationDetails {

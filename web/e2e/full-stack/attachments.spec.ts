@@ -1,10 +1,10 @@
 /** Photos and voice messages between a customer on a poor connection and the team. */
 
 import type { Locator, Page } from "@playwright/test";
-import { FULL_BROWSER } from "../browser.ts";
 import { clickButton } from "../buttons.ts";
-import { Visitor } from "../fixtures.ts";
-import { chooseFiles, makeJpeg, withExif } from "../widget-attachments.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
+import { chooseFiles, makeJpeg, withExif } from "../widget-attachment-helpers.ts";
+import { Visitor } from "../widget-fixtures.ts";
 import { expect, test } from "./harness.ts";
 import {
   collectErrors,

@@ -2,7 +2,7 @@
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
-import { test as base, expect } from "../fixtures.ts";
+import { test as base, expect } from "../widget-fixtures.ts";
 import { AgentClient } from "./agent-client.ts";
 
 interface HarnessConfig {
@@ -27,8 +27,8 @@ export class Harness {
   ) {}
 
   static async start(mode: string, network: NetworkProfile): Promise<Harness> {
-    const program = process.env.DESKBELL_STAGE;
-    if (!program) throw new Error("DESKBELL_STAGE is not set: run these tests with `make test-web`");
+    const program = process.env.DESKBELL_HARNESS;
+    if (!program) throw new Error("DESKBELL_HARNESS is not set: run these tests with `make test-web`");
     const child = spawn(program, [mode, network], { stdio: ["pipe", "pipe", "inherit"] });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
     const { value, done } = await lines.next();

@@ -3,8 +3,8 @@ import { randomUUID } from "node:crypto";
 import type { Browser, BrowserContext, Page } from "@playwright/test";
 import { devices } from "@playwright/test";
 import { expectAccessible } from "../admin/fixtures.ts";
-import { replyBox } from "../admin/live-chat.ts";
-import { Visitor } from "../fixtures.ts";
+import { replyBox } from "../admin/live-chat-helpers.ts";
+import { Visitor } from "../widget-fixtures.ts";
 import { expect, type Harness } from "./harness.ts";
 
 export const SMS_TIMEOUT_MS = 30_000;

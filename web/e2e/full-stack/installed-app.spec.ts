@@ -2,9 +2,8 @@
  * The installed app against real servers. Pushes decrypted by the simulator are relayed to the real service worker.
  */
 
-import { replyBox } from "../admin/live-chat.ts";
+import { replyBox } from "../admin/live-chat-helpers.ts";
 import { emulateStandaloneDisplay, waitForServiceWorker } from "../admin/offline-helpers.ts";
-import { FULL_BROWSER } from "../browser.ts";
 import { button } from "../buttons.ts";
 import {
   deliverPush,
@@ -13,6 +12,7 @@ import {
   stubPushManager,
   tapNotification,
 } from "../fake-push.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
 import { expect, test } from "./harness.ts";
 import {
   collectErrors,

@@ -1,8 +1,8 @@
 /** Owner and agent workflows against real servers, in the admin panel and through SMS links. */
 
 import type { BrowserContext, Page } from "@playwright/test";
-import { assigneeSection, bubbles, replyBox, search } from "../admin/live-chat.ts";
-import { Visitor } from "../fixtures.ts";
+import { assigneeSection, bubbles, replyBox, search } from "../admin/live-chat-helpers.ts";
+import { Visitor } from "../widget-fixtures.ts";
 import { expect, test } from "./harness.ts";
 import {
   addRecipient,

@@ -1,6 +1,6 @@
 /** Reports against real servers. */
 
-import { bubbles } from "../admin/live-chat.ts";
+import { bubbles } from "../admin/live-chat-helpers.ts";
 import { expect, test } from "./harness.ts";
 import { collectErrors, logIn, sendReply, startChat } from "./helpers.ts";
 

@@ -1,7 +1,7 @@
 /** Assertions shared by all React test sites. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, type Visitor } from "../fixtures.ts";
+import { expect, type Visitor } from "../widget-fixtures.ts";
 
 interface Fixtures {
   page: Page;

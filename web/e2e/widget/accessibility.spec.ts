@@ -1,6 +1,6 @@
 import { expectAccessible } from "../accessibility.ts";
-import { expect, test } from "../fixtures.ts";
 import { recordAnnouncements } from "../screen-reader.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 /** Disable animations so color contrast is measured reliably. */
 test.use({ contextOptions: { reducedMotion: "reduce" } });

@@ -1,4 +1,4 @@
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test.beforeEach(async ({ page, server, visitor }) => {
   await page.clock.install();

@@ -1,6 +1,6 @@
 /** Asking for contact details after the first message, and telling the visitor how we'll reply. */
 import { expectAccessible } from "../accessibility.ts";
-import { expect, test, type Visitor } from "../fixtures.ts";
+import { expect, test, type Visitor } from "../widget-fixtures.ts";
 
 const NUMBER = "(415) 555-2671";
 const TEXT_PROMISE = `If you leave, we'll text you at ${NUMBER}.`;

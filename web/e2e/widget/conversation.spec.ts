@@ -1,4 +1,4 @@
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test.beforeEach(({ page, server }) => page.goto(`${server.url}/demo`));
 

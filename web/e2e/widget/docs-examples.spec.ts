@@ -1,7 +1,7 @@
 /** Runs the examples in docs/chat-widget.md exactly as written. */
 import { readFileSync } from "node:fs";
-import { test as base, expect } from "../fixtures.ts";
 import { fakeJwt, plainPage } from "../host-pages.ts";
+import { test as base, expect } from "../widget-fixtures.ts";
 
 const GUIDE = readFileSync(new URL("../../../docs/chat-widget.md", import.meta.url), "utf8");
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 
 test("widget works under a strict CSP with Trusted Types and logs no errors", {

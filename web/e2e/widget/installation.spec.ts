@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Page } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
 import { plainPage } from "../host-pages.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const SCRIPT_HEADERS = { "Content-Type": "text/javascript; charset=utf-8" };
 const LEFT = 'data-position="left"';

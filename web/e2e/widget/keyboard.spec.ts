@@ -1,8 +1,8 @@
 /** Keystrokes stay in the widget, however the host page handles keys and focus. */
 import type { Page } from "@playwright/test";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test, type Visitor } from "../fixtures.ts";
 import { pageWithWidget, serveLibrary } from "../host-pages.ts";
+import { expect, test, type Visitor } from "../widget-fixtures.ts";
 
 const SENTENCE = "yes, noon is fine";
 

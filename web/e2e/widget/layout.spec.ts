@@ -1,6 +1,6 @@
 import type { Locator } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
 import { PHONE } from "../host-pages.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const TARGET_MIN_PX = 44;
 

@@ -1,4 +1,4 @@
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test("loader makes one request and stores nothing before use", { tag: "@quick" }, async ({
   page,

@@ -1,7 +1,7 @@
 /** Numbers keep their digit order in every language, and phone numbers become links. */
 import type { Locator } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
 import { pageWithWidget } from "../host-pages.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const NUMBER = "+1 415 555 0142";
 

@@ -1,7 +1,7 @@
 /** "Was this chat helpful?" and "Email transcript". */
 import { expectAccessible } from "../accessibility.ts";
-import { expect, test } from "../fixtures.ts";
 import { pageWithWidget } from "../host-pages.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const REVIEW_URL = "https://reviews.example/harbor";
 

@@ -3,13 +3,13 @@ import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { FakeChat } from "../fake/chat.ts";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test } from "../fixtures.ts";
 import { expectChatSurvivesNavigation } from "../react/navigation-check.ts";
-import { Shop } from "../react/shop.ts";
+import { Shop } from "../react/test-site.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 /** Uses React's development build, which reports every hydration mismatch. */
 const script = build({
-  entryPoints: [new URL("../react/browser.ts", import.meta.url).pathname],
+  entryPoints: [new URL("../react/client-entry.ts", import.meta.url).pathname],
   bundle: true,
   write: false,
   define: { "process.env.NODE_ENV": '"development"' },

@@ -1,5 +1,4 @@
 import { clickButton } from "../buttons.ts";
-import { expect, test } from "../fixtures.ts";
 import {
   chooseFiles,
   expectPhotoRendered,
@@ -7,7 +6,8 @@ import {
   makeWav,
   openWidget,
   PDF,
-} from "../widget-attachments.ts";
+} from "../widget-attachment-helpers.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test("files appear despite a missed frame and can be removed", async ({ page, server, site, visitor }) => {
   await page.clock.install();

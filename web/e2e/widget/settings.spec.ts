@@ -1,7 +1,7 @@
 import type { Page } from "@playwright/test";
 import { LOCALES } from "../../widget/src/contract.ts";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 /** Opens a page whose script tag has these attributes. */
 async function visit(page: Page, server: FakeServer, attributes: string, lang = "en"): Promise<void> {

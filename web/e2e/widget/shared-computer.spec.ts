@@ -1,6 +1,6 @@
 /** People who share a browser (at home, a library, a front desk) must not see each other's chats. */
 import type { Page } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const call = (page: Page, code: string) => page.evaluate(`deskbell.${code}`);
 

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { expectAccessible } from "../accessibility.ts";
 import { clickButton } from "../buttons.ts";
 import type { FakeServer } from "../fake/server.ts";
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const MESSAGES = ["My sink is leaking", "Tomorrow at ten"] as const;
 

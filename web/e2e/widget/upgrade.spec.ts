@@ -2,9 +2,9 @@
 import { readdir } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { clickButton } from "../buttons.ts";
-import { expect, test } from "../fixtures.ts";
 import { fakeJwt } from "../host-pages.ts";
-import { chooseFiles, PDF } from "../widget-attachments.ts";
+import { chooseFiles, PDF } from "../widget-attachment-helpers.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const CHUNKS = new URL("../../widget/dist/widget/", import.meta.url);
 const OLD_MAIN_BUNDLE = fileURLToPath(new URL("../../widget/legacy/window.min.js", import.meta.url));

@@ -1,6 +1,5 @@
 import { expectAccessible } from "../accessibility.ts";
 import { clickButton } from "../buttons.ts";
-import { expect, test } from "../fixtures.ts";
 import {
   chooseFiles,
   countStoredFiles,
@@ -9,7 +8,8 @@ import {
   openWidget,
   PDF,
   withExif,
-} from "../widget-attachments.ts";
+} from "../widget-attachment-helpers.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test.beforeEach(({ server, site, visitor }) => openWidget({ server, site, visitor }));
 

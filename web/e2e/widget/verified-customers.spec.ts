@@ -1,7 +1,7 @@
 /** Customers whose identity the website verifies with a signed token. */
 import type { Page } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
 import { fakeJwt } from "../host-pages.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const ZOE = { sub: "Zo-10000007", name: "Zoë Müller", email: "family@example.com" };
 

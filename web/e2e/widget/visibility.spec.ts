@@ -1,8 +1,8 @@
 /** The widget stays visible and accessible with any page style or screen. */
 import type { Locator } from "@playwright/test";
-import { expect, test } from "../fixtures.ts";
 import { PHONE, pageWithWidget } from "../host-pages.ts";
 import { recordAnnouncements } from "../screen-reader.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 for (const style of [
   "filter: grayscale(1)",

@@ -1,9 +1,9 @@
 import type { Page } from "@playwright/test";
 import { expectAccessible } from "../accessibility.ts";
-import { FULL_BROWSER } from "../browser.ts";
 import { clickButton } from "../buttons.ts";
-import { expect, test } from "../fixtures.ts";
-import { countStoredFiles, openWidget } from "../widget-attachments.ts";
+import { FULL_BROWSER } from "../launch-options.ts";
+import { countStoredFiles, openWidget } from "../widget-attachment-helpers.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 test.use({
   permissions: ["microphone"],

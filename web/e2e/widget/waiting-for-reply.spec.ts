@@ -1,5 +1,5 @@
 /** Status notices and the emergency number shown while a customer waits for a reply. */
-import { expect, test } from "../fixtures.ts";
+import { expect, test } from "../widget-fixtures.ts";
 
 const PHONE = { text: "(415) 555-0100", uri: "tel:+14155550100" };
 

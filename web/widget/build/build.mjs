@@ -133,7 +133,7 @@ await emit(`widget/extras-${hash}.js`, extras);
 // Older loaders still request this file.
 await emit(
   `widget/near-misses-${hash}.js`,
-  await bundle("src/loader-extras/near-misses.ts", { format: "esm" }),
+  await bundle("src/loader-extras/correct-settings.ts", { format: "esm" }),
 );
 for (const [locale, module] of modules) {
   const file = `widget/words-${locale}-${stringsHash}.js`;

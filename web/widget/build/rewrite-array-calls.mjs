@@ -1,11 +1,11 @@
 // Some host pages patch `Array.prototype` in incompatible ways. This rewrites array method calls in the widget and its
-// dependencies to use the helpers in array-methods.mjs.
+// dependencies to use the helpers in safe-array-methods.mjs.
 import { fileURLToPath } from "node:url";
 import { parse } from "acorn";
 
-const HELPERS_PATH = fileURLToPath(new URL("array-methods.mjs", import.meta.url));
+const HELPERS_PATH = fileURLToPath(new URL("safe-array-methods.mjs", import.meta.url));
 
-/** Methods that array-methods.mjs replaces. No other type in the widget may have a method with these names. */
+/** Methods that safe-array-methods.mjs replaces. No other type in the widget may have a method with these names. */
 const REPLACED = ["filter", "forEach", "map", "push", "some", "shift", "sort"];
 /** Using these fails the build. Omits methods that strings also have, such as `slice` and `includes`. */
 const FORBIDDEN = [

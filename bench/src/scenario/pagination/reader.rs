@@ -6,10 +6,10 @@ use anyhow::{Context as _, Result, ensure};
 use serde_json::Value;
 
 use super::seed::{LONG_CONVERSATION, VISITOR_TOKEN};
-use crate::http::{Connection, get, post_json};
+use crate::http_client::{Connection, get, post_json};
+use crate::latency_stats::Latencies;
 use crate::servers::Sandbox;
 use crate::stack::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, Service, Stack};
-use crate::timing::Latencies;
 
 const PAGE_SIZE: u64 = 50;
 

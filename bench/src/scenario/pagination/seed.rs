@@ -1,7 +1,7 @@
 //! Inserts test data directly: a tenth of all messages in one conversation, the rest spread evenly.
 
 use anyhow::Result;
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_testkit::TestDatabase;
 
 /// Messages in an ordinary conversation.

@@ -7,8 +7,8 @@ use lapin::{Channel, message};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
 
+use super::acknowledge::RabbitDelivery;
 use super::open_connection::OpenConnection;
-use super::settle::RabbitDelivery;
 use super::{Shared, properties};
 use crate::ReceivedEvent;
 use crate::received_event::Settlement;

@@ -141,7 +141,7 @@ async fn bus_opens_without_broker_and_reports_error() {
 
 #[tokio::test]
 async fn wrong_password_is_reported_in_health() {
-    let url = deskbell_testkit::shared::rabbit().url_for("guest", "wrong", "/");
+    let url = deskbell_testkit::shared_servers::rabbit().url_for("guest", "wrong", "/");
     let bus = Bus::open(&settings(url)).unwrap();
     wait_until("an error is reported", WAIT_TIMEOUT, || async { bus.health().last_error.is_some() }).await;
     let reason = bus.health().last_error.unwrap();

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 use deskbell_bus::{Bus, BusSettings, Event, EventConsumer, ReceivedEvent};
-use deskbell_testkit::{TestVhost, shared};
+use deskbell_testkit::{TestVhost, shared_servers};
 use uuid::Uuid;
 
 /// Long enough for a busy machine; only a failing test waits it out.
@@ -23,7 +23,7 @@ impl Backend {
     }
 
     pub async fn rabbit() -> Self {
-        let vhost = shared::vhost();
+        let vhost = shared_servers::vhost();
         Self::open(settings(vhost.url()), Some(vhost)).await
     }
 

@@ -2,7 +2,7 @@
 
 use deskbell_bus::topology::{LIVE_EXCHANGE, LIVE_QUEUE_PREFIX};
 use deskbell_bus::{Hint, Role};
-use deskbell_testkit::{TestVhost, shared, wait_until};
+use deskbell_testkit::{TestVhost, shared_servers, wait_until};
 
 use crate::harness::{WAIT_TIMEOUT, connect, settings, with_timeout};
 
@@ -15,7 +15,7 @@ fn live_queues(vhost: &TestVhost) -> Vec<String> {
 
 #[tokio::test]
 async fn session_ends_when_last_handle_drops() {
-    let vhost = shared::vhost();
+    let vhost = shared_servers::vhost();
     let bus = connect(&settings(vhost.url())).await;
     let other = bus.clone();
     let consumer = bus.events();
@@ -28,7 +28,7 @@ async fn session_ends_when_last_handle_drops() {
 
 #[tokio::test]
 async fn hint_only_process_gets_resync_after_reconnect() {
-    let vhost = shared::vhost();
+    let vhost = shared_servers::vhost();
     let bus = connect(&settings(vhost.url()).with_role(Role::LiveOnly)).await;
     let mut hints = bus.hints();
     bus.send_hint(Hint { topic: "before".into(), body: "{}".into() });

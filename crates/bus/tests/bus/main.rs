@@ -2,8 +2,8 @@
 
 mod broker_failures;
 mod contract;
-mod deployment;
 mod harness;
 mod lifecycle;
-mod routing;
+mod rabbitmq_definitions;
 mod tls;
+mod unroutable_events;

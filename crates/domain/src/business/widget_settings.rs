@@ -6,7 +6,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 use url::Url;
 
-use super::page_pattern::PagePattern;
+use super::hidden_pages::PagePattern;
 use crate::phone::{Country, extract_number};
 
 pub const ORIGINS_MAX: usize = 50;

@@ -1,16 +1,16 @@
 //! Attachments: photos, PDFs, and voice messages. A message declares its files and is stored immediately; the
 //! uploads follow.
 
-mod label;
 mod signed_url;
 #[cfg(test)]
 mod tests;
+mod text_label;
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::body::single_line;
+use super::message_input::single_line;
 use crate::FileId;
 
 pub use signed_url::{FileState, FileUrlSigner, FileView, Grant, GrantError};

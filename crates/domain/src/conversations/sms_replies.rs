@@ -13,20 +13,20 @@
 //! - Reactions such as "Liked …" are ignored. To avoid auto-responder loops, the question isn't repeated to
 //!   automatic replies, and "no recent chat" is sent at most once in two hours.
 
-mod auto_generated;
-mod choices;
-mod context;
-mod label;
-mod names;
+mod customer_labels;
+mod forwarding_rule;
+mod name_matching;
+mod parse_choice;
+mod phone_auto_replies;
 mod reactions;
 mod router;
 
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
-pub use auto_generated::is_automatic;
-pub use context::{Activity, ActivityKind, ReplyContext};
-pub use label::{common_prefix_len, label, quote_excerpt};
+pub use customer_labels::{common_prefix_len, label, quote_excerpt};
+pub use forwarding_rule::{Activity, ActivityKind, ReplyContext};
+pub use phone_auto_replies::is_automatic;
 pub use router::ReplyRouter;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -42,10 +42,10 @@ pub enum ReplyContent<'a> {
 
 pub fn parse<'a>(body: &'a str, business_name: &str) -> ReplyContent<'a> {
     let text = body.trim();
-    if text.is_empty() || auto_generated::should_ignore(text, business_name) {
+    if text.is_empty() || phone_auto_replies::should_ignore(text, business_name) {
         return ReplyContent::Empty;
     }
-    choices::parse_lone_digit(text)
+    parse_choice::parse_lone_digit(text)
         .map_or(ReplyContent::Text(text), |number| ReplyContent::Number(number, text))
 }
 
@@ -89,7 +89,7 @@ impl NotifiedChat {
 
     /// Whether the customer's name would look the same as `name` in a text.
     pub fn has_same_label(&self, name: &str) -> bool {
-        self.name.as_deref().is_some_and(|own| label::is_same(own, name))
+        self.name.as_deref().is_some_and(|own| customer_labels::is_same(own, name))
     }
 }
 

@@ -10,11 +10,11 @@
 //! time or only asks a question (see `false_positives`). Neither applies to custom phrases.
 
 mod arabic;
-mod defaults;
+mod default_keywords;
 mod false_positives;
-mod language;
-mod rule;
-mod situations;
+mod grammar;
+mod implied_emergencies;
+mod keyword_rule;
 mod spelling;
 mod synonyms;
 
@@ -28,8 +28,8 @@ use aho_corasick::AhoCorasick;
 use serde::{Deserialize, Serialize};
 
 use crate::text::simplify::{simplify, simplify_phrase};
-use language::fold_digraphs;
-use rule::{Clauses, Rule};
+use grammar::fold_digraphs;
+use keyword_rule::{Clauses, Rule};
 
 pub const LANGUAGES_MAX: usize = 32;
 /// Across all languages.
@@ -86,7 +86,8 @@ impl UrgentKeywords {
             return Err(UrgentKeywordsError::TooManyKeywords);
         }
         for (language, words) in &by_language {
-            crate::conversations::body::Locale::parse(language).map_err(|_| UrgentKeywordsError::Language)?;
+            crate::conversations::message_input::Locale::parse(language)
+                .map_err(|_| UrgentKeywordsError::Language)?;
             if let Some(word) = words.iter().find(|word| !is_valid_keyword(word)) {
                 return Err(UrgentKeywordsError::InvalidKeyword {
                     language: language.clone(),
@@ -117,7 +118,7 @@ impl UrgentKeywords {
 
 /// Whether the text reports gas, carbon monoxide, or fire. Always uses the built-in phrases.
 pub fn is_hazard(text: &str) -> bool {
-    DEFAULT.matcher().find(text, defaults::is_hazard).is_some()
+    DEFAULT.matcher().find(text, default_keywords::is_hazard).is_some()
 }
 
 /// Detects the language of a hazard report, since an SMS has no locale. Tries `preferred` first, then
@@ -126,7 +127,7 @@ pub fn hazard_language(text: &str, preferred: &str) -> Option<&'static str> {
     let mut lists: Vec<_> = DEFAULT.by_language().iter().collect();
     lists.sort_by_key(|(language, _)| (!preferred.starts_with(*language), *language != "en"));
     lists.into_iter().find_map(|(language, words)| {
-        let accepts = |word: &str| defaults::is_hazard(word) && words.iter().any(|own| own == word);
+        let accepts = |word: &str| default_keywords::is_hazard(word) && words.iter().any(|own| own == word);
         DEFAULT.matcher().find(text, accepts).map(|_| language.as_str())
     })
 }
@@ -185,7 +186,7 @@ impl Matcher {
         let mut candidates = self.rules.iter().filter(passes_prefilter).filter(|rule| accepts(rule));
         let can_wait = |candidate: &Candidate| {
             candidate.rule.is_built_in()
-                && false_positives::can_wait(&simplified, defaults::is_hazard(&candidate.word))
+                && false_positives::can_wait(&simplified, default_keywords::is_hazard(&candidate.word))
         };
         candidates
             .find(|candidate| candidate.rule.matches(&parts, &simplified) && !can_wait(candidate))
@@ -195,7 +196,7 @@ impl Matcher {
 
 /// Shared, because every read of the settings uses it.
 static DEFAULT: LazyLock<UrgentKeywords> = LazyLock::new(|| {
-    UrgentKeywords::new(defaults::by_language()).expect("the built-in lists are well-formed")
+    UrgentKeywords::new(default_keywords::by_language()).expect("the built-in lists are well-formed")
 });
 
 impl Default for UrgentKeywords {

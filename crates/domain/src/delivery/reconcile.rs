@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::outcome::ambiguous;
+use super::send_outcome::ambiguous;
 use super::{
     DeliveryPolicy, DeliveryReason, DeliveryState, Progress, Resend, StatusReport, Transition, after_status,
 };

@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::phone::{Country, PhoneNumber};
-use crate::text::input::is_invisible;
+use crate::text::clean_input::is_invisible;
 
 /// Tells Excel that the file is UTF-8.
 const BYTE_ORDER_MARK: char = '\u{feff}';

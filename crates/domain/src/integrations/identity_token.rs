@@ -7,7 +7,7 @@ use serde_json::Value;
 use sha2::Sha256;
 
 use super::secrets::Secrets;
-use crate::conversations::body::{ContactEmail, ContactPhone, CustomerName};
+use crate::conversations::message_input::{ContactEmail, ContactPhone, CustomerName};
 use crate::time::Timestamp;
 
 const TOKEN_MAX: usize = 4_096;

@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use crate::business::clock::BusinessClock;
-use crate::conversations::body::preview;
-use crate::notices::templates::customer::language;
-use crate::sms::unlink::unlink;
+use crate::business::local_time::BusinessClock;
+use crate::conversations::message_input::preview;
+use crate::notices::templates::offline_reply::language;
+use crate::sms::disable_links::unlink;
 use crate::time::Timestamp;
 
 /// Limits customers' ability to email arbitrary text to strangers in the business's name. Allows one retry

@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
 use super::secrets::Secrets;
-use crate::conversations::body::preview;
+use crate::conversations::message_input::preview;
 use crate::ids::{OutboundJobId, WebhookId};
-use crate::sms::unlink::unlink;
+use crate::sms::disable_links::unlink;
 use crate::time::Timestamp;
 
 pub const WEBHOOKS_MAX: i64 = 10;

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use crate::conversations::sms_replies::quote_excerpt;
 use crate::delivery::DeliveryReason;
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::{ChatChanges, recheck};
+use crate::notices::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;

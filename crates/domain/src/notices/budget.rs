@@ -9,7 +9,7 @@
 
 use std::time::Duration;
 
-use crate::business::clock::LocalDay;
+use crate::business::local_time::LocalDay;
 use crate::time::Timestamp;
 
 /// How far a fast sender may run ahead of its rate.

@@ -8,11 +8,11 @@
 
 use std::time::Duration;
 
-use crate::business::clock::BusinessClock;
+use crate::business::local_time::BusinessClock;
 use crate::conversations::sms_replies::label;
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
-use crate::notices::network::{NetworkHash, UrgentQuotaUsage};
+use crate::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
+use crate::notices::template_facts::NoticeFacts;
 use crate::text::simplify::simplify_phrase;
 use crate::time::Timestamp;
 

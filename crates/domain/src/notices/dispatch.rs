@@ -4,21 +4,21 @@
 //! lock.
 
 mod bundle;
-mod first_urgent;
 mod recent_texts;
 mod recheck;
+mod urgent_reserve;
 
 pub use bundle::{Bundle, can_be_bundled};
-pub use first_urgent::FirstUrgentChats;
 pub use recent_texts::RecentTexts;
 pub use recheck::{LatestNotices, RecheckContext, is_fresh};
+pub use urgent_reserve::FirstUrgentChats;
 
 use std::collections::HashSet;
 use std::time::Duration;
 
 use super::budget::{Admission, CapWarning, EMAILS_PER_DAY, SenderBudget, SpendRules};
 use super::bundling::{BundleSummary, FloodRules};
-use super::calls::RecentCalls;
+use super::call_limits::RecentCalls;
 use crate::delivery::{
     Channel, Delivery, DeliveryPolicy, DeliveryReason, NewAttempt, NewDelivery, Transition, begin_attempt,
     cancel_obsolete, fail_if_expired, hold_back, postpone, suppress,

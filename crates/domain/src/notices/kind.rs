@@ -6,9 +6,9 @@ use std::str::FromStr;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::bundling::FloodLane;
-use super::facts::NoticeFacts;
+use super::template_facts::NoticeFacts;
 use crate::delivery::DeliveryReason;
-use crate::names::NameError;
+use crate::enum_names::NameError;
 use crate::notices::budget::Reserve;
 
 /// A notification type that can be turned on or off for the whole business or per recipient.

@@ -4,14 +4,14 @@ mod system_notices;
 
 use std::time::Duration;
 
-use super::channels::plan_all_channels;
+use super::channel_plan::plan_all_channels;
 use super::recipients::{Disposition, Notice, RecipientPlan, plan};
 use crate::conversations::Via;
 use crate::delivery::{CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NewDelivery};
 use crate::ids::{ConversationId, EventId};
 use crate::notices::bundling::BATCH_DELAY;
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
+use crate::notices::template_facts::NoticeFacts;
 use crate::offline_replies::{Destination, OfflineReplyPolicy, UndeliveredReply};
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;

@@ -9,8 +9,8 @@
 //!
 //! Texts to customers have separate quiet hours; see `offline_replies`.
 
-use super::facts::NoticeFacts;
 use super::kind::{NoticeKind, NoticeType};
+use super::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;

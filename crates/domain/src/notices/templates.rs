@@ -7,8 +7,8 @@
 //! [`OtherScripts::Named`] the text is just "New chat in Arabic" and the link, in one segment.
 
 mod call;
-pub(crate) mod customer;
 mod email;
+pub(crate) mod offline_reply;
 mod push;
 
 use std::borrow::Cow;
@@ -19,18 +19,18 @@ use unicode_segmentation::UnicodeSegmentation as _;
 
 use super::bundling::BundleSummary;
 use super::kind::Headline;
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::notices::kind::NoticeType;
+use crate::notices::template_facts::NoticeFacts;
 use crate::sms::bidi::{LEFT_TO_RIGHT, is_right_to_left, isolate_rtl_names};
+use crate::sms::disable_links::{is_email, unlink};
 use crate::sms::segments::{Encoding, GSM7_PART, GSM7_SINGLE};
 use crate::sms::transliterate::{non_latin_script_name, normalize_line, to_gsm7};
-use crate::sms::unlink::{is_email, unlink};
 use crate::sms::{count, gsm7};
 
 pub use call::CallScript;
-pub use customer::{CustomerText, REPLY_CHARS_MAX, fits_in_text, receipt, safety_text};
 pub use email::EmailText;
+pub use offline_reply::{CustomerText, REPLY_CHARS_MAX, fits_in_text, receipt, safety_text};
 pub use push::PushText;
 
 const ELLIPSIS: &str = "...";

@@ -1,7 +1,7 @@
 //! Turns a customer's SMS into a message.
 
-use crate::conversations::body::MessageBody;
 use crate::conversations::files::Attachments;
+use crate::conversations::message_input::MessageBody;
 use crate::phone::PhoneNumber;
 
 /// Goes before the message, so that staff see it even in a shortened notification.

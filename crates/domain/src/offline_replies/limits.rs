@@ -3,7 +3,7 @@
 use std::collections::HashSet;
 use std::time::Duration;
 
-use crate::conversations::body::is_same_mailbox;
+use crate::conversations::message_input::is_same_mailbox;
 use crate::delivery::DeliveryReason;
 use crate::notices::budget::EMAILS_PER_DAY;
 use crate::settings::NotificationSettings;

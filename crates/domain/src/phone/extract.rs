@@ -6,7 +6,7 @@ use phonenumber::Mode;
 use phonenumber::metadata::{DATABASE, Descriptor};
 
 use super::{Country, E164_MAX_DIGITS, parse_with_default};
-use crate::text::input::normalize_digits;
+use crate::text::clean_input::normalize_digits;
 
 /// The digit count required to dial a number that matches no numbering plan.
 const DIALABLE_DIGITS: RangeInclusive<usize> = 5..=E164_MAX_DIGITS + 3;

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::on_call::RotationSettings;
 use super::{InvalidRouting, require};
-use crate::business::page_pattern::PagePattern;
+use crate::business::hidden_pages::PagePattern;
 use crate::conversations::urgency::UrgentKeywords;
 use crate::ids::{GroupId, RecipientId};
 use crate::team::recipient::Recipient;

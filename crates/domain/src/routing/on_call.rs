@@ -7,7 +7,7 @@ use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize, Serializer};
 
 use super::Group;
-use crate::business::clock::{BusinessClock, LocalDay};
+use crate::business::local_time::{BusinessClock, LocalDay};
 use crate::ids::RecipientId;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;

@@ -7,7 +7,7 @@ use std::fmt;
 use rand::CryptoRng;
 use sha2::{Digest, Sha256};
 
-use crate::team::token::{TokenError, TokenHash};
+use crate::team::bearer_token::{TokenError, TokenHash};
 
 /// The number of codes per user.
 pub const RECOVERY_CODES: usize = 10;

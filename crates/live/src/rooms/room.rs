@@ -3,7 +3,7 @@ use std::sync::Arc;
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::live::LiveView;
+use deskbell_store::model::widget_state::LiveView;
 
 use super::{ConversationState, FrameEncoder, RoomEvent};
 use crate::frame::Frame;

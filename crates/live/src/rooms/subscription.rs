@@ -2,7 +2,7 @@ use std::sync::Arc;
 
 use deskbell_domain::ConversationId;
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::live::LiveView;
+use deskbell_store::model::widget_state::LiveView;
 
 use super::{ConversationState, RoomEvent, Rooms};
 use crate::frame::Frame;

@@ -6,7 +6,7 @@ use std::task::{Context, Waker};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, Timestamp};
 use deskbell_store::model::conversation::Message;
-use deskbell_store::model::live::LiveView;
+use deskbell_store::model::widget_state::LiveView;
 use proptest::prelude::*;
 use tokio::sync::mpsc;
 use uuid::Uuid;

@@ -42,7 +42,10 @@ fn mailbox(text: &str) -> Option<Mailbox> {
     let (name, address) = text.rsplit_once('<').unwrap_or(("", text));
     let name =
         Some(name.trim().trim_matches('"').replace(char::is_control, " ")).filter(|name| !name.is_empty());
-    Some(Mailbox::new(name, deskbell_domain::conversations::body::normalize_email(address)?.parse().ok()?))
+    Some(Mailbox::new(
+        name,
+        deskbell_domain::conversations::message_input::normalize_email(address)?.parse().ok()?,
+    ))
 }
 
 fn server<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Server>, D::Error> {

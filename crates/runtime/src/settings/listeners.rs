@@ -9,9 +9,9 @@ use ipnet::IpNet;
 use serde::Deserialize;
 use url::Url;
 
+use super::deserializers;
 use super::layers::Layers;
 use super::validation::{Section, Validator};
-use super::values;
 
 /// The header in which a trusted proxy names the client.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -39,10 +39,10 @@ impl FromStr for ForwardedHeader {
 #[serde(deny_unknown_fields)]
 pub struct HttpSettings {
     /// Addresses and networks of proxies trusted to report the client's address. Empty trusts none.
-    #[serde(deserialize_with = "values::networks")]
+    #[serde(deserialize_with = "deserializers::networks")]
     pub trusted_proxies: Vec<IpNet>,
     /// The header those proxies write: `x-forwarded-for` or `forwarded`. The other is client-controlled and ignored.
-    #[serde(deserialize_with = "values::parsed")]
+    #[serde(deserialize_with = "deserializers::parsed")]
     pub forwarded_header: ForwardedHeader,
     /// Largest JSON body that is read.
     pub body_limit_bytes: usize,
@@ -80,13 +80,13 @@ impl Section for HttpSettings {
 #[serde(deny_unknown_fields)]
 pub struct PublicSettings {
     /// The chat API's URL for customers.
-    #[serde(deserialize_with = "values::url")]
+    #[serde(deserialize_with = "deserializers::url")]
     pub chat_url: Url,
     /// The admin panel's URL, and the base of the link in each SMS.
-    #[serde(deserialize_with = "values::url")]
+    #[serde(deserialize_with = "deserializers::url")]
     pub admin_url: Url,
     /// The URL for Twilio's callbacks. If unset, Twilio is polled for message status.
-    #[serde(default, deserialize_with = "values::optional_url")]
+    #[serde(default, deserialize_with = "deserializers::optional_url")]
     pub notifier_url: Option<Url>,
 }
 
@@ -141,13 +141,13 @@ impl Section for PublicSettings {
 #[serde(deny_unknown_fields)]
 pub struct ChatApiSettings {
     /// Port 0 picks a free one.
-    #[serde(deserialize_with = "values::socket")]
+    #[serde(deserialize_with = "deserializers::socket")]
     pub bind: SocketAddr,
     /// HTTP workers; 0 means one per core.
     pub workers: usize,
     /// `https://example.com`, `https://*.example.com` for subdomains, or `*` for all. Empty allows only the API's own
     /// pages and the websites listed in the panel.
-    #[serde(deserialize_with = "values::list")]
+    #[serde(deserialize_with = "deserializers::list")]
     pub allowed_origins: Vec<String>,
     /// New conversations from one address in an hour; 0 sets no limit.
     pub conversations_per_ip_per_hour: u32,
@@ -173,7 +173,7 @@ pub struct ChatApiSettings {
     /// How long the link in a text to a customer is valid.
     pub customer_link_ttl_s: u64,
     /// Whether `/demo` shows a page with the chat on it.
-    #[serde(deserialize_with = "values::parsed")]
+    #[serde(deserialize_with = "deserializers::parsed")]
     pub demo: DemoPage,
 }
 
@@ -246,7 +246,7 @@ impl Section for ChatApiSettings {
 #[serde(deny_unknown_fields)]
 pub struct AdminApiSettings {
     /// Port 0 picks a free one.
-    #[serde(deserialize_with = "values::socket")]
+    #[serde(deserialize_with = "deserializers::socket")]
     pub bind: SocketAddr,
     /// HTTP workers; 0 means one per core.
     pub workers: usize,
@@ -264,7 +264,7 @@ impl Section for AdminApiSettings {
 #[serde(deny_unknown_fields)]
 pub struct MonitoringSettings {
     /// Serves `/metrics` and the detailed `/readyz`; must not be reachable from the internet. Off if unset.
-    #[serde(default, deserialize_with = "values::optional_socket")]
+    #[serde(default, deserialize_with = "deserializers::optional_socket")]
     pub bind: Option<SocketAddr>,
 }
 
@@ -277,7 +277,7 @@ impl Section for MonitoringSettings {
 #[serde(deny_unknown_fields)]
 pub struct SmsNotifierSettings {
     /// Port 0 picks a free one.
-    #[serde(deserialize_with = "values::socket")]
+    #[serde(deserialize_with = "deserializers::socket")]
     pub bind: SocketAddr,
     /// HTTP workers; 0 means one per core.
     pub workers: usize,

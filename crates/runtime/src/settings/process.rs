@@ -3,8 +3,8 @@ use std::time::Duration;
 
 use serde::Deserialize;
 
+use super::deserializers;
 use super::validation::{Section, Validator};
-use super::values;
 
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -55,7 +55,7 @@ impl FromStr for LogFormat {
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct TelemetrySettings {
-    #[serde(deserialize_with = "values::parsed")]
+    #[serde(deserialize_with = "deserializers::parsed")]
     pub format: LogFormat,
     /// A `tracing` filter: `info`, `warn,deskbell_bus=debug`.
     pub filter: String,

@@ -1,9 +1,9 @@
-use deskbell_domain::conversations::body::normalize_email;
+use deskbell_domain::conversations::message_input::normalize_email;
 use serde::Deserialize;
 use url::{Host, Url};
 
 use super::validation::{Section, Validator};
-use super::{Reachability, Settings, values};
+use super::{Reachability, Settings, deserializers};
 
 /// `[push]`: push notifications.
 #[derive(Debug, Clone, Deserialize)]
@@ -12,7 +12,7 @@ pub struct PushSettings {
     enabled: bool,
     contact: Option<String>,
     /// Push services allowed in addition to the browser vendors'.
-    #[serde(deserialize_with = "values::parsed_list")]
+    #[serde(deserialize_with = "deserializers::parsed_list")]
     pub services: Vec<Url>,
 }
 

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use deskbell_domain::phone::{Country, PhoneNumber};
-use deskbell_domain::text::input::normalize_digits;
+use deskbell_domain::text::clean_input::normalize_digits;
 use secrecy::SecretString;
 use url::Url;
 

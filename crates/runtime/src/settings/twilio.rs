@@ -6,8 +6,8 @@ use secrecy::SecretString;
 use serde::Deserialize;
 use url::Url;
 
+use super::deserializers;
 use super::validation::{Section, Validator};
-use super::values;
 
 const SID_LENGTH: usize = 34;
 
@@ -21,7 +21,7 @@ pub struct TwilioSettings {
     /// The SMS sender: a number, a short code, or the business's name. See [`SmsSender`](super::SmsSender).
     pub phone_number: Option<String>,
     /// Additional numbers, so that each chat gets its own thread on a recipient's phone.
-    #[serde(deserialize_with = "values::list")]
+    #[serde(deserialize_with = "deserializers::list")]
     pub chat_numbers: Vec<String>,
     /// The caller ID, if different from `phone_number`.
     pub call_number: Option<String>,
@@ -31,7 +31,7 @@ pub struct TwilioSettings {
     pub api_key_sid: Option<String>,
     pub api_key_secret: Option<SecretString>,
     /// Overridden to use a mock.
-    #[serde(deserialize_with = "values::url")]
+    #[serde(deserialize_with = "deserializers::url")]
     pub api_base_url: Url,
     /// For a whole request. Must be shorter than `notifier.lease_ms`.
     pub request_timeout_ms: u64,

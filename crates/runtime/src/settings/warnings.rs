@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::layers::Misspelling;
-use super::reachability::Reachability;
+use super::url_reachability::Reachability;
 use super::{Settings, SmsProviderSettings, SmsSender};
 
 /// Displays as two sentences for the log.

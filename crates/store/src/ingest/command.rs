@@ -6,7 +6,7 @@ use deskbell_domain::conversations::auto_replies;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::reminders::{should_raise_urgent, stays_urgent};
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
 use diesel::prelude::*;
 

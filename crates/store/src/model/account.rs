@@ -1,11 +1,11 @@
 //! Users' sign-in status, sessions and edits, and first-run setup.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Timestamp, UserId};
 
-use super::admin::AuditEntry;
+use super::settings_and_audit::AuditEntry;
 use super::user::User;
-use crate::model::admin::SettingsChange;
+use crate::model::settings_and_audit::SettingsChange;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SignInStatus {

@@ -1,7 +1,7 @@
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, Via};
-use deskbell_domain::notices::network::NetworkQuota;
+use deskbell_domain::notices::network_hash::NetworkQuota;
 use deskbell_domain::notices::reminders::extra_messages::ExtraMessagesCheck;
 use deskbell_domain::notices::reminders::stays_urgent;
 use deskbell_domain::reports::ReportFilter;

@@ -1,6 +1,6 @@
 //! TOTP and passkeys.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::prelude::*;
 use serde_json::Value;

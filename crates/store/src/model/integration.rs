@@ -4,7 +4,7 @@ use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ApiTokenId, ConversationId, OutboundJobId, Timestamp, UserId, WebhookId};
 use diesel::prelude::*;
 
-use super::admin::AuditEntry;
+use super::settings_and_audit::AuditEntry;
 use crate::schema::{api_tokens, conversation_extras, outgoing};
 
 /// Optional data that most conversations don't have.

@@ -1,11 +1,11 @@
 //! Invitations and password resets.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::prelude::*;
 
-use super::admin::AuditEntry;
+use super::settings_and_audit::AuditEntry;
 use super::user::User;
 use crate::schema::invitations;
 

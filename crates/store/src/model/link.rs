@@ -2,7 +2,7 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
-use super::admin::AuditEntry;
+use super::settings_and_audit::AuditEntry;
 use crate::schema::{links, opened_chats};
 
 /// A link that opens one conversation for one recipient.

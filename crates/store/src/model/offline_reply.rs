@@ -7,8 +7,8 @@ use deskbell_domain::notices::planner::Planner;
 use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::prelude::*;
 

@@ -1,4 +1,4 @@
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_domain::team::recipient::Recipient;
 
 /// The data needed to send a recipient a push notification.

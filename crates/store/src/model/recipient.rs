@@ -9,7 +9,7 @@ use diesel::prelude::*;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 
-use super::admin::AuditEntry;
+use super::settings_and_audit::AuditEntry;
 use crate::schema::{absences, push_devices, recipients};
 use crate::sql::SqlJson;
 

@@ -7,9 +7,9 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 
-use super::admin::AuditEntry;
 use super::conversation::{Assignee, Conversation, Message};
 use super::event::OutboxEvent;
+use super::settings_and_audit::AuditEntry;
 use crate::schema::sms_answers;
 
 #[derive(Clone, Debug)]

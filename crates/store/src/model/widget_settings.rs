@@ -3,7 +3,7 @@ use deskbell_domain::business::widget_settings::{WebOrigin, WidgetSettings};
 use diesel::prelude::*;
 
 use super::event::OutboxEvent;
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::installations;
 
 /// Widget settings plus the business name, which is stored in the notification settings.

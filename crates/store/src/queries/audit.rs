@@ -6,7 +6,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::audit;
 use crate::sql::SqlJson;
 

@@ -17,12 +17,12 @@ use super::business::settings;
 use super::integrations::{enqueue, webhooks};
 use super::team::recipients;
 use super::{Conn, PipelinedConn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::bulk_rows::{DeliveryInsert, InboxInsert, OutboxInsert};
-use crate::model::claim::{PlanEvent, RecordedEvent, plan_events};
+use crate::model::delivery_claim::{PlanEvent, RecordedEvent, plan_events};
 use crate::model::event::{DeadLetter, OutboxEvent};
-use crate::prepared::Prepared;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
+use crate::statement_cache::Prepared;
 
 pub(crate) use super::mark_published;
 

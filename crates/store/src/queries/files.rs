@@ -16,9 +16,9 @@ use diesel_async::RunQueryDsl;
 
 use super::conversations::conversation;
 use super::{Conn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, FileRow, FileUsage, MessageFile};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{files, messages};
 use crate::sql::BigInt;
 

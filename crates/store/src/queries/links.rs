@@ -1,4 +1,4 @@
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
@@ -8,8 +8,8 @@ use diesel_async::RunQueryDsl;
 use super::notices::chat_numbers;
 use super::team::recipients;
 use super::{Conn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::link::{DescribeLinkOpened, Link, OpenLinkOutcome, OpenedChat};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{link_chats, links, opened_chats};
 
 pub(crate) async fn peek_link(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {

@@ -2,23 +2,23 @@
 
 use super::*;
 
-mod activity;
 pub(crate) mod budgets;
 pub(crate) mod calls;
 pub(crate) mod chat_numbers;
 pub(crate) mod claim;
+mod claim_by_phone;
 pub(crate) mod deliveries;
 pub(crate) mod dispatch_context;
-pub(crate) mod due;
-pub(crate) mod email;
+pub(crate) mod email_deliveries;
 pub(crate) mod enqueue;
-mod forwarding;
+mod forward_reply;
 pub(crate) mod inbound_sms;
-pub(crate) mod known_chats;
+pub(crate) mod lock_due;
 mod missed_notices;
-mod phone_claims;
+pub(crate) mod notified_chats;
+mod recipient_activity;
 pub(crate) mod reschedule;
 pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
+pub(crate) mod status_lookups;
 pub(crate) mod transitions;
-pub(crate) mod unconfirmed;

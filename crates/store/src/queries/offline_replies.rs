@@ -2,12 +2,12 @@
 
 use super::*;
 
+pub(crate) mod automatic_texts;
+pub(crate) mod customer_links;
 pub(crate) mod customer_texts;
-pub(crate) mod privacy;
 pub(crate) mod reachability;
-pub(crate) mod receipts;
 pub(crate) mod send_checks;
 pub(crate) mod suppressions;
 pub(crate) mod undelivered;
 pub(crate) mod unseen_replies;
-pub(crate) mod visitor_keys;
+pub(crate) mod unverified_numbers;

@@ -5,4 +5,4 @@ use super::*;
 pub(crate) mod auto_assignment;
 pub(crate) mod failover;
 pub(crate) mod groups;
-pub(crate) mod on_call;
+pub(crate) mod shift_notices;

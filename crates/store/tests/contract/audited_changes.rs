@@ -4,17 +4,17 @@ use std::time::Duration;
 
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
-use deskbell_domain::team::token::TokenHash;
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use deskbell_store::model::link::OpenLinkOutcome;
 use deskbell_store::{RecipientEditOutcome, SettingsChange};
 use futures_util::future::join_all;
 
-use crate::claims::{claim_due, link_hash};
-use crate::db::Db;
+use crate::delivery_claims::{claim_due, link_hash};
 use crate::fixtures::{NEW_CHAT, create_chat, event, plan_notices, random_hash, recipient, start, user};
+use crate::test_database::Db;
 
 on_both_databases![
     settings_change_writes_audit_entry_and_event,

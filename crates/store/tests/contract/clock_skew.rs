@@ -6,12 +6,12 @@ use deskbell_domain::delivery::{DeliveryReason, SendOutcome};
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::StartConversation;
 
-use crate::claims::{ClaimOptions, SENDER};
-use crate::db::{Db, START};
+use crate::delivery_claims::{ClaimOptions, SENDER};
+use crate::delivery_transitions::send_result;
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, event, expect_created, plan_notices, recipient, start, urgent_append,
 };
-use crate::transitions::send_result;
+use crate::test_database::{Db, START};
 
 on_both_databases![
     clock_correction_does_not_delay_texts,

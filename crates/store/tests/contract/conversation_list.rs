@@ -5,8 +5,8 @@ use deskbell_domain::conversations::ConversationStatus;
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::db::Db;
 use crate::fixtures::{append, create_chat, expect_created, start};
+use crate::test_database::Db;
 
 on_both_databases![
     pagination_has_no_gaps_or_duplicates,

@@ -5,8 +5,8 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_store::model::conversation::Contact;
 use deskbell_store::{SettingsChange, StartConversation, Store};
 
-use crate::db::Db;
 use crate::fixtures::{event, expect_created, start};
+use crate::test_database::Db;
 
 on_both_databases![chats_match_by_email_or_phone, country_change_reindexes_national_numbers,];
 

@@ -2,8 +2,8 @@ use deskbell_domain::{DeadLetterId, EventId};
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::event;
+use crate::test_database::Db;
 
 on_both_databases![
     dead_letter_round_trips,

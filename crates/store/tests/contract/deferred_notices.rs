@@ -7,9 +7,9 @@ use deskbell_domain::delivery::{DeliveryReason, DeliveryState, NewDelivery, Send
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, EventId};
 use deskbell_store::StartConversation;
 use deskbell_store::model::conversation::ConversationChange;
@@ -17,14 +17,14 @@ use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::link::OpenLinkOutcome;
 use serde_json::json;
 
-use crate::claims::{ClaimOptions, SENDER, claim_due, link_hash, stored_delivery};
-use crate::db::Db;
+use crate::delivery_claims::{ClaimOptions, SENDER, claim_due, link_hash, stored_delivery};
+use crate::delivery_transitions::{accepted, apply_change, send_result};
 use crate::fixtures::{
     NEW_CHAT, URGENT_CHAT, create_chat, delivery, plan_deliveries, plan_notices, random_hash, recipient,
     reply,
 };
 use crate::reconcile::not_found;
-use crate::transitions::{accepted, apply_change, send_result};
+use crate::test_database::Db;
 
 on_both_databases![
     notice_is_suppressed_after_reply,

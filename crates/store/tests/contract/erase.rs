@@ -2,21 +2,21 @@
 
 use deskbell_domain::delivery::{NewDelivery, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{DeadLetterId, EventId};
-use deskbell_store::model::claim::NOTIFIER;
+use deskbell_store::model::delivery_claim::NOTIFIER;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
 use deskbell_store::model::link::OpenLinkOutcome;
 use deskbell_store::{ClaimedAttempt, StartConversation};
 
-use crate::claims::{SENDER, claim_due, link_hash, stored_delivery};
-use crate::db::Db;
+use crate::delivery_claims::{SENDER, claim_due, link_hash, stored_delivery};
+use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{
     NEW_CHAT, create_chat, delivery, event, expect_created, plan_deliveries, random_hash, recipient, start,
 };
-use crate::transitions::{accepted, send_result};
+use crate::test_database::Db;
 
 on_both_databases![
     pending_events_are_deleted_and_marked_recorded,

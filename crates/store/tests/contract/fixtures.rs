@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use deskbell_domain::delivery::{DeliveryRecipient, NewDelivery};
-use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{
     ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, RecipientId, UserId,
@@ -18,7 +18,7 @@ use deskbell_store::model::user::User;
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent, StartConversation, Visitor};
 use uuid::Uuid;
 
-use crate::db::Db;
+use crate::test_database::Db;
 
 pub fn random_hash() -> TokenHash {
     let (one, other) = (Uuid::new_v4(), Uuid::new_v4());

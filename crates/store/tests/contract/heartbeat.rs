@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::{PostgresServer, wait_until};
 
-use crate::db::{Db, START};
+use crate::test_database::{Db, START};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 

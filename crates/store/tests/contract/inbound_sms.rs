@@ -7,9 +7,9 @@ use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use deskbell_store::model::sms_reply::InboundSms;
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::recipient;
 use crate::sms_replies::receive_reply;
+use crate::test_database::Db;
 
 on_both_databases![
     delayed_stop_does_not_override_newer_start,

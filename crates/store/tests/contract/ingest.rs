@@ -6,11 +6,11 @@ use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, StartConversation, Visitor};
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::{
     append, create_chat, expect_created, expect_repeated, random_hash, reply, retried_append, retried_start,
     start, urgent_append,
 };
+use crate::test_database::Db;
 
 on_both_databases![
     first_message_creates_waiting_conversation,

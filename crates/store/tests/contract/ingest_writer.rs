@@ -14,11 +14,11 @@ use futures_util::poll;
 use tokio::sync::mpsc;
 use tokio::task::JoinHandle;
 
-use crate::db::Db;
 use crate::fixtures::{
     append, create_chat, expect_created, expect_repeated, pending_event, retried_append, retried_start,
     start, urgent_append,
 };
+use crate::test_database::Db;
 
 on_both_databases![
     concurrent_writes_leave_no_sequence_gaps,

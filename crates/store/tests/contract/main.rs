@@ -1,6 +1,6 @@
 //! Store contract tests for SQLite and PostgreSQL.
 //!
-//! Each test is written once against [`db::Db`] and runs twice, as `name::sqlite` and `name::postgres`, each
+//! Each test is written once against [`test_database::Db`] and runs twice, as `name::sqlite` and `name::postgres`, each
 //! in a fresh database.
 
 #![expect(clippy::unwrap_used, reason = "clippy doesn't recognize these functions as tests")]
@@ -14,12 +14,12 @@ macro_rules! on_both_databases {
         mod $check {
             #[$($test)+]
             async fn sqlite() {
-                Box::pin(super::$check(crate::db::Db::sqlite().await)).await;
+                Box::pin(super::$check(crate::test_database::Db::sqlite().await)).await;
             }
 
             #[$($test)+]
             async fn postgres() {
-                Box::pin(super::$check(crate::db::Db::postgres().await)).await;
+                Box::pin(super::$check(crate::test_database::Db::postgres().await)).await;
             }
         }
     };
@@ -28,42 +28,42 @@ macro_rules! on_both_databases {
     };
 }
 
+mod admin_inbox;
 mod audited_changes;
-mod budget;
-mod cancellation;
-mod chats;
-mod claims;
+mod cancel_after;
+mod canceled_requests;
+mod chat_links;
 mod clock_skew;
+mod consume_events;
 mod conversation_list;
 mod customer_matching;
-mod db;
 mod dead_letters;
 mod deferred_notices;
+mod delivery_claims;
 mod erase;
 mod fixtures;
 mod heartbeat;
 mod inbound_sms;
-mod inbox;
 mod ingest;
-mod links;
-mod live;
 mod network_quotas;
-mod notices;
-mod open;
+mod open_database;
 mod outage;
 mod outbox;
-mod poll_limit;
 mod reconcile;
 mod retention;
 mod roles;
+mod send_budget;
 mod settings_and_audit_log;
+mod staff_actions;
 mod team;
+mod test_database;
+mod widget_state;
 
+mod delivery_transitions;
 mod ingest_writer;
 mod reminders;
 mod schema;
 mod sms_replies;
 mod tls;
-mod transitions;
 mod users;
 mod widget_settings;

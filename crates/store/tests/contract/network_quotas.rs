@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use deskbell_domain::MessageId;
-use deskbell_domain::notices::network::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
+use deskbell_domain::notices::network_hash::{DailySecret, NetworkHash, NetworkQuota, UrgentQuotaUsage};
 use deskbell_store::NewUrgentMark;
 use futures_util::future::join_all;
 
-use crate::db::Db;
+use crate::test_database::Db;
 
 on_both_databases![
     daily_secret_is_shared_and_rotates_daily,

@@ -13,8 +13,8 @@ use futures_util::poll;
 use tokio::runtime::Builder;
 use tokio::sync::mpsc;
 
-use crate::db::{START, query_i64_on_postgres};
 use crate::fixtures::{retried_start, start_with_clock};
+use crate::test_database::{START, query_i64_on_postgres};
 
 const TIMEOUT: Duration = Duration::from_secs(30);
 

@@ -7,8 +7,8 @@ use deskbell_domain::EventId;
 use deskbell_store::model::event::OutboxEvent;
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::event;
+use crate::test_database::Db;
 
 on_both_databases![
     concurrent_claims_do_not_overlap,

@@ -8,10 +8,10 @@ use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_store::{AttemptEnd, DeliveryChange};
 use futures_util::future::join_all;
 
-use crate::claims::{SENDER, TWILIO, claim_due, in_flight, stored_delivery};
-use crate::db::Db;
+use crate::delivery_claims::{SENDER, TWILIO, claim_due, in_flight, stored_delivery};
+use crate::delivery_transitions::{accepted, apply_change, send_result};
 use crate::fixtures::{NEW_CHAT, plan_notices, recipient};
-use crate::transitions::{accepted, apply_change, send_result};
+use crate::test_database::Db;
 
 on_both_databases![
     abandoned_attempt_is_found_after_lease_expires,

@@ -11,8 +11,8 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{AppendMessage, StartConversation, Store};
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::{append, event, expect_created, recipient, reply, start};
+use crate::test_database::Db;
 
 on_both_databases![
     reminder_fires_when_due,

@@ -6,12 +6,12 @@ use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
 use deskbell_testkit::wait_until;
 
-use crate::claims::{SENDER, claim_due};
-use crate::db::Db;
+use crate::delivery_claims::{SENDER, claim_due};
+use crate::delivery_transitions::accepted;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, plan_notices, recipient,
 };
-use crate::transitions::accepted;
+use crate::test_database::Db;
 
 on_both_databases![
     purging_conversation_deletes_dependents,

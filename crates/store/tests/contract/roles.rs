@@ -3,13 +3,13 @@
 
 use deskbell_domain::team::recipient::RecipientRole;
 use deskbell_store::{Store, StoreOptions};
-use deskbell_testkit::roles::{ROLES, apply_roles, url_as};
+use deskbell_testkit::postgres_roles::{ROLES, apply_roles, url_as};
 use diesel_async::{AsyncConnection as _, AsyncPgConnection, SimpleAsyncConnection as _};
 
-use crate::claims::{SENDER, claim_due};
-use crate::db::Db;
+use crate::delivery_claims::{SENDER, claim_due};
+use crate::delivery_transitions::accepted;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, recipient};
-use crate::transitions::accepted;
+use crate::test_database::Db;
 
 mod offline_replies;
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use crate::db::Db;
+use crate::test_database::Db;
 
 /// Maps `table.column` to its type in `schema.rs`, prefixed with `nullable` where applicable.
 type Columns = BTreeMap<String, String>;

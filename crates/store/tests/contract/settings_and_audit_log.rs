@@ -4,12 +4,12 @@ use deskbell_domain::conversations::urgency::UrgentKeywords;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::{AuditId, UserId};
-use deskbell_store::model::admin::{AuditEntry, VersionedSettings};
+use deskbell_store::model::settings_and_audit::{AuditEntry, VersionedSettings};
 use futures_util::future::join_all;
 use serde_json::{Value, json};
 
-use crate::db::Db;
 use crate::fixtures::event;
+use crate::test_database::Db;
 
 on_both_databases![
     settings_use_defaults_until_saved,

@@ -13,11 +13,11 @@ use deskbell_store::model::sms_reply::{InboundSms, SettleSmsReply, SmsReply, Sms
 use deskbell_store::{StartConversation, Store};
 use futures_util::future::join_all;
 
-use crate::claims::claim_due;
-use crate::db::Db;
+use crate::delivery_claims::claim_due;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, recipient,
 };
+use crate::test_database::Db;
 
 on_both_databases![
     concurrent_settles_store_one_reply,

@@ -2,7 +2,7 @@
 
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ChallengeId, InvitationId, PasskeyId, UserId};
 use deskbell_store::model::account::{Setup, SetupOutcome, UserEditOutcome};
@@ -18,8 +18,8 @@ use deskbell_store::{SettingsChange, StartConversation};
 use futures_util::future::join_all;
 use serde_json::json;
 
-use crate::db::Db;
 use crate::fixtures::{append, create_chat, event, expect_created, random_hash, reply, user};
+use crate::test_database::Db;
 
 on_both_databases![
     recent_setup_codes_are_valid_until_one_is_used,

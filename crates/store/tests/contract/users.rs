@@ -12,9 +12,9 @@ use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_store::model::user::{Session, User};
 use futures_util::future::join_all;
 
-use crate::db::Db;
 use crate::fixtures::{delivery, random_hash, recipient, user};
 use crate::inbound_sms::receive_keyword;
+use crate::test_database::Db;
 
 on_both_databases![
     user_email_is_unique,

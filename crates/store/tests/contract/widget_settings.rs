@@ -10,10 +10,10 @@ use deskbell_store::model::delivery::DeliveryFilter;
 use deskbell_store::model::widget_settings::{VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange};
 use futures_util::future::join_all;
 
-use crate::claims::{ClaimOptions, SENDER};
-use crate::db::Db;
+use crate::delivery_claims::{ClaimOptions, SENDER};
+use crate::delivery_transitions::{accepted, send_result};
 use crate::fixtures::{NEW_CHAT, URGENT_CHAT, event, plan_notices, recipient};
-use crate::transitions::{accepted, send_result};
+use crate::test_database::Db;
 
 on_both_databases![
     business_name_is_shared_by_both_settings,

@@ -5,7 +5,7 @@ use std::process::{Command, ExitCode};
 use std::thread;
 
 use anyhow::{Context, Result};
-use deskbell_testkit::shared::{AMQP_VARIABLE, MANAGEMENT_VARIABLE, POSTGRES_VARIABLE};
+use deskbell_testkit::shared_servers::{AMQP_VARIABLE, MANAGEMENT_VARIABLE, POSTGRES_VARIABLE};
 use deskbell_testkit::{PostgresServer, RabbitServer};
 
 fn main() -> Result<ExitCode> {

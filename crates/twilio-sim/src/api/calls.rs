@@ -15,7 +15,7 @@ use super::{ApiError, ApiRequest, UNOWNED_NUMBER, is_phone_number};
 use crate::call::{PhoneCall, enforce_timeouts};
 use crate::message::strftime;
 use crate::server::{Reply, json_reply};
-use crate::sim::{Sim, State};
+use crate::state::{Sim, State};
 use crate::twiml::Script;
 
 const PAGE_SIZE: usize = 50;

@@ -12,7 +12,7 @@ use super::{ApiError, ApiRequest, UNOWNED_NUMBER, is_phone_number, is_sid, read}
 use crate::message::{Direction, Message, plan_steps};
 use crate::server::{Reply, json_reply};
 use crate::settings::CallbackMode;
-use crate::sim::{Sim, State};
+use crate::state::{Sim, State};
 use crate::webhooks;
 
 /// The number that every Messaging Service sends from.

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::{ApiError, ApiRequest, ROOT, UNOWNED_NUMBER, is_phone_number};
 use crate::message::{Message, Step, strftime};
-use crate::sim::State;
+use crate::state::State;
 
 pub(super) const INVALID_PARAMETER: ApiError = ApiError::bad_request(20422, "Invalid Parameter");
 

@@ -4,8 +4,8 @@
 
 mod api;
 mod calls;
-mod control;
+mod control_api;
 mod faults;
-mod page;
+mod phones_page;
 mod setup;
 mod webhooks;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
-use deskbell_domain::team::token::ApiSecret;
+use deskbell_domain::team::bearer_token::ApiSecret;
 use deskbell_http::Problem;
 
 use crate::principal::CurrentUser;

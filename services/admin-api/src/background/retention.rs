@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::team::device::FAILING_MAX;
+use deskbell_domain::team::push_device::FAILING_MAX;
 use deskbell_runtime::settings::RetentionSettings;
 use deskbell_store::StoreResult;
 

@@ -3,24 +3,24 @@
 
 mod receipt;
 
-use deskbell_domain::business::clock::BusinessClock;
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{Assignee, ConversationChange};
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::sms_reply::{SettleSmsReply, SmsReply, SmsReplyOutcome};
 use deskbell_store::{Store, StoreResult};
 use serde_json::json;
 
 use crate::audit::Actor;
-use crate::conversations::{change, reply};
+use crate::conversations::{change_state, reply};
 use crate::state::AppState;
 use crate::view::user::Names;
-use crate::{audit, events};
+use crate::{audit, outbox_events};
 
 const BATCH: i64 = 100;
 
@@ -44,7 +44,7 @@ async fn notify_undelivered_photo(state: &AppState) -> StoreResult<()> {
             name.as_deref().unwrap_or("the customer")
         );
         // Using the file key as the event ID makes this idempotent.
-        let event = events::reply_receipt(
+        let event = outbox_events::reply_receipt(
             &*state.clock,
             EventId::from_uuid(file.as_uuid()),
             sender,
@@ -89,7 +89,7 @@ async fn settle(state: &AppState, sid: &str) -> StoreResult<()> {
         SmsReplyOutcome::Claimed { customer, by: None } => {
             let (id, seq) = (customer.conversation.id, customer.conversation.seen_by_agent);
             hint::publish_activity(&state.bus, id, ConversationActivity::Seen { author: Author::Agent, seq });
-            change::broadcast(state, id, ConversationChange::ClaimByLink(sms.sender.id), by).await;
+            change_state::broadcast(state, id, ConversationChange::ClaimByLink(sms.sender.id), by).await;
         }
         _ => {}
     }
@@ -104,7 +104,7 @@ fn receipt_and_audit_entry(
 ) -> (Option<OutboxEvent>, Option<AuditEntry>) {
     let receipt = receipt::build(sms, names, business_clock);
     let event = receipt.map(|(chat, receipt)| {
-        events::reply_receipt(
+        outbox_events::reply_receipt(
             clock,
             EventId::mint(clock),
             sms.sender.id,

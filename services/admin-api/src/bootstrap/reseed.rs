@@ -9,12 +9,12 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_http::RequestTrace;
 use deskbell_runtime::settings::FirstStartSettings;
-use deskbell_store::model::admin::VersionedSettings;
+use deskbell_store::model::settings_and_audit::VersionedSettings;
 use deskbell_store::{SettingsChange, Store};
 
 use super::{initial_notice_types, initial_recipients, initial_settings};
 use crate::audit::{self, Actor};
-use crate::events;
+use crate::outbox_events;
 
 pub(super) async fn run(
     config: &FirstStartSettings,
@@ -66,7 +66,7 @@ async fn reseed_settings(
             "settings:notifications",
             detail,
         ),
-        event: &events::settings_changed(clock, RequestTrace::generate()),
+        event: &outbox_events::settings_changed(clock, RequestTrace::generate()),
         now: clock.now(),
         lease_until: clock.now(),
     };

@@ -1,12 +1,12 @@
 //! Matches a customer's conversations by email address, phone number, or verified customer ID.
 
-use deskbell_domain::conversations::body::find_email_address;
+use deskbell_domain::conversations::message_input::find_email_address;
 use deskbell_domain::phone::{Country, extract_number};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Contact, Conversation};
 use deskbell_store::{Store, StoreResult};
 
-use crate::credentials::identity::normalize_email;
+use crate::credentials::email_and_name::normalize_email;
 use crate::state::AppState;
 
 /// The maximum number of one customer's conversations to read or delete at a time.

@@ -7,7 +7,7 @@ use deskbell_domain::{ConversationId, DeliveryId, RecipientId};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Assignee;
 
-use crate::events;
+use crate::outbox_events;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::user::Names;
@@ -43,7 +43,8 @@ async fn try_notify(state: &AppState, id: ConversationId, claimer: Assignee) -> 
         Assignee::Recipient(recipient) => names.recipient(recipient),
     };
     for (recipient, delivery_id) in other_recipients(&notified, claimer, &names) {
-        let event = events::chat_claimed(&*state.clock, delivery_id, recipient, &conversation, claimer_name);
+        let event =
+            outbox_events::chat_claimed(&*state.clock, delivery_id, recipient, &conversation, claimer_name);
         let lease_until = state.lease_until();
         if state.store.write_unaudited_event(&event, state.now(), lease_until).await? {
             state.publish(event);

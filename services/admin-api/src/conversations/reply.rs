@@ -1,7 +1,7 @@
 //! Sends staff replies to customers.
 
-use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId};
 use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
@@ -10,7 +10,7 @@ use deskbell_store::model::conversation::{Assignee, Message, NewReply, ReplyOutc
 use serde_json::json;
 
 use super::notify_teammates::notify_teammates;
-use super::{cancel_texts, follow_up};
+use super::{cancel_fallback_texts, follow_up};
 use crate::audit::{self, Actor};
 use crate::state::AppState;
 
@@ -57,7 +57,7 @@ pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[M
         state.live.rooms.publish(message);
         hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
     }
-    cancel_texts::on_claim(state, id, by).await;
+    cancel_fallback_texts::on_claim(state, id, by).await;
     notify_teammates(state, id, by).await;
     follow_up::settle(state, id, by).await;
 }

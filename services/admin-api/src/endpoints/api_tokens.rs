@@ -4,8 +4,8 @@ pub(crate) mod add;
 pub(crate) mod list;
 pub(crate) mod remove;
 
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::integration::ApiToken;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde_json::json;
 
 use crate::audit::{self, Actor};

@@ -1,17 +1,17 @@
 //! The current user's push notification devices and text delay.
 
 mod body;
-pub(crate) mod edit;
+pub(crate) mod edit_preferences;
 pub(crate) mod record_shown;
 pub(crate) mod remove_device;
 pub(crate) mod save_device;
 pub(crate) mod send_test;
 pub(crate) mod show;
 
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_http::Problem;
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde_json::json;
 
 use crate::audit;

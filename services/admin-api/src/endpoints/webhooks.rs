@@ -13,7 +13,7 @@ use actix_web::http::StatusCode;
 use deskbell_domain::WebhookId;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_http::Problem;
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde_json::json;
 
 use crate::audit::{self, Actor};

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::conversations::body::normalize_email;
 use deskbell_domain::conversations::files::Attachment;
+use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;

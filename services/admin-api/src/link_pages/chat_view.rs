@@ -3,9 +3,9 @@ use std::time::Duration;
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use deskbell_domain::ClientMessageId;
-use deskbell_domain::business::clock::BusinessClock;
-use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::files::UPLOAD_OVERDUE_AFTER;
+use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::conversations::quick_reply::{QuickReply, fill_name};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::phone::extract_number;
@@ -20,13 +20,13 @@ use super::icons::{BACK, MORE, PHONE, SEND, icon};
 use super::layout::chat_page;
 use super::linkify::linkify;
 use super::status_line::{customer_name, is_waiting, status_line, texted_summary};
-use super::{CHAT_LIST_PATH, business_clock, chat_path, files};
-use crate::conversations::cancel_texts::on_view;
+use super::{CHAT_LIST_PATH, attachments, business_clock, chat_path};
+use crate::conversations::cancel_fallback_texts::on_view;
 use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::Presence;
-use crate::view::reachability::ReachabilityView;
+use crate::view::offline_reply::ReachabilityView;
 use crate::view::user::Names;
 
 mod delivery_status;
@@ -248,7 +248,7 @@ impl ChatPage<'_> {
         let is_uploading = addresses.clock.now().since(message.created_at) < UPLOAD_OVERDUE_AFTER;
         html! {
             li.(message.author.as_str()) {
-                @for file in addresses.views(&message.files) { (files::attachment(&file, &from, is_uploading)) }
+                @for file in addresses.views(&message.files) { (attachments::attachment(&file, &from, is_uploading)) }
                 @if !message.body.is_empty() { p dir="auto" { (linkify(&message.body, self.clock.country())) } }
                 @if !continues_group {
                     span.by {
@@ -282,7 +282,7 @@ impl ChatPage<'_> {
                     }
                 }
                 div.write {
-                    @if has_files { (files::camera_button()) }
+                    @if has_files { (attachments::camera_button()) }
                     // No `maxlength`: it would silently truncate pasted text.
                     textarea id="body" name="body" rows="2" required[!has_files] aria-label="Your reply"
                         placeholder=(fill_name("Message {name}", name))
@@ -290,10 +290,10 @@ impl ChatPage<'_> {
                         // A browser drops the first line break of a text area.
                         "\n" (draft.text)
                     }
-                    @if has_files { (files::microphone_button()) }
+                    @if has_files { (attachments::microphone_button()) }
                     button.send type="submit" aria-label="Send" { (icon(SEND)) }
                 }
-                @if has_files { (files::fallback_input()) }
+                @if has_files { (attachments::fallback_input()) }
             }
         }
     }

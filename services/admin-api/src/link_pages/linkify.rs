@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::phone::{Country, tel_uri};
 use maud::{Markup, html};
 use url::Url;

@@ -11,11 +11,11 @@ use maud::html;
 use serde::Deserialize;
 use serde_json::json;
 
-use super::form;
 use super::layout::{error_page, page, problem_page};
-use super::show_link::{not_found_page, parse_token, revoked_page};
+use super::parse_form;
+use super::show_landing_page::{not_found_page, parse_token, revoked_page};
 use crate::audit::{self, Actor};
-use crate::events;
+use crate::outbox_events;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
 
@@ -42,7 +42,7 @@ async fn respond(
     body: &BoundedBody,
 ) -> Result<HttpResponse, Problem> {
     let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
-    let RenewForm { request_id } = form::parse(body)?;
+    let RenewForm { request_id } = parse_form::parse(body)?;
     let link = state.store.peek_link(token.hash()).await?;
     let Some(link) = link else { return Ok(not_found_page()) };
     let recipients = state.store.recipients().await?;
@@ -59,7 +59,7 @@ async fn respond(
     }
     let conversation = state.store.conversation(link.conversation_id).await?;
     let conversation = conversation.ok_or_else(no_such_conversation)?;
-    let event = events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
+    let event = outbox_events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
     let actor = Actor::link_recipient(&recipient.name);
     let target = audit::conversation_target(conversation.id);
     let entry = audit::entry(&*state.clock, &actor, "link.renew", target, json!({}));

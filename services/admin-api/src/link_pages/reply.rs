@@ -4,15 +4,15 @@ use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
 use deskbell_domain::ClientMessageId;
-use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_store::model::conversation::{Assignee, ReplyOutcome};
 use serde::Deserialize;
 
 use super::chat_view::{Draft, show};
 use super::layout::{problem_page, see_other};
-use super::{chat_path, form};
+use super::{chat_path, parse_form};
 use crate::conversations::reply;
 use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
@@ -30,7 +30,7 @@ pub(super) struct ReplyForm {
 }
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
-    let sent = async { submit(&state, holder, form::parse(&body)?).await };
+    let sent = async { submit(&state, holder, parse_form::parse(&body)?).await };
     sent.await.unwrap_or_else(|problem| problem_page(&problem))
 }
 
@@ -40,14 +40,15 @@ pub(super) async fn submit(
     holder: LinkHolder,
     input: ReplyForm,
 ) -> Result<HttpResponse, Problem> {
-    let text = form::normalize_newlines(&input.body);
+    let text = parse_form::normalize_newlines(&input.body);
     if let Some(quick_reply) = input.quick_reply {
-        let text = format!("{} {}", text.trim_end(), form::normalize_newlines(&quick_reply));
+        let text = format!("{} {}", text.trim_end(), parse_form::normalize_newlines(&quick_reply));
         return show(state, holder, StatusCode::OK, Draft { text: text.trim_start(), error: None }, true)
             .await;
     }
     let files = input.files.as_deref().map_or(Ok(Vec::new()), serde_json::from_str);
-    let files = files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(form::invalid)?;
+    let files =
+        files.ok().and_then(|files| Attachments::parse(files).ok()).ok_or_else(parse_form::invalid)?;
     let message = match MessageBody::parse_with_files(&text, &files) {
         Ok(message) => message,
         Err(error) => {

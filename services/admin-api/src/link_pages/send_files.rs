@@ -6,8 +6,8 @@ use std::time::Duration;
 use actix_multipart::Multipart;
 use actix_web::web::Data;
 use actix_web::{HttpResponse, ResponseError as _};
-use deskbell_domain::conversations::body::preview;
 use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE};
+use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::{ClientMessageId, FileId};
 use deskbell_files::{FileError, SpooledFile};
 use deskbell_http::Problem;
@@ -16,8 +16,8 @@ use tokio::time::timeout;
 use uuid::Uuid;
 
 use super::chat_view::{Draft, show};
-use super::form;
 use super::layout::problem_page;
+use super::parse_form;
 use super::reply::{ReplyForm, submit};
 use crate::principal::LinkHolder;
 use crate::state::AppState;
@@ -48,8 +48,10 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
     if let Some(cause) = problem.cause() {
         tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to store file");
     }
-    let (text, error_message) =
-        (form::normalize_newlines(&form.body.unwrap_or_default()), format!("Not sent. {}", problem.detail()));
+    let (text, error_message) = (
+        parse_form::normalize_newlines(&form.body.unwrap_or_default()),
+        format!("Not sent. {}", problem.detail()),
+    );
     let page =
         show(&state, holder, problem.status_code(), Draft { text: &text, error: Some(&error_message) }, true);
     page.await.unwrap_or_else(|problem| problem_page(&problem))
@@ -94,14 +96,14 @@ impl Form {
                 .await
                 .ok()
                 .and_then(|bytes| bytes.ok()?.ok());
-            *text = Some(String::from_utf8_lossy(&bytes.ok_or_else(form::invalid)?).into_owned());
+            *text = Some(String::from_utf8_lossy(&bytes.ok_or_else(parse_form::invalid)?).into_owned());
         }
         Ok(())
     }
 
     async fn send(&self, state: &AppState, holder: LinkHolder) -> Result<HttpResponse, Problem> {
         let id: Uuid =
-            self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(form::invalid)?;
+            self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(parse_form::invalid)?;
         let (chat, mut attachments) = (holder.conversation_id, Vec::new());
         // Validate every file before the customer sees the reply. Discard the results, because holding them
         // would block other uploads.

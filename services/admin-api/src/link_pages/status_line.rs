@@ -1,7 +1,7 @@
 //! A chat's customer name and status line, shared by the chat page and the list.
 
 use deskbell_domain::RecipientId;
-use deskbell_domain::business::clock::BusinessClock;
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;

@@ -8,7 +8,7 @@ use actix_web::HttpRequest;
 use actix_web::cookie::time::Duration as CookieDuration;
 use actix_web::cookie::{Cookie, SameSite};
 use deskbell_domain::UserId;
-use deskbell_domain::team::token::SessionToken;
+use deskbell_domain::team::bearer_token::SessionToken;
 
 use crate::site_config::SiteConfig;
 

@@ -4,7 +4,7 @@
 //! the token's hash is stored.
 
 use actix_web::{HttpRequest, HttpResponse};
-use deskbell_domain::team::token::SessionToken;
+use deskbell_domain::team::bearer_token::SessionToken;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::user::{Session, User};
 use serde_json::json;

@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::body::mailto_uri;
 use deskbell_domain::conversations::files::{FileUrlSigner, FileView};
+use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::search::SearchMatch;
 use deskbell_domain::conversations::{Author, ConversationStatus, PRESENCE_TTL, Via};
@@ -13,7 +13,7 @@ use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::reachability::ReachabilityView;
+use super::offline_reply::ReachabilityView;
 use super::user::{Names, Person};
 
 /// A chat with a customer.

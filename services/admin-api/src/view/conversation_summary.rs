@@ -1,6 +1,6 @@
 //! A flat summary of a chat, used for CSV rows, the JSON export, and the `data` of every webhook.
 
-use deskbell_domain::business::clock::BusinessClock;
+use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::integrations::transcript::{Transcript, TranscriptEntry};

@@ -1,10 +1,10 @@
 //! Agents see deliveries with masked numbers and without the text, because its link opens the chat.
 
-mod step;
+mod display_status;
 
 use std::collections::HashMap;
 
-use deskbell_domain::conversations::body::mask_email;
+use deskbell_domain::conversations::message_input::mask_email;
 use deskbell_domain::delivery::{AttemptOutcome, Channel, Delivery, DeliveryReason, DeliveryState, Resend};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::PhoneNumber;
@@ -16,7 +16,7 @@ use deskbell_twilio::{UNKNOWN_CODE_REMEDY, lookup_code};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-pub(crate) use step::{Step, step};
+pub(crate) use display_status::{Step, step};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum DetailLevel {
@@ -295,8 +295,8 @@ impl AttemptView {
 #[cfg(test)]
 mod tests {
     use deskbell_domain::delivery::{NewDelivery, TWILIO};
-    use deskbell_domain::notices::facts::NoticeFacts;
     use deskbell_domain::notices::kind::NoticeType;
+    use deskbell_domain::notices::template_facts::NoticeFacts;
     use deskbell_domain::time::{Clock, SystemClock};
 
     use super::*;

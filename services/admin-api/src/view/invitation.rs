@@ -1,6 +1,6 @@
 //! An invitation link is shown only once, because only its hash is stored.
 
-use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::bearer_token::InvitationToken;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{InvitationId, Timestamp};
 use deskbell_store::model::invitation::Invitation;

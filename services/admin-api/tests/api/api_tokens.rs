@@ -68,7 +68,8 @@ async fn user_access_lists_only_resources_they_created() {
         ("MAIL_URL", "smtp://127.0.0.1:1"),
         ("MAIL_FROM", "chat@example.com"),
     ];
-    let app = TestApp::with(deskbell_testkit::service::Database::postgres().await, &settings).await;
+    let app =
+        TestApp::with(deskbell_testkit::in_process_service::Database::postgres().await, &settings).await;
     let (admin, ben) = (app.admin().await, app.agent("Ben").await);
     let ben_path = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
     admin.patch(&ben_path, json!({ "role": "admin" })).await.ok(200);

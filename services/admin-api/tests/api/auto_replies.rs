@@ -3,10 +3,10 @@ use std::time::Duration;
 
 use deskbell_domain::Clock as _;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
 use deskbell_store::model::conversation::WaitingCustomer;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
 use uuid::Uuid;

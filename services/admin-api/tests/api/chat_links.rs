@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::Clock as _;
-use deskbell_domain::team::token::LinkToken;
+use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_events::v1::Event;
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_admin_api::{ImportOptions, ImportSummary, import};
 use deskbell_domain::Clock as _;
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
 use serde_json::{Value, json};
 use uuid::Uuid;

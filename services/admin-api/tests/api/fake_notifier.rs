@@ -9,11 +9,11 @@ use deskbell_domain::delivery::{
 };
 use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
 use deskbell_domain::notices::dispatch::ClaimRequest;
-use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::team::token::LinkToken;
 use deskbell_domain::{AttemptId, Clock as _, ConversationId, EventId};
 use deskbell_store::{AttemptEnd, DeliveryChange};
 

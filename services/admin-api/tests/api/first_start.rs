@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_admin_api::create_admin;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::json;
 

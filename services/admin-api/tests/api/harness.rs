@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use deskbell_admin_api::{Application, create_admin};
 use deskbell_domain::conversations::auto_replies::AutoReplySettings;
-use deskbell_domain::team::token::{SessionToken, VisitorToken};
+use deskbell_domain::team::bearer_token::{SessionToken, VisitorToken};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::{Session, User};
 use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
-use deskbell_testkit::service::{Database, Service, ServiceParts, TestService, memory_bus};
+use deskbell_testkit::in_process_service::{Database, Service, ServiceParts, TestService, memory_bus};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use tokio::sync::oneshot;

@@ -1,9 +1,9 @@
 //! Invitation and password reset links.
 
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::time::Duration;
 
-use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::bearer_token::InvitationToken;
 use serde_json::{Value, json};
 
 use crate::client::Client;

@@ -1,6 +1,6 @@
 //! Escaping and security headers of the link pages.
 
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
 use uuid::Uuid;
 

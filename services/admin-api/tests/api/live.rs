@@ -2,9 +2,9 @@
 
 mod broadcasts;
 mod disconnects;
-mod following;
 mod fuzz;
 mod link_page;
+mod message_stream;
 mod presence;
 mod visitors;
 

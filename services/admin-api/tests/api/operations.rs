@@ -1,6 +1,6 @@
 //! Health, dead letters, the audit log, and retention.
 
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::time::Duration;
 
 use deskbell_domain::{Clock as _, DeadLetterId, EventId};

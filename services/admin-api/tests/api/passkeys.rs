@@ -1,4 +1,4 @@
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::time::Duration;
 
 use serde_json::{Value, json};

@@ -6,7 +6,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::delivery::ProviderStatus;
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::{Clock as _, Timestamp};
 use deskbell_store::Visitor;
 use jiff::tz::TimeZone;

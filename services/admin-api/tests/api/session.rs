@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use deskbell_domain::UserId;
 use deskbell_runtime::Settings;
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::User;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use serde_json::{Value, json};
 

@@ -1,10 +1,10 @@
 //! First run: the setup code creates the first user, once.
 
 use deskbell_domain::Clock as _;
-use deskbell_domain::team::token::SetupCode;
+use deskbell_domain::team::bearer_token::SetupCode;
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use serde_json::{Value, json};
 
 use crate::harness::TestApp;

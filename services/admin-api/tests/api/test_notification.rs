@@ -1,7 +1,7 @@
 use deskbell_domain::EventId;
 use deskbell_domain::delivery::ProviderStatus;
 use deskbell_events::v1::Event;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use serde_json::{Value, json};
 
 use crate::access::add_recipient;

@@ -159,7 +159,7 @@ async fn private_address_is_rejected_and_test_event_uses_real_delivery(app: Test
     let id = path.rsplit('/').next().unwrap().parse().unwrap();
     let rename = |webhook: &mut deskbell_domain::integrations::webhooks::Webhook| {
         webhook.url = by_name.replace("http:", "https:");
-        deskbell_store::model::admin::AuditEntry::new(&*app.clock, "test", "hook.update")
+        deskbell_store::model::settings_and_audit::AuditEntry::new(&*app.clock, "test", "hook.update")
     };
     app.store.edit_webhook(id, &rename).await.unwrap();
     assert!(close_chat(&app).await["last_error"].as_str().unwrap().contains("private network"));

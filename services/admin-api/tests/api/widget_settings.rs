@@ -3,7 +3,7 @@
 use deskbell_events::EventName;
 use deskbell_events::v1::Envelope;
 use deskbell_store::model::widget_settings::WidgetLoad;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use serde_json::{Value, json};
 
 use crate::client::Client;

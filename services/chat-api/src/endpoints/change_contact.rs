@@ -2,7 +2,7 @@
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_domain::conversations::message_input::{ContactEmail, ContactPhone, CustomerName};
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;

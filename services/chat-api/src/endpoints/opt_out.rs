@@ -2,7 +2,7 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::team::token::LinkToken;
+use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_http::{ClientIp, Problem, QueryParams};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;

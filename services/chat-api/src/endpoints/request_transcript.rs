@@ -3,7 +3,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::body::normalize_email;
+use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_store::model::integration::TranscriptRequestOutcome;
 use serde::{Deserialize, Serialize};

@@ -6,12 +6,12 @@
 use actix_web::HttpResponse;
 use actix_web::http::StatusCode;
 use actix_web::web::Data;
-use deskbell_domain::conversations::body::{
+use deskbell_domain::conversations::files::{Attachment, Attachments};
+use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
-use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
-use deskbell_domain::team::token::VisitorToken;
+use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
@@ -21,13 +21,13 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::message_view::MessageView;
-use crate::emergency_limits::Source;
 use crate::field_errors::FieldErrors;
 use crate::first_message::{FirstMessage, create_conversation};
 use crate::openapi::{MessageProblems, OriginProblem};
 use crate::problems::run_query;
 use crate::state::AppState;
 use crate::store_message::StoredMessage;
+use crate::urgent_chat_limits::Source;
 use crate::verified_customer;
 
 /// The first message and optional customer details. Invalid details don't cause the message to be rejected:

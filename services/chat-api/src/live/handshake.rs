@@ -1,11 +1,11 @@
 //! The `hello` handshake: authenticates the client and sends the messages it missed.
 
-use deskbell_domain::team::token::{TokenHash, VisitorToken};
+use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
 use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, Transcript};
-use deskbell_store::model::live::LiveView;
+use deskbell_store::model::widget_state::LiveView;
 use tokio::net::TcpStream;
 
-use super::encoder::state_frame;
+use super::frame_encoder::state_frame;
 use super::frames::{ClientFrame, ServerFrame};
 use super::session::{Session, SessionContext, problem_frame};
 use crate::business_hours::BusinessHours;

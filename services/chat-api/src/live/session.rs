@@ -6,7 +6,7 @@ use std::time::Duration;
 use actix_web::web::Data;
 use bytes::Bytes;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
 use deskbell_live::hint::ConversationActivity;

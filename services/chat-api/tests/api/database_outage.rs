@@ -1,7 +1,7 @@
 //! During a database outage clients get a quick 503 with `Retry-After`, and nothing is lost or duplicated.
 
 use deskbell_testkit::TcpProxy;
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::time::{Duration, Instant};
 
 use deskbell_testkit::{PostgresServer, wait_until};

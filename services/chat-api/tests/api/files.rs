@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::photo;
-use deskbell_testkit::service::Database;
 use reqwest::Method;
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use deskbell_bus::Bus;
 use deskbell_chat_api::Application;
-use deskbell_testkit::service::{Database, Service, ServiceParts, TestService, memory_bus};
+use deskbell_testkit::in_process_service::{Database, Service, ServiceParts, TestService, memory_bus};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use reqwest::Method;

@@ -23,7 +23,6 @@ macro_rules! on_each_database {
 mod api_contract;
 mod cors;
 mod database_outage;
-mod emergency_limits;
 mod events;
 mod files;
 mod harness;
@@ -36,4 +35,5 @@ mod reminders;
 mod shutdown;
 mod start_conversation;
 mod static_files;
+mod urgent_chat_limits;
 mod widget_settings;

@@ -5,8 +5,8 @@ use deskbell_domain::{Clock as _, EventId, Timestamp};
 use deskbell_events::EventName;
 use deskbell_events::v1::{ChatEvent, Envelope, Event, SettingsChanged};
 use deskbell_store::SettingsChange;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_testkit::wait_until;
 use serde_json::json;
 

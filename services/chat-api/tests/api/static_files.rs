@@ -1,6 +1,6 @@
 //! Static files and `GET /api/v1/widget`.
 
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::time::Duration;
 
 use deskbell_domain::settings::NotificationSettings;

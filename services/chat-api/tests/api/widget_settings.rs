@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use deskbell_domain::business::widget_settings::{WidgetAppearance, WidgetPosition, WidgetSettings};
 use deskbell_domain::{Clock as _, EventId};
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::widget_settings::{Installation, WidgetSettingsChange};
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 use reqwest::Method;
 use serde_json::json;

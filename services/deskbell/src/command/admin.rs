@@ -6,7 +6,7 @@ use deskbell_store::Store;
 use secrecy::ExposeSecret as _;
 use tokio_util::sync::CancellationToken;
 
-use super::{database, print_line};
+use super::{open_database, print_line};
 
 /// Manage admin panel users.
 #[derive(Debug, Subcommand)]
@@ -28,7 +28,7 @@ pub(super) async fn execute(
     settings: &Settings,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let store = database::open(settings, shutdown).await?;
+    let store = open_database::open(settings, shutdown).await?;
     match command {
         AdminCommand::Create { email } => create(settings, &store, &email).await,
         AdminCommand::Reset { email } => {

@@ -5,10 +5,10 @@ use deskbell_backup::{FileCounts, RestoreOutcome, SqliteFile};
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 
-use super::{database, print_line};
+use super::{open_database, print_line};
 
 pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
-    let file = database::existing_file(settings)?.context(
+    let file = open_database::existing_file(settings)?.context(
         "to back up PostgreSQL, run: pg_dump --format=custom --no-privileges --file=deskbell.dump \
          \"$DATABASE_URL\"",
     )?;

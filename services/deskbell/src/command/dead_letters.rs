@@ -4,11 +4,11 @@ use deskbell_domain::{DeadLetterId, EventId, SystemClock};
 use deskbell_events::EventName;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::{DeadLetter, OutboxEvent};
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use tokio_util::sync::CancellationToken;
 
-use super::{database, print_line};
+use super::{open_database, print_line};
 
 /// Maximum dead letters listed or replayed per run.
 const PAGE_SIZE: i64 = 1_000;
@@ -30,7 +30,7 @@ pub(super) async fn execute(
     settings: &Settings,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let store = database::open(settings, shutdown).await?;
+    let store = open_database::open(settings, shutdown).await?;
     let letters = store.dead_letters(PAGE_SIZE).await?;
     match command {
         DeadLettersCommand::List if letters.is_empty() => print_line("No failed events."),

@@ -8,7 +8,7 @@ use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 use tokio_util::sync::CancellationToken;
 
-use super::{database, print_line};
+use super::{open_database, print_line};
 
 #[derive(Debug, Args)]
 pub(super) struct ImportArgs {
@@ -26,7 +26,7 @@ pub(super) async fn execute(
     settings: &Settings,
     shutdown: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let store = database::open(settings, shutdown).await?;
+    let store = open_database::open(settings, shutdown).await?;
     let options = ImportOptions { is_dry_run: command.dry_run, with_settings: command.settings };
     let result =
         shutdown.run_until_cancelled(Box::pin(import(&store, &SystemClock, &command.file, options))).await;

@@ -4,7 +4,7 @@ use deskbell_runtime::Settings;
 use deskbell_store::{CopiedTable, Store, StoreError, StoreOptions};
 use tokio_util::sync::CancellationToken;
 
-use super::{database, print_line};
+use super::{open_database, print_line};
 
 const STILL_RUNNING: &str =
     "This was a trial run. Deskbell is still running on SQLite, so new data won't be in PostgreSQL.
@@ -24,7 +24,7 @@ pub(super) async fn execute(
         ["postgres://", "postgresql://"].iter().any(|scheme| url.starts_with(scheme)),
         "--to must be a URL such as postgres://user:password@host/database"
     );
-    let file = database::existing_file(settings)?
+    let file = open_database::existing_file(settings)?
         .context("DATABASE_URL already points to PostgreSQL; set it to the SQLite file you want to move")?;
     let lock = match file.lock() {
         Err(error) if error.is::<InUseError>() => None,

@@ -8,7 +8,7 @@ use deskbell_domain::notices::bundling::BundleSummary;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, EmailText, PushText, SmsText};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::token::LinkToken;
+use deskbell_domain::team::bearer_token::LinkToken;
 use deskbell_store::Claim;
 
 use super::hints::hint_for_claimed;

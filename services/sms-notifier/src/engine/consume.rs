@@ -10,14 +10,14 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{DeadLetterId, EventId, Timestamp};
 use deskbell_live::hint::NoticeHint;
-use deskbell_store::model::claim::{NOTIFIER, PlanEvent};
+use deskbell_store::model::delivery_claim::{NOTIFIER, PlanEvent};
 use deskbell_store::model::event::DeadLetter;
 use deskbell_store::{Claim, ClaimedAttempt};
 
 use super::claim::{self, claim_request};
 use super::hints::hint_for_claimed;
 use super::{Engine, StepError};
-use crate::events::{DecodedEvent, InvalidEvent, decode_event};
+use crate::decode_event::{DecodedEvent, InvalidEvent, decode_event};
 use crate::fault_injection::FaultPoint;
 
 /// An undecoded broker message.

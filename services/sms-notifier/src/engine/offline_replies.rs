@@ -4,7 +4,7 @@ use deskbell_domain::delivery::{Delivery, NewAttempt};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::{CustomerText, EmailText, SmsText};
 use deskbell_domain::offline_replies::SenderKind;
-use deskbell_domain::team::token::LinkToken;
+use deskbell_domain::team::bearer_token::LinkToken;
 
 use super::Engine;
 

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use deskbell_domain::delivery::{
     CALL, Delivery, DeliveryReason, Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport,
 };
-use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::notices::templates::CallScript;
 use deskbell_twilio::twiml::{Speech, announce};
 use deskbell_twilio::{Call, CallStatus, Client, NewCall, SendError};

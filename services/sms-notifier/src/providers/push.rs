@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use deskbell_domain::delivery::{Delivery, PUSH, ProviderStatus, Rejection, SendOutcome};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::PushText;
-use deskbell_domain::team::device::{Device, DevicePushResult};
+use deskbell_domain::team::push_device::{Device, DevicePushResult};
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use deskbell_push::{Message, PushOutcome};
 use deskbell_store::model::push::PushTarget;

@@ -5,7 +5,7 @@ use deskbell_http::{BoundedBody, Problem};
 use deskbell_twilio::callback::CallCallback;
 use uuid::Uuid;
 
-use super::{AppState, auth, storage_unavailable};
+use super::{AppState, storage_unavailable, verify_signature};
 use crate::engine::AttemptReport;
 use crate::providers::call_status_report;
 
@@ -28,7 +28,7 @@ pub(crate) async fn handle(
     path: Path<Uuid>,
     body: BoundedBody,
 ) -> Result<HttpResponse, Problem> {
-    let params = auth::verify_signature(&state, &request, &body.0)?;
+    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
     let callback = CallCallback::parse(&params)
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
     let attempt_id = AttemptId::from_uuid(*path);

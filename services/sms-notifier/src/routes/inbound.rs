@@ -8,7 +8,7 @@ use actix_web::{HttpRequest, HttpResponse};
 use deskbell_http::{BoundedBody, Problem};
 use deskbell_twilio::callback::InboundMessage;
 
-use super::{AppState, auth};
+use super::{AppState, verify_signature};
 use crate::engine::StepError;
 use crate::providers::{ReceivedSms, sms_from_webhook};
 
@@ -32,7 +32,7 @@ pub(crate) async fn handle(
     body: BoundedBody,
 ) -> Result<HttpResponse, Problem> {
     let received_at = state.engine.clock().now();
-    let params = auth::verify_signature(&state, &request, &body.0)?;
+    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
     let message = InboundMessage::parse(&params)
         .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
     let should_reply = opt_out_reply::is_required(&message);

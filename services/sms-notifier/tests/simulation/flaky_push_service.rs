@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::Timestamp;
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_push::{Message, PushOutcome};
 use deskbell_sms_notifier::providers::PushService;
 use rand::RngExt as _;

@@ -25,16 +25,16 @@ macro_rules! shards {
     )+};
 }
 
-mod broker;
+mod fault_counts;
+mod flaky_broker;
 mod flaky_provider;
 mod flaky_push_service;
 mod invariants;
 mod reply_routing;
 mod routing_preview;
-mod totals;
 mod world;
 
-use totals::Totals;
+use fault_counts::Totals;
 use world::World;
 
 /// Seeds in each of the ten parallel shards; `DESKBELL_SIM_SEEDS` overrides it.

@@ -2,16 +2,16 @@
 //! calls, shift changes, opt-outs and time. The model sees only what people would see.
 
 mod customers;
-mod model;
-mod phones;
-mod system;
+mod recording_providers;
+mod reference_model;
+mod system_under_test;
 
 use rand::rngs::StdRng;
 use rand::seq::IndexedRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
-use model::Model;
-use system::System;
+use reference_model::Model;
+use system_under_test::System;
 
 /// The quick suite runs shard 0 only.
 const QUICK_SEEDS: u64 = 10;

@@ -7,16 +7,16 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_chat_api::wait_monitor::check_wait;
+use deskbell_chat_api::wait_reminders::check_wait;
 use deskbell_domain::delivery::{CALL, ProviderStatus, SendOutcome, TWILIO};
-use deskbell_domain::notices::facts::NoticeFacts;
 use deskbell_domain::notices::first_message::{detect_urgency, notice_for_first_message};
 use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::routing::preview::{PreviewInput, preview_routing};
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{
     ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, Timestamp,
 };
@@ -24,8 +24,8 @@ use deskbell_events::v1::{ChatEvent, Envelope, Event};
 use deskbell_sms_notifier::engine::{Engine, RawEvent};
 use deskbell_sms_notifier::fault_injection::Faults;
 use deskbell_sms_notifier::providers::{Provider, SendRequest, SendResult, SmsProvider};
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::{PendingEvent, StartConversation, Store, StoreOptions, Visitor};
 use rand::rngs::StdRng;
 use rand::{RngExt as _, SeedableRng as _};

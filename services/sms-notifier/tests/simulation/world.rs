@@ -18,19 +18,19 @@ use deskbell_events::v1::{Envelope, Event, SettingsChanged};
 use deskbell_relay::{RelaySettings, Sweeper};
 use deskbell_sms_notifier::engine::{CompletedAttempt, Engine, EngineOptions};
 use deskbell_sms_notifier::fault_injection::{Crash, FaultPoint, Faults};
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::{ClaimedAttempt, SettingsChange, Store, StoreOptions};
 use rand::rngs::StdRng;
 use rand::seq::SliceRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
 use self::setup::{engine_options, replace_recipients, save_settings};
-use crate::broker::Broker;
+use crate::fault_counts::Totals;
+use crate::flaky_broker::Broker;
 use crate::flaky_provider::{FlakyEmailServer, FlakyProvider};
 use crate::flaky_push_service::FlakyPushService;
 use crate::invariants;
-use crate::totals::Totals;
 
 pub use multi_day::{ChatHistories, ChatHistory, IDLE_PERIOD, with_hours};
 

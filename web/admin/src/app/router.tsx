@@ -11,7 +11,7 @@ import { quickRepliesQuery } from "../conversations/queries.ts";
 import { auditQuery } from "../features/audit/queries.ts";
 import { healthQuery } from "../features/health/queries.ts";
 import { parseInboxSearch } from "../features/inbox/search-params.ts";
-import { postChatQuery } from "../features/integrations/post-chat.ts";
+import { postChatQuery } from "../features/integrations/post-chat-query.ts";
 import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/queries.ts";
 import type { NotificationsSearch } from "../features/notifications/search-params.ts";
 import { routingQuery } from "../features/on-call/queries.ts";
@@ -24,8 +24,8 @@ import {
 import { teamQuery } from "../features/team/queries.ts";
 import { siteQuery } from "../features/widget-settings/queries.ts";
 import { lazyImport } from "../ui/lazy-import.tsx";
+import { findRedirect } from "./legacy-redirects.ts";
 import { queryClient } from "./query-client.ts";
-import { findRedirect } from "./redirects.ts";
 import { NotFound, RouteError, RoutePending } from "./route-fallbacks.tsx";
 import { redirectIfLoggedIn, requireAdmin, requireSession } from "./session.ts";
 

@@ -7,7 +7,7 @@ import { settingsQuery } from "../features/notifications/queries.ts";
 import { LiveProvider } from "../live/provider.tsx";
 import { LazyBoundary, lazyImport } from "../ui/lazy-import.tsx";
 import { NestedDialogContext } from "../ui/nested-dialog-context.ts";
-import { CommandPalette } from "./go-to/command-palette.tsx";
+import { CommandPalette } from "./command-palette/command-palette.tsx";
 import { ReauthPrompt } from "./reauth-prompt.tsx";
 import { useMe } from "./session.ts";
 import styles from "./shell.module.css";

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { Link, useNavigate } from "@tanstack/react-router";
 import { settingsQuery } from "../features/notifications/queries.ts";
 import { Icon } from "../ui/icon.tsx";
-import { openCommandPalette } from "./go-to/command-palette.tsx";
+import { openCommandPalette } from "./command-palette/command-palette.tsx";
 import { getNavGroups, type NavItem } from "./navigation.ts";
 import { useMe } from "./session.ts";
 import { useNavigationShortcuts } from "./shortcuts.ts";

@@ -9,7 +9,7 @@ import { toastChunkLoadError, toastError } from "../ui/toast.tsx";
 import { useAvailability } from "./availability.ts";
 import { useIsPhone } from "./breakpoints.ts";
 import { type NavItem, USER_MENU_ITEMS } from "./navigation.ts";
-import { useDisabledWhenOffline } from "./network.ts";
+import { useDisabledWhenOffline } from "./offline-status.ts";
 import { useMe } from "./session.ts";
 import styles from "./sidebar.module.css";
 

@@ -2,7 +2,7 @@
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../api/client.ts";
 import type { Conversation, ConversationPage, Counts, FollowUp, QuickReplies } from "../api/types.ts";
-import type { Filter } from "./lists.ts";
+import type { Filter } from "./filter-and-sort.ts";
 
 const PAGE_SIZE = 50;
 

@@ -7,7 +7,7 @@ import type { AnyRouter } from "@tanstack/react-router";
 import type { Conversation, FollowUp } from "../api/types.ts";
 import { isSoundEnabled } from "../app/sound-preference.ts";
 import { customerName } from "../conversations/customer-name.ts";
-import { flattenPages, needsAttention } from "../conversations/lists.ts";
+import { flattenPages, needsAttention } from "../conversations/filter-and-sort.ts";
 import { listQuery } from "../conversations/queries.ts";
 import { previewWarning, unseenAssignment } from "../features/inbox/strings.ts";
 import { toast } from "../ui/toast.tsx";
@@ -110,7 +110,7 @@ function notifyOnce(chat: Conversation, key: string, body: string, context: Noti
   const isSeen = isOnScreen(chat, context);
   const show = async () => {
     if (isSeen) return;
-    await import("../features/push-notifications/notify.ts")
+    await import("../features/push-notifications/local-notification.ts")
       .then(({ notify }) => notify(context.userId, chat, body, openChatHandler(chat, context)))
       .catch(() => undefined);
     if (isSoundEnabled()) playChime();

@@ -4,7 +4,12 @@
  */
 import type { InfiniteData, Query, QueryClient, QueryKey } from "@tanstack/react-query";
 import type { Conversation, ConversationPage } from "../api/types.ts";
-import { collapsePages, type Filter, restoreTail, upsertConversation } from "../conversations/lists.ts";
+import {
+  collapsePages,
+  type Filter,
+  restoreTail,
+  upsertConversation,
+} from "../conversations/filter-and-sort.ts";
 
 type Pages = InfiniteData<ConversationPage>;
 

@@ -1,13 +1,13 @@
 /** While offline, fills empty queries and threads from the cache. Never overwrites server data. */
 import type { Query } from "@tanstack/react-query";
-import { setServerUnreachable } from "../app/network.ts";
+import { setServerUnreachable } from "../app/offline-status.ts";
 import { queryClient } from "../app/query-client.ts";
 import { meQuery } from "../app/session.ts";
-import type { Filter } from "../conversations/lists.ts";
+import type { Filter } from "../conversations/filter-and-sort.ts";
 import type { LiveEngine } from "../live/engine.ts";
 import { setCountry } from "../ui/locale.ts";
 import { currentCache, loadCache } from "./cache.ts";
-import { cachedList, formatCacheTime } from "./cache-views.ts";
+import { cachedList, formatCacheTime } from "./cached-lists.ts";
 import { connectivity } from "./connectivity.ts";
 
 /** Runs before the first render. Uses the cached user if the server is slow to respond. */

@@ -1,10 +1,10 @@
 /** The offline module's public API. */
 import type { LiveEngine } from "../live/engine.ts";
-import { syncOutboxToWorker, watchReplyConflicts } from "./background-replies.ts";
 import { loadCache } from "./cache.ts";
 import { startCacheFallback } from "./cache-fallback.ts";
 import { startCacheRefresh } from "./cache-refresh.ts";
 import { isInstalled } from "./lazy.ts";
+import { syncOutboxToWorker, watchReplyConflicts } from "./queued-replies.ts";
 
 export { purgeCache, purgeCachedChat } from "./cache.ts";
 export { restoreOfflineSession } from "./cache-fallback.ts";

@@ -1,7 +1,7 @@
 /** Writes data to the offline cache as soon as the page receives it, since the network may drop at any moment. */
 import type { Conversation } from "../api/types.ts";
 import { queryClient } from "../app/query-client.ts";
-import { type ConversationPages, type Filter, flattenPages } from "../conversations/lists.ts";
+import { type ConversationPages, type Filter, flattenPages } from "../conversations/filter-and-sort.ts";
 import type { LiveEngine } from "../live/engine.ts";
 import type { LiveState } from "../live/state.ts";
 import type { OfflineCache } from "./cache.ts";

@@ -1,7 +1,7 @@
 /** Handles taps on a notification or its action buttons. */
 
 import { apiFetch } from "./api.ts";
-import { type ClaimResult, claimResultNotification } from "./claim-result.ts";
+import { type ClaimResult, claimResultNotification } from "./claim-result-notification.ts";
 import { withNotificationLock } from "./notification-lock.ts";
 import type { NotificationData } from "./push-payload.ts";
 

@@ -1,6 +1,6 @@
 import { within } from "@testing-library/react";
 import { expect } from "vitest";
-import { ago } from "../../../e2e/fake/admin/desk.ts";
+import { ago } from "../../../e2e/fake/admin/chat-state.ts";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
 import { open, test } from "./harness.tsx";
 import { expand, expectNoText, expectText, find, press } from "./user-actions.ts";

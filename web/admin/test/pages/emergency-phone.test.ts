@@ -1,6 +1,6 @@
 import { waitFor } from "@testing-library/react";
 import { expect } from "vitest";
-import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import { expectGone, expectText, fill, press } from "./user-actions.ts";
 

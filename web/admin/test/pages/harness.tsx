@@ -5,7 +5,7 @@ import { QueryClientProvider } from "@tanstack/react-query";
 import { createMemoryHistory, createRouter, RouterProvider } from "@tanstack/react-router";
 import { cleanup, configure, render } from "@testing-library/react";
 import { test as base } from "vitest";
-import type { Desk } from "../../../e2e/fake/admin/desk.ts";
+import type { Desk } from "../../../e2e/fake/admin/chat-state.ts";
 import { FakeAdmin } from "../../../e2e/fake/admin/server.ts";
 import { startAtFixedDate } from "../../../e2e/fake/clock.ts";
 import { queryClient } from "../../src/app/query-client.ts";

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { orgOf } from "../../../e2e/fake/admin/organization.ts";
-import { problem } from "../../../e2e/fake/admin/route.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
+import { problem } from "../../../e2e/fake/admin/route-helpers.ts";
 import { open, test } from "./harness.tsx";
 import {
   expectFieldError,

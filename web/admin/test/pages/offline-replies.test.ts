@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import {
   click,

@@ -1,6 +1,6 @@
 import { screen, within } from "@testing-library/react";
 import { expect } from "vitest";
-import { problem } from "../../../e2e/fake/admin/route.ts";
+import { problem } from "../../../e2e/fake/admin/route-helpers.ts";
 import { open, test } from "./harness.tsx";
 import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user-actions.ts";
 

@@ -1,7 +1,7 @@
 /** Every settings form handles a teammate's concurrent save the same way. */
 import { waitFor } from "@testing-library/react";
 import { describe, expect } from "vitest";
-import { problem } from "../../../e2e/fake/admin/route.ts";
+import { problem } from "../../../e2e/fake/admin/route-helpers.ts";
 import { open, test } from "./harness.tsx";
 import { expectGone, expectText, field, fill, find, press } from "./user-actions.ts";
 

@@ -2,7 +2,7 @@ import { screen } from "@testing-library/react";
 import { expect } from "vitest";
 import { integrationsOf } from "../../../e2e/fake/admin/integrations.ts";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
-import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import {
   chooseFromMenu,

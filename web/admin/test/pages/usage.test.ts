@@ -1,7 +1,7 @@
 import { within } from "@testing-library/react";
 import { expect } from "vitest";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
-import { orgOf } from "../../../e2e/fake/admin/organization.ts";
+import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import { expectNoText, expectText, find } from "./user-actions.ts";
 

@@ -1,7 +1,7 @@
 /** Fake auto-reply endpoints. Placeholders aren't filled in. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./desk.ts";
-import { ok, problem, route } from "./route.ts";
+import type { Desk } from "./chat-state.ts";
+import { ok, problem, route } from "./route-helpers.ts";
 
 type AutoReplies = Required<Schemas["AutoAnswers"]>;
 

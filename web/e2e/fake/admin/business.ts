@@ -1,7 +1,7 @@
 /** Fake business and notification settings endpoints. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { orgOf } from "./organization.ts";
-import { ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { ok, problem, route } from "./route-helpers.ts";
 
 const ZONES: Readonly<Record<string, string>> = { DE: "Europe/Berlin", GB: "Europe/London" };
 

@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
-import { created, type FakeResponse, noContent, problem, route } from "./route.ts";
+import { ago, type Desk } from "./chat-state.ts";
+import { created, type FakeResponse, noContent, problem, route } from "./route-helpers.ts";
 
 interface FileRow {
   file: Schemas["File"];

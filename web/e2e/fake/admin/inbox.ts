@@ -1,10 +1,10 @@
 /** Fake endpoints for conversations, messages, notes, timelines, and quick replies. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { StoredConversation } from "./desk.ts";
+import type { StoredConversation } from "./chat-state.ts";
 import { integrationsOf } from "./integrations.ts";
 import { noticesOf } from "./notice-state.ts";
-import { created, type FakeRequest, noContent, ok, problem, route } from "./route.ts";
+import { created, type FakeRequest, noContent, ok, problem, route } from "./route-helpers.ts";
 
 const PAGE_SIZE = 50;
 

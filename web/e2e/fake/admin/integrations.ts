@@ -1,8 +1,16 @@
 /** Fake post-chat, webhook, API token, and identity endpoints. Nothing is sent: tests set each job's result. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
-import { created, type FakeRequest, type FakeResponse, noContent, ok, problem, route } from "./route.ts";
+import { ago, type Desk } from "./chat-state.ts";
+import {
+  created,
+  type FakeRequest,
+  type FakeResponse,
+  noContent,
+  ok,
+  problem,
+  route,
+} from "./route-helpers.ts";
 
 type Webhook = Schemas["Hook"];
 type OutboundJob = Schemas["Outgoing"];

@@ -1,7 +1,7 @@
 /** In-memory recipients and delivery log. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
+import { ago, type Desk } from "./chat-state.ts";
 
 type Recipient = Schemas["Recipient"];
 type Delivery = Schemas["Delivery"];

@@ -1,9 +1,9 @@
 /** Fake endpoints for recipients, test notifications, the delivery log, and usage. Settings are in business.ts. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
+import { ago, type Desk } from "./chat-state.ts";
 import { noticesOf } from "./notice-state.ts";
-import { orgOf } from "./organization.ts";
-import { created, noContent, ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { created, noContent, ok, problem, route } from "./route-helpers.ts";
 
 const PAGE_SIZE = 50;
 const MINUTES_PER_DAY = 24 * 60;

@@ -1,9 +1,9 @@
 /** Fake on-call and time-off endpoints. Time off is stored, but tests set the resulting shifts. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
+import { ago, type Desk } from "./chat-state.ts";
 import { noticesOf } from "./notice-state.ts";
-import { created, noContent, ok, problem, route } from "./route.ts";
+import { created, noContent, ok, problem, route } from "./route-helpers.ts";
 import { routingOf } from "./routing.ts";
 
 type OnCallState = Schemas["Duty"] & {

@@ -1,8 +1,8 @@
 /** Fake audit log, health, and dead letter endpoints. */
 
 import { noticesOf } from "./notice-state.ts";
-import { orgOf } from "./organization.ts";
-import { noContent, ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { noContent, ok, problem, route } from "./route-helpers.ts";
 
 export const OPERATIONS_ROUTES = [
   route("GET", "/audit", ({ desk, query }) => {

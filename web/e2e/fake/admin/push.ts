@@ -1,9 +1,9 @@
 /** Fake endpoints for the current user's push devices and test notification. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./desk.ts";
+import { ago, type Desk } from "./chat-state.ts";
 import { noticesOf } from "./notice-state.ts";
-import { noContent, ok, problem, route } from "./route.ts";
+import { noContent, ok, problem, route } from "./route-helpers.ts";
 
 type Device = Schemas["Alerts"]["devices"][number];
 

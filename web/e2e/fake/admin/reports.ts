@@ -1,7 +1,7 @@
 /** Fake reports. Nothing is calculated: tests set the figures, and drill-down lists return every chat. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./desk.ts";
-import { ok, route } from "./route.ts";
+import type { Desk } from "./chat-state.ts";
+import { ok, route } from "./route-helpers.ts";
 
 const STATES = new WeakMap<Desk, Schemas["Numbers"]>();
 

@@ -10,7 +10,7 @@ import { ON_CALL_ROUTES } from "./on-call.ts";
 import { OPERATIONS_ROUTES } from "./operations.ts";
 import { PUSH_ROUTES } from "./push.ts";
 import { REPORT_ROUTES } from "./reports.ts";
-import type { FakeRoute } from "./route.ts";
+import type { FakeRoute } from "./route-helpers.ts";
 import { ROUTING_ROUTES } from "./routing.ts";
 import { SESSION_ROUTES } from "./session.ts";
 import { SETUP_ROUTES } from "./setup.ts";

@@ -1,10 +1,10 @@
 /** Fake notification routing endpoints. Settings are stored, but tests set the preview. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./desk.ts";
+import type { Desk } from "./chat-state.ts";
 import { noticesOf } from "./notice-state.ts";
-import { orgOf } from "./organization.ts";
-import { ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { ok, problem, route } from "./route-helpers.ts";
 
 type Preview = Schemas["Rehearsal"] & { lastRequest?: unknown };
 

@@ -7,8 +7,8 @@ import { extname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import { clockScript } from "../clock.ts";
-import { Desk } from "./desk.ts";
-import { type FakeResponse, problem } from "./route.ts";
+import { Desk } from "./chat-state.ts";
+import { type FakeResponse, problem } from "./route-helpers.ts";
 import { ROUTES } from "./routes.ts";
 
 const DIST = join(import.meta.dirname, "../../../admin/dist/");

@@ -1,5 +1,5 @@
 /** Fake login and session endpoints. */
-import { noContent, ok, problem, route } from "./route.ts";
+import { noContent, ok, problem, route } from "./route-helpers.ts";
 
 export const SESSION_ROUTES = [
   route(

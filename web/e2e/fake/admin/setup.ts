@@ -1,7 +1,7 @@
 /** Fake first-run setup endpoints. */
-import type { Desk } from "./desk.ts";
-import { orgOf } from "./organization.ts";
-import { noContent, ok, problem, route } from "./route.ts";
+import type { Desk } from "./chat-state.ts";
+import { orgOf } from "./organization-state.ts";
+import { noContent, ok, problem, route } from "./route-helpers.ts";
 
 interface PendingSetup {
   code: string;

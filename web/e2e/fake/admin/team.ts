@@ -1,9 +1,9 @@
 /** Fake team, invitation, profile, and passkey endpoints. */
 import { randomBytes, randomUUID } from "node:crypto";
-import { ago } from "./desk.ts";
+import { ago } from "./chat-state.ts";
 import { noticesOf } from "./notice-state.ts";
-import { orgOf } from "./organization.ts";
-import { created, type FakeRequest, noContent, ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { created, type FakeRequest, noContent, ok, problem, route } from "./route-helpers.ts";
 
 const PASSWORD_MIN = 8;
 const reauthRequired = () => problem(403, "confirm_first", "log in again, or confirm with your password");

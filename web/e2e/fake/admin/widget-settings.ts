@@ -1,7 +1,7 @@
 /** Fake widget settings endpoints. */
 import { unescape as percentDecode } from "node:querystring";
-import { orgOf } from "./organization.ts";
-import { ok, problem, route } from "./route.ts";
+import { orgOf } from "./organization-state.ts";
+import { ok, problem, route } from "./route-helpers.ts";
 
 /** "checkout" and "https://example.com/Checkout/?x=1" both become `/checkout`. */
 function normalizePath(input: string): string {

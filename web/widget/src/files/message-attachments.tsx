@@ -5,7 +5,7 @@ import type { Upload } from "../../../files/uploads.js";
 import { formatTime, interpolate } from "../ui/format.ts";
 import type { Strings } from "./context.ts";
 import { icon } from "./icon.tsx";
-import type { FileServices } from "./services.ts";
+import type { FileServices } from "./render-dependencies.ts";
 
 /** A file still missing after this long is shown as lost. */
 const UPLOAD_TIMEOUT_MS = 3_600_000;

@@ -1,6 +1,6 @@
 /** Draws thumbnails on a canvas, so the host page's CSP only needs to allow `connect-src`. */
 import type { Context } from "./context.ts";
-import type { StoredFiles } from "./stored-files.ts";
+import type { StoredFiles } from "./metadata-cache.ts";
 
 const WIDTH_PX = 400;
 

@@ -3,7 +3,7 @@ import type { Draft } from "../../../files/prepare.js";
 import { minutes, RECORDING_MAX_MS } from "../../../files/record.js";
 import { interpolate } from "../ui/format.ts";
 import { icon } from "./icon.tsx";
-import type { FileServices } from "./services.ts";
+import type { FileServices } from "./render-dependencies.ts";
 
 const WARN_MS = RECORDING_MAX_MS - 10_000;
 

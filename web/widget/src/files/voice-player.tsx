@@ -4,7 +4,7 @@ import type { TargetedEvent, VNode } from "preact";
 import { minutes } from "../../../files/record.js";
 import type { Context } from "./context.ts";
 import { icon } from "./icon.tsx";
-import type { StoredFiles } from "./stored-files.ts";
+import type { StoredFiles } from "./metadata-cache.ts";
 
 export class VoicePlayer {
   #audio = new Audio();

@@ -1,9 +1,9 @@
 /** Rarely used features, loaded on demand. A retried import can load this twice, so it holds no important state. */
 import type { ExtrasModule, Settings } from "../contract.ts";
+import { meant } from "./correct-settings.ts";
 import { emit, emitOnce } from "./events.ts";
 import { hideButtonOnPaths } from "./hidden-pages.ts";
 import { showLabel, showReplyLabel } from "./label.ts";
-import { meant } from "./near-misses.ts";
 import { openOnHash } from "./open-on-hash.ts";
 
 export const take: ExtrasModule["take"] = (launcher, name, value, update) => {

@@ -3,7 +3,7 @@
  * too.
  */
 import type { LinkOpened } from "@deskbell/api-client";
-import { type Choice, showError, showScreen } from "./screen.ts";
+import { type Choice, showError, showScreen } from "./prompt-screen.ts";
 import type { Strings } from "./strings.ts";
 
 const TIMEOUT_MS = 10_000;

@@ -5,7 +5,7 @@ import { applyAccent } from "../loader/color.ts";
 import { STRINGS as LOADER_WORDS, resolveLocale } from "../loader/strings.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
 import { showLinkLanding } from "./link-landing.ts";
-import { showScreen } from "./screen.ts";
+import { showScreen } from "./prompt-screen.ts";
 import { EMAIL_STRINGS, STRINGS } from "./strings.ts";
 
 const { src, dataset } = document.currentScript as HTMLScriptElement;

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { isEmailOnly } from "./reply-channels.ts";
-import { useFields } from "./use-fields.tsx";
+import { useFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
 
 /** Requires nine or more digits, since a date has eight. */

@@ -10,7 +10,7 @@ import { Icon } from "./icons.tsx";
 import { linkify } from "./linkify.tsx";
 import { MessageBubble } from "./message-bubble.tsx";
 import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
-import { Notices } from "./notices.tsx";
+import { Notices } from "./status-notices.tsx";
 import type { ViewProps } from "./view-props.ts";
 
 /** Within this distance, the list counts as scrolled to the bottom. */

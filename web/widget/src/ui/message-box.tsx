@@ -3,7 +3,7 @@
 import type { ComponentChildren, TargetedEvent } from "preact";
 import { canRecord } from "../../../files/record.js";
 import { Icon } from "./icons.tsx";
-import { EmergencyLink } from "./notices.tsx";
+import { EmergencyLink } from "./status-notices.tsx";
 import type { ViewProps } from "./view-props.ts";
 import { urgentStatus } from "./view-props.ts";
 

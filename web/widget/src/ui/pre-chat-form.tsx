@@ -2,10 +2,10 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Greeting } from "./greeting.tsx";
 import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
-import { Notices } from "./notices.tsx";
-import { useFields } from "./use-fields.tsx";
+import { Notices } from "./status-notices.tsx";
+import { useFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
-import { pickContactFields } from "./visitor-matching.ts";
+import { pickContactFields } from "./visitor-change.ts";
 
 export function PreChatForm(view: ViewProps) {
   const { state, words, draft, act, files } = view;

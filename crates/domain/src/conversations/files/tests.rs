@@ -1,7 +1,7 @@
 use std::sync::Arc;
 
 use super::*;
-use crate::conversations::body::{BodyError, MessageBody};
+use crate::conversations::message_input::{BodyError, MessageBody};
 use crate::{Clock as _, ManualClock, SystemClock, Timestamp};
 use FileKind::{Document, Photo, Voice};
 

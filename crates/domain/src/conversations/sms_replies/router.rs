@@ -1,12 +1,13 @@
 //! Routes a staff SMS reply to a customer, or decides to ask the sender.
 
 mod candidates;
-mod digit;
+mod lone_digit;
 
 use std::time::Duration;
 
 use super::{
-    Choice, NotifiedChat, Question, ReplyAction, ReplyContent, ReplyContext, auto_generated, choices, names,
+    Choice, NotifiedChat, Question, ReplyAction, ReplyContent, ReplyContext, name_matching, parse_choice,
+    phone_auto_replies,
 };
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
@@ -55,7 +56,7 @@ impl ReplyRouter<'_> {
             ReplyContent::Number(number, text) => {
                 self.route_digit(number, text).unwrap_or_else(|| self.route_text(text))
             }
-            ReplyContent::Text(text) if choices::is_zero(text) => ReplyAction::Discard,
+            ReplyContent::Text(text) if parse_choice::is_zero(text) => ReplyAction::Discard,
             ReplyContent::Text(text) => self
                 .route_by_name(text)
                 .or_else(|| self.route_question_response(text))
@@ -97,13 +98,13 @@ impl ReplyRouter<'_> {
 
     /// Whether the text may be automatic, or a question for a teammate.
     fn may_be_unintended(&self, text: &str) -> bool {
-        auto_generated::is_likely_unintended(text)
-            || self.teammates.iter().any(|name| names::is_question_to(text, name))
+        phone_auto_replies::is_likely_unintended(text)
+            || self.teammates.iter().any(|name| name_matching::is_question_to(text, name))
     }
 
     /// Handles a reply that starts with a customer's name and a colon, or is only a name.
     fn route_by_name<'w>(&self, text: &'w str) -> Option<ReplyAction<'w>> {
-        if choices::parse_yes_no(text).is_some() {
+        if parse_choice::parse_yes_no(text).is_some() {
             return None;
         }
         let (name, rest) = text.split_once([':', '：']).unwrap_or((text, ""));
@@ -112,9 +113,9 @@ impl ReplyRouter<'_> {
         let candidates = self.candidates();
         let name_match = |chat: &NotifiedChat| {
             let own = chat.name.as_deref()?;
-            let is_clear =
-                names::begins_with_first_name(name, own) || (may_be_short && candidates.contains(&chat));
-            names::match_name(name, own).filter(|_| is_clear)
+            let is_clear = name_matching::begins_with_first_name(name, own)
+                || (may_be_short && candidates.contains(&chat));
+            name_matching::match_name(name, own).filter(|_| is_clear)
         };
         let best = self.chats.iter().filter_map(name_match).max();
         let is_best_match = |chat: &&NotifiedChat| best.is_some() && name_match(chat) == best;
@@ -131,8 +132,8 @@ impl ReplyRouter<'_> {
     fn route_question_response<'w>(&self, text: &'w str) -> Option<ReplyAction<'w>> {
         let asked = self.open_question(HOLD_WINDOW)?;
         let is_latest_text = self.in_thread().all(|chat| chat.notified_at <= asked.at);
-        match choices::parse_yes_no(text).filter(|_| is_latest_text) {
-            _ if choices::is_discard(text) => return Some(ReplyAction::Discard),
+        match parse_choice::parse_yes_no(text).filter(|_| is_latest_text) {
+            _ if parse_choice::is_discard(text) => return Some(ReplyAction::Discard),
             Some(false) => return Some(ReplyAction::Discard),
             Some(true) => {
                 return Some(match (&self.candidates()[..], &asked.offered[..]) {
@@ -142,7 +143,7 @@ impl ReplyRouter<'_> {
             }
             None => {}
         }
-        if choices::is_multiple_choices(text) && !text.contains(':') {
+        if parse_choice::is_multiple_choices(text) && !text.contains(':') {
             return Some(ReplyAction::Ask(Question { wants_number_only: true, ..self.question(&[], None) }));
         }
         let (chosen, rest) = self.leading_choice(asked, text)?;
@@ -157,7 +158,7 @@ impl ReplyRouter<'_> {
 
     /// The chat selected by a leading number, and the remaining text.
     fn leading_choice<'w>(&self, asked: &Choice, text: &'w str) -> Option<(ConversationId, &'w str)> {
-        let (number, rest) = choices::split_leading_digit(text)?;
+        let (number, rest) = parse_choice::split_leading_digit(text)?;
         let chosen = asked.offered.get(number - 1).filter(|id| self.chat(**id).is_some())?;
         Some((*chosen, rest))
     }
@@ -169,7 +170,7 @@ impl ReplyRouter<'_> {
         let addressee =
             text.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);
         let named = self.named_in(if self.held.len() > 1 { text } else { addressee.unwrap_or("") });
-        let number = text.split_once(':').and_then(|(number, _)| choices::parse_lone_digit(number));
+        let number = text.split_once(':').and_then(|(number, _)| parse_choice::parse_lone_digit(number));
         let numbered = number.and_then(|number| self.choice()?.offered.get(number - 1));
         (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
     }
@@ -218,8 +219,8 @@ impl ReplyRouter<'_> {
                     Some(_) if self.has_other_topic() => ReplyAction::Ask(question),
                     Some(_) => {
                         let has_name = !named.is_empty()
-                            || self.teammates.iter().any(|name| names::mentions(text, name));
-                        let text = (!choices::describes_customer(text, has_name)).then_some(text);
+                            || self.teammates.iter().any(|name| name_matching::mentions(text, name));
+                        let text = (!parse_choice::describes_customer(text, has_name)).then_some(text);
                         ReplyAction::Ask(Question { text, wants_number_only: true, ..question })
                     }
                 }
@@ -228,7 +229,7 @@ impl ReplyRouter<'_> {
     }
 
     fn names_another(&self, text: &str, own: &NotifiedChat) -> bool {
-        let is_addressed = |name: &String| names::may_be_addressed(text, name);
+        let is_addressed = |name: &String| name_matching::may_be_addressed(text, name);
         if !own.name.iter().any(is_addressed) && self.customers.iter().chain(self.teammates).any(is_addressed)
         {
             return true;
@@ -273,7 +274,7 @@ impl ReplyRouter<'_> {
         });
         shown.sort_by_key(|id| (!first.contains(id), before.iter().position(|known| known == id)));
         shown.truncate(CHOICES_MAX);
-        let offered = choices::assign_numbers(before, &shown);
+        let offered = parse_choice::assign_numbers(before, &shown);
         let number = |id| offered.iter().position(|offered| offered == id).map(|index| index + 1);
         let mut shown: Vec<usize> = shown.iter().filter_map(number).collect();
         // At a glance, "2 Lou, 1 Kim" reads as if Lou were number 1.

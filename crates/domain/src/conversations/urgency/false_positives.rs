@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 
 use aho_corasick::AhoCorasick;
 
-use super::language::fold_digraphs;
-use super::situations::ROUTINE;
+use super::grammar::fold_digraphs;
+use super::implied_emergencies::ROUTINE;
 use crate::text::simplify::simplify;
 
 /// How many words before a phrase to search for time cues: "last week I smelled gas".

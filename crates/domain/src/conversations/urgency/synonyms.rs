@@ -5,8 +5,8 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use super::language::Language;
-use super::rule::Word;
+use super::grammar::Language;
+use super::keyword_rule::Word;
 use crate::text::simplify::simplify;
 
 #[rustfmt::skip]

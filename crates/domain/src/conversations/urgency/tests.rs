@@ -194,13 +194,14 @@ fn keyword_does_not_match_in_another_language() {
 
 #[test]
 fn defaults_have_no_redundant_phrases() {
-    for (language, words) in defaults::by_language() {
+    for (language, words) in default_keywords::by_language() {
         let matcher = Matcher::new(&[(language.clone(), words.clone())].into());
         let mut redundant = Vec::new();
         for word in &words {
             assert!(UrgentKeywords::default().matches(word).is_some(), "{word}");
             // A situation is broad, and an owner who removes it keeps the narrower phrases.
-            let is_situation = |other: &str| situations::SITUATIONS.iter().any(|(name, _)| *name == other);
+            let is_situation =
+                |other: &str| implied_emergencies::SITUATIONS.iter().any(|(name, _)| *name == other);
             let found =
                 matcher.find(word, |other| other != word && !is_situation(other) && !is_situation(word));
             redundant.extend(found.map(|other| format!("{word} ({other})")));

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::{BusinessSnapshot, FirstUrgentChats};
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
-use crate::notices::calls::RecentCalls;
+use crate::notices::call_limits::RecentCalls;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::team::recipient::Recipient;

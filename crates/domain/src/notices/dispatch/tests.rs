@@ -1,9 +1,9 @@
 use super::*;
 use crate::delivery::{DeliveryState, TWILIO};
 use crate::ids::{AttemptId, ConversationId, EventId};
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::tests::{NOW, recipient};
+use crate::notices::template_facts::NoticeFacts;
 use crate::team::recipient::RecipientRole;
 use crate::time::ManualClock;
 
@@ -160,7 +160,7 @@ fn text_after_push_is_sent_unbundled_unless_chat_was_seen() {
 
 #[test]
 fn escalation_to_new_recipient_uses_chat_reserve() {
-    use crate::notices::network::UrgentQuotaUsage::{Begun, Untouched};
+    use crate::notices::network_hash::UrgentQuotaUsage::{Begun, Untouched};
     for (share, earlier_attempts, texts) in [(Untouched, 0, 1), (Untouched, 1, 0), (Begun, 0, 0)] {
         let mut fixture = Fixture::fresh(&[URGENT]);
         fixture.budget.day = fixture.business.settings.day_at(NOW).number;
@@ -174,7 +174,7 @@ fn escalation_to_new_recipient_uses_chat_reserve() {
 
 #[test]
 fn first_marked_urgent_chat_from_network_uses_reserve() {
-    use crate::notices::network::UrgentQuotaUsage::{Begun, Untouched};
+    use crate::notices::network_hash::UrgentQuotaUsage::{Begun, Untouched};
     for (emergency_share, texts) in [(Untouched, 1), (Begun, 0)] {
         let mut fixture = Fixture::fresh(&[URGENT]);
         fixture.budget.day = fixture.business.settings.day_at(NOW).number;

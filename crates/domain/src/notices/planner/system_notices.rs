@@ -5,9 +5,9 @@ use crate::delivery::NewDelivery;
 use crate::ids::{EventId, RecipientId};
 use crate::integrations::webhooks::WebhookDisabledReason;
 use crate::notices::budget::CapWarning;
-use crate::notices::facts::NoticeFacts;
 use crate::notices::kind::NoticeKind;
 use crate::notices::recipients::Notice;
+use crate::notices::template_facts::NoticeFacts;
 use crate::team::recipient::{DisabledReason, Recipient, RecipientRole};
 
 impl Planner<'_> {

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::ComposeInput;
-use crate::conversations::body::preview;
-use crate::notices::calls::CallCapability;
+use crate::conversations::message_input::preview;
+use crate::notices::call_limits::CallCapability;
 use crate::notices::kind::NoticeKind;
-use crate::sms::unlink::unlink;
+use crate::sms::disable_links::unlink;
 
 /// In characters.
 const NAME_MAX: usize = 40;
@@ -78,8 +78,8 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::notices::facts::NoticeFacts;
     use crate::notices::kind::NoticeType;
+    use crate::notices::template_facts::NoticeFacts;
     use crate::notices::templates::OtherScripts;
 
     #[test]

@@ -3,10 +3,10 @@
 use std::fmt;
 
 use super::ComposeInput;
-use crate::conversations::body::preview;
+use crate::conversations::message_input::preview;
 use crate::notices::kind::NoticeKind;
 use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UrgentChat};
-use crate::sms::unlink::unlink;
+use crate::sms::disable_links::unlink;
 
 /// In characters. At four bytes each, the payload stays within the 2,048 bytes it's padded to.
 const NAME_MAX: usize = 60;

@@ -3,7 +3,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::notices::kind::NoticeKind::Chat;
 use crate::notices::kind::NoticeType::*;
-use crate::sms::unlink::tests::looks_like_a_link;
+use crate::sms::disable_links::tests::looks_like_a_link;
 
 const LINK: &str = "https://chat.acme.example/r/AbCdEfGhIjKlMnOpQrStUv";
 

@@ -6,7 +6,7 @@ use deskbell_domain::phone::Country;
 use diesel::QueryResult;
 
 use super::{Conn, settings, widget_settings};
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 
 const AUTO_REPLIES: &str = "auto_answers";
 

@@ -7,7 +7,7 @@ use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit};
-use crate::model::admin::{AuditEntry, VersionedReplies};
+use crate::model::settings_and_audit::{AuditEntry, VersionedReplies};
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
 

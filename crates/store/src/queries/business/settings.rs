@@ -8,10 +8,10 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::conversations::{customer_matching, waiting_chats};
+use super::conversations::{customer_matching, wait_reminders};
 use super::team::recipients;
 use super::{Conn, PipelinedConn, audit, events};
-use crate::model::admin::{AuditEntry, SettingsChange, VersionedSettings};
+use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedSettings};
 use crate::model::settings_json::{merge_settings, read_settings};
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
@@ -154,7 +154,7 @@ pub(crate) async fn notify_waiting_if_newly_enabled(
     now: Timestamp,
 ) -> QueryResult<()> {
     if !was_notifying && is_anyone_notified(conn).await? {
-        waiting_chats::recheck_all(conn, now).await?;
+        wait_reminders::recheck_all(conn, now).await?;
     }
     Ok(())
 }

@@ -15,7 +15,7 @@ use diesel::sql_types::BigInt;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, events, seconds_sql, settings};
-use crate::model::admin::VersionedSettings;
+use crate::model::settings_and_audit::VersionedSettings;
 use crate::model::widget_settings::{
     Installation, VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange,
 };

@@ -10,8 +10,8 @@ use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, audit, conversation, lifecycle};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::conversations;
 
 pub(crate) async fn assign_conversation(

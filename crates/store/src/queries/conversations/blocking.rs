@@ -8,7 +8,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, lifecycle};
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
 
 const LIST_LIMIT: i64 = 5_000;

@@ -1,20 +1,20 @@
 //! Updates a customer's name, phone number, and email address during a chat.
 
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::conversations::body::normalize_email;
+use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::phone::extract_number;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::{reachability, undelivered, visitor_keys};
+use super::offline_replies::{customer_links, reachability, undelivered};
 use super::{Conn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{conversations, customer_reach, messages};
 
 /// Stops a customer from having each reply sent to a different stranger.
@@ -102,7 +102,7 @@ pub(crate) async fn apply_change(
         && row.told_seq == chat.last_seq
         && chat.seen_by_visitor < row.told_seq
         && chat.status != ConversationStatus::Closed;
-    let sent_to = visitor_keys::last_sent_to(conn, chat.id).await?;
+    let sent_to = customer_links::last_sent_to(conn, chat.id).await?;
     let was_misdelivered = |bound: &Option<String>| {
         chat.has_undelivered_reply()
             || (is_unseen && bound.is_some() && (sent_to.is_none() || sent_to == *bound))
@@ -113,14 +113,14 @@ pub(crate) async fn apply_change(
         undelivered::mark(conn, chat, row.told_seq, DeliveryReason::WrongAddress).await?;
     }
     if replaces_email(chat, change) {
-        visitor_keys::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
+        customer_links::revoke(conn, chat.id, row.phone.as_deref(), kept_key).await?;
         diesel::update(reachability::row(chat.id))
             .set(customer_reach::email.eq(None::<&str>))
             .execute(conn)
             .await?;
     }
     if replaces {
-        visitor_keys::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
+        customer_links::revoke(conn, chat.id, row.email.as_deref(), kept_key).await?;
         let unbound = (
             customer_reach::phone.eq(None::<&str>),
             customer_reach::phone_since_seq.eq(chat.last_seq),

@@ -1,13 +1,13 @@
-use deskbell_domain::conversations::courtesy::needs_no_reply;
+use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
 use deskbell_domain::conversations::{Author, TextPrivacy};
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::{privacy, reachability, visitor_keys};
+use super::offline_replies::{customer_links, reachability, unverified_numbers};
 use super::{Conn, blocking, files, lifecycle};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
 use crate::schema::{conversations, messages};
@@ -28,7 +28,7 @@ pub(crate) async fn visitor_may_read(
     token: TokenHash,
 ) -> QueryResult<bool> {
     let is_first = token_hash(conn, id).await?.is_some_and(|first| first.matches(&token));
-    Ok(is_first || visitor_keys::grants_access(conn, id, token).await?)
+    Ok(is_first || customer_links::grants_access(conn, id, token).await?)
 }
 
 /// The hash of the conversation's original token.
@@ -188,7 +188,7 @@ impl From<diesel::result::Error> for ReplyAbort {
 
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
-    let is_text_only = !privacy::text_only_chats(conn, &rows).await?.is_empty();
+    let is_text_only = !unverified_numbers::text_only_chats(conn, &rows).await?.is_empty();
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),

@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -12,8 +12,8 @@ use super::integrations::enqueue;
 use super::offline_replies::undelivered;
 use super::team::{recipients, users};
 use super::{Conn, audit, auto_replies, blocking, conversation};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::conversations as table;
 use crate::schema::conversations::dsl;
 

@@ -1,12 +1,12 @@
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ApiTokenId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::integration::ApiToken;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::api_tokens as table;
 
 const TOKENS_MAX: i64 = 20;

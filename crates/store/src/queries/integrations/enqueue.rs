@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use deskbell_domain::conversations::body::is_same_mailbox;
+use deskbell_domain::conversations::message_input::is_same_mailbox;
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::integrations::transcript::{
     MAX_PER_ADDRESS_PER_DAY, MAX_PER_CHAT_PER_DAY, MAX_PER_CHAT_PER_HOUR, MAX_REQUESTS_PER_DAY, RequestedBy,
@@ -17,8 +17,8 @@ use diesel_async::RunQueryDsl;
 use super::conversations::{conversation, lifecycle};
 use super::offline_replies::suppressions;
 use super::{Conn, audit, chat_extras, settings_sections, webhooks};
-use crate::model::admin::AuditEntry;
 use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::outgoing;
 
 const DEDUPE_WINDOW: Duration = Duration::from_secs(120);

@@ -10,8 +10,8 @@ use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, audit, webhooks};
-use crate::model::admin::AuditEntry;
 use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::outgoing as table;
 use crate::sql::coalesce;
 

@@ -6,7 +6,7 @@ use diesel::QueryResult;
 
 use super::Conn;
 use super::business::settings::{change_section, section};
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 
 const POST_CHAT: &str = "after_chat";
 const IDENTITY: &str = "identity";

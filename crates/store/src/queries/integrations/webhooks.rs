@@ -5,8 +5,8 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::integration::{EditWebhook, WebhookSubscription};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::model::settings_json::read_settings;
 use crate::schema::{hooks, outgoing};
 use crate::sql::SqlJson;

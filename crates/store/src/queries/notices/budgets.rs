@@ -5,15 +5,15 @@ use std::str::FromStr;
 use deskbell_domain::Timestamp;
 use deskbell_domain::delivery::{CALL, EMAIL, PUSH};
 use deskbell_domain::notices::budget::{CIRCUIT_MAX, SenderBudget};
-use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn};
-use crate::prepared::Prepared;
 use crate::schema::sender_budgets::dsl;
+use crate::statement_cache::Prepared;
 
 type BudgetRow = (Timestamp, i64, i32, i32, Option<Timestamp>);
 

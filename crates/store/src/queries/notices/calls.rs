@@ -1,7 +1,7 @@
 //! Phone calls: availability, recent call counts, and claiming a chat by keypress.
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery};
-use deskbell_domain::notices::calls::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls};
+use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, CallCapability, RecentCalls};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{AttemptId, Timestamp};
 use diesel::QueryResult;

@@ -12,12 +12,12 @@ use super::business::settings;
 use super::enqueue::{enqueue, planning_context};
 use super::events::{insert_deliveries, insert_inbox};
 use super::integrations::{enqueue, webhooks};
-use super::offline_replies::{send_checks, visitor_keys};
+use super::offline_replies::{customer_links, send_checks};
 use super::team::recipients;
 use super::transitions::write_deliveries;
-use super::{Conn, PipelinedConn, budgets, chat_numbers, dispatch_context, due};
+use super::{Conn, PipelinedConn, budgets, chat_numbers, dispatch_context, lock_due};
 use crate::model::bulk_rows::{AttemptInsert, LinkChatInsert, LinkInsert};
-use crate::model::claim::{Claim, PlanEvent, RecordedEvent, plan_events};
+use crate::model::delivery_claim::{Claim, PlanEvent, RecordedEvent, plan_events};
 use crate::schema::{attempts, link_chats, links};
 
 /// Commits attempts for the due deliveries that fit the budget, highest priority first.
@@ -26,7 +26,7 @@ pub(crate) async fn claim(conn: &mut Conn, request: &ClaimRequest<'_>) -> QueryR
         let (budget, due, stored, people) = run_all!(
             conn,
             budgets::budget(conn, request.sender),
-            due::notices(conn, request),
+            lock_due::notices(conn, request),
             settings::settings(conn),
             recipients::recipients(conn),
         )?;
@@ -56,7 +56,7 @@ pub(crate) async fn record_and_claim(
             conn,
             budgets::budget(conn, request.sender),
             insert_inbox(conn, consumer, events, request.now),
-            due::notices(conn, request),
+            lock_due::notices(conn, request),
             settings::settings(conn),
             recipients::recipients(conn),
             webhooks::listeners(conn),
@@ -100,7 +100,7 @@ async fn grant(
         let checks = send_checks::load(conn, &customer_replies, setup.rules(), request).await?;
         dispatch.dispatch_to_customers(customer_replies, checks);
         for (text, attempt) in dispatch.granted.iter().filter(|(text, _)| text.delivery.is_to_customer()) {
-            visitor_keys::add_link(conn, &text.delivery, attempt, request.now).await?;
+            customer_links::add_link(conn, &text.delivery, attempt, request.now).await?;
         }
     }
     let warning = dispatch.cap_warning();

@@ -14,8 +14,8 @@ use super::business::settings;
 use super::conversations::search;
 use super::team::recipients;
 use super::{Conn, audit, budgets};
-use crate::model::admin::AuditEntry;
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 
 /// States of a delivery that still needs work.

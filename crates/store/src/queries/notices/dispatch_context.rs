@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashSet};
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
 use deskbell_domain::notices::bundling::WINDOW;
-use deskbell_domain::notices::calls::{CALL_LIMIT_WINDOW, RecentCalls};
+use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::notices::dispatch::{
     ClaimRequest, FirstUrgentChats, LatestNotices, RecentTexts, RecheckContext, can_be_bundled, is_fresh,
 };
@@ -15,8 +15,8 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::deliveries::has_known_kind;
-use super::due::lock_deliveries;
-use super::{Conn, PipelinedConn, calls, email};
+use super::lock_due::lock_deliveries;
+use super::{Conn, PipelinedConn, calls, email_deliveries};
 use crate::model::delivery::delivery_columns;
 use crate::schema::{attempts, conversations, deliveries, follow_ups};
 
@@ -97,7 +97,7 @@ pub(crate) async fn conversation_states(
         } else {
             RecentCalls::default()
         },
-        delivered_by_text: email::already_texted(conn, due).await?,
+        delivered_by_text: email_deliveries::already_texted(conn, due).await?,
     })
 }
 

@@ -14,7 +14,7 @@ use diesel_async::RunQueryDsl;
 use super::business::settings;
 use super::deliveries::UNSETTLED;
 use super::dispatch_context::DEFERRED_REASONS;
-use super::due::lock_deliveries;
+use super::lock_due::lock_deliveries;
 use super::transitions::write_deliveries;
 use super::{Conn, team};
 use crate::schema::{attempts, deliveries, push_devices, recipients};

@@ -12,10 +12,10 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::business::settings;
-use super::forwarding::forward;
-use super::phone_claims::{claim_chat, claim_unless_closed};
+use super::claim_by_phone::{claim_chat, claim_unless_closed};
+use super::forward_reply::forward;
 use super::team::recipients;
-use super::{Conn, activity, audit, events, known_chats};
+use super::{Conn, audit, events, notified_chats, recipient_activity};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_reply::{SettleSmsReply, SmsReply, SmsReplyOutcome, SmsReplyRow};
 use crate::schema::{sms_answers, sms_choices};
@@ -84,7 +84,7 @@ pub(crate) async fn settle_sms_reply(
 /// Texts that don't count toward the limit: two per customer reply, since choosing the customer takes
 /// another.
 async fn allowance(conn: &mut Conn, sender: &Recipient, now: Timestamp) -> QueryResult<i64> {
-    let replies = activity::replies(conn, sender, now, RATE_WINDOW).await?.len();
+    let replies = recipient_activity::replies(conn, sender, now, RATE_WINDOW).await?.len();
     Ok(2 * i64::try_from(replies).unwrap_or(i64::MAX).min(RECEIPTS_MAX))
 }
 
@@ -113,7 +113,7 @@ async fn process(
     let (known, choice, context) = thread_state(conn, &sender, sms, &waiting).await?;
     let text: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
     let teammates = teammates(conn, sender.id).await?;
-    let others = known_chats::visible_on_phone(conn, &sender, now).await?;
+    let others = notified_chats::visible_on_phone(conn, &sender, now).await?;
     let phone = ReplyRouter {
         chats: &known,
         all_chats: &others,
@@ -121,7 +121,7 @@ async fn process(
         choice: choice.as_ref(),
         held: &text,
         teammates: &teammates,
-        customers: &known_chats::open_customer_names(conn).await?,
+        customers: &notified_chats::open_customer_names(conn).await?,
         now,
     };
     let meaning = phone.route(parse_content(sms, &business_name));
@@ -140,7 +140,7 @@ async fn process(
             SmsReplyOutcome::Quiet
         }
         ReplyAction::Attachment => {
-            SmsReplyOutcome::UnsupportedAttachment(known_chats::latest(conn, &known, sender.id).await?)
+            SmsReplyOutcome::UnsupportedAttachment(notified_chats::latest(conn, &known, sender.id).await?)
         }
         ReplyAction::NoChat => {
             save_choice(conn, sms, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
@@ -185,13 +185,13 @@ async fn thread_state(
     waiting: &[SmsReplyRow],
 ) -> QueryResult<(Vec<NotifiedChat>, Option<Choice>, Option<ReplyContext>)> {
     let mut known =
-        known_chats::for_recipient(conn, sender, sms.chat_number.as_deref(), sms.received_at).await?;
+        notified_chats::for_recipient(conn, sender, sms.chat_number.as_deref(), sms.received_at).await?;
     let choice = choice(conn, sms, &known, waiting).await?;
     if sms.chat_number.is_some() {
         return Ok((known, choice, None));
     }
-    let history = activity::history_until(conn, sender, sms.received_at).await?;
-    known.extend(known_chats::from_other_channels(conn, sender, &history, &known, sms.received_at).await?);
+    let history = recipient_activity::history_until(conn, sender, sms.received_at).await?;
+    known.extend(notified_chats::from_other_channels(conn, sender, &history, &known, sms.received_at).await?);
     let context = ReplyContext::from_history(
         &history,
         choice.as_ref().filter(|choice| !choice.at.is_ahead_of(sms.received_at)),
@@ -207,7 +207,7 @@ async fn claim_by_keypress(
     chat: ConversationId,
     now: Timestamp,
 ) -> QueryResult<SmsReply> {
-    let known = known_chats::for_recipient(conn, &sender, None, keypress.received_at).await?;
+    let known = notified_chats::for_recipient(conn, &sender, None, keypress.received_at).await?;
     mark_settled(conn, &[keypress]).await?;
     save_choice(
         conn,
@@ -293,7 +293,7 @@ async fn build_prompt(
     for number in &question.shown {
         let id = question.offered[number - 1];
         candidates.extend(
-            known_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
+            notified_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
         );
     }
     Ok(SmsReplyOutcome::NeedsChoice {

@@ -17,8 +17,8 @@ use super::business::settings;
 use super::push::push_deliveries;
 use super::{Conn, PipelinedConn, budgets};
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
-use crate::model::claim::{AppliedChange, DeliveryChange};
 use crate::model::delivery::{Attempt, delivery_columns};
+use crate::model::delivery_claim::{AppliedChange, DeliveryChange};
 use crate::schema::{attempts, deliveries, recipients};
 
 pub(crate) async fn apply_transitions(

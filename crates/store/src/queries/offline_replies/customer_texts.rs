@@ -2,10 +2,10 @@
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
-use deskbell_domain::offline_replies::thread::{Candidate, THREAD_TIMEOUT, chat_for_text};
+use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
 use deskbell_domain::offline_replies::{OfflineReplyPolicy, message_from_sms};
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::body::is_same_mailbox;
+use deskbell_domain::conversations::message_input::is_same_mailbox;
 use deskbell_domain::delivery::DeliveryReason;
 use diesel::QueryResult;
 use diesel::prelude::*;

@@ -4,7 +4,7 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::offline_replies::UndeliveredReply;
-use deskbell_domain::offline_replies::recovery::{ChatAfterFailure, may_fall_back_to_email};
+use deskbell_domain::offline_replies::failure_recovery::{ChatAfterFailure, may_fall_back_to_email};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;

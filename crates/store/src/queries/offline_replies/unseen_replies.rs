@@ -2,9 +2,9 @@
 
 use deskbell_domain::conversations::{Author, PRESENCE_TTL, Via};
 use deskbell_domain::delivery::{Delivery, DeliveryReason};
-use deskbell_domain::notices::facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::kind::NoticeKind;
-use deskbell_domain::offline_replies::recovery::{pack_replies, should_resend};
+use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
+use deskbell_domain::offline_replies::failure_recovery::{pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
     CustomerPresence, Destination, ReplyForecast, SEND_DEADLINE, UnseenReplies,
 };
@@ -17,11 +17,11 @@ use diesel_async::RunQueryDsl;
 
 use super::conversations::presence;
 use super::notices::enqueue::planning_context;
-use super::{Conn, audit, reachability, receipts, undelivered};
-use crate::model::admin::AuditEntry;
+use super::{Conn, audit, automatic_texts, reachability, undelivered};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{customer_reach, deliveries, messages};
 
 /// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.
@@ -69,7 +69,7 @@ pub(crate) async fn check_unseen_replies(
             undelivered::notify_staff(conn, &chat, row.told_seq, clock, default_country).await?;
         }
         if row.has_new_text {
-            receipts::plan(conn, &chat, &row, clock, default_country).await?;
+            automatic_texts::plan(conn, &chat, &row, clock, default_country).await?;
         }
         let mut next_check_at = None;
         if let Some(pending) = PendingReplies::load(conn, &chat, row, now, default_country).await? {

@@ -13,7 +13,7 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::business::settings;
-use super::conversations::{lifecycle, waiting_chats};
+use super::conversations::{lifecycle, wait_reminders};
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::schema::{conversations, offers};
@@ -126,7 +126,7 @@ async fn assignable_chats(
         let is_assignable = match chat.assignee() {
             None => true,
             Some(Assignee::User(user)) if !online_users.contains(&user) && is_unseen(&chat) => {
-                let reply = waiting_chats::last_reply(conn, chat.id).await?;
+                let reply = wait_reminders::last_reply(conn, chat.id).await?;
                 reply.is_some_and(|reply| now.since(reply.created_at) > ACTIVE_CHAT_WINDOW)
             }
             Some(_) => false,

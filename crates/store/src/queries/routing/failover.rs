@@ -14,7 +14,7 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use super::business::settings;
 use super::notices::deliveries::has_known_kind;
-use super::notices::due::lock_deliveries;
+use super::notices::lock_due::lock_deliveries;
 use super::notices::transitions::write_deliveries;
 use super::team::recipients;
 use crate::model::delivery::delivery_columns;

@@ -4,12 +4,12 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::business::settings;
-use super::conversations::{lifecycle, waiting_chats};
+use super::conversations::{lifecycle, wait_reminders};
 use super::team::recipients;
 use super::{Conn, audit, auto_assignment, events};
-use crate::model::admin::AuditEntry;
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::event::OutboxEvent;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::conversations;
 
 pub(crate) async fn transfer_to_group(
@@ -25,7 +25,7 @@ pub(crate) async fn transfer_to_group(
         if diesel::update(open_chat).set(conversations::group_id.eq(group)).execute(conn).await? == 0 {
             return Ok(None);
         }
-        waiting_chats::restart_wait(conn, id).await?;
+        wait_reminders::restart_wait(conn, id).await?;
         let ChangeOutcome::Done(chat) =
             lifecycle::change(conn, id, ConversationChange::Release, entry.at).await?
         else {

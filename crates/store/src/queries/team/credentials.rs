@@ -1,6 +1,6 @@
 //! TOTP, recovery codes and passkeys.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -8,10 +8,10 @@ use diesel_async::RunQueryDsl;
 use serde_json::Value;
 
 use super::{Conn, audit};
-use crate::model::admin::AuditEntry;
 use crate::model::credential::{
     AddPasskeyOutcome, CHALLENGES_MAX, NewChallenge, PASSKEYS_MAX, Passkey, Totp, TotpConfirmation,
 };
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{passkey_challenges, passkeys, recovery_codes, totp};
 use crate::sql::SqlJson;
 

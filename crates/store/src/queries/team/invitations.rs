@@ -1,6 +1,6 @@
 //! Invitations and password resets.
 
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -8,10 +8,10 @@ use diesel::result::Error;
 use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, credentials, users};
-use crate::model::admin::AuditEntry;
 use crate::model::invitation::{
     AcceptInvitation, AcceptInvitationOutcome, DescribeAccepted, INVITATIONS_MAX, Invitation, InviteOutcome,
 };
+use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::User;
 use crate::schema::invitations as table;
 use crate::schema::invitations::dsl;

@@ -12,10 +12,10 @@ use super::business::settings;
 use super::conversations::lifecycle;
 use super::notices::enqueue::enqueue;
 use super::{Conn, PipelinedConn, audit, links, time_off};
-use crate::model::admin::AuditEntry;
-use crate::model::claim::PlanUnreachable;
 use crate::model::conversation::Assignee;
+use crate::model::delivery_claim::PlanUnreachable;
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::recipients::dsl;
 use crate::sql::SqlJson;
 

@@ -1,4 +1,4 @@
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -7,7 +7,7 @@ use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, invitations};
 use crate::model::account::OpenSession;
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Session, User};
 use crate::schema::{sessions, users};
 

@@ -1,7 +1,7 @@
 //! First-user setup and its one-time codes.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;

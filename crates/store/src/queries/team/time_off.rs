@@ -7,7 +7,7 @@ use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::{Conn, PipelinedConn, audit, recipients};
-use crate::model::admin::AuditEntry;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{absences, users};
 
 type Row = (RecipientId, TimeOffId, Option<RecipientId>, Timestamp, Timestamp, Option<UserId>);

@@ -8,9 +8,9 @@ use deskbell_domain::delivery::{DeliveryReason, Rejection};
 use deskbell_domain::offline_replies::{CustomerTexts, EmailAudience, SenderKind};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::EmailPolicy;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
-use deskbell_domain::team::token::TokenHash;
 use deskbell_domain::{ConversationId, UserId};
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter, ConversationOrder};
 use deskbell_store::model::inbound_sms::SmsKeyword;
@@ -21,10 +21,10 @@ use deskbell_store::model::sms_reply::InboundSms;
 use deskbell_store::{ClaimedAttempt, StartConversation, Store};
 
 use super::{ROLES, apply_roles, store_as};
-use crate::claims::{ClaimOptions, SENDER, link_hash};
-use crate::db::Db;
+use crate::delivery_claims::{ClaimOptions, SENDER, link_hash};
+use crate::delivery_transitions::rejected;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, random_hash, recipient, reply};
-use crate::transitions::rejected;
+use crate::test_database::Db;
 
 on_both_databases![
     reply_is_texted_once_to_one_number,

@@ -1,7 +1,7 @@
 //! Builds receipt texts for staff SMS replies.
 
-use deskbell_domain::business::clock::BusinessClock;
-use deskbell_domain::conversations::body::single_line;
+use deskbell_domain::business::local_time::BusinessClock;
+use deskbell_domain::conversations::message_input::single_line;
 use deskbell_domain::conversations::sms_replies;
 use deskbell_domain::notices::templates::REPLY_CHARS_MAX;
 use deskbell_domain::offline_replies::ReplyForecast;

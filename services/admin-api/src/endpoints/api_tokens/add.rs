@@ -2,8 +2,8 @@ use std::time::Duration;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
-use deskbell_domain::conversations::body::single_line;
-use deskbell_domain::team::token::ApiSecret;
+use deskbell_domain::conversations::message_input::single_line;
+use deskbell_domain::team::bearer_token::ApiSecret;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ApiTokenId, Timestamp};
 use deskbell_http::{JsonBody, Problem};

@@ -2,7 +2,7 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::conversations::body::MessageBody;
+use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientNoteId, ConversationId, NoteId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint;

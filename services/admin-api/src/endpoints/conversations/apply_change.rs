@@ -6,7 +6,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use serde_json::Value;
 
-use crate::conversations::{change, load_view};
+use crate::conversations::{change_state, load_view};
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -20,7 +20,7 @@ pub(super) async fn apply(
     change: ConversationChange,
     detail: Value,
 ) -> Result<Json<ConversationView>, Problem> {
-    match change::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
+    match change_state::change(state, id, change, (Assignee::User(user.id), &user.actor()), detail).await? {
         ChangeOutcome::Done(conversation) => load_view(state, *conversation).await.map(Json),
         ChangeOutcome::ClaimedBy(other) => {
             let names = Names::load(&state.store).await?;

@@ -9,7 +9,7 @@ use validator::Validate;
 
 use super::apply_change;
 use crate::audit;
-use crate::conversations::{change, load_view};
+use crate::conversations::{change_state, load_view};
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -63,7 +63,7 @@ pub(crate) async fn handle(
         .assign_conversation(id, assignment, &entry, &*state.clock, state.site.default_country)
         .await;
     let conversation = result?.ok_or_else(no_such_conversation)?;
-    change::broadcast(&state, id, change, me).await;
+    change_state::broadcast(&state, id, change, me).await;
     load_view(&state, conversation).await.map(Json)
 }
 

@@ -3,7 +3,7 @@ use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
 use deskbell_http::{Problem, QueryParams};
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde::Deserialize;
 use serde_json::json;
 use utoipa::IntoParams;

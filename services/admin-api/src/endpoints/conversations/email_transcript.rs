@@ -1,7 +1,7 @@
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::body::{mask_email, normalize_email};
+use deskbell_domain::conversations::message_input::{mask_email, normalize_email};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_live::hint::{self, ConversationActivity};
 use serde::Deserialize;

@@ -3,7 +3,7 @@ use std::str::FromStr;
 use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
-use deskbell_domain::names::NameError;
+use deskbell_domain::enum_names::NameError;
 use deskbell_domain::reports::{CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, ReportFilter};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};

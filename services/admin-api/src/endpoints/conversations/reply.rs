@@ -2,8 +2,8 @@
 
 use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use deskbell_domain::conversations::body::MessageBody;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
+use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::{ClientMessageId, ConversationId, RecipientId};
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::StoreResult;
@@ -13,7 +13,7 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::conversations::change::change;
+use crate::conversations::change_state::change;
 use crate::conversations::reply::{new_reply, send_reply};
 use crate::principal::CurrentUser;
 use crate::problems::no_such_conversation;

@@ -3,8 +3,8 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::integration::OutboundJobFilter;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde::Serialize;
 use serde_json::Value;
 use utoipa::ToSchema;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::InvitationId;
-use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::bearer_token::InvitationToken;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::invitation::{INVITATIONS_MAX, Invitation, InviteOutcome};
@@ -15,7 +15,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit;
-use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::credentials::email_and_name::{EmailAddress, PersonName};
 use crate::principal::AdminUser;
 use crate::problems::email_taken;
 use crate::state::AppState;

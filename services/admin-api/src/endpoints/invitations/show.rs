@@ -2,7 +2,7 @@
 
 use actix_web::http::StatusCode;
 use actix_web::web::{Data, Json};
-use deskbell_domain::team::token::InvitationToken;
+use deskbell_domain::team::bearer_token::InvitationToken;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_store::model::invitation::Invitation;
 use serde::{Deserialize, Serialize};

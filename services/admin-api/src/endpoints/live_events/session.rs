@@ -12,9 +12,9 @@ use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, QueuedFrame
 use subscriptions::FollowedConversation;
 use tokio::net::TcpStream;
 
-use crate::live::encoder::error_frame;
+use crate::live::connected_panels::PanelGuard;
+use crate::live::frame_encoder::error_frame;
 use crate::live::frames::{ClientFrame, ServerFrame};
-use crate::live::panels::PanelGuard;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 use crate::view::user::Person;

@@ -10,7 +10,7 @@ use validator::Validate;
 use webauthn_rs::prelude::RegisterPublicKeyCredential;
 
 use crate::audit;
-use crate::credentials::identity::PersonName;
+use crate::credentials::email_and_name::PersonName;
 use crate::principal::CurrentUser;
 use crate::problems::challenge_gone;
 use crate::state::AppState;

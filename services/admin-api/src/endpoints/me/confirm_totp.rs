@@ -1,6 +1,6 @@
 use actix_web::web::{Data, Json};
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recovery_code::{RECOVERY_CODES, RecoveryCode};
-use deskbell_domain::team::token::TokenHash;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_store::model::credential::TotpConfirmation;
 use serde::{Deserialize, Serialize};

@@ -8,11 +8,11 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit;
-use crate::credentials::identity::PersonName;
+use crate::credentials::email_and_name::PersonName;
 use crate::principal::CurrentUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
-use crate::view::me::Me;
+use crate::view::current_user::Me;
 
 /// The profile fields to update.
 #[derive(Deserialize, Validate, ToSchema)]

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::conversations::body::normalize_email;
+use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};

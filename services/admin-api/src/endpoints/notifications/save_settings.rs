@@ -2,13 +2,13 @@ use actix_web::web::{Data, Json};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_http::{JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
-use deskbell_store::model::admin::{SettingsChange, VersionedSettings};
+use deskbell_store::model::settings_and_audit::{SettingsChange, VersionedSettings};
 use serde_json::Value;
 
 use super::settings_body::SettingsBody;
 use crate::principal::{AdminUser, CurrentUser};
 use crate::state::AppState;
-use crate::{audit, events};
+use crate::{audit, outbox_events};
 
 /// Update notification settings
 #[utoipa::path(put, path = "/api/v1/notifications/settings", operation_id = "save_settings", tag = "notifications",
@@ -46,7 +46,7 @@ pub(crate) async fn change_settings(
     }
     let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
     let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:notifications", detail);
-    let event = events::settings_changed(&*state.clock, trace);
+    let event = outbox_events::settings_changed(&*state.clock, trace);
     let (now, lease_until) = (state.now(), state.lease_until());
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };
     let saved = state.store.update_settings(&change).await?;

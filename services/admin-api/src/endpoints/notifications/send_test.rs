@@ -11,7 +11,7 @@ use validator::Validate;
 
 use crate::principal::AdminUser;
 use crate::state::AppState;
-use crate::{audit, events};
+use crate::{audit, outbox_events};
 
 /// The recipient of the test notification.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -45,7 +45,7 @@ pub(crate) async fn handle(
         return Err(Problem::invalid_field("/recipient_id", "must be an existing recipient"));
     }
     state.limits.tests.check(&())?;
-    let event = events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);
+    let event = outbox_events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);
     let event_id = event.id;
     let detail = json!({ "event_id": event_id, "recipient_id": body.recipient_id });
     let entry = audit::entry(

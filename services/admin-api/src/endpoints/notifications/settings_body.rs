@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use deskbell_domain::business::business_hours::{BusinessHours, QuietHours};
-use deskbell_domain::business::money::{Amount, AmountError, Currency, CurrencyError};
+use deskbell_domain::business::sms_prices::{Amount, AmountError, Currency, CurrencyError};
 use deskbell_domain::business::time_zone::NamedTimeZone;
 use deskbell_domain::conversations::urgency::UrgentKeywords;
 use deskbell_domain::notices::kind::NoticeType;

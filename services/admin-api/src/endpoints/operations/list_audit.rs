@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::{AuditId, Timestamp, UserId};
 use deskbell_http::{Problem, QueryParams};
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use utoipa::{IntoParams, ToSchema};

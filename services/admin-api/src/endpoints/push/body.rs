@@ -1,6 +1,6 @@
 use base64::Engine as _;
 use deskbell_domain::business::business_hours::QuietHours;
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_domain::{DeviceId, RecipientId, Timestamp};
 use deskbell_push::BASE64;
 use deskbell_store::StoreResult;

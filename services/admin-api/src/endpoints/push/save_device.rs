@@ -3,7 +3,7 @@ use actix_web::http::StatusCode;
 use actix_web::http::header::USER_AGENT;
 use actix_web::web::{Data, Json};
 use deskbell_domain::DeviceId;
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::push_device::Device;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_push::parse_device_keys;
 use serde::Deserialize;

@@ -3,7 +3,7 @@
 use deskbell_domain::QuickReplyId;
 use deskbell_domain::conversations::quick_reply::{QuickReplies, QuickReply, QuickReplyError};
 use deskbell_http::Problem;
-use deskbell_store::model::admin::VersionedReplies;
+use deskbell_store::model::settings_and_audit::VersionedReplies;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;

@@ -1,7 +1,7 @@
 use actix_web::web::{Data, Json};
 use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_http::{JsonBody, Problem};
-use deskbell_store::model::admin::VersionedReplies;
+use deskbell_store::model::settings_and_audit::VersionedReplies;
 use serde_json::json;
 
 use super::body::RepliesBody;

@@ -1,4 +1,4 @@
-use deskbell_domain::notices::calls::CallCapability;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::routing::{AutoAssignment, EscalationSettings, Group, InvalidRouting, Routing};
 use deskbell_http::Problem;
 use deskbell_store::StoreResult;

@@ -1,11 +1,11 @@
 use deskbell_domain::Timestamp;
 use deskbell_domain::conversations::auto_replies::FirstMessage;
-use deskbell_domain::conversations::body::preview;
+use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::delivery::DeliveryReason;
-use deskbell_domain::notices::calls::CallCapability;
-use deskbell_domain::notices::facts::NoticeFacts;
+use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBlocker};
+use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::{CallScript, ComposeInput, SmsText};
 use deskbell_domain::routing::preview::{PreviewInput, Round, RoutingPreview};
 use deskbell_domain::settings::NotificationSettings;
@@ -14,7 +14,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::background::staff_reachability;
-use crate::endpoints::notifications::preview::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
+use crate::endpoints::notifications::preview_text::{EXAMPLE_CUSTOMER, EXAMPLE_TOKEN};
 use crate::state::AppState;
 use crate::view::on_call::NamedRecipient;
 

@@ -11,7 +11,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::credentials::identity::EmailAddress;
+use crate::credentials::email_and_name::EmailAddress;
 use crate::credentials::passwords::{Caller, Password};
 use crate::login::sessions::LoginMethod;
 use crate::login::{find_user, known_browser, sessions, two_factor};

@@ -9,7 +9,7 @@ use validator::Validate;
 use crate::background::shift_notifications;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::me::Me;
+use crate::view::current_user::Me;
 
 /// Your availability.
 #[derive(Deserialize, Validate, ToSchema)]

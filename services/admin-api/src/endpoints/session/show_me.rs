@@ -3,7 +3,7 @@ use deskbell_http::Problem;
 
 use crate::principal::CurrentUser;
 use crate::state::AppState;
-use crate::view::me::Me;
+use crate::view::current_user::Me;
 
 /// Get the current user
 #[utoipa::path(get, path = "/api/v1/me", operation_id = "show_me", tag = "session", responses(

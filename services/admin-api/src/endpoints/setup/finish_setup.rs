@@ -7,7 +7,7 @@ use deskbell_domain::UserId;
 use deskbell_domain::business::time_zone::NamedTimeZone;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::token::SetupCode;
+use deskbell_domain::team::bearer_token::SetupCode;
 use deskbell_domain::team::user::UserRole;
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
 use deskbell_live::hint;
@@ -20,12 +20,12 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit::Actor;
-use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::credentials::email_and_name::{EmailAddress, PersonName};
 use crate::credentials::passwords::NewPassword;
 use crate::login::sessions;
 use crate::login::sessions::LoginMethod;
 use crate::state::AppState;
-use crate::{audit, bootstrap, events};
+use crate::{audit, bootstrap, outbox_events};
 
 /// Details of the business and its first user.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -96,7 +96,7 @@ pub(crate) async fn handle(
         json!({ "business_name": { "from": before.settings.business_name, "to": settings.business_name } });
     let settings_entry =
         audit::entry(&*state.clock, &actor, "settings.update", "settings:notifications", renamed);
-    let event = events::settings_changed(&*state.clock, trace);
+    let event = outbox_events::settings_changed(&*state.clock, trace);
     let change = SettingsChange {
         settings: &settings,
         version: before.version,

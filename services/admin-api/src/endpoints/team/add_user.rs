@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit;
-use crate::credentials::identity::{EmailAddress, PersonName};
+use crate::credentials::email_and_name::{EmailAddress, PersonName};
 use crate::credentials::passwords::NewPassword;
 use crate::principal::AdminUser;
 use crate::problems::email_taken;

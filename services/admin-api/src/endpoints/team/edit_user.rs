@@ -13,7 +13,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use crate::audit;
-use crate::credentials::identity::PersonName;
+use crate::credentials::email_and_name::PersonName;
 use crate::principal::AdminUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;

@@ -2,7 +2,7 @@ use actix_web::web::{Data, Json, Path};
 use deskbell_domain::UserId;
 use deskbell_http::Problem;
 
-use crate::login::reset;
+use crate::login::password_reset;
 use crate::principal::AdminUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
@@ -30,6 +30,7 @@ pub(crate) async fn handle(
     if user.disabled_at.is_some() {
         return Err(Problem::conflict("user_disabled", "This teammate is disabled. Enable them first."));
     }
-    let (token, expires_at) = reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
+    let (token, expires_at) =
+        password_reset::begin(&state.store, &*state.clock, user, &admin.actor()).await?;
     Ok(Json(ResetLink::new(&state.site, &token, expires_at)))
 }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::body::WidgetSettingsBody;
 use crate::principal::AdminUser;
 use crate::state::AppState;
-use crate::{audit, events};
+use crate::{audit, outbox_events};
 
 /// Update widget settings
 #[utoipa::path(put, path = "/api/v1/site", operation_id = "save_site", tag = "site", request_body = WidgetSettingsBody,
@@ -31,7 +31,7 @@ pub(crate) async fn handle(
     }
     let detail = audit::diff(&as_json(&before), &as_json(&requested));
     let entry = audit::entry(&*state.clock, &admin.actor(), "site.update", "settings:site", detail);
-    let event = events::settings_changed(&*state.clock, trace);
+    let event = outbox_events::settings_changed(&*state.clock, trace);
     let change = WidgetSettingsChange {
         business_name: &requested.business_name,
         settings: &requested.settings,

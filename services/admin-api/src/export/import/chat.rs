@@ -1,8 +1,10 @@
 //! Converts an exported chat to database rows, recomputing the fields that derive from its messages.
 
 use anyhow::{Context as _, ensure};
-use deskbell_domain::conversations::body::{ContactEmail, ContactPhone, CustomerName, Locale, PageUrl};
 use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::{
+    ContactEmail, ContactPhone, CustomerName, Locale, PageUrl,
+};
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy, rating};
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::reports::FunnelStep;

@@ -1,9 +1,9 @@
 use deskbell_domain::conversations::Via;
-use deskbell_domain::conversations::body::mailto_uri;
+use deskbell_domain::conversations::message_input::mailto_uri;
 use maud::{Markup, html};
 
 use super::ChatPage;
-use crate::view::reachability::{OfflineReplyState, ReachabilityView};
+use crate::view::offline_reply::{OfflineReplyState, ReachabilityView};
 
 impl ChatPage<'_> {
     /// Renders the latest reply's delivery status, so an unread reply doesn't look delivered.

@@ -2,7 +2,7 @@
 
 use deskbell_chat_api::Application;
 use deskbell_testkit::WebSocket;
-use deskbell_testkit::service::{Service, ServiceParts, TestService};
+use deskbell_testkit::in_process_service::{Service, ServiceParts, TestService};
 use futures_util::FutureExt as _;
 use futures_util::future::LocalBoxFuture;
 use serde_json::json;

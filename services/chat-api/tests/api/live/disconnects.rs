@@ -1,6 +1,6 @@
 //! Reasons for closing a connection: limits, slow readers, invalid frames and shutdown.
 
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::{ReceivedFrame, WebSocket};
 use serde_json::json;
 

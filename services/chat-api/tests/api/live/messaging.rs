@@ -1,8 +1,8 @@
 use deskbell_domain::conversations::Author;
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::ConversationChange;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_testkit::WebSocket;
 use serde_json::{Value, json};
 use uuid::Uuid;

@@ -1,8 +1,8 @@
 //! Two instances of the service sharing a database and a bus.
 
 use deskbell_bus::{Bus, BusSettings};
-use deskbell_testkit::service::Database;
-use deskbell_testkit::shared;
+use deskbell_testkit::in_process_service::Database;
+use deskbell_testkit::shared_servers;
 use uuid::Uuid;
 
 use crate::harness::{TestApp, message};
@@ -59,7 +59,7 @@ async fn widget_resumes_on_other_instance_after_shutdown(app: TestApp) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn message_order_is_consistent_over_rabbitmq() {
-    let vhost = tokio::task::spawn_blocking(shared::vhost).await.unwrap();
+    let vhost = tokio::task::spawn_blocking(shared_servers::vhost).await.unwrap();
     let bus = Bus::open(&BusSettings::new(vhost.url(), "test")).unwrap();
     bus.wait_connected().await;
     let app = TestApp::on_bus(Database::postgres().await, bus).await;

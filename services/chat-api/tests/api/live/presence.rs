@@ -2,7 +2,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::{Clock as _, Timestamp};
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::wait_until;
 
 use crate::harness::{Chat, TestApp, message};

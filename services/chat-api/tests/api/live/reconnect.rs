@@ -1,7 +1,7 @@
 //! Reconnecting, and recovery from lost hints.
 
 use deskbell_live::hint::{self, ConversationActivity};
-use deskbell_testkit::service::Database;
+use deskbell_testkit::in_process_service::Database;
 use std::sync::Arc;
 use uuid::Uuid;
 

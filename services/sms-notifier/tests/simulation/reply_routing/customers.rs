@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::phone::Country;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1::{ChatEvent, Envelope, Event};
 use deskbell_store::model::conversation::{Message, NewReply};
 use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
 
-use super::system::System;
+use super::system_under_test::System;
 use super::{CUSTOMERS, EMERGENCY};
 
 impl System {

@@ -10,7 +10,7 @@ use deskbell_domain::team::recipient::{DisabledReason, Recipient};
 use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{Clock as _, GroupId, ManualClock, TimeOffId};
 use deskbell_store::Store;
-use deskbell_store::model::admin::AuditEntry;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use rand::rngs::StdRng;
 use rand::seq::{IndexedRandom as _, SliceRandom as _};
 use rand::{RngExt as _, SeedableRng as _};

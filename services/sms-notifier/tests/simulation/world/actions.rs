@@ -5,7 +5,7 @@ use std::sync::Arc;
 use deskbell_bus::Event;
 use deskbell_domain::delivery::{EMAIL, PUSH};
 use deskbell_domain::notices::kind::NoticeType;
-use deskbell_domain::team::token::{TokenHash, VisitorToken};
+use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1;
 use deskbell_events::v1::{ChatEvent, Envelope};

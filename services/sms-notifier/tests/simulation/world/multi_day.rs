@@ -3,14 +3,14 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use deskbell_chat_api::wait_monitor::check_wait;
+use deskbell_chat_api::wait_reminders::check_wait;
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
-use deskbell_domain::team::token::TokenHash;
+use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, MessageId, Timestamp};
 use deskbell_store::AppendMessage;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::{ConversationChange, NewReply};
+use deskbell_store::model::settings_and_audit::AuditEntry;
 
 use super::World;
 

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use deskbell_domain::team::device::Device;
+use deskbell_domain::team::bearer_token::{SessionToken, TokenHash};
+use deskbell_domain::team::push_device::Device;
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::team::token::{SessionToken, TokenHash};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{Clock as _, DeviceId, ManualClock, UserId};
 use deskbell_store::Store;
-use deskbell_store::model::admin::AuditEntry;
 use deskbell_store::model::conversation::Assignee;
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::model::user::{Session, User};
 
 use super::World;

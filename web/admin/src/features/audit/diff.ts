@@ -10,7 +10,7 @@ import {
   isBlank,
   lookUp,
   type ValueFormatter,
-} from "./format.ts";
+} from "./format-values.ts";
 import { phrase, type Sentence } from "./sentence.ts";
 
 export interface Change {

@@ -3,8 +3,8 @@
 import { Link } from "@tanstack/react-router";
 import { formatTime, formatTimestamp } from "../../time/format.ts";
 import { Icon } from "../../ui/icon.tsx";
+import { type AuditRow, CATEGORIES } from "./build-rows.ts";
 import styles from "./page.module.css";
-import { type AuditRow, CATEGORIES } from "./rows.ts";
 
 export function AuditRowItem({ row }: { row: AuditRow }) {
   const { chat, path } = row;

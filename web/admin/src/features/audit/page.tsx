@@ -10,11 +10,18 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { Section } from "../../ui/section.tsx";
 import { defaultKeywordsQuery, recipientsQuery, settingsQuery } from "../notifications/queries.ts";
 import { teamQuery } from "../team/queries.ts";
+import {
+  type AuditRow,
+  buildRows,
+  CATEGORIES,
+  type Category,
+  type Filter,
+  matchesFilter,
+} from "./build-rows.ts";
 import { AuditRowItem } from "./entry.tsx";
-import { type AuditEntry, buildNameIndex } from "./names.ts";
 import styles from "./page.module.css";
 import { auditQuery } from "./queries.ts";
-import { type AuditRow, buildRows, CATEGORIES, type Category, type Filter, matchesFilter } from "./rows.ts";
+import { type AuditEntry, buildNameIndex } from "./resolve-names.ts";
 
 const NO_FILTER: Filter = { category: null, text: "" };
 

@@ -7,10 +7,10 @@ import { DialogActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
-import type { AutoReplyKind } from "./kinds.ts";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
 import { type AutoReplies, autoRepliesResource, LANGUAGES } from "./queries.ts";
 import styles from "./section.module.css";
+import type { AutoReplyKind } from "./titles.ts";
 
 const PHONE_HELP = "{phone} inserts your emergency phone number.";
 const HELP: Readonly<Record<AutoReplyKind, string>> = {

@@ -10,10 +10,10 @@ import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { toastError } from "../../ui/toast.tsx";
 import { AutoReplyForm } from "./edit-form.tsx";
-import { type AutoReplyKind, TITLES } from "./kinds.ts";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
 import { type AutoReplies, autoRepliesQuery, autoRepliesResource, LANGUAGES } from "./queries.ts";
 import styles from "./section.module.css";
+import { type AutoReplyKind, TITLES } from "./titles.ts";
 
 interface Props {
   settings: Schemas["NotificationSettings"];

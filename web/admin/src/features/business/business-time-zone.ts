@@ -6,7 +6,7 @@ import { useSaveEdit } from "../../settings/save.ts";
 import { browserTimeZone, zoneLabel } from "../../time/zones.ts";
 import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
-import { settingsModel } from "../notifications/settings/model.ts";
+import { settingsModel } from "../notifications/settings/merge-and-save.ts";
 import type { Settings } from "../notifications/types.ts";
 
 /** Returns `null` if the zone is unknown, in which case the server uses UTC. */

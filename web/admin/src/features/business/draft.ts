@@ -3,7 +3,7 @@ import { useState } from "react";
 import { dropUnchanged, isEqual } from "../../settings/merge.ts";
 import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { browserTimeZone } from "../../time/zones.ts";
-import { settingsModel } from "../notifications/settings/model.ts";
+import { settingsModel } from "../notifications/settings/merge-and-save.ts";
 import type { Settings, SettingsValues } from "../notifications/types.ts";
 import { getBusinessTimeZone } from "./business-time-zone.ts";
 import { DAYS, dayName, defaultHours, fromWire, type Hours, toWire } from "./hours.ts";

@@ -1,6 +1,6 @@
 /** Banner shown while Live Chat is disconnected, so a stale list isn't mistaken for a quiet day. */
 import { Link } from "@tanstack/react-router";
-import { useIsOffline } from "../../app/network.ts";
+import { useIsOffline } from "../../app/offline-status.ts";
 import { useLive } from "../../live/provider.tsx";
 import styles from "./page.module.css";
 

@@ -1,7 +1,7 @@
 /** Live Chat page: the chat list and the open chat. Phones show one at a time. */
 import { Outlet, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, type RefObject, useEffect, useRef, useState } from "react";
-import { openCommandPalette } from "../../app/go-to/command-palette.tsx";
+import { openCommandPalette } from "../../app/command-palette/command-palette.tsx";
 import { InsideMain } from "../../app/route-fallbacks.tsx";
 import { HAS_KEYBOARD, useShortcuts } from "../../app/shortcuts.ts";
 import { LazyBoundary, lazyImport } from "../../ui/lazy-import.tsx";
@@ -9,7 +9,7 @@ import { usePageTitle } from "../../ui/page-title.ts";
 import { toastChunkLoadError } from "../../ui/toast.tsx";
 import { OnCallBanner } from "../on-call/banner.tsx";
 import { ConnectionNotice } from "./connection-notice.tsx";
-import { isFocusLost } from "./focus.ts";
+import { isFocusLost } from "./is-focus-lost.ts";
 import { ChatList } from "./list/chat-list.tsx";
 import { ListHeader } from "./list/list-header.tsx";
 import { useInbox } from "./list/use-inbox.ts";
@@ -19,7 +19,7 @@ const ShortcutHelp = lazy(
   lazyImport(() => import("./shortcut-help.tsx").then((module) => ({ default: module.ShortcutHelp }))),
 );
 const SetupWarnings = lazy(lazyImport(() => import("./list/setup-warnings.tsx")));
-const AppCard = lazy(lazyImport(() => import("../push-notifications/app-card.tsx")));
+const AppCard = lazy(lazyImport(() => import("../push-notifications/install-app-card.tsx")));
 
 export function InboxPage() {
   const { id = null } = useParams({ strict: false });

@@ -10,9 +10,9 @@ import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { FailedEmails } from "./failed-emails.tsx";
+import { FailedEmails } from "./failed-transcripts.tsx";
 import styles from "./page.module.css";
-import { type PostChatSettings, postChatQuery } from "./post-chat.ts";
+import { type PostChatSettings, postChatQuery } from "./post-chat-query.ts";
 
 const LABELS = {
   ask_rating: "Ask customers to rate chats",

@@ -3,7 +3,7 @@ import type { Schemas } from "@deskbell/api-client/admin";
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
 import { queryClient } from "../../app/query-client.ts";
-import { nextPollDelay } from "./outbound-jobs.ts";
+import { nextPollDelay } from "./job-status.ts";
 
 export type Webhook = Schemas["Hook"];
 export type WebhookEvent = Schemas["HookEvent"];

@@ -2,7 +2,7 @@
 
 import { formatUpcoming } from "../../time/format.ts";
 import { locale } from "../../ui/locale.ts";
-import { isSending, type OutboundJob } from "./outbound-jobs.ts";
+import { isSending, type OutboundJob } from "./job-status.ts";
 import type { Webhook, WebhookEvent } from "./queries.ts";
 
 export const EVENTS: Readonly<Record<WebhookEvent, { name: string; hint: string }>> = {

@@ -6,7 +6,7 @@ import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";
 import { Notice } from "../../ui/notice.tsx";
-import { isSending, type OutboundJob } from "./outbound-jobs.ts";
+import { isSending, type OutboundJob } from "./job-status.ts";
 import styles from "./page.module.css";
 import { refetchWebhooks, webhookLogQuery } from "./queries.ts";
 import { ResendButton } from "./resend-button.tsx";

@@ -11,9 +11,9 @@ import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { createPasskey, deviceName, PasskeyCanceled } from "../../webauthn/passkeys.ts";
-import { refetchAccount } from "./account.ts";
 import styles from "./page.module.css";
 import { passkeysQuery } from "./queries.ts";
+import { refetchAccount } from "./refetch-account.ts";
 
 async function registerPasskey(name: string, password: string): Promise<void> {
   const request = api.POST("/api/v1/me/passkeys/begin", { body: { password } });

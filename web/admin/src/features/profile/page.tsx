@@ -10,11 +10,11 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError, toastSaved } from "../../ui/toast.tsx";
-import { refetchAccount } from "./account.ts";
 import { BrowserPreferences } from "./browser-preferences.tsx";
+import { Password } from "./change-password.tsx";
 import styles from "./page.module.css";
 import { Passkeys } from "./passkeys.tsx";
-import { Password } from "./password.tsx";
+import { refetchAccount } from "./refetch-account.ts";
 import { Sessions } from "./sessions.tsx";
 import { TwoFactor } from "./two-factor.tsx";
 

@@ -10,10 +10,10 @@ import { Notice } from "../../ui/notice.tsx";
 import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { supportsPasskeys } from "../../webauthn/passkeys.ts";
-import { refetchAccount } from "./account.ts";
 import { AddPasskey } from "./add-passkey.tsx";
 import styles from "./page.module.css";
 import { passkeysQuery } from "./queries.ts";
+import { refetchAccount } from "./refetch-account.ts";
 
 export function Passkeys() {
   const query = useQuery(passkeysQuery);

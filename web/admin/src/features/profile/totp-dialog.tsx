@@ -11,10 +11,10 @@ import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
-import { refetchAccount } from "./account.ts";
 import styles from "./page.module.css";
 import { QrCode } from "./qr-code.tsx";
 import { RecoveryCodes } from "./recovery-codes.tsx";
+import { refetchAccount } from "./refetch-account.ts";
 
 interface Props {
   me: Me;

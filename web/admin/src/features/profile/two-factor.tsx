@@ -11,8 +11,8 @@ import { useForm, validateCurrentPassword } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
-import { refetchAccount } from "./account.ts";
 import styles from "./page.module.css";
+import { refetchAccount } from "./refetch-account.ts";
 import { TotpDialog } from "./totp-dialog.tsx";
 
 export function TwoFactor({ me }: { me: Me }) {

@@ -2,7 +2,7 @@
 
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
-import { useIsOffline } from "../../app/network.ts";
+import { useIsOffline } from "../../app/offline-status.ts";
 import { inHours } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";

@@ -17,14 +17,14 @@ import { scheduleFromWeekly } from "../notifications/settings/quiet-schedule.ts"
 import type { QuietHours } from "../notifications/types.ts";
 import { QrCode } from "../profile/qr-code.tsx";
 import { DeviceList } from "./device-list.tsx";
-import { setupPageUrl } from "./install.tsx";
+import { setupPageUrl } from "./install-help.tsx";
 import { AwayDialog, MyQuietHours } from "./my-quiet-hours.tsx";
 import styles from "./page.module.css";
 import { platform } from "./platform.ts";
 import { PushWarning } from "./push-warning.tsx";
 import { type PushSettings, pushSettingsQuery, useAreTextsOff, useEditPushSettings } from "./queries.ts";
 import { SetupSteps } from "./setup-steps.tsx";
-import { SilentMode } from "./silent-mode.tsx";
+import { SilentMode } from "./silent-mode-help.tsx";
 
 const POLL_INTERVAL_MS = 3_000;
 

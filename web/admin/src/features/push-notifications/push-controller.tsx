@@ -5,8 +5,8 @@ import { useEffect } from "react";
 import { queryClient } from "../../app/query-client.ts";
 import { useMe } from "../../app/session.ts";
 import { countsQuery } from "../../conversations/queries.ts";
+import { markUserActive } from "../../ui/idle-detection.ts";
 import { toast } from "../../ui/toast.tsx";
-import { markUserActive } from "../../ui/user-activity.ts";
 import { platform } from "./platform.ts";
 import { usePushStatus } from "./preference.ts";
 import { PushPrompt } from "./push-prompt.tsx";
@@ -44,7 +44,7 @@ function useSubscriptionSync(userId: string): void {
     };
     sync();
     // Preload now, before an upgrade removes this release's chunk.
-    import("./notify.ts").catch(() => undefined);
+    import("./local-notification.ts").catch(() => undefined);
     document.addEventListener("visibilitychange", sync);
     addEventListener("online", sync);
     return () => {

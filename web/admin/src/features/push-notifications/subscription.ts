@@ -4,7 +4,7 @@ import { Problem } from "../../api/problem.ts";
 import { matchesServerKey, subscribe } from "../../worker/subscription.ts";
 import { getPushPreference, getPushStatus, setPushPreference, updatePushPreference } from "./preference.ts";
 import { currentDevice, type Device, type PushSettings, refetchPushSettings } from "./queries.ts";
-import { getSyncAction } from "./sync-action.ts";
+import { getSyncAction } from "./subscription-sync.ts";
 
 const WORKER_START_TIMEOUT_MS = 20_000;
 

@@ -17,7 +17,7 @@ import {
 } from "./queries.ts";
 import { SetupStep, StepFooter } from "./setup-step.tsx";
 import styles from "./setup-steps.module.css";
-import { getTestStage, TEST_DELAY_S, type TestStage } from "./test-stage.ts";
+import { getTestStage, TEST_DELAY_S, type TestStage } from "./test-progress.ts";
 
 const POLL_INTERVAL_MS = 1_000;
 const DEFAULT_TEXT_DELAY_S = 60;

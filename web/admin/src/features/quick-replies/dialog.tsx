@@ -12,7 +12,7 @@ import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { locale } from "../../ui/locale.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { toastSaved } from "../../ui/toast.tsx";
-import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, validateReply } from "./changes.ts";
+import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, validateReply } from "./list-edits.ts";
 import { replyModel } from "./mutations.ts";
 import styles from "./page.module.css";
 

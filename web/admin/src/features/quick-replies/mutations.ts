@@ -4,7 +4,7 @@ import type { QuickReplies, QuickReply } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { quickRepliesQuery } from "../../conversations/queries.ts";
 import { type SettingsModel, type SettingsResource, useUpdateSettings } from "../../settings/save.ts";
-import { type RepliesUpdate, upsertReply } from "./changes.ts";
+import { type RepliesUpdate, upsertReply } from "./list-edits.ts";
 
 const resource: SettingsResource<QuickReplies> = {
   query: quickRepliesQuery,

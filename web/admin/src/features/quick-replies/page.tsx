@@ -12,8 +12,8 @@ import { Section } from "../../ui/section.tsx";
 import { Sortable } from "../../ui/sortable.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
 import { scrollRowIntoView } from "../notifications/scroll-into-view.ts";
-import { moveReply, REPLIES_MAX, type RepliesUpdate, removeReply, restoreReply } from "./changes.ts";
 import { ReplyDialog } from "./dialog.tsx";
+import { moveReply, REPLIES_MAX, type RepliesUpdate, removeReply, restoreReply } from "./list-edits.ts";
 import { useUpdateQuickReplies } from "./mutations.ts";
 import styles from "./page.module.css";
 

@@ -2,7 +2,7 @@
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
 import type { Conversation } from "../../api/types.ts";
-import { useIsOffline } from "../../app/network.ts";
+import { useIsOffline } from "../../app/offline-status.ts";
 import { customerName } from "../../conversations/customer-name.ts";
 import { BusinessClock } from "../../time/business-clock.ts";
 import { formatFullDate, formatWaitTime } from "../../time/format.ts";

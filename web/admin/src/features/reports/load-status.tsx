@@ -1,5 +1,5 @@
 /** Offline, loading, and error states for report pages. */
-import { useIsOffline } from "../../app/network.ts";
+import { useIsOffline } from "../../app/offline-status.ts";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
 import { Notice } from "../../ui/notice.tsx";

@@ -1,7 +1,7 @@
 /** Reports page: a response time headline, highlights, and charts. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
-import { useIsOffline } from "../../app/network.ts";
+import { useIsOffline } from "../../app/offline-status.ts";
 import { useMe } from "../../app/session.ts";
 import { buttonClass } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";

@@ -11,7 +11,7 @@ import { toast } from "../../ui/toast.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { onCallQuery, routingQuery } from "../on-call/queries.ts";
-import { mergeGroups } from "./merge.ts";
+import { mergeGroups } from "./merge-conflicts.ts";
 import type { Routing, StoredRouting } from "./types.ts";
 import { type RoutingErrors, serverFieldErrors, validateRouting } from "./validation.ts";
 

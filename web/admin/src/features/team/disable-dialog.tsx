@@ -10,8 +10,8 @@ import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { formatInternationalPhone } from "../notifications/strings.ts";
-import { accessQuery, destinationsOf } from "./destinations.ts";
 import styles from "./disable-dialog.module.css";
+import { accessQuery, destinationsOf } from "./remaining-access.ts";
 import { setActive } from "./set-active.ts";
 
 interface Props {

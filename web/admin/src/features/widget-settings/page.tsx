@@ -10,8 +10,7 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { type Tab, Tabs } from "../../ui/tabs.tsx";
-import { ChatLinkSection } from "./chat-link.tsx";
-import { CustomButtonHelp } from "./custom-button.tsx";
+import { CustomButtonHelp } from "./custom-button-help.tsx";
 import { useDraft } from "./draft.ts";
 import { firstFieldError, validateSettings } from "./form-fields.ts";
 import { HiddenPages } from "./hidden-pages.tsx";
@@ -22,6 +21,7 @@ import styles from "./page.module.css";
 import { WidgetPreview } from "./preview.tsx";
 import { siteQuery } from "./queries.ts";
 import { AppearanceSection, AttachmentsSection, PreChatSection, withWidget } from "./sections.tsx";
+import { ChatLinkSection } from "./standalone-chat-link.tsx";
 
 const TABS: readonly Tab[] = [
   ["/widget", "Setup"],

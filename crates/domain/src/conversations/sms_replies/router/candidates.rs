@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::{FALLBACK_WINDOW, HOLD_WINDOW, RECENT_WINDOW, ReplyRouter};
-use crate::conversations::sms_replies::{NotifiedChat, Thread, names};
+use crate::conversations::sms_replies::{NotifiedChat, Thread, name_matching};
 use crate::ids::ConversationId;
 
 impl ReplyRouter<'_> {
@@ -79,7 +79,8 @@ impl ReplyRouter<'_> {
         let is_named = |chat: &&NotifiedChat| {
             let is_recent = self.now.since(chat.notified_at) < HOLD_WINDOW;
             chat.name.as_deref().is_some_and(|name| {
-                (is_recent && names::mentions(text, name)) || names::may_be_addressed(text, name)
+                (is_recent && name_matching::mentions(text, name))
+                    || name_matching::may_be_addressed(text, name)
             })
         };
         self.chats.iter().filter(is_named).map(|chat| chat.id).collect()

@@ -12,8 +12,8 @@ use deskbell_store::model::conversation::{Assignee, Assignment, ConversationChan
 use serde_json::json;
 
 use super::{Services, previews};
-use crate::db::Db;
 use crate::fixtures::{create_chat, recipient, user};
+use crate::test_database::Db;
 
 on_both_databases![
     offline_assignee_is_texted_once_per_assignment,

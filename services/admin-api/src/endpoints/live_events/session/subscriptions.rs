@@ -8,8 +8,8 @@ use deskbell_store::model::conversation::Assignee;
 use tokio::time::Instant;
 
 use super::Session;
-use crate::conversations::cancel_texts::on_view;
-use crate::live::encoder::seen_frame;
+use crate::conversations::cancel_fallback_texts::on_view;
+use crate::live::frame_encoder::seen_frame;
 
 const FOLLOWED_MAX: usize = 20;
 /// Minimum time between typing hints, per conversation.

@@ -11,8 +11,8 @@ import { receivesTexts } from "../../notifications/channel.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
 import type { Recipient } from "../../notifications/types.ts";
 import { TransferOptions } from "../../on-call/transfer-options.tsx";
-import type { ChatActions } from "../actions.ts";
 import { assigneeName } from "../strings.ts";
+import type { ChatActions } from "../use-chat-actions.ts";
 import styles from "./customer-details.module.css";
 
 interface Props {

@@ -2,7 +2,7 @@
 import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
-import type { ChatActions } from "../actions.ts";
+import type { ChatActions } from "../use-chat-actions.ts";
 
 interface Props {
   conversation: Conversation;

@@ -5,29 +5,29 @@ import { lazy, useEffect, useEffectEvent, useState } from "react";
 import { Problem } from "../../../api/problem.ts";
 import type { Conversation } from "../../../api/types.ts";
 import { useIsWide } from "../../../app/breakpoints.ts";
-import { useIsOffline } from "../../../app/network.ts";
+import { useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { useReplyField, useShortcuts } from "../../../app/shortcuts.ts";
 import { conversationQuery } from "../../../conversations/queries.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/empty-state.tsx";
+import { isUserActive, onUserReturn } from "../../../ui/idle-detection.ts";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import { toast, toastChunkLoadError } from "../../../ui/toast.tsx";
-import { isUserActive, onUserReturn } from "../../../ui/user-activity.ts";
-import { type ChatActions, useChatActions } from "../actions.ts";
 import { type DraftKind, useDraft, useDraftKind } from "../drafts.ts";
 import { FileOverlays } from "../files/file-overlays.tsx";
 import { unseenAssignment } from "../strings.ts";
+import { type ChatActions, useChatActions } from "../use-chat-actions.ts";
 import styles from "./chat.module.css";
 import { Composer } from "./composer.tsx";
 import { CustomerDetails } from "./customer-details.tsx";
-import type { ChatDialogName } from "./dialogs.tsx";
 import { ChatHeader } from "./header.tsx";
+import type { ChatDialogName } from "./lazy-dialogs.tsx";
 import { Messages } from "./messages.tsx";
 
-const ChatDialogs = lazy(lazyImport(() => import("./dialogs.tsx")));
+const ChatDialogs = lazy(lazyImport(() => import("./lazy-dialogs.tsx")));
 
 export function ChatPage() {
   const { id } = useParams({ from: "/shell/inbox/$id" });

@@ -4,8 +4,8 @@ import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
-import type { ChatActions } from "../actions.ts";
 import { undeliveredLabel } from "../strings.ts";
+import type { ChatActions } from "../use-chat-actions.ts";
 import { usePostChat } from "./use-post-chat.ts";
 
 interface Props {

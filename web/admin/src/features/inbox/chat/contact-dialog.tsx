@@ -7,7 +7,7 @@ import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import type { ChatActions } from "../actions.ts";
+import type { ChatActions } from "../use-chat-actions.ts";
 import styles from "./customer-details.module.css";
 
 interface Props {

@@ -15,8 +15,8 @@ import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { usePhoneFormatter } from "../../notifications/use-phone-formatter.ts";
 import { assigneeName, pageName, safeHttpUrl } from "../strings.ts";
 import styles from "./customer-details.module.css";
-import type { ChatProps } from "./dialogs.tsx";
-import { OnlineButton } from "./online-button.tsx";
+import type { ChatProps } from "./lazy-dialogs.tsx";
+import { OnlineButton } from "./online-only-button.tsx";
 
 const VerifiedCustomer = lazy(lazyImport(() => import("./verified-customer.tsx")));
 

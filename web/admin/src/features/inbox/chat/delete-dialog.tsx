@@ -9,8 +9,8 @@ import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import type { ChatActions } from "../actions.ts";
 import { describeDeletion } from "../files/strings.ts";
+import type { ChatActions } from "../use-chat-actions.ts";
 
 /** The maximum number of other chats to list by name. */
 const MAX_LISTED = 8;

@@ -13,14 +13,14 @@ import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { OfferBadge } from "../../on-call/offer-badge.tsx";
+import { OfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { routingQuery } from "../../on-call/queries.ts";
-import { isFocusLost } from "../focus.ts";
+import { isFocusLost } from "../is-focus-lost.ts";
 import { assigneeName } from "../strings.ts";
-import type { ChatProps } from "./dialogs.tsx";
 import styles from "./header.module.css";
+import type { ChatProps } from "./lazy-dialogs.tsx";
 import { MoreMenu } from "./more-menu.tsx";
-import { OnlineButton } from "./online-button.tsx";
+import { OnlineButton } from "./online-only-button.tsx";
 
 export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const { conversation, openDialog, closeOrReopen } = props;

@@ -8,12 +8,12 @@ import { useEngine, useLive } from "../../../live/provider.tsx";
 import { seqBeforeFirst, type Thread, visibleMessages } from "../../../live/thread.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
+import { isUserActive, onUserReturn } from "../../../ui/idle-detection.ts";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { isUserActive, onUserReturn } from "../../../ui/user-activity.ts";
 import { screenReaderText } from "../files/strings.ts";
 import styles from "./messages.module.css";
-import { type Timeline, timelineQuery } from "./timeline.ts";
 import { buildTimelineItems, type TimelineItem } from "./timeline-items.ts";
+import { type Timeline, timelineQuery } from "./timeline-query.ts";
 import { TimelineRow } from "./timeline-row.tsx";
 import { useStickToBottom } from "./use-stick-to-bottom.ts";
 

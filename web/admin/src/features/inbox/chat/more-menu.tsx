@@ -1,7 +1,7 @@
 /** Overflow menu for less common chat actions. */
 
 import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
-import { useDisabledWhenOffline } from "../../../app/network.ts";
+import { useDisabledWhenOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { inHours, tomorrowMorning } from "../../../time/calendar.ts";
 import { formatTime } from "../../../time/format.ts";
@@ -10,7 +10,7 @@ import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
 import { assigneeName } from "../strings.ts";
 import { useFollowUp } from "../use-follow-up.ts";
-import type { ChatProps } from "./dialogs.tsx";
+import type { ChatProps } from "./lazy-dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";
 
 export function MoreMenu({

@@ -10,10 +10,10 @@ import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { receivesTexts } from "../../notifications/channel.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
-import { useChatActions } from "../actions.ts";
 import { undeliveredLabel } from "../strings.ts";
+import { useChatActions } from "../use-chat-actions.ts";
 import { useFollowUp } from "../use-follow-up.ts";
-import { OnlineButton } from "./online-button.tsx";
+import { OnlineButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";
 
 export function StatusBanners({ conversation }: { conversation: Conversation }) {

@@ -2,7 +2,7 @@
 import type { Conversation, Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
 import type { PendingReply } from "../../../live/state.ts";
 import { isSameDay } from "../../../time/calendar.ts";
-import type { OutboundJob } from "../../integrations/outbound-jobs.ts";
+import type { OutboundJob } from "../../integrations/job-status.ts";
 import { isForCustomer } from "../../notifications/channel.ts";
 import { getKindInfo } from "../../notifications/notice-kinds.ts";
 

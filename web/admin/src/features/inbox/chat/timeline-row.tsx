@@ -14,12 +14,12 @@ import { Attachments } from "../files/attachments.tsx";
 import { replyStatusLabel } from "../strings.ts";
 import { describeChange } from "./describe-change.ts";
 import { LinkifiedText } from "./linkified-text.tsx";
-import { Notices } from "./notices.tsx";
+import { Notices } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
 
-const PostChatEntry = lazy(lazyImport(() => import("./post-chat-entry.tsx")));
+const PostChatEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
 
 interface Props {
   item: TimelineItem | undefined;

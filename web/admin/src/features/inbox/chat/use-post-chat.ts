@@ -1,7 +1,7 @@
 /** Post-chat options available for this chat. Closing a chat never waits for them to load. */
 import { useQuery } from "@tanstack/react-query";
 import type { Conversation } from "../../../api/types.ts";
-import { postChatQuery } from "../../integrations/post-chat.ts";
+import { postChatQuery } from "../../integrations/post-chat-query.ts";
 
 export function usePostChat({ status, first_reply_at, was_asked }: Conversation) {
   const { data } = useQuery(postChatQuery);

@@ -2,7 +2,7 @@
 import { use } from "react";
 import type { Upload } from "../../../../../files/uploads.js";
 import type { ChatFile } from "../../../api/types.ts";
-import { useDisabledWhenOffline, useIsOffline } from "../../../app/network.ts";
+import { useDisabledWhenOffline, useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { isWithinUploadWindow } from "../../../live/thread-sync.ts";
 import { formatTime } from "../../../time/format.ts";
@@ -13,10 +13,10 @@ import { MenuButton } from "../../../ui/menu-button.tsx";
 import { FILE_NOUNS } from "../strings.ts";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
-import { Picture } from "./picture.tsx";
+import { Picture } from "./refreshing-image.tsx";
 import { fileKindTitle, formatFileSize, uploadErrorMessage } from "./strings.ts";
 import { useFileStore } from "./use-file-store.ts";
-import { downloadFile, type MessageRef, useRefreshFile } from "./use-refresh-file.ts";
+import { downloadFile, type MessageRef, useRefreshFile } from "./use-refresh-file-url.ts";
 import { VoicePlayer } from "./voice-player.tsx";
 
 interface AttachmentSource {

@@ -2,7 +2,7 @@
 
 import { Dialog } from "@base-ui/react/dialog";
 import { type KeyboardEvent, useEffect, useRef } from "react";
-import { useIsOffline } from "../../../app/network.ts";
+import { useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { formatTime } from "../../../time/format.ts";
@@ -10,8 +10,8 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import dialog from "../../../ui/dialog.module.css";
 import type { OverlayState } from "./file-overlays.tsx";
 import styles from "./photo-viewer.module.css";
-import { Picture } from "./picture.tsx";
-import { downloadFile, useRefreshFile } from "./use-refresh-file.ts";
+import { Picture } from "./refreshing-image.tsx";
+import { downloadFile, useRefreshFile } from "./use-refresh-file-url.ts";
 
 interface Props {
   chat: string;

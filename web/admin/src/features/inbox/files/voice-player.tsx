@@ -3,7 +3,7 @@ import { type CSSProperties, type KeyboardEvent, useEffect, useRef, useState } f
 import { minutes } from "../../../../../files/record.js";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { downloadFile, type RefreshFile } from "./use-refresh-file.ts";
+import { downloadFile, type RefreshFile } from "./use-refresh-file-url.ts";
 import styles from "./voice-player.module.css";
 
 interface Props {

@@ -3,7 +3,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { lazy, useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
-import { NEEDS_REPLY } from "../../../conversations/lists.ts";
+import { NEEDS_REPLY } from "../../../conversations/filter-and-sort.ts";
 import { EmptyState } from "../../../ui/empty-state.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
@@ -14,7 +14,7 @@ import type { Inbox, InboxSection } from "./use-inbox.ts";
 import { useRestoreFocus } from "./use-restore-focus.ts";
 import { useStableOrder } from "./use-stable-order.ts";
 
-const NotInstalled = lazy(lazyImport(() => import("./not-installed.tsx")));
+const NotInstalled = lazy(lazyImport(() => import("./widget-not-installed.tsx")));
 
 type ListItem =
   | { kind: "title"; key: string; title: string }

@@ -11,7 +11,7 @@ import { formatDueTime, formatRelativeTime, formatWaitTime } from "../../../time
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/queries.ts";
-import { OfferBadge } from "../../on-call/offer-badge.tsx";
+import { OfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { useHasDraft } from "../drafts.ts";
 import { useHasDraftAttachments } from "../files/use-file-store.ts";
 import { assigneeName, previewWarning, undeliveredLabel, unseenAssignment } from "../strings.ts";

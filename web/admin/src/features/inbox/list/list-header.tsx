@@ -1,9 +1,9 @@
 /** Search, filters, and view tabs above the chat list. */
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
-import { openCommandPalette } from "../../../app/go-to/command-palette.tsx";
+import { openCommandPalette } from "../../../app/command-palette/command-palette.tsx";
 import { useMe } from "../../../app/session.ts";
-import type { View } from "../../../conversations/lists.ts";
+import type { View } from "../../../conversations/filter-and-sort.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";

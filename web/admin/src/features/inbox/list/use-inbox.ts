@@ -10,7 +10,7 @@ import {
   needsReply,
   REPLIED,
   type View,
-} from "../../../conversations/lists.ts";
+} from "../../../conversations/filter-and-sort.ts";
 import { countsQuery, followUpsQuery, listQuery } from "../../../conversations/queries.ts";
 import { waitingQuery } from "../../../live/chat-notifications.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";

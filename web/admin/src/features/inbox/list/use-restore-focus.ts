@@ -1,5 +1,5 @@
 import { type RefObject, useEffect, useRef } from "react";
-import { isFocusLost } from "../focus.ts";
+import { isFocusLost } from "../is-focus-lost.ts";
 
 export const rowElementId = (id: string) => `chat-${id}`;
 

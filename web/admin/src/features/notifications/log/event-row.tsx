@@ -10,9 +10,9 @@ import { recipientLabel, stepTitle } from "../strings.ts";
 import type { Delivery } from "../types.ts";
 import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { DeliveryDetails } from "./delivery-details.tsx";
+import { ResolveButton } from "./dismiss-warning-button.tsx";
 import styles from "./event-row.module.css";
-import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./events.ts";
-import { ResolveButton } from "./resolve-button.tsx";
+import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./group-by-event.ts";
 
 export function EventRow({ event }: { event: LogEvent }) {
   const [open, setOpen] = useState(false);

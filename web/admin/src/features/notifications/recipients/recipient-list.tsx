@@ -9,7 +9,7 @@ import { Section } from "../../../ui/section.tsx";
 import { Sortable } from "../../../ui/sortable.tsx";
 import { onCallQuery, routingQuery } from "../../on-call/queries.ts";
 import { recipientsQuery, sendersQuery } from "../queries.ts";
-import { getReachability } from "../status/reachability.ts";
+import { getReachability } from "../status/staff-reachability.ts";
 import type { Recipient, Settings } from "../types.ts";
 import { removeRecipient, useReorderRecipients } from "./mutations.ts";
 import dialogStyles from "./recipient-dialog.module.css";

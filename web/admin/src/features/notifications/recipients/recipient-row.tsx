@@ -14,7 +14,7 @@ import { formatDuration } from "../strings.ts";
 import type { Recipient } from "../types.ts";
 import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { describeEmailStatus } from "./email-status.ts";
-import { formatNoticeTypes } from "./format-types.ts";
+import { formatNoticeTypes } from "./format-notice-types.ts";
 import styles from "./recipient-row.module.css";
 import { RecipientWarning, warningBadge } from "./recipient-warning.tsx";
 

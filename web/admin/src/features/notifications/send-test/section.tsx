@@ -2,8 +2,8 @@
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { Button, IconButton } from "../../../ui/button.tsx";
-import { scrollBehavior } from "../../../ui/motion.ts";
 import { Notice } from "../../../ui/notice.tsx";
+import { scrollBehavior } from "../../../ui/reduced-motion.ts";
 import { Section } from "../../../ui/section.tsx";
 import { sendersQuery } from "../queries.ts";
 import { receivesEmail } from "../recipients/email-status.ts";

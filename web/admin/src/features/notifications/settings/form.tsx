@@ -9,7 +9,7 @@ import { SaveBar } from "../../../ui/save-bar.tsx";
 import { settingsQuery } from "../queries.ts";
 import type { Settings, SettingsValues } from "../types.ts";
 import styles from "./form.module.css";
-import { settingsModel } from "./model.ts";
+import { settingsModel } from "./merge-and-save.ts";
 import { type QuietSchedule, validateSchedule } from "./quiet-schedule.ts";
 import { type SettingsErrors, validateSettings } from "./validation.ts";
 

@@ -10,7 +10,7 @@ import { EMAIL_NOT_CONFIGURED } from "../strings.ts";
 import type { CustomerTexts } from "../types.ts";
 import styles from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
-import { OtherCountries } from "./other-countries.tsx";
+import { OtherCountries } from "./textable-countries.tsx";
 import { findFieldError } from "./validation.ts";
 
 const POLICY_FIELDS = [

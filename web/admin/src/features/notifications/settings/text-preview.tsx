@@ -10,7 +10,7 @@ import { Switch } from "../../../ui/switch.tsx";
 import { useFileStorage } from "../../health/queries.ts";
 import { NOTICE_KINDS, NOTICE_TYPES } from "../notice-kinds.ts";
 import { onEnter } from "../on-enter.ts";
-import { recipientsForTypes } from "../status/reachability.ts";
+import { recipientsForTypes } from "../status/staff-reachability.ts";
 import { formatPrice, multiplyMoney, pluralize } from "../strings.ts";
 import type { NoticeType, Preview, Recipient } from "../types.ts";
 import { useDebounced } from "../use-debounced.ts";

@@ -9,7 +9,7 @@ import { Section } from "../../../ui/section.tsx";
 import { TagInput } from "../../../ui/tag-input.tsx";
 import { defaultKeywordsQuery } from "../queries.ts";
 import type { SettingsSectionProps } from "./form.tsx";
-import { KEYWORD_CHARS_MAX, languageName, SUGGESTED_LANGUAGES } from "./languages.ts";
+import { KEYWORD_CHARS_MAX, languageName, SUGGESTED_LANGUAGES } from "./keyword-languages.ts";
 import styles from "./urgent-keywords.module.css";
 import { findFieldError } from "./validation.ts";
 

@@ -1,7 +1,7 @@
 /** Client-side settings validation. Errors are keyed by the API's field names. */
 import { locale } from "../../../ui/locale.ts";
 import type { Settings } from "../types.ts";
-import { KEYWORDS_MAX } from "./languages.ts";
+import { KEYWORDS_MAX } from "./keyword-languages.ts";
 
 export type SettingsErrors = Readonly<Record<string, string>>;
 

@@ -3,7 +3,7 @@
 import { useSaveEdit } from "../../../settings/save.ts";
 import { Switch } from "../../../ui/switch.tsx";
 import { toastError } from "../../../ui/toast.tsx";
-import { settingsModel } from "../settings/model.ts";
+import { settingsModel } from "../settings/merge-and-save.ts";
 
 export function NotificationsSwitch({ isOn, readOnly }: { isOn: boolean; readOnly: boolean }) {
   const mutation = useSaveEdit(settingsModel);

@@ -10,7 +10,7 @@ import { isForCustomer, isText } from "../channel.ts";
 import { formatLatency } from "../log/format.ts";
 import { latestDeliveriesQuery, sendersQuery } from "../queries.ts";
 import type { Delivery, Recipient, Settings } from "../types.ts";
-import { getReachability } from "./reachability.ts";
+import { getReachability } from "./staff-reachability.ts";
 import styles from "./status.module.css";
 
 interface Status {

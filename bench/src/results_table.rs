@@ -1,0 +1,91 @@
+//! The results as a Markdown table.
+
+use std::fmt;
+
+use crate::latency_stats::median;
+use crate::metrics::{Metric, Target};
+use crate::scenario::Sample;
+use crate::stack::Stack;
+
+#[derive(Debug, Default)]
+pub struct Report {
+    rows: Vec<Row>,
+}
+
+#[derive(Debug)]
+struct Row {
+    metric: &'static Metric,
+    ours: Vec<f64>,
+    baseline: Vec<f64>,
+}
+
+impl Report {
+    /// Returns a one-line summary of the samples.
+    pub fn add(&mut self, stack: &Stack, samples: &[Sample]) -> String {
+        for (metric, value) in samples {
+            let row = self.row(metric);
+            if stack.is_deskbell() { row.ours.push(*value) } else { row.baseline.push(*value) }
+        }
+        let summaries = samples
+            .iter()
+            .map(|(metric, value)| format!("{} {} {}", metric.name, format_value(*value), metric.unit));
+        summaries.collect::<Vec<_>>().join("; ")
+    }
+
+    fn row(&mut self, metric: &'static Metric) -> &mut Row {
+        let existing = self.rows.iter().position(|row| row.metric == metric);
+        let index = existing.unwrap_or_else(|| {
+            self.rows.push(Row { metric, ours: Vec::new(), baseline: Vec::new() });
+            self.rows.len() - 1
+        });
+        &mut self.rows[index]
+    }
+}
+
+impl Row {
+    /// The median ratio over pairs of consecutive runs.
+    fn ratio(&self) -> Option<f64> {
+        let ratios: Vec<f64> =
+            self.ours.iter().zip(&self.baseline).map(|(ours, other)| ours / other).collect();
+        (!ratios.is_empty()).then(|| median(&ratios))
+    }
+
+    /// The formatted target and whether it was met; `None` for a relative target with no baseline.
+    fn verdict(&self) -> (String, Option<bool>) {
+        let ratio = self.ratio();
+        match self.metric.target {
+            Target::None => (String::new(), None),
+            Target::RatioAtLeast(target) => (format!("≥ {target} ×"), ratio.map(|ratio| ratio >= target)),
+            Target::RatioAtMost(target) => (format!("≤ {target} ×"), ratio.map(|ratio| ratio <= target)),
+            Target::AtMost(target) => {
+                (format!("≤ {target} {}", self.metric.unit), Some(median(&self.ours) <= target))
+            }
+        }
+    }
+}
+
+impl fmt::Display for Report {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "| Measurement | Unit | Deskbell | Baseline | Ratio | Target | |")?;
+        writeln!(f, "|---|---|---:|---:|---:|---|---|")?;
+        for row in &self.rows {
+            let (target, met) = row.verdict();
+            let mark = met.map_or("", |met| if met { "✓" } else { "✗" });
+            let baseline =
+                if row.baseline.is_empty() { String::new() } else { format_value(median(&row.baseline)) };
+            let ratio = row.ratio().map(|ratio| format!("{ratio:.3}")).unwrap_or_default();
+            let (name, unit, ours) = (row.metric.name, row.metric.unit, format_value(median(&row.ours)));
+            writeln!(f, "| {name} | {unit} | {ours} | {baseline} | {ratio} | {target} | {mark} |")?;
+        }
+        Ok(())
+    }
+}
+
+/// About three significant digits.
+fn format_value(value: f64) -> String {
+    match value.abs() {
+        size if size >= 100.0 => format!("{value:.0}"),
+        size if size >= 10.0 => format!("{value:.1}"),
+        _ => format!("{value:.2}"),
+    }
+}

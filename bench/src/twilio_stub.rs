@@ -1,0 +1,88 @@
+//! A minimal stub of Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. Accepts every message
+//! immediately and records its tag and arrival time.
+
+use std::cell::Cell;
+use std::net::SocketAddr;
+use std::rc::Rc;
+use std::time::Instant;
+
+use anyhow::Result;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+use tokio::task::{AbortHandle, spawn_local};
+
+use crate::http_client::message_size;
+use crate::message_tag;
+
+#[derive(Debug, Clone, Copy)]
+pub struct Arrival {
+    /// `None` if the text has no tag.
+    pub number: Option<u64>,
+    /// When the whole request had been read.
+    pub at: Instant,
+}
+
+/// Stops listening on drop.
+#[derive(Debug)]
+pub struct SmsSink {
+    pub address: SocketAddr,
+    pub arrivals: UnboundedReceiver<Arrival>,
+    accept_task: AbortHandle,
+}
+
+impl SmsSink {
+    pub async fn listen() -> Result<Self> {
+        let listener = TcpListener::bind("127.0.0.1:0").await?;
+        let address = listener.local_addr()?;
+        let (sender, arrivals) = unbounded_channel();
+        let accept_task = spawn_local(accept(listener, sender)).abort_handle();
+        Ok(Self { address, arrivals, accept_task })
+    }
+}
+
+impl Drop for SmsSink {
+    fn drop(&mut self) {
+        self.accept_task.abort();
+    }
+}
+
+async fn accept(listener: TcpListener, arrivals: UnboundedSender<Arrival>) {
+    let next_sid = Rc::new(Cell::new(1_u64));
+    while let Ok((stream, _)) = listener.accept().await {
+        let (arrivals, next_sid) = (arrivals.clone(), Rc::clone(&next_sid));
+        spawn_local(async move {
+            // An error only means that the client has disconnected.
+            let _disconnected = serve(stream, &arrivals, &next_sid).await;
+        });
+    }
+}
+
+async fn serve(
+    mut stream: TcpStream,
+    arrivals: &UnboundedSender<Arrival>,
+    next_sid: &Cell<u64>,
+) -> Result<()> {
+    stream.set_nodelay(true)?;
+    let mut received = Vec::with_capacity(4096);
+    while stream.read_buf(&mut received).await? > 0 {
+        while let Some(size) = message_size(&received)? {
+            let end = size.head + size.body;
+            let number = message_tag::find(&received[size.head..end]);
+            let _ignored = arrivals.send(Arrival { number, at: Instant::now() });
+            received.drain(..end);
+            stream.write_all(created_response(next_sid.replace(next_sid.get() + 1)).as_bytes()).await?;
+        }
+    }
+    Ok(())
+}
+
+fn created_response(sid: u64) -> String {
+    let json = format!(
+        r#"{{"sid":"SM{sid:032x}","status":"queued","error_code":null,"error_message":null,"num_segments":"1"}}"#
+    );
+    format!(
+        "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{json}",
+        json.len()
+    )
+}

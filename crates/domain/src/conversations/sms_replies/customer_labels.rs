@@ -1,0 +1,46 @@
+//! Labels for customers in the "who's it for?" question.
+
+use crate::conversations::message_input::single_line;
+use crate::text::simplify::simplify;
+
+/// Short enough for six customers to fit into a text.
+const NAME_CHARS: usize = 14;
+/// Maximum length of a message excerpt, and of a name shown with it.
+const SHORT_EXCERPT_CHARS: usize = 10;
+/// Maximum excerpt length when only one customer is listed.
+const LONG_EXCERPT_CHARS: usize = 40;
+
+/// The customer's name, or an excerpt of their last message if they have none. Both if `is_ambiguous`.
+pub fn label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool) -> String {
+    let first = |text, chars| single_line(text).take(chars).collect::<String>();
+    let excerpt =
+        last_message.map(|excerpt| format!("\"{}\"", first(excerpt, SHORT_EXCERPT_CHARS).trim_end()));
+    match (name, excerpt) {
+        (Some(name), Some(excerpt)) if is_ambiguous => {
+            format!("{} ({excerpt})", first(name, SHORT_EXCERPT_CHARS))
+        }
+        (Some(name), _) => first(name, NAME_CHARS),
+        (None, excerpt) => excerpt.unwrap_or_else(|| "the customer".to_owned()),
+    }
+}
+
+/// Labels a single customer with an excerpt of their message.
+pub fn quote_excerpt(excerpt: &str) -> String {
+    let excerpt: String = single_line(excerpt.trim_end_matches('.')).take(LONG_EXCERPT_CHARS).collect();
+    format!("\"{}\"", excerpt.trim_end())
+}
+
+/// Byte length of the common whole-word prefix; 0 if it covers one of the texts entirely.
+pub fn common_prefix_len(all: &[&str]) -> usize {
+    let Some((first, others)) = all.split_first() else { return 0 };
+    let ends = first.match_indices(char::is_whitespace).map(|(at, space)| at + space.len());
+    let is_same = |end: &usize| others.iter().all(|other| other.get(..*end) == first.get(..*end));
+    let same = ends.take_while(is_same).last().unwrap_or_default();
+    if all.iter().all(|excerpt| excerpt.len() > same) { same } else { 0 }
+}
+
+/// Whether two names look the same in a question.
+pub(super) fn is_same(one: &str, other: &str) -> bool {
+    let normalize = |name| simplify(&label(Some(name), None, false));
+    normalize(one) == normalize(other)
+}

@@ -1,0 +1,168 @@
+//! Matches one urgent keyword or phrase.
+
+use std::cell::OnceCell;
+use std::iter;
+
+use super::false_positives::{is_false_positive, is_routine};
+use super::grammar::{LANGUAGES, Language, is_negated, words};
+use super::implied_emergencies::SITUATIONS;
+use super::{default_keywords, synonyms};
+use crate::text::simplify::{simplify, simplify_phrase};
+
+/// Maximum words between two words of a phrase: "pipe burst" matches "the pipe has just now burst".
+const MAX_WORD_GAP: usize = 3;
+const NEEDLE_CHARS: usize = 5;
+
+pub(super) enum Rule {
+    /// A literal match on simplified text: for unsupported languages, unspaced scripts and phrases with punctuation.
+    Exact(String),
+    /// The words in order, in any inflection and with a few others between them, within one clause.
+    Words(Phrase),
+    /// One of the [`SITUATIONS`].
+    Situation(&'static [&'static str]),
+}
+
+pub(super) struct Phrase {
+    language: &'static Language,
+    /// Each word, paired with its synonyms.
+    words: Vec<(Word, &'static [Word])>,
+    /// Built-in phrases also match synonyms, and are ignored when not about the present.
+    is_built_in: bool,
+}
+
+pub(super) struct Word {
+    pub(super) stem: String,
+    /// A prefix of every inflection (one letter in Arabic). Prefiltering on it is cheaper than stemming the
+    /// text.
+    needle: String,
+}
+
+/// A text split into clauses.
+pub(super) struct Clauses(Vec<Clause>);
+
+struct Clause {
+    words: Vec<String>,
+    /// The stems in each language, computed on first use.
+    stems: [OnceCell<Vec<String>>; LANGUAGES.len()],
+}
+
+const fn is_clause_break(c: char) -> bool {
+    matches!(c, '.' | ',' | ';' | ':' | '!' | '?' | '\n' | '(' | ')' | '…' | '،' | '؛' | '؟')
+}
+
+impl Clauses {
+    pub(super) fn parse(text: &str) -> Self {
+        let clause = |clause| Clause { words: words(&simplify(clause)), stems: Default::default() };
+        Self(text.split(is_clause_break).map(clause).collect())
+    }
+}
+
+impl Clause {
+    fn stems(&self, language: &Language) -> &[String] {
+        let stems = || self.words.iter().map(|word| language.stem(word)).collect();
+        self.stems[language.index()].get_or_init(stems)
+    }
+}
+
+impl Rule {
+    /// Returns `None` if the phrase has no letters or digits.
+    pub(super) fn new(language: &str, phrase: &str) -> Option<Self> {
+        if let Some((_, rows)) = SITUATIONS.iter().find(|(example, _)| *example == phrase) {
+            return Some(Self::Situation(rows));
+        }
+        let simplified = simplify_phrase(phrase)?;
+        let is_word_sequence = simplified.starts_with(' ') && !phrase.contains(is_clause_break);
+        Some(match Language::find(language) {
+            Some(language) if is_word_sequence => {
+                Self::Words(Phrase::new(language, phrase, &words(&simplified)))
+            }
+            _ => Self::Exact(simplified),
+        })
+    }
+
+    /// Substrings for the prefilter: a simplified text can match only if it contains one from each row.
+    pub(super) fn needles(&self) -> Vec<Vec<String>> {
+        match self {
+            Self::Exact(simplified) => vec![vec![simplified.clone()]],
+            Self::Situation(rows) => {
+                rows.iter().map(|row| row.split('|').map(|words| format!(" {words} ")).collect()).collect()
+            }
+            Self::Words(phrase) => {
+                let before = if phrase.language.has_prefixes() { "" } else { " " };
+                let needle = |word: &Word| format!("{before}{}", word.needle);
+                let needles = |(word, alternatives): &(Word, &[Word])| {
+                    iter::once(word).chain(*alternatives).map(needle).collect()
+                };
+                phrase.words.iter().map(needles).collect()
+            }
+        }
+    }
+
+    pub(super) const fn is_built_in(&self) -> bool {
+        matches!(self, Self::Situation(_) | Self::Words(Phrase { is_built_in: true, .. }))
+    }
+
+    /// Assumes that the text has passed the prefilter.
+    pub(super) fn matches(&self, Clauses(clauses): &Clauses, simplified: &str) -> bool {
+        let phrase = match self {
+            Self::Exact(_) => return true,
+            Self::Situation(_) => {
+                return !is_routine(simplified);
+            }
+            Self::Words(phrase) => phrase,
+        };
+        // One word alone may mean something else in another language: "brand" is a fire in German.
+        let language_fits =
+            |clause: &Clause| phrase.words.len() > 1 || phrase.language.could_match(&clause.words);
+        clauses.iter().any(|clause| phrase.occurs_in(clause) && language_fits(clause))
+    }
+}
+
+impl Phrase {
+    fn new(language: &'static Language, phrase: &str, words: &[String]) -> Self {
+        let is_built_in = default_keywords::for_language(language.tag).contains(&phrase);
+        let use_synonyms = is_built_in && words.len() > 1;
+        let with_synonyms = |word: &String| {
+            let word = Word::new(language, word);
+            let alternatives = if use_synonyms { synonyms::lookup(language, &word.stem) } else { &[] };
+            (word, alternatives)
+        };
+        Self { language, words: words.iter().map(with_synonyms).collect(), is_built_in }
+    }
+
+    /// Whether the clause contains the phrase, not negated and not about another time.
+    fn occurs_in(&self, clause: &Clause) -> bool {
+        let Some((first, rest)) = self.words.split_first() else { return false };
+        let (words, stems) = (&clause.words, clause.stems(self.language));
+        (0..words.len()).any(|index| {
+            matches_stem(first, &stems[index])
+                && matches_rest(rest, &stems[index + 1..])
+                && !is_negated(&words[..index], &words[index..])
+                && !(self.is_built_in && is_false_positive(words, index, rest.is_empty()))
+        })
+    }
+}
+
+fn matches_rest(phrase: &[(Word, &[Word])], stems: &[String]) -> bool {
+    let Some((next, rest)) = phrase.split_first() else { return true };
+    let near = stems.iter().enumerate().take(MAX_WORD_GAP + 1);
+    near.filter(|(_, stem)| matches_stem(next, stem))
+        .any(|(index, _)| matches_rest(rest, &stems[index + 1..]))
+}
+
+fn matches_stem((word, alternatives): &(Word, &[Word]), stem: &str) -> bool {
+    word.stem == stem || alternatives.iter().any(|other| other.stem == stem)
+}
+
+impl Word {
+    pub(super) fn new(language: &Language, word: &str) -> Self {
+        let stem = language.stem(word);
+        let common = stem.chars().zip(word.chars()).take_while(|(one, other)| one == other);
+        let needle = if language.has_prefixes() {
+            stem.chars().take(1).collect()
+        } else {
+            common.map(|(c, _)| c).take(NEEDLE_CHARS).collect()
+        };
+        Self { stem, needle }
+    }
+}

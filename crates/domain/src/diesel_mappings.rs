@@ -1,0 +1,198 @@
+//! Diesel mappings, so domain types can be read and written without wrappers.
+//!
+//! PostgreSQL stores IDs, timestamps, and documents as `uuid`, `timestamptz`, and `jsonb`; SQLite as 16
+//! bytes, microseconds, and text. Enums are text in both. A value that can't be decoded is an error, never a
+//! default.
+
+use std::io::Write as _;
+
+use diesel::backend::Backend;
+use diesel::deserialize::{self, FromSql, FromSqlRow};
+use diesel::expression::AsExpression;
+use diesel::pg::{Pg, PgValue};
+use diesel::query_builder::QueryId;
+use diesel::serialize::{self, IsNull, Output, ToSql};
+use diesel::sql_types::{BigInt, Binary, SqlOrd, SqlType, Text};
+use diesel::sqlite::{Sqlite, SqliteValue};
+use uuid::Uuid;
+
+use crate::ids::*;
+use crate::notices::kind::NoticeKind;
+use crate::notices::template_facts::NoticeFacts;
+use crate::time::Timestamp;
+use crate::{conversations, delivery, integrations, team};
+
+#[derive(Clone, Copy, Debug, QueryId, SqlType)]
+#[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
+pub struct Id;
+
+#[derive(Clone, Copy, Debug, QueryId, SqlType)]
+#[diesel(postgres_type(oid = 1184, array_oid = 1185), sqlite_type(name = "Long"))]
+pub struct Instant;
+
+#[derive(Clone, Copy, Debug, QueryId, SqlType)]
+#[diesel(postgres_type(oid = 3802, array_oid = 3807), sqlite_type(name = "Text"))]
+pub struct Json;
+
+impl SqlOrd for Id {}
+impl SqlOrd for Instant {}
+
+/// Makes a type usable in queries and rows without a derive at its definition.
+macro_rules! column {
+    ($type:ty as $sql:ident) => {
+        const _: () = {
+            #[derive(AsExpression, FromSqlRow)]
+            #[diesel(foreign_derive, sql_type = $sql)]
+            #[expect(dead_code, reason = "only names the type for the derives")]
+            struct Proxy($type);
+        };
+    };
+}
+
+macro_rules! ids {
+    ($($id:ident)*) => {$(
+        column!($id as Id);
+
+        impl FromSql<Id, Pg> for $id {
+            fn from_sql(value: PgValue<'_>) -> deserialize::Result<Self> {
+                Ok(Self(Uuid::from_slice(value.as_bytes())?))
+            }
+        }
+
+        impl ToSql<Id, Pg> for $id {
+            fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Pg>) -> serialize::Result {
+                out.write_all(self.0.as_bytes())?;
+                Ok(IsNull::No)
+            }
+        }
+
+        impl FromSql<Id, Sqlite> for $id {
+            fn from_sql(value: SqliteValue<'_, '_, '_>) -> deserialize::Result<Self> {
+                Ok(Self(Uuid::from_slice(&<Vec<u8> as FromSql<Binary, Sqlite>>::from_sql(value)?)?))
+            }
+        }
+
+        impl ToSql<Id, Sqlite> for $id {
+            fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Sqlite>) -> serialize::Result {
+                out.set_value(self.0.as_bytes().as_slice());
+                Ok(IsNull::No)
+            }
+        }
+    )*};
+}
+
+ids! {
+    ApiTokenId WebhookId OutboundJobId
+    TimeOffId AttemptId AuditId ChallengeId ClientMessageId ClientNoteId ConversationId DeadLetterId DeliveryId
+    DeviceId EventId FileId GroupId InvitationId MessageId NoteId PasskeyId RecipientId UserId
+}
+
+/// Enums are read by their stable names, and written with `as_str`.
+macro_rules! enums {
+    ($($type:ty)*) => {$(
+        column!($type as Text);
+
+        impl<DB: Backend> FromSql<Text, DB> for $type
+        where
+            String: FromSql<Text, DB>,
+        {
+            fn from_sql(value: DB::RawValue<'_>) -> deserialize::Result<Self> {
+                Ok(String::from_sql(value)?.parse()?)
+            }
+        }
+    )*};
+}
+
+enums! {
+    conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
+    conversations::auto_replies::AutoReplyKind conversations::rating::Rating integrations::webhooks::WebhookDisabledReason
+    delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
+    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole
+}
+
+column!(Timestamp as Instant);
+
+/// Microseconds from the Unix epoch to PostgreSQL's, 2000-01-01.
+const PG_EPOCH_US: i64 = 946_684_800 * 1_000_000;
+
+impl FromSql<Instant, Pg> for Timestamp {
+    fn from_sql(value: PgValue<'_>) -> deserialize::Result<Self> {
+        let micros = <i64 as FromSql<BigInt, Pg>>::from_sql(value)?;
+        Ok(Self::from_micros(micros.saturating_add(PG_EPOCH_US)))
+    }
+}
+
+impl ToSql<Instant, Pg> for Timestamp {
+    fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Pg>) -> serialize::Result {
+        let micros = self.as_micros().saturating_sub(PG_EPOCH_US);
+        <i64 as ToSql<BigInt, Pg>>::to_sql(&micros, &mut out.reborrow())
+    }
+}
+
+impl FromSql<Instant, Sqlite> for Timestamp {
+    fn from_sql(value: SqliteValue<'_, '_, '_>) -> deserialize::Result<Self> {
+        Ok(Self::from_micros(<i64 as FromSql<BigInt, Sqlite>>::from_sql(value)?))
+    }
+}
+
+impl ToSql<Instant, Sqlite> for Timestamp {
+    fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Sqlite>) -> serialize::Result {
+        out.set_value(self.as_micros());
+        Ok(IsNull::No)
+    }
+}
+
+#[derive(AsExpression, Clone, Debug, FromSqlRow, PartialEq)]
+#[diesel(sql_type = Json)]
+pub struct SqlJson(pub serde_json::Value);
+
+/// `jsonb` on the wire: a version byte, 1, before the text.
+const JSONB_VERSION: u8 = 1;
+
+impl FromSql<Json, Pg> for SqlJson {
+    fn from_sql(value: PgValue<'_>) -> deserialize::Result<Self> {
+        match value.as_bytes() {
+            [JSONB_VERSION, text @ ..] => Ok(Self(serde_json::from_slice(text)?)),
+            _ => Err("unsupported jsonb version".into()),
+        }
+    }
+}
+
+impl ToSql<Json, Pg> for SqlJson {
+    fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Pg>) -> serialize::Result {
+        out.write_all(&[JSONB_VERSION])?;
+        serde_json::to_writer(out, &self.0)?;
+        Ok(IsNull::No)
+    }
+}
+
+impl FromSql<Json, Sqlite> for SqlJson {
+    fn from_sql(value: SqliteValue<'_, '_, '_>) -> deserialize::Result<Self> {
+        let text = <String as FromSql<Text, Sqlite>>::from_sql(value)?;
+        Ok(Self(serde_json::from_str(&text)?))
+    }
+}
+
+impl ToSql<Json, Sqlite> for SqlJson {
+    fn to_sql<'b>(&'b self, out: &mut Output<'b, '_, Sqlite>) -> serialize::Result {
+        out.set_value(self.0.to_string());
+        Ok(IsNull::No)
+    }
+}
+
+column!(NoticeFacts as Json);
+
+impl<DB: Backend> FromSql<Json, DB> for NoticeFacts
+where
+    SqlJson: FromSql<Json, DB>,
+{
+    fn from_sql(value: DB::RawValue<'_>) -> deserialize::Result<Self> {
+        Ok(serde_json::from_value(SqlJson::from_sql(value)?.0)?)
+    }
+}
+
+impl From<SqlJson> for serde_json::Value {
+    fn from(doc: SqlJson) -> Self {
+        doc.0
+    }
+}

@@ -1,0 +1,48 @@
+//! Lets an escalation use the reserve that its chat was entitled to. Reminders don't know the customer's network.
+
+use std::collections::HashSet;
+
+use super::ClaimRequest;
+use crate::delivery::Delivery;
+use crate::ids::{ConversationId, RecipientId};
+use crate::notices::budget::Reserve;
+use crate::notices::network_hash::UrgentQuotaUsage;
+
+/// The chats that were their network's first urgent chat of the day.
+#[derive(Debug, Default)]
+pub struct FirstUrgentChats {
+    chats: HashSet<ConversationId>,
+    /// Who has already been notified on the channel being claimed.
+    notified: HashSet<(ConversationId, RecipientId)>,
+}
+
+impl FirstUrgentChats {
+    /// Takes the chats' recent urgent deliveries, in any state and on any channel.
+    pub fn from_deliveries(urgent: &[Delivery], request: &ClaimRequest<'_>) -> Self {
+        let first = urgent.iter().filter(|delivery| delivery.facts.emergency_share.is_untouched());
+        let sent = urgent.iter().filter(|delivery| {
+            request.is_same_channel(delivery) && (delivery.attempts > 0 || delivery.told_with.is_some())
+        });
+        Self {
+            chats: first.filter_map(|delivery| delivery.conversation_id).collect(),
+            notified: sent
+                .filter_map(|delivery| delivery.conversation_id.zip(delivery.recipient_id))
+                .collect(),
+        }
+    }
+
+    /// Treats a reminder like the chat's first notification if it's the first that this recipient gets.
+    pub(super) fn restore_quota(&self, delivery: &mut Delivery) {
+        if let Some(key @ (chat, _)) = delivery.conversation_id.zip(delivery.recipient_id)
+            && self.chats.contains(&chat)
+            && !self.notified.contains(&key)
+        {
+            delivery.facts.emergency_share = UrgentQuotaUsage::Untouched;
+        }
+    }
+
+    pub(super) fn call_reserve(&self, call: &Delivery) -> Reserve {
+        let is_first = call.conversation_id.is_some_and(|chat| self.chats.contains(&chat));
+        if is_first { Reserve::Full } else { call.kind.reserve(&call.facts) }
+    }
+}

@@ -1,0 +1,122 @@
+//! The data that notification templates are filled from.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::network_hash::{NetworkHash, UrgentQuotaUsage};
+use super::recipients::Notice;
+use crate::integrations::webhooks::WebhookEvent;
+use crate::team::recipient::Recipient;
+
+/// Stored with the delivery, so that composing the text does not read the conversation again.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct NoticeFacts {
+    pub business_name: String,
+    /// The customer's name, if given; for `RecipientUnreachable`, that recipient's name.
+    pub customer_name: Option<String>,
+    /// The beginning of the message.
+    pub preview: String,
+    /// How long the customer had waited when this was planned; 0 for an immediate notice.
+    pub waiting_s: u64,
+    /// Whether the chat is urgent only because the customer marked it urgent.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_only_marked: bool,
+    /// Whether the recipient is actively chatting with the customer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_conversation: bool,
+    /// Whether the notice responds to a text sent to a per-chat number.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_in_thread: bool,
+    /// Whether the notice was postponed until the recipient's time off ends.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub waits_for_return: bool,
+    /// The customer's network, if known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub network: Option<NetworkHash>,
+    /// For an urgent chat: how much of its urgent quota the network had used.
+    #[serde(default, skip_serializing_if = "UrgentQuotaUsage::is_untouched")]
+    pub emergency_share: UrgentQuotaUsage,
+    /// Who was on call, if that's why the notice was suppressed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub on_duty: Option<String>,
+    /// For an urgent chat: the customer's language, used to read their message aloud in a call.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub locale: Option<String>,
+    /// What made the chat urgent, if the preview lacks it and the recipient may not know.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub urgent_preview: Option<String>,
+    /// The teammate who has the urgent chat, unless that's the recipient.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub claimed_by: Option<String>,
+    /// The webhook event to emit when the notice is planned. Not stored.
+    #[serde(skip)]
+    pub hook_event: Option<WebhookEvent>,
+    /// Set for replies that are texted to a customer or weren't delivered.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub answer: Option<ReplyFacts>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReplyFacts {
+    /// The sequence number of the last reply in the conversation.
+    pub seq: i64,
+    pub locale: Option<String>,
+    /// Whether someone has texted from the customer's number or opened a link sent to it.
+    pub is_confirmed: bool,
+    /// Whether it is the chat's first text to that number.
+    pub is_first: bool,
+    /// Whether the replies respond to a text. If so, appearing in a widget, which may be someone else's,
+    /// doesn't count as seen.
+    pub answers_a_text: bool,
+    /// Whether no email may replace the text, because the address may be someone else's.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_text_only: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_safety_advice: bool,
+}
+
+impl NoticeFacts {
+    pub fn is_text_only(&self) -> bool {
+        self.answer.as_ref().is_some_and(|answer| answer.is_text_only)
+    }
+
+    /// Adds what made the chat urgent and who has it, unless the recipient is the one handling it.
+    pub fn recap_for(&mut self, to: &Recipient, notice: &Notice, recipients: &[Recipient]) {
+        if notice.is_assigned_to(to) || notice.only == Some(to.id) {
+            self.urgent_preview = None;
+            return;
+        }
+        if let Some(cause) = &self.urgent_preview {
+            self.preview = format!("{cause} / {}", self.preview);
+        }
+        if notice.assignee.is_some() && (notice.kind.is_urgent() || self.urgent_preview.is_some()) {
+            let assignee = recipients.iter().find(|person| notice.is_assigned_to(person));
+            self.claimed_by = Some(assignee.map_or("a teammate", |person| &person.name).to_owned());
+        }
+    }
+
+    /// Whether the customer was already waiting at planning time, as with a reminder or a late notice.
+    pub const fn is_overdue(&self) -> bool {
+        self.waiting_s > 0
+    }
+
+    /// The wait including the time the notice was held back; stays 0 for an immediate notice.
+    pub fn waiting_s_after(&self, held_back: Duration) -> u64 {
+        if self.is_overdue() { self.waiting_s.saturating_add(held_back.as_secs()) } else { 0 }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn held_back_reminder_reports_total_wait() {
+        let after_an_hour = |waiting_s| {
+            let facts = NoticeFacts { waiting_s, ..NoticeFacts::default() };
+            facts.waiting_s_after(Duration::from_secs(3_600))
+        };
+        assert_eq!([0, 300, u64::MAX].map(after_an_hour), [0, 3_900, u64::MAX]);
+    }
+}

@@ -1,0 +1,137 @@
+//! Notifies staff that a reply didn't reach the customer.
+
+use std::time::Duration;
+
+use super::OfflineReplyPolicy;
+use crate::conversations::sms_replies::quote_excerpt;
+use crate::delivery::DeliveryReason;
+use crate::ids::RecipientId;
+use crate::notices::kind::{NoticeKind, NoticeType};
+use crate::notices::recipients::{ChatChanges, recheck};
+use crate::notices::template_facts::{NoticeFacts, ReplyFacts};
+use crate::phone::{PhoneNumber, extract_number};
+use crate::team::recipient::Recipient;
+use crate::time::Timestamp;
+
+/// Time for a user who replied in the admin panel to handle the failure there; shorter for urgent chats.
+const ADMIN_GRACE_PERIOD: Duration = Duration::from_secs(15 * 60);
+const URGENT_ADMIN_GRACE_PERIOD: Duration = Duration::from_secs(3 * 60);
+/// A recipient who replied within this time is assumed to be awake.
+const AWAKE_WINDOW: Duration = Duration::from_secs(30 * 60);
+
+#[derive(Clone, Copy, Debug)]
+pub struct UndeliveredReply<'a> {
+    /// The conversation's marker for this reply. The notice is dropped once the marker changes.
+    pub seq: i64,
+    pub replied_at: Timestamp,
+    pub reason: Option<DeliveryReason>,
+    /// The recipient who replied by phone; `None` for the admin panel.
+    pub by_phone: Option<RecipientId>,
+    pub is_urgent: bool,
+    pub name: Option<&'a str>,
+    /// Identifies a customer who gave no name.
+    pub first_message: &'a str,
+    /// The message that made the chat urgent. A teammate may not have seen it yet.
+    pub urgent_message: Option<&'a str>,
+    /// As the customer typed it.
+    pub phone: Option<&'a str>,
+    pub has_email: bool,
+}
+
+impl UndeliveredReply<'_> {
+    /// Returns the notice's facts, recipients, and send times. It goes to the recipient who replied by phone,
+    /// or else to everyone subscribed to customer replies, provided they can call or email the customer.
+    pub fn notices<'a>(
+        &self,
+        texting: &OfflineReplyPolicy<'a>,
+        now: Timestamp,
+    ) -> (NoticeFacts, Vec<(&'a Recipient, Timestamp)>) {
+        let OfflineReplyPolicy { settings, recipients, .. } = *texting;
+        let author =
+            recipients.iter().find(|person| Some(person.id) == self.by_phone && person.is_textable());
+        let remedy = self.remedy(texting);
+        let notifies_others = remedy.is_some() && settings.types.contains(&NoticeType::CustomerReply);
+        let cause = self
+            .urgent_message
+            .filter(|_| author.is_none())
+            .map(|message| format!(". Urgent: {}", quote_excerpt(message)));
+        let facts = NoticeFacts {
+            business_name: settings.business_name.clone(),
+            customer_name: Some(self.name.map_or_else(|| quote_excerpt(self.first_message), str::to_owned)),
+            preview: format!(
+                "{}. {}{}",
+                short_reason(self.reason),
+                remedy.as_deref().unwrap_or("They'll see it if they return to the website."),
+                cause.unwrap_or_default()
+            ),
+            is_in_conversation: self.is_urgent
+                || (author.is_some() && now.since(self.replied_at) < AWAKE_WINDOW),
+            answer: Some(ReplyFacts { seq: self.seq, ..ReplyFacts::default() }),
+            ..NoticeFacts::default()
+        };
+        let (people, at) = match author {
+            Some(author) => (vec![author], now),
+            None => (
+                recipients
+                    .iter()
+                    .filter(|person| notifies_others && person.wants(NoticeType::CustomerReply))
+                    .collect(),
+                now.plus(if self.is_urgent { URGENT_ADMIN_GRACE_PERIOD } else { ADMIN_GRACE_PERIOD }),
+            ),
+        };
+        let notice = (NoticeKind::ReplyUndelivered, &facts);
+        let notified = people
+            .into_iter()
+            .flat_map(|person| recheck(notice, settings, (Some(person), &[]), ChatChanges::default(), at))
+            .collect();
+        (facts, notified)
+    }
+
+    fn remedy(&self, texting: &OfflineReplyPolicy<'_>) -> Option<String> {
+        let country = texting.country();
+        let Some(number) = self.phone.and_then(|typed| extract_number(typed, country)) else {
+            return self.has_email.then(|| "Email them.".to_owned());
+        };
+        let formatted =
+            PhoneNumber::from_e164_stored(&number).map_or(number, |number| number.format_for(country));
+        Some(format!("Call {formatted}"))
+    }
+}
+
+/// The reason in a few words, for a text.
+const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
+    use DeliveryReason as Reason;
+    match reason {
+        Some(Reason::NoNumber | Reason::MailOff) => "no number on file",
+        Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
+        Some(Reason::Unsubscribed) => "they opted out of emails",
+        Some(Reason::NotTextable) => "not a mobile number",
+        Some(Reason::BadNumber) => "landline or disconnected number",
+        Some(Reason::Country) => "texts to that country are off",
+        Some(Reason::CustomerTextsOff) => "texts to customers are off",
+        Some(Reason::OwnNumber) => "that's a teammate's number",
+        Some(Reason::Blocked) => "the number is blocked",
+        Some(Reason::WrongNumber) => "the number was missing or wrong",
+        Some(Reason::WrongAddress | Reason::BadAddress) => "the email address was missing or wrong",
+        Some(Reason::NumberLimit) => "text limit for this number reached",
+        Some(Reason::CustomerCap | Reason::NewNumbersLimit | Reason::MailLimit) => "daily limit reached",
+        Some(Reason::NeverFound | Reason::ProviderSilent) => "no confirmation that it was sent",
+        _ => "sending failed",
+    }
+}
+
+/// Explains to the reply's author why the customer didn't get it.
+pub const fn explain_undelivered(reason: DeliveryReason) -> &'static str {
+    match reason {
+        DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
+        DeliveryReason::WrongNumber => "The phone number was missing or wrong. Update it and reply again.",
+
+        DeliveryReason::WrongAddress => "The email address was missing or wrong. Update it and reply again.",
+        DeliveryReason::TooOld => "The reply expired before it could be sent.",
+        DeliveryReason::CarrierRefused => "The text wasn't delivered.",
+        DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => {
+            "The reply may not have been delivered."
+        }
+        other => other.title(),
+    }
+}

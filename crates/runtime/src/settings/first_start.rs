@@ -1,0 +1,122 @@
+//! These settings seed the database at the first start; later changes are made in the panel.
+
+use std::ops::RangeInclusive;
+
+use deskbell_domain::business::time_zone::NamedTimeZone;
+use deskbell_domain::notices::kind::NoticeType;
+use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_domain::text::clean_input::normalize_digits;
+use serde::Deserialize;
+
+use super::deserializers;
+use super::error::SettingsError;
+use super::validation::{Section, Validator};
+
+/// Digits of a telephone number, with or without its country code (ITU-T E.164).
+const DIGITS: RangeInclusive<usize> = 4..=15;
+const NUMBER_EXPECTED: &str = "expected a phone number such as +1 415 555 2671";
+const NUMBERS_EXPECTED: &str = "expected phone numbers such as +1 415 555 2671, separated by commas";
+
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct FirstStartSettings {
+    /// Whether SMS are sent at all; `false` writes them to the log instead.
+    pub enabled: bool,
+    /// The owner's mobile number. Counts as verified.
+    pub owner_phone_number: Option<String>,
+    /// The managers' mobile numbers. Count as verified.
+    #[serde(deserialize_with = "deserializers::list")]
+    pub manager_phone_numbers: Vec<String>,
+    /// Any of `new_chat`, `urgent_chat`, `offline_hours`, `customer_reply`, `unassigned_chat`.
+    #[serde(deserialize_with = "deserializers::parsed_list")]
+    pub types: Vec<NoticeType>,
+    /// The name each SMS begins with.
+    pub business_name: String,
+    /// The country of numbers written without `+`: two letters, ISO 3166.
+    #[serde(default, deserialize_with = "deserializers::optional_parsed")]
+    default_country: Option<Country>,
+    /// The business's IANA time zone, for countries that have several.
+    #[serde(default, deserialize_with = "deserializers::optional_parsed")]
+    pub time_zone: Option<NamedTimeZone>,
+}
+
+/// The numbers that seed an empty database.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SeedRecipients {
+    pub owner: Option<PhoneNumber>,
+    pub managers: Vec<PhoneNumber>,
+}
+
+impl FirstStartSettings {
+    /// The explicitly configured country. Only this is known to all services, so use it to parse numbers they share.
+    pub(super) const fn configured_country(&self) -> Option<Country> {
+        self.default_country
+    }
+
+    /// The country of numbers written without `+`: the configured one, else that of the owner's number, else the US.
+    pub fn default_country(&self) -> Country {
+        let owner_country = || {
+            let owner = self.owner_phone_number.as_deref().filter(|number| number.contains('+'))?;
+            PhoneNumber::parse(owner, Country::US).ok()?.country()
+        };
+        self.default_country.or_else(owner_country).unwrap_or_default()
+    }
+
+    /// Fails if a number is in no numbering plan or cannot be texted. Loading the settings checks only their shape,
+    /// because the numbering plans are slow to load and only the first start needs them.
+    pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
+        let country = self.default_country();
+        let parse = |number: &String| PhoneNumber::parse(number, country);
+        let owner = self.owner_phone_number.as_ref().map(parse).transpose();
+        let managers = self.manager_phone_numbers.iter().enumerate().map(|(index, number)| {
+            parse(number).map_err(|error| {
+                let detail = nth_number(index, &error.to_string());
+                SettingsError::invalid("notifications.manager_phone_numbers", detail)
+            })
+        });
+        Ok(SeedRecipients {
+            owner: owner.map_err(|error| {
+                SettingsError::invalid("notifications.owner_phone_number", error.to_string())
+            })?,
+            managers: managers.collect::<Result<_, _>>()?,
+        })
+    }
+}
+
+/// Omits the phone numbers.
+impl std::fmt::Debug for FirstStartSettings {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_struct("FirstStartSettings")
+            .field("enabled", &self.enabled)
+            .field("owner_phone_number", &self.owner_phone_number.as_ref().map(|_| "set"))
+            .field("manager_phone_numbers", &self.manager_phone_numbers.len())
+            .field("types", &self.types)
+            .field("business_name", &self.business_name)
+            .field("default_country", &self.default_country)
+            .field("time_zone", &self.time_zone)
+            .finish()
+    }
+}
+
+impl Section for FirstStartSettings {
+    fn check(&self, check: &mut Validator<'_>) {
+        if let Some(owner) = &self.owner_phone_number {
+            check.expect("owner_phone_number", looks_like_a_number(owner), NUMBER_EXPECTED);
+        }
+        for (index, number) in self.manager_phone_numbers.iter().enumerate() {
+            let detail = nth_number(index, NUMBERS_EXPECTED);
+            check.expect("manager_phone_numbers", looks_like_a_number(number), detail);
+        }
+    }
+}
+
+fn looks_like_a_number(text: &str) -> bool {
+    let text = normalize_digits(text);
+    let digits = text.bytes().filter(u8::is_ascii_digit).count();
+    DIGITS.contains(&digits) && !text.contains(char::is_alphabetic)
+}
+
+/// Identifies a number by position, to keep it out of the log.
+fn nth_number(index: usize, detail: &str) -> String {
+    format!("item {} in the list: {detail}", index + 1)
+}

@@ -1,0 +1,60 @@
+//! Lets a recipient claim a chat by texting its list number or pressing a key during a call.
+
+use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::{lifecycle, widget_state};
+use super::{Conn, notified_chats};
+use crate::model::conversation::{ChangeOutcome, ConversationChange};
+use crate::model::sms_reply::SmsReplyOutcome;
+use crate::schema::messages;
+
+/// A teammate may have closed or blocked the chat while the phone was ringing, so don't reopen it.
+pub(super) async fn claim_unless_closed(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    lifecycle::lock(conn, id).await?;
+    match notified_chats::customer(conn, known, id, sender).await? {
+        None => Ok(SmsReplyOutcome::NoChat),
+        Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
+            Ok(SmsReplyOutcome::Closed(customer))
+        }
+        Some(_) => claim_chat(conn, known, id, sender, now).await,
+    }
+}
+
+pub(super) async fn claim_chat(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    sender: RecipientId,
+    now: Timestamp,
+) -> QueryResult<SmsReplyOutcome> {
+    let changed = lifecycle::change(conn, id, ConversationChange::ClaimByLink(sender), now).await?;
+    let by = if let ChangeOutcome::ClaimedBy(other) = changed { Some(other) } else { None };
+    if by.is_none() {
+        mark_read(conn, known, id).await?;
+    }
+    let customer = notified_chats::customer(conn, known, id, sender).await?;
+    Ok(customer.map_or(SmsReplyOutcome::NoChat, |customer| SmsReplyOutcome::Claimed { customer, by }))
+}
+
+/// Claiming a chat marks the texted messages as read, which the customer can see.
+async fn mark_read(conn: &mut Conn, known: &[NotifiedChat], id: ConversationId) -> QueryResult<()> {
+    let Some(chat) = known.iter().find(|chat| chat.id == id) else { return Ok(()) };
+    let notified_seq: Option<i64> = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::created_at.le(chat.notified_at))
+        .select(diesel::dsl::max(messages::seq))
+        .first(conn)
+        .await?;
+    widget_state::mark_seen(conn, id, Author::Agent, notified_seq.unwrap_or_default()).await.map(drop)
+}

@@ -1,0 +1,99 @@
+//! Forwards staff texts to a chat.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::message_input::MessageBody;
+use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::notices::templates::fits_in_text;
+use deskbell_domain::offline_replies::ReplyForecast;
+use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::{conversation, wait_reminders};
+use super::offline_replies::unseen_replies;
+use super::{Conn, files, notified_chats};
+use crate::model::conversation::{Message, NewReply};
+use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
+use crate::schema::messages;
+
+/// Minimum time between receipts saying that a text is held until morning.
+const HELD_RECEIPT_COOLDOWN: Duration = Duration::from_secs(10 * 60);
+
+/// Adds the sender's texts to the chat as replies.
+pub(super) async fn forward(
+    conn: &mut Conn,
+    known: &[NotifiedChat],
+    id: ConversationId,
+    (sender, texts): (RecipientId, &[(&str, &Attachments)]),
+    options: &SettleSmsReply<'_>,
+    is_confirmed: bool,
+) -> QueryResult<SmsReplyOutcome> {
+    let last_reply = last_reply(conn, id).await?;
+    let notified_at = known.iter().find(|chat| chat.id == id).map(|chat| chat.notified_at);
+    let unseen = match (conversation::conversation(conn, id).await?, notified_at) {
+        (Some(chat), Some(notified_at)) => {
+            wait_reminders::first_unnotified_message(conn, &chat, notified_at).await?
+        }
+        _ => None,
+    };
+    let mut messages = Vec::with_capacity(texts.len());
+    for (text, files) in texts {
+        let Ok(body) = MessageBody::parse_with_files(text, files) else { continue };
+        let reply = NewReply {
+            conversation_id: id,
+            id: MessageId::mint(options.clock),
+            client_message_id: ClientMessageId::mint(options.clock),
+            author_id: None,
+            recipient_id: Some(sender),
+            body: body.into_string(),
+            files: (*files).clone(),
+            last_seen_seq: None,
+            now: options.clock.now(),
+        };
+        if let Some(message) = conversation::append_reply(conn, &reply).await? {
+            files::mms::attach(conn, &message, reply.now).await?;
+            messages.push(message);
+        }
+    }
+    files::load_attachments(conn, &mut messages).await?;
+    if let Some(unseen) = &unseen {
+        wait_reminders::resume_wait(conn, unseen, options.clock.now()).await?;
+    }
+
+    let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
+        return Ok(SmsReplyOutcome::NoChat);
+    };
+    let now = options.clock.now();
+    let is_continuation = last_reply.as_ref().is_some_and(|last| {
+        last.recipient_id == Some(sender) && now.since(last.created_at) < HELD_RECEIPT_COOLDOWN
+    });
+    let (outlook, is_texted) =
+        unseen_replies::outlook(conn, id, options.clock, options.default_country).await?;
+    let is_shortened =
+        is_texted && messages.iter().any(|message| !fits_in_text(&message.body_with_file_labels()));
+    let is_confirmed = match outlook {
+        ReplyForecast::Sent => is_confirmed,
+        ReplyForecast::Held(_) => is_confirmed || !is_continuation,
+        // The failure gets a notification of its own.
+        ReplyForecast::Undeliverable => false,
+    };
+    let previous_reply = last_reply.filter(|last| last.recipient_id != Some(sender));
+    Ok(SmsReplyOutcome::Sent { customer, messages, is_confirmed, previous_reply, outlook, is_shortened })
+}
+
+/// Returns the last reply, unless the customer has written since.
+async fn last_reply(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<Message>> {
+    let last: Option<Message> = messages::table
+        .filter(messages::conversation_id.eq(id))
+        .filter(messages::auto.is_null())
+        .order(messages::seq.desc())
+        .select(Message::as_select())
+        .first(conn)
+        .await
+        .optional()?;
+    Ok(last.filter(|last| last.author == Author::Agent))
+}

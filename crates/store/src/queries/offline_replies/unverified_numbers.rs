@@ -1,0 +1,99 @@
+//! Hides replies to a phone's texts from a visitor who entered its number but hasn't verified it.
+
+use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::{Author, TextPrivacy};
+use deskbell_domain::offline_replies::chat_matching::SharedThread;
+use deskbell_domain::team::bearer_token::TokenHash;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::conversations::widget_state;
+use super::{Conn, suppressions};
+use crate::model::offline_reply::OfflineReplyRow;
+use crate::schema::{customer_reach, messages, visitor_keys};
+
+/// The chats whose next reply may only be texted.
+pub(crate) async fn text_only_chats(
+    conn: &mut Conn,
+    rows: &[OfflineReplyRow],
+) -> QueryResult<Vec<ConversationId>> {
+    let last_texts: Vec<(ConversationId, Option<i64>)> = messages::table
+        .filter(
+            messages::conversation_id.eq_any(rows.iter().map(|row| row.conversation_id).collect::<Vec<_>>()),
+        )
+        .filter(
+            messages::via
+                .eq(TextPrivacy::Withheld.as_str())
+                .and(messages::author.eq(Author::Visitor.as_str())),
+        )
+        .group_by(messages::conversation_id)
+        .select((messages::conversation_id, diesel::dsl::max(messages::seq)))
+        .load(conn)
+        .await?;
+    let mut chats = Vec::new();
+    if last_texts.is_empty() {
+        return Ok(chats);
+    }
+    let silenced =
+        suppressions::find_suppressed(conn, rows.iter().filter_map(|row| row.phone.clone()).collect())
+            .await?;
+    for (id, seq) in last_texts {
+        let row = rows.iter().find(|row| row.conversation_id == id && seq > Some(row.phone_since_seq));
+        let Some((row, seq)) = row.zip(seq) else { continue };
+        let is_opted_out = silenced.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
+        let has_visitor_returned = is_opted_out && has_visitor_returned(conn, id, seq).await?;
+        chats.extend(SharedThread { is_opted_out, has_visitor_returned }.is_text_only().then_some(id));
+    }
+    Ok(chats)
+}
+
+async fn has_visitor_returned(conn: &mut Conn, id: ConversationId, last_text: i64) -> QueryResult<bool> {
+    let next = |author: Author, after: i64| {
+        messages::table
+            .filter(messages::conversation_id.eq(id).and(messages::seq.gt(after)))
+            .filter(messages::author.eq(author.as_str()).and(messages::auto.is_null()))
+            .select(diesel::dsl::min(messages::seq))
+    };
+    let Some(reply) = next(Author::Agent, last_text).first::<Option<i64>>(conn).await? else {
+        return Ok(false);
+    };
+    Ok(next(Author::Visitor, reply).first::<Option<i64>>(conn).await?.is_some())
+}
+
+/// If the key came from a link texted to the chat's current number, returns the sequence number after which
+/// that number applies.
+pub(crate) async fn verified_after(
+    conn: &mut Conn,
+    id: ConversationId,
+    key: TokenHash,
+) -> QueryResult<Option<i64>> {
+    let key = visitor_keys::table.find(key.as_bytes().to_vec()).filter(visitor_keys::conversation_id.eq(id));
+    customer_reach::table
+        .find(id)
+        .filter(customer_reach::phone.eq_any(key.select(visitor_keys::phone.nullable())))
+        .select(customer_reach::phone_since_seq)
+        .first(conn)
+        .await
+        .optional()
+}
+
+pub(crate) async fn mark_seen_by_visitor(
+    conn: &mut Conn,
+    id: ConversationId,
+    seq: i64,
+    verified_after: Option<i64>,
+) -> QueryResult<Option<i64>> {
+    let replies = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::seq.le(seq)))
+        .filter(messages::author.eq(Author::Agent.as_str()).and(messages::auto.is_null()))
+        .order(messages::seq.desc());
+    let is_readable = messages::via.is_null().or(messages::seq.gt(verified_after.unwrap_or(i64::MAX)));
+    let seq = match replies.select(is_readable).first(conn).await.optional()? {
+        Some(false) => {
+            replies.filter(is_readable).select(messages::seq).first(conn).await.optional()?.unwrap_or(0)
+        }
+        _ => seq,
+    };
+    Ok(widget_state::mark_seen(conn, id, Author::Visitor, seq).await?.then_some(seq))
+}

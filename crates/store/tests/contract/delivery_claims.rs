@@ -1,0 +1,248 @@
+//! Due deliveries are claimed by priority, and the attempt is committed before any request.
+
+use std::time::Duration;
+
+use deskbell_domain::delivery::{
+    Delivery, DeliveryPolicy, DeliveryReason, DeliveryState, NewAttempt, NewDelivery,
+};
+use deskbell_domain::notices::budget::CapWarning;
+use deskbell_domain::notices::bundling::{BundleSummary, FloodRules};
+use deskbell_domain::notices::dispatch::ClaimRequest;
+use deskbell_domain::notices::kind::NoticeKind;
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::team::recipient::Recipient;
+use deskbell_domain::team::recipient::RecipientRole::{Manager, Owner};
+use deskbell_domain::{AttemptId, DeliveryId, EventId};
+use deskbell_store::model::delivery::DeliveryFilter;
+use deskbell_store::{Claim, ClaimedAttempt, Store};
+use futures_util::future::join_all;
+
+use crate::fixtures::{NEW_CHAT, URGENT_CHAT, delivery, plan_deliveries, plan_notices, recipient};
+use crate::test_database::Db;
+
+on_both_databases![
+    highest_priority_is_claimed_first,
+    urgent_lane_claims_only_urgent_notices,
+    delivery_is_not_claimed_until_due,
+    attempt_is_committed_before_sending,
+    no_delivery_is_claimed_twice,
+    expired_notice_fails_as_too_old,
+    claim_skips_other_providers,
+];
+
+pub const SENDER: &str = "+15005550006";
+pub const TWILIO: &[&str] = &["twilio"];
+
+/// A claim request with defaults.
+pub struct ClaimOptions {
+    pub providers: &'static [&'static str],
+    pub limit: usize,
+    pub urgent_only: bool,
+    pub sender: &'static str,
+    pub segments: u32,
+    pub segment_time: Duration,
+    pub expire_after: Duration,
+    /// Texts per phone in ten minutes; 0 is unlimited.
+    pub texts_max: usize,
+    /// Whether recipients are texted about the daily cap.
+    pub warns_about_cap: bool,
+}
+
+impl Default for ClaimOptions {
+    fn default() -> Self {
+        Self {
+            sender: SENDER,
+            providers: TWILIO,
+            limit: 1_000,
+            urgent_only: false,
+            segments: 1,
+            segment_time: Duration::ZERO,
+            expire_after: DeliveryPolicy::default().expire_after,
+            texts_max: 0,
+            warns_about_cap: false,
+        }
+    }
+}
+
+impl ClaimOptions {
+    pub async fn claim(&self, db: &Db, store: &Store) -> Claim {
+        let prepare =
+            |delivery: &Delivery, summary: Option<&BundleSummary>, _: &NotificationSettings| NewAttempt {
+                id: AttemptId::mint(&db.clock),
+                body: match summary {
+                    None => format!("To {}", delivery.recipient_name),
+                    Some(summary) => format!("To {} of {}", delivery.recipient_name, summary.customers),
+                },
+                stored_body: format!("To {}, without the link", delivery.recipient_name),
+                reference: delivery.id.to_string(),
+                segments: self.segments,
+                link_hash: Some(link_hash_for(delivery.id, delivery.attempts + 1)),
+                chat_number: None,
+                link_expires_at: db.in_s(3_600),
+            };
+        let plan_cap_warning = |_: CapWarning, _: &NotificationSettings, people: &[Recipient]| {
+            let notified = people.iter().filter(|_| self.warns_about_cap);
+            let event_id = EventId::mint(&db.clock);
+            notified
+                .map(|person| NewDelivery {
+                    conversation_id: None,
+                    ..delivery(db, event_id, person, NoticeKind::DailyLimit)
+                })
+                .collect()
+        };
+        let request = ClaimRequest {
+            chat_numbers: &[],
+            sender: self.sender,
+            providers: self.providers,
+            limit: self.limit,
+            urgent_only: self.urgent_only,
+            segment_time: self.segment_time,
+            flood: FloodRules { texts_max: self.texts_max },
+            policy: &DeliveryPolicy { expire_after: self.expire_after, ..DeliveryPolicy::default() },
+            now: db.now(),
+            default_country: "US".parse().unwrap(),
+            prepare: &prepare,
+            plan_cap_warning: &plan_cap_warning,
+        };
+        store.claim(&request).await.unwrap()
+    }
+}
+
+/// The hash of the link in a delivery's latest text.
+pub fn link_hash(delivery: &Delivery) -> [u8; 32] {
+    link_hash_for(delivery.id, delivery.attempts)
+}
+
+fn link_hash_for(id: DeliveryId, attempt: i32) -> [u8; 32] {
+    let mut hash = [0; 32];
+    hash[..16].copy_from_slice(id.as_uuid().as_bytes());
+    hash[16] = u8::try_from(attempt).unwrap();
+    hash
+}
+
+pub async fn claim_due(db: &Db) -> Vec<ClaimedAttempt> {
+    ClaimOptions::default().claim(db, &db.store).await.attempts
+}
+
+/// Plans one notice to the owner and claims it.
+pub async fn in_flight(db: &Db) -> ClaimedAttempt {
+    plan_notices(db, &recipient(db, Owner, 1), NEW_CHAT, 1).await;
+    let [attempt] = <[_; 1]>::try_from(claim_due(db).await).unwrap();
+    attempt
+}
+
+pub async fn stored_delivery(db: &Db, attempt: &ClaimedAttempt) -> Delivery {
+    db.store.attempt(attempt.attempt_id).await.unwrap().expect("attempt should exist").1
+}
+
+async fn highest_priority_is_claimed_first(db: Db) {
+    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    for (person, kind) in
+        [(&manager, NEW_CHAT), (&owner, NEW_CHAT), (&manager, URGENT_CHAT), (&owner, URGENT_CHAT)]
+    {
+        plan_notices(&db, person, kind, 1).await;
+        db.advance_s(1);
+        plan_notices(&db, person, kind, 1).await;
+    }
+    let mut order = Vec::new();
+    for _ in 0..8 {
+        let claim = ClaimOptions { limit: 1, ..ClaimOptions::default() }.claim(&db, &db.store).await;
+        let [attempt] = <[_; 1]>::try_from(claim.attempts).unwrap();
+        order.push((
+            attempt.delivery.kind == URGENT_CHAT,
+            attempt.delivery.recipient_role,
+            attempt.delivery.due_at,
+        ));
+    }
+    let expected = [(true, "owner"), (true, "manager"), (false, "owner"), (false, "manager")];
+    let found: Vec<_> = order.iter().map(|(urgent, role, _)| (*urgent, role.as_str())).collect();
+    assert_eq!(found, expected.map(|kind| [kind; 2]).concat());
+    assert!(order.chunks(2).all(|pair| pair[0].2 < pair[1].2), "oldest first within a priority");
+}
+
+async fn urgent_lane_claims_only_urgent_notices(db: Db) {
+    let (owner, manager) = (recipient(&db, Owner, 1), recipient(&db, Manager, 2));
+    plan_notices(&db, &owner, NEW_CHAT, 3).await;
+    plan_notices(&db, &manager, URGENT_CHAT, 2).await;
+    let urgent = ClaimOptions { urgent_only: true, ..ClaimOptions::default() };
+    let kinds: Vec<_> =
+        urgent.claim(&db, &db.store).await.attempts.iter().map(|attempt| attempt.delivery.kind).collect();
+    assert_eq!(kinds, [URGENT_CHAT; 2]);
+    assert_eq!(urgent.claim(&db, &db.store).await, Claim::default());
+    assert_eq!(claim_due(&db).await.len(), 3);
+}
+
+async fn delivery_is_not_claimed_until_due(db: Db) {
+    let owner = recipient(&db, Owner, 1);
+    let later =
+        NewDelivery { due_at: db.in_s(60), ..delivery(&db, EventId::mint(&db.clock), &owner, NEW_CHAT) };
+    plan_deliveries(&db, vec![later]).await;
+    assert_eq!(claim_due(&db).await, []);
+    db.advance_s(60);
+    assert_eq!(claim_due(&db).await.len(), 1);
+    assert_eq!(db.store.next_due_at(db.now(), false).await.unwrap(), None);
+}
+
+async fn attempt_is_committed_before_sending(db: Db) {
+    let claimed = in_flight(&db).await;
+    let (attempt, delivery) = db.store.attempt(claimed.attempt_id).await.unwrap().unwrap();
+    assert_eq!((delivery.state, delivery.attempts), (DeliveryState::Sending, 1));
+    assert_eq!(delivery.next_at, Some(db.in_s(30)), "next_at is the lease expiry");
+    assert_eq!((attempt.id, attempt.delivery_id, attempt.number), (claimed.attempt_id, delivery.id, 1));
+    assert_eq!(
+        (attempt.body.as_str(), claimed.body.as_str()),
+        ("To Person 1, without the link", "To Person 1")
+    );
+    assert_eq!((attempt.segments, attempt.started_at, attempt.ended_at), (1, db.now(), None));
+    assert_eq!((attempt.outcome, attempt.sid, attempt.status, attempt.code), (None, None, None, None));
+    assert_eq!(attempt.reference, delivery.id.to_string());
+
+    let link = db
+        .store
+        .peek_link(deskbell_domain::team::bearer_token::TokenHash::from_bytes(link_hash(&claimed.delivery)))
+        .await
+        .unwrap()
+        .expect("link should exist");
+    assert_eq!((link.attempt_id, Some(link.conversation_id)), (claimed.attempt_id, delivery.conversation_id));
+    assert_eq!((Some(link.recipient_id), link.expires_at), (delivery.recipient_id, db.in_s(3_600)));
+    assert_eq!(db.store.delivery_attempts(&[delivery]).await.unwrap().len(), 1);
+}
+
+async fn no_delivery_is_claimed_twice(db: Db) {
+    const NOTICES: usize = 60;
+    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, NOTICES).await;
+    let other = db.open_second_store();
+    let claim = async |number: usize| {
+        let store = if number.is_multiple_of(2) { &db.store } else { &other };
+        ClaimOptions { limit: 7, ..ClaimOptions::default() }.claim(&db, store).await.attempts
+    };
+    let attempts: Vec<_> = join_all((0..20).map(claim)).await.into_iter().flatten().collect();
+    assert_eq!(attempts.len(), NOTICES);
+    assert_eq!(db.count("attempts").await, i64::try_from(NOTICES).unwrap());
+    assert_eq!(db.count("deliveries WHERE state = 'sending' AND attempts = 1").await, 60);
+}
+
+async fn expired_notice_fails_as_too_old(db: Db) {
+    let owner = recipient(&db, Owner, 1);
+    plan_notices(&db, &owner, NEW_CHAT, 2).await;
+    db.advance_s(10);
+    plan_notices(&db, &owner, NEW_CHAT, 1).await;
+    let claim = ClaimOptions { expire_after: Duration::from_secs(10), ..ClaimOptions::default() }
+        .claim(&db, &db.store)
+        .await;
+    assert_eq!((claim.attempts.len(), claim.abandoned), (1, 2));
+    let failed = DeliveryFilter { states: vec![DeliveryState::Failed], ..Default::default() };
+    let expired = db.store.deliveries(&failed, 10).await.unwrap();
+    assert_eq!(expired.len(), 2);
+    for delivery in expired {
+        assert_eq!((delivery.reason, delivery.next_at), (Some(DeliveryReason::TooOld), None));
+        assert_eq!((delivery.attempts, delivery.updated_at), (0, db.now()));
+    }
+}
+
+async fn claim_skips_other_providers(db: Db) {
+    plan_notices(&db, &recipient(&db, Owner, 1), NEW_CHAT, 2).await;
+    let without_credentials = ClaimOptions { providers: &["dry_run"], ..ClaimOptions::default() };
+    assert_eq!(without_credentials.claim(&db, &db.store).await, Claim::default());
+    assert_eq!(claim_due(&db).await.len(), 2);
+}

@@ -1,0 +1,53 @@
+//! Claiming, assigning, closing, reopening, and blocking a conversation.
+
+use deskbell_domain::ConversationId;
+use deskbell_http::Problem;
+use deskbell_live::hint::{self, ConversationActivity};
+use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
+use serde_json::Value;
+
+use super::notify_teammates::notify_teammates;
+use super::{cancel_fallback_texts, follow_up};
+use crate::audit::{self, Actor};
+use crate::state::AppState;
+
+/// Applies the change with its audit entry, and broadcasts it on success.
+pub(crate) async fn change(
+    state: &AppState,
+    id: ConversationId,
+    change: ConversationChange,
+    (by, actor): (Assignee, &Actor),
+    detail: Value,
+) -> Result<ChangeOutcome, Problem> {
+    let entry = audit::conversation_entry(&*state.clock, actor, id, change, detail);
+    let changed = state.store.change_conversation(id, change, &entry).await?;
+    if let ChangeOutcome::Done(_) = changed {
+        broadcast(state, id, change, by).await;
+    }
+    Ok(changed)
+}
+
+/// Pushes a committed change to open admin panels, and updates previously notified recipients.
+pub(crate) async fn broadcast(
+    state: &AppState,
+    id: ConversationId,
+    change: ConversationChange,
+    by: Assignee,
+) {
+    hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
+    match change {
+        ConversationChange::Release | ConversationChange::Reopen => {}
+        ConversationChange::Assign(to) => notify_teammates(state, id, to).await,
+        _ => notify_teammates(state, id, by).await,
+    }
+    match change {
+        ConversationChange::Claim(_) | ConversationChange::ClaimByLink(_) => {
+            cancel_fallback_texts::on_claim(state, id, by).await;
+        }
+        ConversationChange::Assign(to) => cancel_fallback_texts::on_claim(state, id, to).await,
+        _ => {}
+    }
+    if matches!(change, ConversationChange::Close { .. } | ConversationChange::EndWait { .. }) {
+        follow_up::settle(state, id, by).await;
+    }
+}

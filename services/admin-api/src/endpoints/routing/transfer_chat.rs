@@ -1,0 +1,70 @@
+use actix_web::web::{Data, Json, Path};
+use deskbell_domain::{ConversationId, GroupId};
+use deskbell_http::{JsonBody, Problem, RequestTrace};
+use deskbell_live::hint::{self, ConversationActivity};
+use serde::Deserialize;
+use serde_json::json;
+use utoipa::ToSchema;
+use validator::Validate;
+
+use crate::conversations::load_view;
+use crate::principal::CurrentUser;
+use crate::problems::no_such_conversation;
+use crate::state::AppState;
+use crate::view::conversation::ConversationView;
+use crate::{audit, outbox_events};
+
+/// The group to transfer the chat to.
+#[derive(Deserialize, Validate, ToSchema)]
+#[serde(deny_unknown_fields)]
+#[schema(as = PassOn)]
+pub(crate) struct Transfer {
+    group_id: GroupId,
+}
+
+/// Transfer a chat
+///
+/// Moves the chat to another group, unassigns it, and notifies the group as if it were a new chat. Has no
+/// effect if the chat is already in that group.
+#[utoipa::path(post, path = "/api/v1/conversations/{id}/pass-on", operation_id = "pass_conversation_on", tag = "conversations",
+    params(("id" = Uuid, Path)), request_body = Transfer,
+    responses((status = 200, description = "The updated chat.", body = ConversationView))
+)]
+pub(crate) async fn handle(
+    state: Data<AppState>,
+    user: CurrentUser,
+    trace: RequestTrace,
+    id: Path<ConversationId>,
+    JsonBody(body): JsonBody<Transfer>,
+) -> Result<Json<ConversationView>, Problem> {
+    let (store, clock) = (&state.store, &*state.clock);
+    let chat = store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
+    let routing = store.settings().await?.settings.routing;
+    let group = routing.groups.iter().find(|group| group.id == body.group_id);
+    let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "must be an existing group"))?;
+    if routing.group(chat.group_id) == Some(group) {
+        return load_view(&state, chat).await.map(Json);
+    }
+    state.limits.transfers.check(&user.id)?;
+    let first = store.topic_message(&chat).await?;
+    let event = outbox_events::chat_transferred(
+        clock,
+        &chat,
+        &first.ok_or_else(no_such_conversation)?,
+        group.id,
+        trace,
+    );
+    let entry = audit::entry(
+        clock,
+        &user.actor(),
+        "conversation.pass_on",
+        audit::conversation_target(*id),
+        json!({ "group": group.name }),
+    );
+    let transferred = store.transfer_to_group(*id, group.id, &event, &entry, state.lease_until()).await?;
+    let transferred = transferred
+        .ok_or_else(|| Problem::conflict("conversation_closed", "This chat is closed. Reopen it first."))?;
+    state.publish(event);
+    hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
+    load_view(&state, transferred).await.map(Json)
+}

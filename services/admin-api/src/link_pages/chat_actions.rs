@@ -1,0 +1,79 @@
+//! `POST /r/chat/{id}/take`, `…/close` and the other actions on a chat.
+
+use actix_web::HttpResponse;
+use actix_web::web::Data;
+use deskbell_http::{BoundedBody, Problem};
+use deskbell_store::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
+use serde::Deserialize;
+use serde_json::json;
+
+use super::layout::{problem_page, see_other};
+use super::{chat_path, parse_form};
+use crate::audit::Actor;
+use crate::conversations::{change_state, reply};
+use crate::principal::LinkHolder;
+use crate::problems::no_such_conversation;
+use crate::state::AppState;
+
+pub(crate) async fn claim(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::ClaimByLink(holder.recipient_id)).await
+}
+
+/// The last message the page displayed, so the action doesn't apply to unread messages.
+#[derive(Deserialize)]
+struct SeenForm {
+    seen: i64,
+}
+
+pub(crate) async fn end_wait(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
+    match parse_form::parse(&body) {
+        Ok(SeenForm { seen }) => change(&state, holder, ConversationChange::EndWait { seen }).await,
+        Err(problem) => problem_page(&problem),
+    }
+}
+
+pub(crate) async fn close(state: Data<AppState>, holder: LinkHolder, body: BoundedBody) -> HttpResponse {
+    match parse_form::parse(&body) {
+        Ok(SeenForm { seen }) => {
+            change(&state, holder, ConversationChange::Close { seen: Some(seen), request_rating: true }).await
+        }
+        Err(problem) => problem_page(&problem),
+    }
+}
+
+pub(crate) async fn block(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::Block).await
+}
+
+pub(crate) async fn reopen(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    change(&state, holder, ConversationChange::Reopen).await
+}
+
+pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    let id = holder.conversation_id;
+    let sent =
+        async { reply::send_now(&state, &actor(&state, holder).await?, id).await.map_err(Problem::from) };
+    sent.await.map_or_else(|problem| problem_page(&problem), |()| see_other(&chat_path(id)))
+}
+
+async fn actor(state: &AppState, holder: LinkHolder) -> Result<Actor, Problem> {
+    let recipients = state.store.recipients().await?;
+    let recipient = recipients.iter().find(|recipient| recipient.id == holder.recipient_id);
+    Ok(Actor::link_recipient(recipient.map_or("a former recipient", |recipient| &recipient.name)))
+}
+
+async fn change(state: &AppState, holder: LinkHolder, change: ConversationChange) -> HttpResponse {
+    match apply(state, holder, change).await {
+        Ok(()) => see_other(&chat_path(holder.conversation_id)),
+        Err(problem) => problem_page(&problem),
+    }
+}
+
+/// Conflicts (someone else has the chat, or a message is unread) are not errors: the page shows them.
+async fn apply(state: &AppState, holder: LinkHolder, change: ConversationChange) -> Result<(), Problem> {
+    let by = (Assignee::Recipient(holder.recipient_id), &actor(state, holder).await?);
+    match change_state::change(state, holder.conversation_id, change, by, json!({})).await? {
+        ChangeOutcome::Done(_) | ChangeOutcome::ClaimedBy(_) | ChangeOutcome::UnseenMessages => Ok(()),
+        ChangeOutcome::NotFound => Err(no_such_conversation()),
+    }
+}

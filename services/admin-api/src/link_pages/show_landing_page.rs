@@ -1,0 +1,173 @@
+//! `GET /r/{token}`: a link's landing page. It has no side effects, because messaging apps and email scanners
+//! prefetch links. Only its button redeems the link.
+
+use actix_web::http::StatusCode;
+use actix_web::web::{Data, Path};
+use actix_web::{HttpRequest, HttpResponse};
+use deskbell_domain::team::bearer_token::{LinkToken, SessionToken, TokenError};
+use deskbell_domain::{ConversationId, EventId};
+use deskbell_http::Problem;
+use deskbell_store::model::conversation::Conversation;
+use deskbell_store::model::link::Link;
+use maud::{Markup, html};
+
+use super::icons::{BELL, icon};
+use super::layout::{error_page, page, problem_page, see_other};
+use super::status_line::is_waiting;
+use super::{CHAT_LIST_PATH, business_clock, chat_path};
+use crate::login::cookies::SessionCookie;
+use crate::state::AppState;
+
+pub(crate) async fn handle(state: Data<AppState>, request: HttpRequest, token: Path<String>) -> HttpResponse {
+    respond(&state, &request, &token).await.unwrap_or_else(|problem| problem_page(&problem))
+}
+
+async fn respond(state: &AppState, request: &HttpRequest, token: &str) -> Result<HttpResponse, Problem> {
+    let Ok(token) = parse_token(token) else { return Ok(not_found_page()) };
+    let Some(link) = state.store.peek_link(token.hash()).await? else {
+        return Ok(not_found_page());
+    };
+    let chats = chats_of(state, &token, &link).await?;
+    let open = match SessionCookie::Chats.token(&state.site, request) {
+        Some(browser) => count_open(state, &browser, &link, &chats).await?,
+        None => 0,
+    };
+    let rejection = if link.revoked_at.is_some() {
+        Some(revoked_page())
+    } else if link.spent_at.is_some() {
+        Some(used_page(state, &token))
+    } else {
+        (link.expires_at <= state.now()).then(|| expired_page(state, &token))
+    };
+    if open == chats.len() || (open > 0 && rejection.is_some()) {
+        return Ok(see_other(&destination(&chats)));
+    }
+    if let Some(rejection) = rejection {
+        return Ok(rejection);
+    }
+    let settings = state.store.settings().await?.settings;
+    Ok(landing_page(&settings.business_name, waiting_label(state, &chats).await?, open, chats.len() - open))
+}
+
+/// For example, "Urgent, since 14:02". Omits chat content, since anyone with the link can see it. `None` if
+/// no one is waiting.
+async fn waiting_label(state: &AppState, chats: &[ConversationId]) -> Result<Option<Markup>, Problem> {
+    let mut waiting = state.store.conversations_by_ids(chats).await?;
+    waiting.retain(is_waiting);
+    let clock = business_clock(state).await?;
+    let first = waiting.iter().filter_map(Conversation::needs_reply_since).min();
+    let is_urgent = waiting.iter().any(|chat| chat.urgent_since.is_some());
+    Ok(first.map(|at| {
+        html! { @if is_urgent { strong.urgent { "Urgent" } ", since " } @else { "Since " } (clock.format_time(at)) }
+    }))
+}
+
+/// Ignores trailing punctuation, which phones may include in the link.
+pub(super) fn parse_token(raw: &str) -> Result<LinkToken, TokenError> {
+    LinkToken::parse(raw.trim_end_matches(['.', ',', ';', ':', '!', '?', ')', '>', '"', '\'', '*']))
+}
+
+/// All chats that a link opens, its own first.
+pub(super) async fn chats_of(
+    state: &AppState,
+    token: &LinkToken,
+    link: &Link,
+) -> Result<Vec<ConversationId>, Problem> {
+    let others = state.store.other_linked_chats(token.hash()).await?;
+    Ok(std::iter::once(link.conversation_id).chain(others).collect())
+}
+
+/// How many of a link's chats the browser has open, through any link to the same recipient.
+pub(super) async fn count_open(
+    state: &AppState,
+    browser: &SessionToken,
+    link: &Link,
+    chats: &[ConversationId],
+) -> Result<usize, Problem> {
+    let open = state.store.count_opened_chats(browser.hash(), link.recipient_id, chats, state.now()).await;
+    Ok(open?)
+}
+
+pub(super) fn destination(chats: &[ConversationId]) -> String {
+    if let [chat] = chats { chat_path(*chat) } else { CHAT_LIST_PATH.to_owned() }
+}
+
+/// `open` counts the link's chats that this browser already has open, and `unopened` the rest.
+fn landing_page(business_name: &str, since: Option<Markup>, open: usize, unopened: usize) -> HttpResponse {
+    let (noun, button) = if unopened == 1 { ("the chat", "Open chat") } else { ("the chats", "Open chats") };
+    let title = match (open, unopened) {
+        _ if since.is_none() => "No one is waiting right now".to_owned(),
+        (0, 1) => "A customer is waiting".to_owned(),
+        (0, count) => format!("{count} customers are waiting"),
+        (_, 1) => "1 more customer is waiting".to_owned(),
+        (_, count) => format!("{count} more customers are waiting"),
+    };
+    page(
+        StatusCode::OK,
+        button,
+        &html! {
+            p.business { (icon(BELL)) (business_name) }
+            h1 { (title) }
+            p { (since.unwrap_or_else(|| html! { "You can still read the messages and reply." })) }
+            // Without an action, the form posts to the link itself.
+            form method="post" {
+                input type="hidden" name="session" value=(SessionToken::generate(&mut rand::rng()).reveal());
+                button.big type="submit" { (button) }
+            }
+            p { "This single-use link opens " (noun) " in this browser only." }
+        },
+    )
+}
+
+pub(crate) fn not_found_page() -> HttpResponse {
+    error_page(
+        StatusCode::NOT_FOUND,
+        "Link not found",
+        "The link may be incomplete, or the chat may have been deleted.",
+        "Tap the link in the original text, or log in.",
+    )
+}
+
+pub(super) fn used_page(state: &AppState, token: &LinkToken) -> HttpResponse {
+    renewal_page(
+        state,
+        token,
+        "This link has already been used",
+        "Each link works once, in one browser. If you didn't open it, log in and revoke this chat's links \
+         in Live Chat.",
+    )
+}
+
+pub(super) fn expired_page(state: &AppState, token: &LinkToken) -> HttpResponse {
+    renewal_page(
+        state,
+        token,
+        "This link has expired",
+        "For your security, chat links only work for a limited time.",
+    )
+}
+
+pub(super) fn revoked_page() -> HttpResponse {
+    error_page(
+        StatusCode::GONE,
+        "This link was revoked",
+        "Someone on your team revoked it, or your phone number or email address changed.",
+        "Tap the link in your most recent text, or log in.",
+    )
+}
+
+fn renewal_page(state: &AppState, token: &LinkToken, title: &str, reason: &str) -> HttpResponse {
+    page(
+        StatusCode::GONE,
+        title,
+        &html! {
+            h1 { (title) }
+            p { (reason) }
+            form method="post" action=(format_args!("/r/{}/renew", token.reveal())) {
+                input type="hidden" name="request_id" value=(EventId::mint(&*state.clock));
+                button.big type="submit" { "Send me a new link" }
+            }
+            p { a href="/" { "Open full inbox" } " (login required)" }
+        },
+    )
+}

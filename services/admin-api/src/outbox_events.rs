@@ -1,0 +1,116 @@
+use deskbell_domain::conversations::ConversationStatus;
+use deskbell_domain::conversations::message_input::preview;
+use deskbell_domain::{Clock, ConversationId, DeliveryId, EventId, GroupId, RecipientId, UserId};
+use deskbell_events::v1::{
+    AnswerReceipt, ChatEvent, ChatTaken, Envelope, Event, LinkRequested, SettingsChanged, TestNotification,
+};
+use deskbell_http::RequestTrace;
+use deskbell_store::model::conversation::{Conversation, Message};
+use deskbell_store::model::event::OutboxEvent;
+
+const PREVIEW_MAX_CHARS: usize = 200;
+
+pub(crate) fn settings_changed(clock: &dyn Clock, trace: RequestTrace) -> OutboxEvent {
+    let event = Event::SettingsChanged(SettingsChanged { section: "notifications".to_owned() });
+    to_outbox_event(EventId::mint(clock), event, clock, Some(trace))
+}
+
+/// `None` tests all recipients.
+pub(crate) fn test_notification(
+    clock: &dyn Clock,
+    recipient: Option<RecipientId>,
+    requested_by: UserId,
+    trace: RequestTrace,
+) -> OutboxEvent {
+    let id = EventId::mint(clock);
+    let event = Event::TestNotification(TestNotification {
+        recipient_id: recipient.map(|id| id.to_string()).unwrap_or_default(),
+        requested_by: requested_by.to_string(),
+        test_id: id.to_string(),
+    });
+    to_outbox_event(id, event, clock, Some(trace))
+}
+
+/// Idempotent on `id`.
+pub(crate) fn link_requested(
+    clock: &dyn Clock,
+    id: EventId,
+    recipient: RecipientId,
+    conversation: &Conversation,
+    trace: RequestTrace,
+) -> OutboxEvent {
+    let event = Event::LinkRequested(LinkRequested {
+        conversation_id: conversation.id.to_string(),
+        recipient_id: recipient.to_string(),
+        customer_name: conversation.name.clone().unwrap_or_default(),
+    });
+    to_outbox_event(id, event, clock, Some(trace))
+}
+
+/// Reuses the original notification's delivery ID as the event ID, so the recipient is notified only once.
+pub(crate) fn chat_claimed(
+    clock: &dyn Clock,
+    delivery: DeliveryId,
+    recipient: RecipientId,
+    conversation: &Conversation,
+    claimed_by: &str,
+) -> OutboxEvent {
+    let event = Event::ChatTaken(ChatTaken {
+        conversation_id: conversation.id.to_string(),
+        recipient_id: recipient.to_string(),
+        customer_name: conversation.name.clone().unwrap_or_default(),
+        taken_by: claimed_by.to_owned(),
+        closed: conversation.status == ConversationStatus::Closed,
+    });
+    to_outbox_event(EventId::from_uuid(delivery.as_uuid()), event, clock, None)
+}
+
+pub(crate) fn reply_receipt(
+    clock: &dyn Clock,
+    id: EventId,
+    recipient: RecipientId,
+    conversation: Option<ConversationId>,
+    receipt: String,
+    in_thread: bool,
+) -> OutboxEvent {
+    let event = Event::AnswerReceipt(AnswerReceipt {
+        conversation_id: conversation.map(|id| id.to_string()).unwrap_or_default(),
+        recipient_id: recipient.to_string(),
+        receipt,
+        in_thread,
+    });
+    to_outbox_event(id, event, clock, None)
+}
+
+/// Notifies the group as if the chat were new.
+pub(crate) fn chat_transferred(
+    clock: &dyn Clock,
+    conversation: &Conversation,
+    first: &Message,
+    group: GroupId,
+    trace: RequestTrace,
+) -> OutboxEvent {
+    let chat = ChatEvent {
+        conversation_id: conversation.id.to_string(),
+        message_id: first.id.to_string(),
+        seq: 1,
+        customer_name: conversation.name.clone().unwrap_or_default(),
+        preview: preview(&first.body_with_file_labels(), PREVIEW_MAX_CHARS),
+        locale: conversation.locale.clone().unwrap_or_default(),
+        group_id: group.to_string(),
+        passed_on: true,
+        ..ChatEvent::default()
+    };
+    let is_urgent = conversation.is_urgent(clock.now());
+    let event = if is_urgent { Event::UrgentChat(chat) } else { Event::NewChat(chat) };
+    to_outbox_event(EventId::mint(clock), event, clock, Some(trace))
+}
+
+fn to_outbox_event(id: EventId, event: Event, clock: &dyn Clock, trace: Option<RequestTrace>) -> OutboxEvent {
+    let name = event.name().as_str().to_owned();
+    let mut envelope = Envelope::new(id.as_uuid(), clock.now().as_micros(), event);
+    if let Some(trace) = trace {
+        envelope = envelope.with_traceparent(trace.traceparent());
+    }
+    OutboxEvent { id, name, payload: envelope.encode_to_bytes().into() }
+}

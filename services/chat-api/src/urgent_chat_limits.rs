@@ -1,0 +1,136 @@
+//! Per-network emergency limits, shared by all processes.
+
+use deskbell_domain::notices::first_message::Urgency;
+use deskbell_domain::notices::network_hash::{DailySecret, NetworkQuota, UrgentQuotaUsage};
+use deskbell_domain::settings::NotificationSettings;
+use deskbell_domain::{MessageId, Timestamp};
+use deskbell_http::{NetworkKey, Problem};
+use deskbell_store::{NewUrgentMark, Store, StoreResult};
+use tokio::sync::Mutex;
+
+use crate::problems::run_query;
+
+/// A wide network's emergency allowance, as a multiple of one address's. Any higher, and one network could use
+/// up a phone's ten-minute limit.
+const MAX_ALLOWANCE_MULTIPLIER: u32 = 3;
+/// How many addresses in a wide network can use the whole reserve in a day.
+const MAX_RESERVED: u32 = 2;
+/// The first seven bits of private IPv6 networks (RFC 4193).
+const UNIQUE_LOCAL: u64 = 0xfc >> 1;
+
+#[derive(Clone, Copy)]
+pub(crate) enum Source {
+    Network(NetworkKey),
+    /// The digits of the sender's number.
+    Phone(u64),
+}
+
+/// An impossible prefix length, so a phone number never hashes like a network.
+const PHONE_BITS: u32 = u32::MAX;
+
+/// Hashes networks with the daily secret and counts their emergencies.
+pub(crate) struct EmergencyLimiter {
+    store: Store,
+    emergencies_per_hour: u32,
+    /// The cached secret and its expiry.
+    secret: Mutex<Option<(Timestamp, DailySecret)>>,
+}
+
+impl EmergencyLimiter {
+    pub(crate) fn new(store: Store, emergencies_per_hour: u32) -> Self {
+        Self { store, emergencies_per_hour, secret: Mutex::default() }
+    }
+
+    /// The networks that contain `source`, narrowest first.
+    pub(crate) async fn shares_for(
+        &self,
+        source: Source,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> Result<Vec<NetworkQuota>, Problem> {
+        let secret = run_query(self.secret(settings, now)).await?;
+        Ok(match source {
+            Source::Network(network) => shares(network, &secret),
+            // Senders can be forged, so all phones together count as one wide network.
+            Source::Phone(digits) => [(digits, 1), (0, MAX_ALLOWANCE_MULTIPLIER)]
+                .map(|(digits, multiplier)| NetworkQuota {
+                    network: secret.hash(digits, PHONE_BITS),
+                    multiplier,
+                    reserved: multiplier,
+                })
+                .into(),
+        })
+    }
+
+    /// Counts an urgent message and returns how much of its networks' allowance was already used. Returns
+    /// `None` to downgrade it, if it has no urgent keyword and the allowance is used up.
+    pub(crate) async fn admit(
+        &self,
+        urgency: Urgency,
+        message_id: MessageId,
+        shares: Vec<NetworkQuota>,
+        now: Timestamp,
+    ) -> Result<Option<UrgentQuotaUsage>, Problem> {
+        let emergency = NewUrgentMark { message_id, shares, per_hour: self.emergencies_per_hour, now };
+        let share = run_query(self.store.record_urgent_mark(&emergency)).await?;
+        let is_admitted = urgency == Urgency::Keyword || share != UrgentQuotaUsage::UsedUp;
+        if !is_admitted {
+            tracing::info!("too many urgent messages from one network; treating message as non-urgent");
+        }
+        Ok(is_admitted.then_some(share))
+    }
+
+    /// Returns the daily secret shared by all processes. Concurrent callers share one query.
+    async fn secret(&self, settings: &NotificationSettings, now: Timestamp) -> StoreResult<DailySecret> {
+        let mut cached = self.secret.lock().await;
+        if let Some((_, secret)) = cached.filter(|(ends_at, _)| now < *ends_at) {
+            return Ok(secret);
+        }
+        let ends_at = settings.day_at(now).ends_at;
+        let proposed = DailySecret::generate(&mut rand::rng());
+        let secret = self.store.daily_secret(ends_at, proposed).await?;
+        *cached = Some((ends_at, secret));
+        Ok(secret)
+    }
+}
+
+/// The network's hash for an event; 0 for loopback and private addresses, which are proxies shared by many.
+pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> i64 {
+    let is_private = match source {
+        Source::Phone(_) => false,
+        Source::Network(NetworkKey::V4(address)) => {
+            address.is_private() || address.is_loopback() || address.is_link_local()
+        }
+        Source::Network(NetworkKey::V6(upper)) => upper == 0 || upper >> 57 == UNIQUE_LOCAL,
+    };
+    shares.first().filter(|_| !is_private).map_or(0, |share| share.network.as_number())
+}
+
+fn shares(network: NetworkKey, secret: &DailySecret) -> Vec<NetworkQuota> {
+    let share = |&(bits, multiplier): &(u32, u32)| {
+        let multiplier = multiplier.min(MAX_ALLOWANCE_MULTIPLIER);
+        let prefix = match network.supernet(bits) {
+            NetworkKey::V4(address) => address.to_bits().into(),
+            NetworkKey::V6(upper) => upper >> (64 - bits),
+        };
+        NetworkQuota {
+            network: secret.hash(prefix, bits),
+            multiplier,
+            reserved: multiplier.min(MAX_RESERVED),
+        }
+    };
+    network.prefixes().iter().map(share).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn addresses_in_same_subnet_share_allowance() {
+        let secret = DailySecret::generate(&mut rand::rng());
+        let [first, neighbor, other] = [[192, 0, 2, 1], [192, 0, 2, 2], [192, 0, 3, 1]]
+            .map(|address| shares(NetworkKey::V4(address.into()), &secret));
+        assert!(first[0] != neighbor[0] && first[1] == neighbor[1] && first[1] != other[1]);
+    }
+}

@@ -1,0 +1,181 @@
+//! Decodes broker messages into [`DecodedEvent`]s.
+//!
+//! Input is untrusted: other programs may publish, and a newer release may send unknown events.
+
+use std::str::FromStr;
+
+use deskbell_domain::integrations::webhooks::WebhookEvent;
+use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
+use deskbell_domain::notices::network_hash::{NetworkHash, UrgentQuotaUsage};
+use deskbell_domain::notices::planner::Notification;
+use deskbell_domain::notices::recipients::Notice;
+use deskbell_domain::notices::template_facts::NoticeFacts;
+use deskbell_domain::{EventId, Timestamp};
+use deskbell_events::DecodeError;
+use deskbell_events::v1::{self, ChatEvent, Envelope, Event, UrgentReason};
+
+#[derive(Clone, Debug)]
+pub struct DecodedEvent {
+    pub event_id: EventId,
+    /// `None` if the publisher did not set it.
+    pub occurred_at: Option<Timestamp>,
+    /// `None` for events that don't notify anyone.
+    pub notification: Option<Notification>,
+}
+
+/// A message that can't be decoded, so retrying won't help.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidEvent {
+    pub event_id: Option<EventId>,
+    pub reason: String,
+}
+
+#[derive(Debug, thiserror::Error)]
+#[error("the event's {0} is not valid")]
+pub struct InvalidField(&'static str);
+
+/// Limit for stored customer text; an SMS shows far less.
+const STORED_CHARS_MAX: usize = 200;
+/// A receipt may list six customers to choose from.
+const RECEIPT_CHARS_MAX: usize = 400;
+
+fn truncate_for_storage(text: &str) -> String {
+    truncate(text, STORED_CHARS_MAX)
+}
+
+/// Truncates untrusted text and strips NUL, which PostgreSQL rejects.
+fn truncate(text: &str, chars: usize) -> String {
+    text.chars().filter(|letter| *letter != '\0').take(chars).collect()
+}
+
+/// On failure, the caller stores the message as a dead letter.
+pub fn decode_event(body: &[u8]) -> Result<DecodedEvent, InvalidEvent> {
+    let envelope = Envelope::decode(body).map_err(|error| InvalidEvent {
+        event_id: match error {
+            DecodeError::UnknownEvent { event_id } => Some(EventId::from_uuid(event_id)),
+            _ => None,
+        },
+        reason: error.to_string(),
+    })?;
+    let event_id = EventId::from_uuid(envelope.id().expect("decoded envelope has an ID"));
+    let event = envelope.event.as_ref().expect("decoded envelope has an event");
+    let notification = notification(event)
+        .map_err(|error| InvalidEvent { event_id: Some(event_id), reason: error.to_string() })?;
+    Ok(DecodedEvent {
+        event_id,
+        occurred_at: envelope.occurred_at_micros().map(Timestamp::from_micros),
+        notification,
+    })
+}
+
+fn notification(event: &Event) -> Result<Option<Notification>, InvalidField> {
+    let build = |kind, only, conversation_id, facts| Notification {
+        notice: Notice { only, ..Notice::new(kind) },
+        conversation_id,
+        facts,
+    };
+    let with_preview = |preview| NoticeFacts { preview, ..NoticeFacts::default() };
+    Ok(Some(match event {
+        Event::SettingsChanged(_) => return Ok(None),
+        Event::NewChat(chat) => chat_notification(NoticeType::NewChat, chat)?,
+        Event::UrgentChat(chat) => chat_notification(NoticeType::UrgentChat, chat)?,
+        Event::OfflineHours(chat) => chat_notification(NoticeType::OfflineHours, chat)?,
+        Event::CustomerReply(chat) => chat_notification(NoticeType::CustomerReply, chat)?,
+        Event::UnassignedChat(chat) => chat_notification(NoticeType::UnassignedChat, chat)?,
+        Event::TestNotification(test) => {
+            let facts = with_preview("It works! You'll be notified of new chats like this.".to_owned());
+            build(NoticeKind::Test, parse_optional_id(&test.recipient_id, "recipient_id")?, None, facts)
+        }
+        Event::LinkRequested(request) => {
+            let chat = Some(parse_id(&request.conversation_id, "conversation_id")?);
+            let facts = NoticeFacts {
+                customer_name: optional_text(&request.customer_name),
+                ..NoticeFacts::default()
+            };
+            build(NoticeKind::NewLink, Some(parse_id(&request.recipient_id, "recipient_id")?), chat, facts)
+        }
+        Event::ChatTaken(taken) => {
+            let chat = Some(parse_id(&taken.conversation_id, "conversation_id")?);
+            let preview = format!(
+                "{} {}",
+                truncate_for_storage(&taken.taken_by),
+                if taken.closed { "closed it" } else { "claimed it" }
+            );
+            let facts =
+                NoticeFacts { customer_name: optional_text(&taken.customer_name), ..with_preview(preview) };
+            build(NoticeKind::ChatClaimed, Some(parse_id(&taken.recipient_id, "recipient_id")?), chat, facts)
+        }
+        Event::AnswerReceipt(receipt) => {
+            let recipient = Some(parse_id(&receipt.recipient_id, "recipient_id")?);
+            let chat = parse_optional_id(&receipt.conversation_id, "conversation_id")?;
+            let facts = NoticeFacts {
+                is_in_thread: receipt.in_thread,
+                ..with_preview(truncate(&receipt.receipt, RECEIPT_CHARS_MAX))
+            };
+            build(NoticeKind::ReplyReceipt, recipient, chat, facts)
+        }
+    }))
+}
+
+fn chat_notification(kind: NoticeType, chat: &ChatEvent) -> Result<Notification, InvalidField> {
+    let conversation_id = Some(parse_id(&chat.conversation_id, "conversation_id")?);
+    let only = parse_optional_id(&chat.only_recipient_id, "only_recipient_id")?;
+    let fallback_type = (kind == NoticeType::UrgentChat).then(|| non_urgent_type(chat));
+    let facts = NoticeFacts {
+        customer_name: optional_text(&chat.customer_name),
+        preview: truncate_for_storage(&chat.preview),
+        urgent_preview: optional_text(&chat.urgent_preview),
+        waiting_s: chat.waiting_seconds,
+        is_only_marked: chat.urgent_reason() == UrgentReason::Visitor,
+        is_in_conversation: only.is_some(),
+        hook_event: match non_urgent_type(chat) {
+            _ if kind == NoticeType::UnassignedChat => Some(WebhookEvent::Waiting),
+            NoticeType::UnassignedChat if kind == NoticeType::UrgentChat => Some(WebhookEvent::Waiting),
+            NoticeType::NewChat if chat.waiting_seconds == 0 && !chat.passed_on => {
+                Some(WebhookEvent::Started)
+            }
+            _ => None,
+        },
+        locale: optional_text(&chat.locale).filter(|_| kind == NoticeType::UrgentChat),
+        network: (chat.network != 0).then(|| NetworkHash::from_number(chat.network)),
+        emergency_share: match chat.emergency_share() {
+            v1::EmergencyShare::Unspecified => UrgentQuotaUsage::Untouched,
+            v1::EmergencyShare::Begun => UrgentQuotaUsage::Begun,
+            v1::EmergencyShare::UsedUp => UrgentQuotaUsage::UsedUp,
+        },
+        ..NoticeFacts::default()
+    };
+    Ok(Notification {
+        notice: Notice {
+            kind: NoticeKind::Chat(kind),
+            fallback_type,
+            only,
+            group: chat.group_id.parse().ok(),
+            assignee: chat.assignee_id.parse().ok(),
+            waited_s: if chat.urgent_seconds > 0 { chat.urgent_seconds } else { chat.waiting_seconds },
+        },
+        conversation_id,
+        facts,
+    })
+}
+
+/// The notice type that would apply if the chat weren't urgent.
+const fn non_urgent_type(chat: &ChatEvent) -> NoticeType {
+    match (chat.seq, chat.repeat) {
+        (1, 0) => NoticeType::NewChat,
+        (_, 0) => NoticeType::CustomerReply,
+        _ => NoticeType::UnassignedChat,
+    }
+}
+
+fn parse_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Id, InvalidField> {
+    text.parse().map_err(|_| InvalidField(field))
+}
+
+fn parse_optional_id<Id: FromStr>(text: &str, field: &'static str) -> Result<Option<Id>, InvalidField> {
+    if text.is_empty() { Ok(None) } else { parse_id(text, field).map(Some) }
+}
+
+fn optional_text(text: &str) -> Option<String> {
+    Some(truncate_for_storage(text)).filter(|name| !name.is_empty())
+}

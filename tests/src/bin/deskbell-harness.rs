@@ -1,0 +1,78 @@
+//! A harness for non-Rust tests, such as browser tests. Starts Deskbell and the Twilio simulator, prints
+//! their addresses as one line of JSON, then reads commands from stdin:
+//!
+//! ```text
+//! kill chat-api          kill -9
+//! start chat-api         restart on the same port
+//! ```
+//!
+//! Prints `done` after each command and shuts down cleanly at EOF.
+//! `deskbell-harness services` runs three services on PostgreSQL and RabbitMQ; the default is one process.
+//! Adding `slow` after the mode limits customer uploads to 200 kbit/s and drops the first connection to send
+//! 40 kB.
+
+use std::io::{BufRead as _, Write as _};
+
+use anyhow::{Context as _, Result, bail};
+use deskbell_e2e::{ADMIN_EMAIL, ADMIN_PASSWORD, Deployment, Mode, OWNER, Service, Setup};
+use deskbell_testkit::TcpProxy;
+use serde_json::json;
+
+#[tokio::main]
+async fn main() -> Result<()> {
+    let mode = match std::env::args().nth(1).as_deref() {
+        Some("services") => Mode::Services,
+        None | Some("embedded") => Mode::Embedded,
+        Some(other) => bail!("unknown mode {other}: expected `services` or `embedded`"),
+    };
+    let mut deskbell = Deployment::prepare(mode, Setup::standard()).await;
+    let mut info = connection_info(&deskbell);
+    if std::env::args().nth(2).is_some_and(|line| line == "slow") {
+        let proxy = TcpProxy::start(&deskbell.url(Service::ChatApi)).await;
+        proxy.throttle(200);
+        proxy.break_after(40_000);
+        deskbell.set_env("PUBLIC_CHAT_URL", &proxy.url());
+        info["chat"] = proxy.url().into();
+    }
+    deskbell.start_all().await;
+    print_line(&info.to_string())?;
+    for line in std::io::stdin().lock().lines() {
+        run_command(&mut deskbell, &line?).await?;
+        print_line("done")?;
+    }
+    deskbell.stop();
+    Ok(())
+}
+
+fn connection_info(deskbell: &Deployment) -> serde_json::Value {
+    json!({
+        "chat": deskbell.url(Service::ChatApi),
+        "admin": deskbell.url(Service::AdminApi),
+        "twilio": deskbell.twilio.url,
+        "owner": OWNER,
+        "email": ADMIN_EMAIL,
+        "password": ADMIN_PASSWORD,
+    })
+}
+
+async fn run_command(deskbell: &mut Deployment, line: &str) -> Result<()> {
+    let (verb, name) = line.split_once(' ').context("expected a command followed by a service")?;
+    let service = match name {
+        "chat-api" => Service::ChatApi,
+        "admin-api" => Service::AdminApi,
+        "sms-notifier" => Service::SmsNotifier,
+        _ => bail!("unknown service {name}"),
+    };
+    match verb {
+        "kill" => deskbell.kill9(service),
+        "start" => deskbell.start_service(service).await,
+        _ => bail!("unknown command {verb}"),
+    }
+    Ok(())
+}
+
+fn print_line(line: &str) -> Result<()> {
+    let mut out = std::io::stdout().lock();
+    writeln!(out, "{line}")?;
+    Ok(out.flush()?)
+}

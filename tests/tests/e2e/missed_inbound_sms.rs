@@ -1,0 +1,103 @@
+//! Twilio posts an inbound SMS only once. One that arrives during an outage is still processed, in order.
+
+use deskbell_e2e::{
+    BUSINESS, Deployment, EVENTUALLY, FirstMessage, Mode, OWNER, Service, Setup, e2e_tests, eventually,
+};
+use deskbell_testkit::{PostgresServer, shared_servers};
+use deskbell_twilio_sim::NewInbound;
+
+use crate::sms_replies::{sms, wait_for_replies};
+
+const SHORT_CODE: &str = "33733";
+
+e2e_tests! {
+    texts_missed_during_outage_are_recovered_once_in_order,
+    short_code_replies_to_stop_start_and_help with with_short_code(),
+}
+
+async fn texts_missed_during_outage_are_recovered_once_in_order(deskbell: &mut Deployment) {
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
+    deskbell.first_text(OWNER).await;
+    let delivered =
+        deskbell.twilio.receive(sms(OWNER, "Ada: Hello")).await.expect("simulator accepts the text");
+    assert_eq!(delivered.answers, [Some(200)]);
+    wait_for_replies(&chat, &["Hello"]).await;
+    deskbell.terminate(Service::SmsNotifier);
+    for body in ["STOP", "START", "On my way", "20 minutes"] {
+        let missed = deskbell.twilio.receive(sms(OWNER, body)).await.expect("simulator accepts the text");
+        assert_eq!(missed.answers, [None::<u16>]);
+    }
+
+    deskbell.start_all().await;
+
+    wait_for_replies(&chat, &["Hello", "On my way", "20 minutes"]).await;
+    assert_eq!(deskbell.admin().await.disabled_reason(OWNER).await, None, "START came after STOP");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn sms_reply_survives_database_outage() {
+    let server = PostgresServer::start().expect("PostgreSQL starts");
+    let database = server.create_database("deskbell").expect("database is created");
+    let vhost = shared_servers::vhost();
+    let setup = Setup::standard().with_servers(database.url(), &vhost.url());
+    let deskbell = Deployment::start(Mode::Services, setup).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
+    deskbell.first_text(OWNER).await;
+
+    let mut server = kill(server).await;
+    let (short_outage, restarted) =
+        tokio::join!(deskbell.twilio.receive(sms(OWNER, "Ada: On my way")), restart(server));
+    assert_eq!(
+        short_outage.expect("simulator accepts the text").answers,
+        [Some(200)],
+        "webhook waits for the database"
+    );
+
+    server = kill(restarted).await;
+    let long_outage =
+        deskbell.twilio.receive(sms(OWNER, "20 minutes")).await.expect("simulator accepts the text");
+    assert_eq!(long_outage.answers, [Some(503)], "webhook gives up before Twilio times out");
+    let _server = restart(server).await;
+    deskbell.twilio.receive(sms(OWNER, "No, 30")).await.expect("simulator accepts the text");
+    eventually("the customer sees the recovered reply", EVENTUALLY, async || {
+        (chat.read().await.len() == 4).then_some(())
+    })
+    .await;
+    wait_for_replies(&chat, &["On my way", "20 minutes", "No, 30"]).await;
+}
+
+async fn kill(mut server: PostgresServer) -> PostgresServer {
+    let kill = tokio::task::spawn_blocking(move || {
+        server.kill9();
+        server
+    });
+    kill.await.expect("task doesn't panic")
+}
+
+async fn restart(mut server: PostgresServer) -> PostgresServer {
+    let started = tokio::task::spawn_blocking(move || {
+        server.start_again().expect("PostgreSQL restarts");
+        server
+    });
+    started.await.expect("task doesn't panic")
+}
+
+fn with_short_code() -> Setup {
+    Setup::standard().with("TWILIO_PHONE_NUMBER", SHORT_CODE)
+}
+
+async fn short_code_replies_to_stop_start_and_help(deskbell: &mut Deployment) {
+    for (body, reply) in [
+        ("Stop.", "You won't get any more texts"),
+        ("yes", "Texts resumed"),
+        ("HELP", "We send texts about customer chats"),
+        ("Hello", ""),
+    ] {
+        let to = Some(SHORT_CODE.to_owned());
+        let received = deskbell.twilio.receive(NewInbound { to, ..sms(OWNER, body) }).await;
+        let replies = received.expect("simulator accepts the text").replies;
+        assert_eq!(replies.is_empty(), reply.is_empty(), "{body}: {replies:?}");
+        assert!(replies.iter().all(|text| text.starts_with(&format!("{BUSINESS}: {reply}"))), "{replies:?}");
+    }
+    deskbell.wait_until_settled().await;
+}

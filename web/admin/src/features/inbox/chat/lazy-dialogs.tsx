@@ -1,0 +1,41 @@
+/** All chat dialogs, lazy-loaded together on first use. */
+import type { Conversation } from "../../../api/types.ts";
+import { Dialog } from "../../../ui/dialog.tsx";
+import type { ChatActions } from "../use-chat-actions.ts";
+import { AssignDialog } from "./assign-dialog.tsx";
+import { BlockDialog } from "./block-dialog.tsx";
+import { CloseDialog } from "./close-dialog.tsx";
+import { ContactDialog } from "./contact-dialog.tsx";
+import { CustomerDetails } from "./customer-details.tsx";
+import { DeleteDialog } from "./delete-dialog.tsx";
+import { TranscriptDialog } from "./transcript-dialog.tsx";
+
+const DIALOGS = {
+  block: BlockDialog,
+  close: CloseDialog,
+  contact: ContactDialog,
+  delete: DeleteDialog,
+  give: AssignDialog,
+  mail: TranscriptDialog,
+};
+
+export type ChatDialogName = keyof typeof DIALOGS | "customer";
+
+/** Props shared by the chat's components. */
+export interface ChatProps {
+  conversation: Conversation;
+  actions: ChatActions;
+  openDialog: (dialog: ChatDialogName | null) => void;
+}
+
+export default function ChatDialogs({ dialog, ...chat }: ChatProps & { dialog: ChatDialogName }) {
+  const onClose = () => chat.openDialog(null);
+  if (dialog === "customer")
+    return (
+      <Dialog open onOpenChange={onClose} title="Customer">
+        <CustomerDetails {...chat} />
+      </Dialog>
+    );
+  const ActiveDialog = DIALOGS[dialog];
+  return <ActiveDialog conversation={chat.conversation} actions={chat.actions} onClose={onClose} />;
+}

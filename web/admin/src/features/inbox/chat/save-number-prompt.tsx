@@ -1,0 +1,39 @@
+/** Offers to save a phone number that the customer typed inside a message. */
+import { useMutation } from "@tanstack/react-query";
+import { useMemo } from "react";
+import type { Conversation } from "../../../api/types.ts";
+import { useLive } from "../../../live/provider.tsx";
+import { toastError } from "../../../ui/toast.tsx";
+import { useChatActions } from "../use-chat-actions.ts";
+import { linkify } from "./linkify.ts";
+import { OnlineButton } from "./online-only-button.tsx";
+import styles from "./status-banners.module.css";
+
+const MESSAGES_MAX = 30;
+
+export function SaveNumber({ conversation }: { conversation: Conversation }) {
+  const messages = useLive((state) => state.threads[conversation.id]?.messages);
+  const number = useMemo(
+    () =>
+      messages
+        ?.slice(-MESSAGES_MAX)
+        .flatMap(({ author, body }) => (author === "visitor" ? linkify(body) : []))
+        .findLast(({ href }) => href?.startsWith("tel:"))?.text,
+    [messages],
+  );
+  const { editContact } = useChatActions();
+  const save = useMutation({
+    mutationFn: (phone: string) => editContact(conversation, { phone }),
+    onError: (error) => toastError("Couldn't save the number", error),
+  });
+  if (!number || number === conversation.phone) return null;
+  return (
+    <div className={styles.line}>
+      <OnlineButton
+        variant="quiet"
+        busy={save.isPending}
+        onClick={() => save.mutate(number)}
+      >{`Save ${number} as their number`}</OnlineButton>
+    </div>
+  );
+}

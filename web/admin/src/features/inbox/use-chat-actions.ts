@@ -1,0 +1,165 @@
+/** Conversation actions. Each updates the cache with the server's response. */
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useRouter } from "@tanstack/react-router";
+import { api, unwrap } from "../../api/client.ts";
+import { Problem } from "../../api/problem.ts";
+import type { Assign, Conversation, EditContact } from "../../api/types.ts";
+import { useMe } from "../../app/session.ts";
+import { suspendTyping } from "../../app/shortcuts.ts";
+import { customerName } from "../../conversations/customer-name.ts";
+import { type ConversationPages, findNextWaiting } from "../../conversations/filter-and-sort.ts";
+import { purgeConversation, updateConversation } from "../../live/cache-updates.ts";
+import { toast, toastError } from "../../ui/toast.tsx";
+import { assigneeName } from "./strings.ts";
+
+const UNDO_TIMEOUT_MS = 10_000;
+
+export interface ChatActions {
+  claim: (conversation: Conversation) => void;
+  assign: (conversation: Conversation, to: Assign) => void;
+  /** Marks the chat as not needing a reply. */
+  endWait: (conversation: Conversation) => void;
+  /** Sends a text to the customer now instead of in the morning. */
+  sendNow: (conversation: Conversation) => void;
+  editContact: (conversation: Conversation, change: EditContact) => Promise<void>;
+  /** `ask: false` skips the rating prompt. */
+  close: (conversation: Conversation, options?: { ask: boolean }) => void;
+  reopen: (conversation: Conversation) => void;
+  /** Closes the chat until a teammate reopens it, even if the customer writes again. */
+  block: (conversation: Conversation) => Promise<void>;
+  /** Permanently deletes the chat and its data. If `others` isn't empty, also deletes the customer's other chats. */
+  remove: (conversation: Conversation, others: readonly Conversation[]) => Promise<void>;
+  /** Invalidates texted links to this chat, for example after a phone is lost. */
+  revokeLinks: (conversation: Conversation) => void;
+  busy: boolean;
+}
+
+type Command =
+  | { do: "claim" | "reopen" | "sendNow" }
+  /** `seen` is the sequence number of the last message displayed. */
+  | { do: "endWait" | "close"; seen: number; ask?: boolean }
+  | { do: "assign"; to: Assign };
+
+async function perform(id: string, command: Command): Promise<Conversation> {
+  const params = { path: { id } };
+  switch (command.do) {
+    case "claim":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
+    case "endWait":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/end-wait", {
+          params: { ...params, query: { seen: command.seen } },
+        }),
+      );
+    case "close":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/close", {
+          params: { ...params, query: { seen: command.seen, ...(command.ask === false && { ask: false }) } },
+        }),
+      );
+    case "sendNow":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
+    case "reopen":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
+    case "assign":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/assign", { params, body: command.to }),
+      );
+  }
+}
+
+const ERROR_TITLES = {
+  claim: "Couldn't claim the chat",
+  endWait: "Couldn't mark the chat as replied",
+  sendNow: "Couldn't send the text now",
+  close: "Couldn't close the chat",
+  reopen: "Couldn't reopen the chat",
+  assign: "Couldn't assign the chat",
+};
+
+export function useChatActions(): ChatActions {
+  const queries = useQueryClient();
+  const me = useMe();
+  const router = useRouter();
+  const open = (id: string) => void router.navigate({ to: "/inbox/$id", params: { id }, search: true });
+  const updateCache = (conversation: Conversation) => {
+    queries.setQueryData(["conversation", conversation.id], conversation);
+    updateConversation(queries, conversation, me.id);
+    void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
+  };
+  const { mutate, isPending } = useMutation({
+    mutationFn: ({ id, command }: { id: string; command: Command }) => perform(id, command),
+    // Handled here because the caller may unmount before the response arrives.
+    onSuccess: (conversation, { command }) => {
+      updateCache(conversation);
+      const assignee = conversation.assignee?.id === me.id ? null : assigneeName(conversation);
+      if (command.do === "assign" && assignee) toast({ title: `Assigned to ${assignee}` });
+      if (command.do !== "close") return;
+      offerUndo(conversation);
+      const lists = queries.getQueriesData<ConversationPages>({
+        queryKey: ["conversations"],
+        type: "active",
+      });
+      const next = findNextWaiting(
+        lists.map(([, list]) => list),
+        conversation.id,
+      );
+      if (!next || !router.state.location.pathname.endsWith(conversation.id)) return;
+      suspendTyping();
+      open(next.id);
+    },
+    onError: (error, { id, command }) => {
+      void queries.invalidateQueries({ queryKey: ["conversation", id] });
+      if (Problem.is(error, "already_claimed")) toast({ title: "Already claimed", text: error.message });
+      else toastError(ERROR_TITLES[command.do], error);
+    },
+  });
+  const revoking = useMutation({
+    mutationFn: (id: string) =>
+      unwrap(api.DELETE("/api/v1/conversations/{id}/links", { params: { path: { id } } })),
+    onSuccess: (_, id) => {
+      void queries.invalidateQueries({ queryKey: ["timeline", id] });
+      toast({ title: "Chat links revoked", text: "The next text will include a new link." });
+    },
+    onError: (error) => toastError("Couldn't revoke the links", error),
+  });
+  const remove = async ({ id }: Conversation, others: readonly Conversation[]) => {
+    const query = { same_customer: others.length > 0 };
+    await api.DELETE("/api/v1/conversations/{id}", { params: { path: { id }, query } });
+    await router.navigate({ to: "/inbox", search: true });
+    for (const deletedId of [id, ...others.map((other) => other.id)])
+      purgeConversation(queries, deletedId, me.id);
+  };
+  const reopen = ({ id }: Conversation) => mutate({ id, command: { do: "reopen" } });
+  const offerUndo = (conversation: Conversation) =>
+    toast({
+      title: `Chat with ${customerName(conversation)} closed`,
+      action: {
+        label: "Undo",
+        run: () => {
+          reopen(conversation);
+          open(conversation.id);
+        },
+      },
+      timeoutMs: UNDO_TIMEOUT_MS,
+    });
+  return {
+    claim: ({ id }) => mutate({ id, command: { do: "claim" } }),
+    assign: ({ id }, to) => mutate({ id, command: { do: "assign", to } }),
+    reopen,
+    endWait: ({ id, last_seq }) => mutate({ id, command: { do: "endWait", seen: last_seq } }),
+    close: ({ id, last_seq }, options) =>
+      mutate({ id, command: { do: "close", seen: last_seq, ...options } }),
+    sendNow: ({ id }) => mutate({ id, command: { do: "sendNow" } }),
+    editContact: async ({ id }, body) => {
+      updateCache(
+        await unwrap(api.PUT("/api/v1/conversations/{id}/contact", { params: { path: { id } }, body })),
+      );
+    },
+    block: async ({ id }) =>
+      updateCache(await unwrap(api.POST("/api/v1/conversations/{id}/block", { params: { path: { id } } }))),
+    remove,
+    revokeLinks: ({ id }) => revoking.mutate(id),
+    busy: isPending,
+  };
+}

@@ -1,0 +1,18 @@
+import type { Context } from "./context.ts";
+import type { StoredFiles } from "./metadata-cache.ts";
+import type { OutgoingFiles } from "./outgoing-files.ts";
+import type { Thumbnails } from "./thumbnails.tsx";
+import type { VoicePlayer } from "./voice-player.tsx";
+import type { VoiceRecorder } from "./voice-recorder.ts";
+
+/** Dependencies for rendering the tray and message attachments. */
+export interface FileServices {
+  context: Context;
+  outgoing: OutgoingFiles;
+  stored: StoredFiles;
+  pictures: Thumbnails;
+  player: VoicePlayer;
+  recorder: VoiceRecorder;
+  /** Moves focus after the next render. */
+  focus(selector: string): void;
+}
