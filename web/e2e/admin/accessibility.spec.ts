@@ -6,8 +6,8 @@ import { seedChats } from "./sample-data.ts";
 
 test.beforeEach(() => test.slow());
 
-test("customer details, shortcuts dialog, and 404 page are accessible", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("customer details, shortcuts dialog, and 404 page are accessible", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.setViewportSize({ width: 1100, height: 800 });
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Maria Keller" }).click();
@@ -24,11 +24,11 @@ test("customer details, shortcuts dialog, and 404 page are accessible", async ({
   await expectAccessibleEverywhere(page);
 });
 
-test("empty inbox, empty search, and missing chat are accessible", async ({ page, server, desk }) => {
+test("empty inbox, empty search, and missing chat are accessible", async ({ page, server, db }) => {
   await page.goto(server.url);
   await expect(page.getByText("No open chats")).toBeVisible();
   await expectAccessibleEverywhere(page);
-  seedChats(desk);
+  seedChats(db);
   await page.goto(`${server.url}/inbox?q=nobody%20wrote%20this`);
   await expect(page.getByText("No results")).toBeVisible();
   await expectAccessibleEverywhere(page);
@@ -40,22 +40,22 @@ test("empty inbox, empty search, and missing chat are accessible", async ({ page
 test("waiting chats, answered chats, and the composer are accessible", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const { maria, tom, jonas } = seedChats(desk);
+  const { maria, tom, jonas } = seedChats(db);
   for (const id of [maria, tom, jonas]) {
     await page.goto(`${server.url}/inbox/${id}`);
     await expect(page.getByRole("log")).toBeVisible();
     await expectAccessibleEverywhere(page);
   }
-  desk.sendVisitorTyping(jonas);
+  db.sendVisitorTyping(jonas);
   await page.getByRole("button", { name: "Note" }).click();
   await page.getByRole("textbox", { name: "Internal note" }).fill("A note");
   await expectAccessibleEverywhere(page);
 });
 
-test("menu, undo toast, and unsent reply are accessible", async ({ page, server, desk }) => {
-  const { tom, jonas } = seedChats(desk);
+test("menu, undo toast, and unsent reply are accessible", async ({ page, server, db }) => {
+  const { tom, jonas } = seedChats(db);
   await page.goto(`${server.url}/inbox/${jonas}`);
   await page.getByRole("button", { name: "More", exact: true }).click();
   await expect(page.getByRole("menu")).toBeVisible();

@@ -5,17 +5,17 @@ import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
 import { seedChats } from "./sample-data.ts";
 
-test("assigned chat notifies and is highlighted until opened", async ({ page, context, server, desk }) => {
-  const { tom, jonas } = seedChats(desk);
-  desk.addAgentReply(tom, "My colleague takes over.", desk.teammate);
+test("assigned chat notifies and is highlighted until opened", async ({ page, context, server, db }) => {
+  const { tom, jonas } = seedChats(db);
+  db.addAgentReply(tom, "My colleague takes over.", db.teammate);
   await spyOnNotifications(context, "granted");
   await page.goto(`${server.url}/inbox/${jonas}`);
   await expect(chatPane(page).locator("h1")).toHaveText("Jonas");
-  await expect.poll(() => desk.live.connections).toBe(1);
+  await expect.poll(() => db.live.connections).toBe(1);
 
-  const { id, name } = desk.me;
-  desk.update(tom, { assignee: { id, name }, hand_over: { id: randomUUID(), by: desk.teammate } });
-  desk.markSeenByVisitor(tom);
+  const { id, name } = db.me;
+  db.update(tom, { assignee: { id, name }, hand_over: { id: randomUUID(), by: db.teammate } });
+  db.markSeenByVisitor(tom);
   const message = "Luis Ortega assigned you the chat with Tom Baker";
   await expect.poll(() => getNotifications(page)).toEqual([`Tom Baker: ${message}`, "sound"]);
   await expect(page.getByRole("dialog", { name: message })).toHaveCount(1);
@@ -27,14 +27,14 @@ test("assigned chat notifies and is highlighted until opened", async ({ page, co
   await page.getByRole("button", { name: "Open", exact: true }).click();
   await expect(chatPane(page).locator("h1")).toHaveText("Tom Baker");
   await expect(row).not.toContainText("From Luis");
-  expect(desk.find(tom).hand_over).toBeUndefined();
+  expect(db.find(tom).hand_over).toBeUndefined();
 });
 
-test("phone-only recipients can be assigned if they receive texts", async ({ page, server, desk }) => {
-  const { jonas } = seedChats(desk);
-  const notices = noticesOf(desk);
+test("phone-only recipients can be assigned if they receive texts", async ({ page, server, db }) => {
+  const { jonas } = seedChats(db);
+  const notices = noticesOf(db);
   notices.addRecipient("Sam", "+14155552671");
-  notices.addRecipient("Luis's phone", "+14155552672", { user_id: desk.teammate.id });
+  notices.addRecipient("Luis's phone", "+14155552672", { user_id: db.teammate.id });
   notices.addRecipient("Uli", "+14155552673", { verified: false });
   await page.goto(`${server.url}/inbox/${jonas}`);
   await page.getByRole("button", { name: "Assign…" }).click();

@@ -1,6 +1,6 @@
 /** Helpers that generate test files and attach them in the admin panel. */
 import type { Locator, Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import { expect } from "./fixtures.ts";
 
 interface TestFile {
@@ -80,5 +80,5 @@ export function dispatchFile(
 export const expectLoaded = (image: Locator) => expect(image).not.toHaveJSProperty("naturalWidth", 0);
 
 /** Returns "kind state", such as "photo here", for each of the chat's files on the server. */
-export const fileStates = (desk: Desk, id: string) =>
-  desk.messagesOf(id).flatMap(({ files = [] }) => files.map(({ kind, state }) => `${kind} ${state}`));
+export const fileStates = (db: FakeDb, id: string) =>
+  db.messagesOf(id).flatMap(({ files = [] }) => files.map(({ kind, state }) => `${kind} ${state}`));

@@ -39,10 +39,10 @@ const countStoredFiles = (page: Page) =>
 test("files can be picked, dropped, or pasted, and sent without text", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   const sink = await makePhoto(page);
-  const { id } = desk.startChat("Maria", "Hello?");
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, sink, { name: "page.jpg", mimeType: "image/jpeg", buffer: Buffer.from("<html>") });
   await expect(
@@ -55,7 +55,7 @@ test("files can be picked, dropped, or pasted, and sent without text", { tag: "@
   await expect(draftAttachments(page)).toHaveCount(2);
   await expectAccessible(page);
   await send(page);
-  await expect.poll(() => fileStates(desk, id)).toEqual(["photo here", "document here"]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["photo here", "document here"]);
   await expectLoaded(page.getByRole("img", { name: "Your photo" }));
   await expect(page.getByRole("button", { name: "Quote.pdf" })).toBeInViewport();
   await expect.poll(() => countStoredFiles(page)).toBe(0);
@@ -65,25 +65,25 @@ test("files can be picked, dropped, or pasted, and sent without text", { tag: "@
   await expect(draftAttachments(page)).toHaveCount(10);
 });
 
-test("draft attachments stay with their chat across a reload", async ({ page, server, desk }) => {
-  const [maria, tom] = [desk.startChat("Maria", "Hello?").id, desk.startChat("Tom", "Hi").id];
+test("draft attachments stay with their chat across a reload", async ({ page, server, db }) => {
+  const [maria, tom] = [db.startChat("Maria", "Hello?").id, db.startChat("Tom", "Hi").id];
   await page.goto(`${server.url}/inbox/${maria}`);
   await chooseFiles(page, PDF);
   await page.getByRole("link", { name: /^Tom\b/ }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toContainText("Draft");
   await page.getByPlaceholder("Reply to Tom").fill("Hello Tom");
   await send(page);
-  await expect.poll(() => desk.messagesOf(tom).length).toBe(2);
-  expect(fileStates(desk, tom)).toEqual([]);
+  await expect.poll(() => db.messagesOf(tom).length).toBe(2);
+  expect(fileStates(db, tom)).toEqual([]);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(draftAttachments(page)).toHaveCount(1);
   await send(page);
-  await expect.poll(() => fileStates(desk, maria)).toEqual(["document here"]);
+  await expect.poll(() => fileStates(db, maria)).toEqual(["document here"]);
 });
 
-test("reply keeps its photo while offline and across a reload", async ({ page, context, server, desk }) => {
+test("reply keeps its photo while offline and across a reload", async ({ page, context, server, db }) => {
   const sink = await makePhoto(page);
-  const { id } = desk.startChat("Maria", "Hello?");
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, sink);
   await expect(draftAttachments(page)).toHaveCount(1);
@@ -100,13 +100,13 @@ test("reply keeps its photo while offline and across a reload", async ({ page, c
   server.stubs.delete(path);
   // The upload continues even when its chat isn't open.
   await page.goto(`${server.url}/team`);
-  await expect.poll(() => fileStates(desk, id)).toEqual(["photo here"]);
-  expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Like this one?"]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["photo here"]);
+  expect(db.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Like this one?"]);
 });
 
-test("failed files can be retried or removed individually", async ({ page, server, desk }) => {
+test("failed files can be retried or removed individually", async ({ page, server, db }) => {
   const sink = await makePhoto(page);
-  const { id } = desk.startChat("Maria", "Hello?");
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, sink, PDF, sink);
   await expect(draftAttachments(page)).toHaveCount(3);
@@ -116,9 +116,9 @@ test("failed files can be retried or removed individually", async ({ page, serve
   await expect(draftAttachments(page)).toHaveCount(3);
 
   server.stubs.clear();
-  desk.files.rejections.push(problem(503, "files_full"), problem(415, "unreadable_file"));
+  db.files.rejections.push(problem(503, "files_full"), problem(415, "unreadable_file"));
   await send(page);
-  await expect.poll(() => fileStates(desk, id)).toEqual(["photo coming", "document coming", "photo here"]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["photo coming", "document coming", "photo here"]);
   await expect(page.getByRole("log")).not.toContainText("· Sent");
   const failure = (text: string) => page.getByRole("alert").filter({ hasText: text });
   await expectAccessible(page);
@@ -127,12 +127,12 @@ test("failed files can be retried or removed individually", async ({ page, serve
     .click();
   await failure("Couldn't send this PDF").getByRole("button", { name: "Remove" }).click();
   await expect(page.getByRole("log")).toContainText("The PDF didn't upload.");
-  await expect.poll(() => fileStates(desk, id)).toEqual(["photo here", "document coming", "photo here"]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["photo here", "document coming", "photo here"]);
   await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
 
-test("files added to a note are sent only after “Attach to reply”", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("files added to a note are sent only after “Attach to reply”", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, PDF);
   await noteButton(page).click();
@@ -146,16 +146,16 @@ test("files added to a note are sent only after “Attach to reply”", async ({
   await replyBox(page).press("Enter");
   await replyBox(page).fill("One moment");
   await send(page);
-  await expect.poll(() => desk.messagesOf(id).at(-1)?.body).toBe("One moment");
-  expect(fileStates(desk, id)).toEqual([]);
+  await expect.poll(() => db.messagesOf(id).at(-1)?.body).toBe("One moment");
+  expect(fileStates(db, id)).toEqual([]);
   await page.getByRole("button", { name: "Attach to reply" }).click();
   await send(page);
-  await expect.poll(() => fileStates(desk, id)).toEqual(["document here", "document here"]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["document here", "document here"]);
 });
 
-test("files attach from the + menu on mobile and are cleared on logout", async ({ page, server, desk }) => {
+test("files attach from the + menu on mobile and are cleared on logout", async ({ page, server, db }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  await page.goto(`${server.url}/inbox/${desk.startChat("Maria", "Hello?").id}`);
+  await page.goto(`${server.url}/inbox/${db.startChat("Maria", "Hello?").id}`);
   await page.getByRole("button", { name: "Photo, voice, quick replies, note" }).click();
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("menuitem", { name: "Photo or PDF" }).click();

@@ -12,20 +12,20 @@ import { expect, expectAccessible, test } from "./fixtures.ts";
 import { chooseChatAction, replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
-test("photo uploads, loads, and is removed without layout shift", async ({ page, server, desk }) => {
+test("photo uploads, loads, and is removed without layout shift", async ({ page, server, db }) => {
   const { buffer } = await makePhoto(page);
-  const { id } = desk.startChat("Maria", "Hello?", { minutesAgo: 70 });
-  desk.files.addVisitorFiles(id, "", [{ kind: "document" }], 61);
+  const { id } = db.startChat("Maria", "Hello?", { minutesAgo: 70 });
+  db.files.addVisitorFiles(id, "", [{ kind: "document" }], 61);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log).toContainText("The PDF didn't upload. Ask for it again.");
-  const [file = ""] = desk.files.addVisitorFiles(id, "", [{ kind: "photo" }]);
+  const [file = ""] = db.files.addVisitorFiles(id, "", [{ kind: "photo" }]);
   await expect(log).toContainText("A photo is uploading…");
   await expect(page.locator("[aria-live=polite] p")).toHaveText("Maria: (photo)");
   const frame = log.locator("[data-kind=photo]");
   const height = (await frame.boundingBox())?.height;
 
-  desk.files.set(file, buffer);
+  db.files.set(file, buffer);
   await expectLoaded(log.getByRole("img", { name: "Photo from Maria" }));
   expect((await frame.boundingBox())?.height).toBe(height);
 
@@ -36,15 +36,15 @@ test("photo uploads, loads, and is removed without layout shift", async ({ page,
   await expect(log).toContainText("Photo removed");
   await expect(log).toBeFocused();
   await expect(log).toContainText("Dana Whitfield removed a photo");
-  expect(fileStates(desk, id)).toEqual(["document coming", "photo removed"]);
+  expect(fileStates(db, id)).toEqual(["document coming", "photo removed"]);
   expect((await frame.boundingBox())?.height).toBe(height);
 });
 
-test("photos, PDFs, and recordings still open after their URLs expire", async ({ page, server, desk }) => {
+test("photos, PDFs, and recordings still open after their URLs expire", async ({ page, server, db }) => {
   test.slow();
   const [tall, wide] = [await makePhoto(page), await makePhoto(page, 500, 200)];
-  const { id } = desk.startChat("Maria", "Hello?");
-  desk.files.addVisitorFiles(id, "Under the sink", [
+  const { id } = db.startChat("Maria", "Hello?");
+  db.files.addVisitorFiles(id, "Under the sink", [
     { kind: "photo", bytes: tall.buffer },
     { kind: "photo", bytes: wide.buffer },
     { kind: "document", name: PDF.name, bytes: PDF.buffer },
@@ -55,7 +55,7 @@ test("photos, PDFs, and recordings still open after their URLs expire", async ({
   await expectLoaded(first.locator("img"));
   await expectAccessibleEverywhere(page);
 
-  desk.files.hour += 1;
+  db.files.hour += 1;
   await first.click();
   const viewer = page.getByRole("dialog");
   await expect(viewer.getByRole("img")).toHaveJSProperty("naturalWidth", 300);
@@ -69,12 +69,12 @@ test("photos, PDFs, and recordings still open after their URLs expire", async ({
   await page.keyboard.press("Escape");
   await expect(first).toBeFocused();
 
-  desk.files.hour += 1;
+  db.files.hour += 1;
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Quote.pdf PDF · 48 kB" }).click();
   expect((await download).url()).toMatch(/full-3\?download$/);
 
-  desk.files.hour += 1;
+  db.files.hour += 1;
   const slider = page.getByRole("slider", { name: "Playback position" });
   await slider.fill("10");
   await slider.press("ArrowRight");
@@ -86,10 +86,10 @@ test("photos, PDFs, and recordings still open after their URLs expire", async ({
   await expect(page.getByRole("button", { name: "Play voice message" })).toBeVisible();
 });
 
-test("unplayable recording shows an error, and agents can't remove files", async ({ page, server, desk }) => {
-  desk.me.role = "agent";
-  const { id } = desk.startChat("Maria", "Hello?");
-  desk.files.addVisitorFiles(id, "", [{ kind: "voice", duration_ms: 3_000, bytes: Buffer.from("no sound") }]);
+test("unplayable recording shows an error, and agents can't remove files", async ({ page, server, db }) => {
+  db.me.role = "agent";
+  const { id } = db.startChat("Maria", "Hello?");
+  db.files.addVisitorFiles(id, "", [{ kind: "voice", duration_ms: 3_000, bytes: Buffer.from("no sound") }]);
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByRole("button", { name: "Play voice message" }).click();
   await expect(page.getByRole("log")).toContainText(
@@ -98,26 +98,26 @@ test("unplayable recording shows an error, and agents can't remove files", async
   await expect(page.getByRole("button", { name: "Options for this" })).toHaveCount(0);
 });
 
-test("delete dialog says when files are erased if backups are off", async ({ page, server, desk }) => {
-  desk.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
-  await page.goto(`${server.url}/inbox/${desk.startChat("Maria", "Hello?").id}`);
+test("delete dialog says when files are erased if backups are off", async ({ page, server, db }) => {
+  db.files.storage = { used_bytes: 0, max_bytes: 1e9, backup_days: 0, reads_heic: false };
+  await page.goto(`${server.url}/inbox/${db.startChat("Maria", "Hello?").id}`);
   await chooseChatAction(page, "Delete chat…");
   await expect(page.getByRole("dialog")).toContainText(
     "The chat and its files will be deleted from the server within a minute.",
   );
 });
 
-test("missing file storage hides attachment buttons and explains why", async ({ page, server, desk }) => {
-  desk.files.storage = undefined;
+test("missing file storage hides attachment buttons and explains why", async ({ page, server, db }) => {
+  db.files.storage = undefined;
   await page.goto(`${server.url}/widget`);
   const allowed = page.getByRole("switch", { name: "Let customers send photos, files, and voice messages" });
   await expect(allowed).toHaveAccessibleDescription(/administrator to set DESKBELL__FILES__STORE\./);
   await expect(allowed).toBeChecked();
   await allowed.click();
   await page.getByRole("button", { name: "Save", exact: true }).click();
-  await expect.poll(() => orgOf(desk).site.widget.files_allowed).toBe(false);
+  await expect.poll(() => orgOf(db).site.widget.files_allowed).toBe(false);
 
-  desk.startChat("Maria", "Hello?");
+  db.startChat("Maria", "Hello?");
   await page.getByRole("link", { name: "Live Chat" }).click();
   await page.getByRole("link", { name: "Maria" }).click();
   await dispatchFile(replyBox(page), "drop", PDF);

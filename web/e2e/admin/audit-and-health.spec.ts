@@ -6,9 +6,9 @@ import { expectNoXss } from "./page-helpers.ts";
 test("audit log shows the actor and changed values, with filters and pagination", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const org = orgOf(desk);
+  const org = orgOf(db);
   org.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 1 });
   for (let index = 0; index < 130; index += 1)
     org.addAuditEntry("conversation.claim", {}, { minutesAgo: 10 + index, actor: "luis@harbor.example" });
@@ -40,9 +40,9 @@ test("audit log shows the actor and changed values, with filters and pagination"
 
 test("health page shows problems with their fixes and refreshes automatically", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
+}, async ({ page, server, db }) => {
   await page.clock.install();
-  const org = orgOf(desk);
+  const org = orgOf(db);
   await page.goto(`${server.url}/health`);
   await expect(page.getByText("Everything is working")).toBeVisible();
   org.healthItems[1] = {
@@ -72,8 +72,8 @@ test("health page shows problems with their fixes and refreshes automatically", 
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-test("failed event can be retried", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("failed event can be retried", async ({ page, server, db }) => {
+  const org = orgOf(db);
   org.addDeadLetter("urgent_chat", "it names a conversation that is not there");
   org.addDeadLetter("new_chat", XSS_PAYLOADS[1]);
   await page.goto(`${server.url}/health`);

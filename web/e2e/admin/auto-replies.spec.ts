@@ -4,9 +4,9 @@ import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
-test("auto-reply is labeled in the chat", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "My tap drips.");
-  desk.addAutoReply(id, "We are closed now.");
+test("auto-reply is labeled in the chat", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "My tap drips.");
+  db.addAutoReply(id, "We are closed now.");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByRole("log")).toContainText("Auto-reply: We are closed now.");
   await expect(page.getByRole("log")).not.toContainText("By text");
@@ -15,12 +15,12 @@ test("auto-reply is labeled in the chat", async ({ page, server, desk }) => {
 test("auto-replies can be disabled, edited, and reset to the default", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await page.goto(`${server.url}/replies/auto`);
   const card = page.getByRole("region", { name: "Auto-replies" });
   await card.getByRole("switch", { name: "No reply yet" }).click();
-  await expect.poll(() => autoRepliesOf(desk).late.on).toBe(false);
+  await expect.poll(() => autoRepliesOf(db).late.on).toBe(false);
 
   const editButton = card.getByRole("button", { name: "Edit Urgent chat" });
   const dialog = page.getByRole("dialog", { name: "Urgent chat" });
@@ -42,11 +42,11 @@ test("auto-replies can be disabled, edited, and reset to the default", { tag: "@
   await dialog.getByRole("button", { name: "Reset to default" }).click();
   await save.click();
   await expect(card).toContainText("We're notifying our team now");
-  expect(autoRepliesOf(desk).urgent.texts).toEqual({});
+  expect(autoRepliesOf(db).urgent.texts).toEqual({});
 });
 
-test("page warns about missing business hours and emergency number", async ({ page, server, desk }) => {
-  orgOf(desk).settings.opening_hours = null;
+test("page warns about missing business hours and emergency number", async ({ page, server, db }) => {
+  orgOf(db).settings.opening_hours = null;
   await page.goto(`${server.url}/replies/auto`);
   const card = page.getByRole("region", { name: "Auto-replies" });
   await expect(card).toContainText("won't be sent until you set business hours");

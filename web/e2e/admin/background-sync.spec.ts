@@ -18,7 +18,7 @@ test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", permissions: ["
 
 /** Queues two replies to Ada and closes the app. `sync` simulates the browser's background sync event. */
 async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
-  const { id } = server.desk.startChat("Ada", "Hello?");
+  const { id } = server.db.startChat("Ada", "Hello?");
   await page.addInitScript(() => {
     const { prototype } = (window as unknown as { SyncManager: { prototype: object } }).SyncManager;
     // Stub registration so the test controls when sync fires.
@@ -63,45 +63,45 @@ async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
   };
 }
 
-test("queued replies send in order and aren't resent on reopening", async ({ page, server, desk }) => {
+test("queued replies send in order and aren't resent on reopening", async ({ page, server, db }) => {
   const { id, sync } = await queueRepliesAndClose(page, server);
   await sync();
-  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
   await openChat(page, server, id);
   await expect.poll(() => dumpStorage(page)).not.toContain("two");
-  expect(messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
 });
 
-test("teammate's earlier reply blocks sending and shows a notification", async ({ page, server, desk }) => {
+test("teammate's earlier reply blocks sending and shows a notification", async ({ page, server, db }) => {
   const { id, sync, notifications } = await queueRepliesAndClose(page, server);
-  desk.addLinkReply(id, "We come at 3.", "Sam");
+  db.addLinkReply(id, "We come at 3.", "Sam");
   await sync();
   await expect
     .poll(notifications)
     .toEqual([["Sam already replied to Ada. Tap to review your reply.", `/inbox/${id}`]]);
   await openChat(page, server, id);
   await expect(page.getByText("Sam already replied: We come at 3.")).toBeVisible();
-  expect(messageBodies(desk, id)).toEqual(["Hello?", "We come at 3."]);
+  expect(messageBodies(db, id)).toEqual(["Hello?", "We come at 3."]);
 });
 
-test("expired session shows a login notification", async ({ page, server, desk }) => {
+test("expired session shows a login notification", async ({ page, server, db }) => {
   const { id, sync, notifications } = await queueRepliesAndClose(page, server);
-  desk.loggedIn = false;
+  db.loggedIn = false;
   await sync();
   await expect.poll(notifications).toEqual([["Log in to send your reply to Ada.", `/inbox/${id}`]]);
 });
 
-test("replies aren't sent under another user's session", async ({ page, server, desk }) => {
+test("replies aren't sent under another user's session", async ({ page, server, db }) => {
   const { id, sync, notifications, worker } = await queueRepliesAndClose(page, server);
-  desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
+  db.me = { ...db.me, id: randomUUID(), name: "Ben" };
   await sync();
   await expect.poll(() => server.requests).toContain("GET /api/v1/me");
   await worker.evaluate(() => navigator.locks.request("deskbell:send", () => undefined));
-  expect(messageBodies(desk, id)).toEqual(["Hello?"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?"]);
   expect(await notifications()).toEqual([]);
 });
 
-test("worker waits for the next sync while a page holds the send lock", async ({ page, server, desk }) => {
+test("worker waits for the next sync while a page holds the send lock", async ({ page, server, db }) => {
   const { id, sync, worker } = await queueRepliesAndClose(page, server);
   await worker.evaluate(() => {
     const request = navigator.locks.request.bind(navigator.locks) as (...args: unknown[]) => Promise<void>;
@@ -118,7 +118,7 @@ test("worker waits for the next sync while a page holds the send lock", async ({
   });
   await sync();
   await expect.poll(() => worker.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
-  expect(messageBodies(desk, id)).toEqual(["Hello?"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?"]);
   await sync();
-  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
 });

@@ -1,6 +1,6 @@
 /** Sounds, badges, and browser notifications while the admin panel is open. */
 import type { Page } from "@playwright/test";
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
 import { replyBox } from "./live-chat-helpers.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
@@ -9,29 +9,29 @@ import { seedChats } from "./sample-data.ts";
 
 const liveChatLink = (page: Page) => page.getByRole("link", { name: /^Live Chat/ });
 
-test("waiting chat notifies only once until someone views it", async ({ page, server, desk }) => {
+test("waiting chat notifies only once until someone views it", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "granted");
-  const { maria, jonas } = seedChats(desk);
+  const { maria, jonas } = seedChats(db);
   await page.goto(server.url);
   await expect(page.getByRole("link", { name: "Maria Keller" })).toBeVisible();
   await page.getByRole("link", { name: "Team" }).click();
   await expect(liveChatLink(page)).toHaveAccessibleName(/\b4 waiting for a reply$/);
 
-  desk.addVisitorMessage(maria, "Hello? I waited before you came.");
-  const { id: ben } = desk.startChat("Ben", "My tap drips");
+  db.addVisitorMessage(maria, "Hello? I waited before you came.");
+  const { id: ben } = db.startChat("Ben", "My tap drips");
   const first = ["Ben: My tap drips", "sound"];
   await expect.poll(() => getNotifications(page)).toEqual(first);
   await expect(page).toHaveTitle("(5) Team · Deskbell");
   expect(await page.evaluate(() => window.badge)).toBe(5);
 
-  desk.addVisitorMessage(ben, "It drips a lot");
-  desk.addVisitorMessage(jonas, "One more question");
+  db.addVisitorMessage(ben, "It drips a lot");
+  db.addVisitorMessage(jonas, "One more question");
   const second = [...first, "Jonas: One more question", "sound"];
   await expect.poll(() => getNotifications(page)).toEqual(second);
 
-  desk.markSeenByAgent(ben, 2);
-  desk.update(ben, { urgent_since: ago(0) });
-  desk.addVisitorMessage(ben, "Now it is a flood");
+  db.markSeenByAgent(ben, 2);
+  db.update(ben, { urgent_since: ago(0) });
+  db.addVisitorMessage(ben, "Now it is a flood");
   await expect
     .poll(() => getNotifications(page))
     .toEqual([...second, "Urgent: Ben: Now it is a flood", "sound"]);
@@ -40,39 +40,39 @@ test("waiting chat notifies only once until someone views it", async ({ page, se
   await expect(chatPane(page).locator("h1")).toHaveText("Ben");
 });
 
-test("messages aren't marked seen while the user is idle", async ({ page, server, desk }) => {
+test("messages aren't marked seen while the user is idle", async ({ page, server, db }) => {
   await page.clock.install();
-  const { id } = desk.startChat("Maria", "Hello?");
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
-  await expect.poll(() => desk.find(id).seen_by_agent).toBe(1);
+  await expect.poll(() => db.find(id).seen_by_agent).toBe(1);
   await page.clock.fastForward("01:01");
-  desk.addVisitorMessage(id, "Are you there?");
+  db.addVisitorMessage(id, "Are you there?");
   await expect(page.getByRole("log")).toContainText("Are you there?");
-  expect(desk.find(id).seen_by_agent).toBe(1);
+  expect(db.find(id).seen_by_agent).toBe(1);
   await page.mouse.move(100, 100);
-  await expect.poll(() => desk.find(id).seen_by_agent).toBe(2);
+  await expect.poll(() => db.find(id).seen_by_agent).toBe(2);
 });
 
-test("open chat doesn't notify while the tab has focus", async ({ page, server, desk }) => {
+test("open chat doesn't notify while the tab has focus", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "granted");
-  const { tom } = seedChats(desk);
+  const { tom } = seedChats(db);
   await page.goto(server.url);
   await page.getByRole("link", { name: "Tom Baker" }).click();
   await expect(page.getByRole("log")).toContainText("the whole time?");
-  await expect.poll(() => desk.find(tom).seen_by_agent).toBe(desk.find(tom).last_seq);
-  desk.addVisitorMessage(tom, "Are you there?");
-  desk.startChat("Ben", "My tap drips");
+  await expect.poll(() => db.find(tom).seen_by_agent).toBe(db.find(tom).last_seq);
+  db.addVisitorMessage(tom, "Are you there?");
+  db.startChat("Ben", "My tap drips");
   await expect.poll(() => getNotifications(page)).toEqual(["Ben: My tap drips", "sound"]);
 
-  await expect.poll(() => desk.find(tom).seen_by_agent).toBe(desk.find(tom).last_seq);
+  await expect.poll(() => db.find(tom).seen_by_agent).toBe(db.find(tom).last_seq);
   await page.evaluate(() => {
     document.hasFocus = () => false;
   });
-  desk.addVisitorMessage(tom, "Hello?");
+  db.addVisitorMessage(tom, "Hello?");
   await expect.poll(() => getNotifications(page)).toContain("Tom Baker: Hello?");
 });
 
-test("only one of several tabs notifies", async ({ page, context, server, desk }) => {
+test("only one of several tabs notifies", async ({ page, context, server, db }) => {
   await spyOnNotifications(context, "granted");
   const tabs = [page, await context.newPage(), await context.newPage()];
   for (const tab of tabs) {
@@ -80,8 +80,8 @@ test("only one of several tabs notifies", async ({ page, context, server, desk }
     await tab.goto(server.url);
     await expect(tab.getByText("No open chats")).toBeVisible();
   }
-  await expect.poll(() => desk.live.connections).toBe(3);
-  desk.startChat("Ben", "My tap drips");
+  await expect.poll(() => db.live.connections).toBe(3);
+  db.startChat("Ben", "My tap drips");
   for (const tab of tabs) {
     await expect(tab).toHaveTitle(/^\(1\)/);
     await tab.clock.runFor(5_000);
@@ -90,17 +90,17 @@ test("only one of several tabs notifies", async ({ page, context, server, desk }
   await expect.poll(all).toEqual(["Ben: My tap drips", "sound"]);
 });
 
-test("chats loaded after a reconnect don't notify", async ({ page, server, desk }) => {
+test("chats loaded after a reconnect don't notify", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "granted");
   await page.goto(server.url);
   await expect(page.getByText("No open chats")).toBeVisible();
-  await expect.poll(() => desk.live.connections).toBe(1);
+  await expect.poll(() => db.live.connections).toBe(1);
   server.crash();
-  desk.startChat("Anna", "I wrote while you were away");
+  db.startChat("Anna", "I wrote while you were away");
   server.down = false;
   await expect(page.getByRole("link", { name: "Anna" })).toBeVisible();
-  await expect.poll(() => desk.live.connections).toBe(1);
-  desk.startChat("Ben", "My tap drips");
+  await expect.poll(() => db.live.connections).toBe(1);
+  db.startChat("Ben", "My tap drips");
   await expect.poll(() => getNotifications(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
@@ -113,9 +113,9 @@ async function sendReply(page: Page, text: string): Promise<void> {
   await expect(page.getByText("Sending")).toHaveCount(0);
 }
 
-test("notification prompt appears after the first reply and remembers No", async ({ page, server, desk }) => {
+test("notification prompt appears after the first reply and remembers No", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "default");
-  const { maria } = seedChats(desk);
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByRole("log")).toBeVisible();
   await expect(page.getByText(PERMISSION_PROMPT)).toBeHidden();
@@ -135,25 +135,25 @@ test("notification prompt appears after the first reply and remembers No", async
   await expect(page.getByText("This browser can only notify you while Deskbell is open")).toBeVisible();
 });
 
-test("Yes requests permission; sound and notifications toggle separately", async ({ page, server, desk }) => {
+test("Yes requests permission; sound and notifications toggle separately", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "default");
-  const { maria } = seedChats(desk);
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await sendReply(page, "On our way.");
   await page.getByRole("button", { name: "Yes", exact: true }).click();
   await expect(page.getByText(PERMISSION_PROMPT)).toBeHidden();
-  await page.getByRole("button", { name: `${desk.me.name}, Available: more` }).click();
+  await page.getByRole("button", { name: `${db.me.name}, Available: more` }).click();
   await page.getByRole("menuitem", { name: "Profile" }).click();
   const sound = page.getByRole("switch", { name: "Sound" });
   await expect(sound).toBeChecked();
   await sound.click();
-  desk.startChat("Ben", "My tap drips");
+  db.startChat("Ben", "My tap drips");
   await expect.poll(() => getNotifications(page)).toEqual(["Ben: My tap drips"]);
   await sound.click();
   await page.getByRole("main").getByRole("link", { name: "My notifications" }).click();
   await page.getByRole("button", { name: /Turn off|Don't notify me here/ }).click();
   await expect(page.getByText("Get notified on this computer")).toBeVisible();
-  desk.startChat("Eva", "My sink is full");
+  db.startChat("Eva", "My sink is full");
   await expect.poll(() => getNotifications(page)).toEqual(["Ben: My tap drips", "sound"]);
 });
 
@@ -164,25 +164,25 @@ test("“My notifications” explains how to unblock notifications", async ({ pa
   await expect(page.getByRole("button", { name: "Turn on" })).toHaveCount(0);
 });
 
-test("undelivered reply notifies once, and a blocked chat never does", async ({ page, server, desk }) => {
+test("undelivered reply notifies once, and a blocked chat never does", async ({ page, server, db }) => {
   await spyOnNotifications(page.context(), "granted");
-  const { id: spammer } = desk.startChat("Pest", "Buy this", {
+  const { id: spammer } = db.startChat("Pest", "Buy this", {
     blocked: true,
     status: "closed",
     waiting_since: null,
   });
-  const { id } = desk.startChat("Boris", "The tap drips");
-  desk.addAgentReply(id, "At four", desk.me);
+  const { id } = db.startChat("Boris", "The tap drips");
+  db.addAgentReply(id, "At four", db.me);
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByRole("log")).toContainText("At four");
   await page.getByRole("link", { name: "Team" }).click();
   await expect(page).toHaveTitle(/^Team/);
-  desk.markSeenByAgent(id, 2);
-  desk.addVisitorMessage(spammer, "Buy that");
-  desk.update(id, { waiting_since: ago(0), reach: { can_text: false, state: "not_reached" } });
+  db.markSeenByAgent(id, 2);
+  db.addVisitorMessage(spammer, "Buy that");
+  db.update(id, { waiting_since: ago(0), reach: { can_text: false, state: "not_reached" } });
   const first = ["Boris: Not delivered", "sound"];
   await expect.poll(() => getNotifications(page)).toEqual(first);
-  desk.update(id, { assignee: desk.teammate });
-  desk.startChat("Ben", "Hello");
+  db.update(id, { assignee: db.teammate });
+  db.startChat("Ben", "Hello");
   await expect.poll(() => getNotifications(page)).toEqual([...first, "Ben: Hello", "sound"]);
 });

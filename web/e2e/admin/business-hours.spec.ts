@@ -19,7 +19,7 @@ async function addHoliday(page: Page, first: string, last = ""): Promise<void> {
 test("split hours, overnight hours, and holidays can be edited", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await page.goto(`${server.url}/business`);
   await expect(page.getByLabel("Monday from")).toHaveCount(2);
@@ -43,7 +43,7 @@ test("split hours, overnight hours, and holidays can be edited", { tag: "@quick"
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
   await expect(saveBar(page)).toBeHidden();
 
-  expect(orgOf(desk).settings).toMatchObject({
+  expect(orgOf(db).settings).toMatchObject({
     version: 8,
     enabled: true,
     time_zone: "Europe/Berlin",
@@ -64,8 +64,8 @@ test("split hours, overnight hours, and holidays can be edited", { tag: "@quick"
   });
 });
 
-test("open status uses the saved hours and the inputs' time format", async ({ page, server, desk }) => {
-  orgOf(desk).settings.country = "GB";
+test("open status uses the saved hours and the inputs' time format", async ({ page, server, db }) => {
+  orgOf(db).settings.country = "GB";
   // Noon on a Tuesday in New York.
   await page.clock.install({ time: "2030-12-03T17:00:00Z" });
   await page.goto(`${server.url}/business`);
@@ -80,7 +80,7 @@ test("open status uses the saved hours and the inputs' time format", async ({ pa
   await expect(page.getByText("December 25, 2030")).toBeVisible();
 });
 
-test("errors appear inline and in the save bar, and block saving", async ({ page, server, desk }) => {
+test("errors appear inline and in the save bar, and block saving", async ({ page, server, db }) => {
   await page.goto(`${server.url}/business`);
   await page.getByLabel("Tuesday from").fill("18:00");
   await expect(saveBar(page)).toContainText("Tuesday: Opening and closing times are the same.");
@@ -93,7 +93,7 @@ test("errors appear inline and in the save bar, and block saving", async ({ page
     /Opening and closing times are the same/,
   );
   await expect(page.getByLabel("Monday from").nth(1)).toBeFocused();
-  expect(orgOf(desk).settings.version).toBe(7);
+  expect(orgOf(db).settings.version).toBe(7);
   await page.getByRole("button", { name: "Discard" }).click();
   await expect(page.getByLabel("Tuesday from")).toHaveValue("08:00");
   await expect(page.getByText("These hours overlap")).toHaveCount(0);
@@ -101,8 +101,8 @@ test("errors appear inline and in the save bar, and block saving", async ({ page
 
 test.describe("in Denver", () => {
   test.use({ timezoneId: "America/Denver" });
-  test("unset time zone defaults to the browser's", async ({ page, server, desk }) => {
-    const org = orgOf(desk);
+  test("unset time zone defaults to the browser's", async ({ page, server, db }) => {
+    const org = orgOf(db);
     const { time_zone: _, opening_hours: __, ...settings } = org.settings;
     org.settings = settings;
     await page.goto(`${server.url}/business`);

@@ -1,17 +1,17 @@
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { chatPane, closeAnyway, expect, test } from "./fixtures.ts";
 import { assigneeSection, assignTo, chooseChatAction, replyBox } from "./live-chat-helpers.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
-test("losing a claim race shows who claimed the chat", { tag: "@quick" }, async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("losing a claim race shows who claimed the chat", { tag: "@quick" }, async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const claimButton = page.getByRole("button", { name: "Claim chat" });
   await expect(claimButton).toBeVisible();
   // A teammate claims the chat just before the request arrives.
   await page.route("**/claim", (route) => {
-    desk.conversations.set(maria, { ...desk.find(maria), assignee: desk.teammate });
+    db.conversations.set(maria, { ...db.find(maria), assignee: db.teammate });
     return route.continue();
   });
   await claimButton.click();
@@ -22,15 +22,15 @@ test("losing a claim race shows who claimed the chat", { tag: "@quick" }, async 
   await expect(claimButton).toBeHidden();
 });
 
-test("chat claimed by text shows its assignee and can be reassigned", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("chat claimed by text shows its assignee and can be reassigned", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const claimButton = page.getByRole("button", { name: "Claim chat" });
   await expect(claimButton).toBeVisible();
-  desk.update(maria, { taker: "Olga", status: "open", urgent_since: null });
+  db.update(maria, { taker: "Olga", status: "open", urgent_since: null });
   await expect(chatPane(page).locator("header")).toContainText("Assigned to Olga");
   await expect(claimButton).toBeHidden();
-  desk.addLinkReply(maria, "On my way", "Olga");
+  db.addLinkReply(maria, "On my way", "Olga");
   await expect(chatPane(page)).toContainText("Olga (by text)On my way");
   await assignTo(page, "You");
   await expect(assigneeSection(page)).toContainText("You");
@@ -39,9 +39,9 @@ test("chat claimed by text shows its assignee and can be reassigned", async ({ p
 test("chat can be claimed, assigned, closed, restored with Undo, and reopened", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const { maria } = seedChats(desk);
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await page.getByRole("button", { name: "Claim chat" }).click();
   await expect(assigneeSection(page)).toContainText("You");
@@ -53,7 +53,7 @@ test("chat can be claimed, assigned, closed, restored with Undo, and reopened", 
   await expect(name, "opens the next waiting chat").toHaveText("Customer");
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveText("Maria Keller");
-  await expect.poll(() => desk.find(maria).status).toBe("waiting");
+  await expect.poll(() => db.find(maria).status).toBe("waiting");
   await closeAnyway(page);
   await expect(name).toHaveText("Customer");
   await page.goto(`${server.url}/inbox/${maria}`);
@@ -61,8 +61,8 @@ test("chat can be claimed, assigned, closed, restored with Undo, and reopened", 
   await expect(page.getByRole("button", { name: "Close", exact: true })).toBeVisible();
 });
 
-test("“No reply needed” clears the waiting state", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("“No reply needed” clears the waiting state", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(chatPane(page).locator("header")).toContainText("Waiting");
   await chooseChatAction(page, "No reply needed");
@@ -72,9 +72,9 @@ test("“No reply needed” clears the waiting state", async ({ page, server, de
   await expect(page.getByRole("menuitem", { name: "No reply needed" })).toHaveCount(0);
 });
 
-test("replying reopens a closed chat", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
-  desk.update(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
+test("replying reopens a closed chat", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
+  db.update(maria, { status: "closed", waiting_since: null, closed_at: ago(1) });
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByText("Replying reopens it.")).toBeVisible();
   await replyBox(page).fill("Is the tap still dry?");
@@ -83,29 +83,29 @@ test("replying reopens a closed chat", async ({ page, server, desk }) => {
   await expect(page.getByText("Replying reopens it.")).toBeHidden();
 });
 
-test("chat shows presence and offers to text a customer who left", async ({ page, server, desk }) => {
-  const { maria, jonas } = seedChats(desk);
+test("chat shows presence and offers to text a customer who left", async ({ page, server, db }) => {
+  const { maria, jonas } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const away = page.getByText("has left the website");
   const header = chatPane(page).locator("header");
   await expect(header).toContainText("Maria Keller");
-  desk.update(maria, { visitor_online: true });
+  db.update(maria, { visitor_online: true });
   await expect(header).toContainText("On the website");
   await expect(away).toBeHidden();
-  desk.update(maria, { visitor_online: false, visitor_left_at: ago(4) });
+  db.update(maria, { visitor_online: false, visitor_left_at: ago(4) });
   await expect(header).toContainText("Left the website 4 min ago");
   await replyBox(page).fill("On my way & soon there");
   const text = page.getByRole("link", { name: "Text them yourself" });
   await expect(text).toHaveAttribute("href", "sms:+14155552671?body=On%20my%20way%20%26%20soon%20there");
   await expectAccessibleEverywhere(page);
 
-  desk.update(jonas, { visitor_left_at: ago(4), email_uri: null });
+  db.update(jonas, { visitor_left_at: ago(4), email_uri: null });
   await page.getByRole("link", { name: /^Jonas/ }).click();
   await expect(page.getByText("and will see your reply if they return")).toBeVisible();
 });
 
-test("deleting a chat is admin-only and updates every tab", async ({ page, context, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("deleting a chat is admin-only and updates every tab", async ({ page, context, server, db }) => {
+  const { maria } = seedChats(db);
   const other = await context.newPage();
   for (const tab of [page, other]) await tab.goto(`${server.url}/inbox/${maria}`);
   await chooseChatAction(page, "Delete chat…");
@@ -117,7 +117,7 @@ test("deleting a chat is admin-only and updates every tab", async ({ page, conte
     await expect(tab.getByRole("link", { name: /^Maria Keller/ })).toHaveCount(0);
   await expect(other.getByText("Chat not found")).toBeVisible();
 
-  desk.me = { ...desk.me, role: "agent" };
+  db.me = { ...db.me, role: "agent" };
   await page.reload();
   await page.getByRole("link", { name: /^Tom Baker/ }).click();
   await chatPane(page).getByRole("button", { name: "More" }).click();
@@ -125,9 +125,9 @@ test("deleting a chat is admin-only and updates every tab", async ({ page, conte
   await expect(page.getByRole("menuitem", { name: /Delete/ })).toHaveCount(0);
 });
 
-test("deleting a chat can include the customer's other chats", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
-  desk.startChat("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
+test("deleting a chat can include the customer's other chats", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
+  db.startChat("M. Keller", "Thank you for the new tap!", { email: "maria.keller@example.org" });
   await page.goto(`${server.url}/inbox/${maria}`);
   await chooseChatAction(page, "Delete chat…");
   const dialog = page.getByRole("dialog", { name: "Delete the chat with Maria Keller?" });
@@ -139,16 +139,16 @@ test("deleting a chat can include the customer's other chats", async ({ page, se
   await expect(page.getByRole("link", { name: /^Tom Baker/ })).toBeVisible();
 });
 
-test("chat links can be revoked", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("chat links can be revoked", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await chooseChatAction(page, "Revoke chat links");
   await expect(page.getByText("Chat links revoked")).toBeVisible();
   await expect(page.getByRole("log")).toContainText("revoked the chat links");
 });
 
-test("closing a chat can be undone from another chat", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("closing a chat can be undone from another chat", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(page.getByRole("button", { name: "Claim chat" })).toBeVisible();
   await page.route("**/close?*", async (route) => {
@@ -158,5 +158,5 @@ test("closing a chat can be undone from another chat", async ({ page, server, de
   await closeAnyway(page);
   await page.getByRole("link", { name: "do you work weekends" }).click();
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect.poll(() => desk.find(maria).status).toBe("waiting");
+  await expect.poll(() => db.find(maria).status).toBe("waiting");
 });

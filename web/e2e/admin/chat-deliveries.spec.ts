@@ -1,6 +1,6 @@
 /** Notification deliveries in the chat timeline. */
 import { randomUUID } from "node:crypto";
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { PHONE } from "../host-pages.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
@@ -8,12 +8,12 @@ import { replyBox } from "./live-chat-helpers.ts";
 
 test.use(PHONE);
 
-test("many notifications don't push an urgent message out of view", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("José", "I smell gas in the cellar", {
+test("many notifications don't push an urgent message out of view", async ({ page, server, db }) => {
+  const { id } = db.startChat("José", "I smell gas in the cellar", {
     minutesAgo: 60,
     urgent_since: ago(60),
   });
-  const notices = noticesOf(desk);
+  const notices = noticesOf(db);
   const recipients = ["Sam", "Ana", "Ben", "Eva", "Uli"].map((name, index) =>
     notices.addRecipient(name, `+1415555267${index}`),
   );
@@ -26,7 +26,7 @@ test("many notifications don't push an urgent message out of view", async ({ pag
         event_id,
         ...(index > 1 && failed),
       });
-      desk.recordActivity(id, { type: "notice", delivery }, ago(minutesAgo));
+      db.recordActivity(id, { type: "notice", delivery }, ago(minutesAgo));
     }
   }
   await page.goto(`${server.url}/inbox/${id}`);

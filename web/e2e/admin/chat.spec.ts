@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import type { Page } from "@playwright/test";
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { problem } from "../fake/admin/route-helpers.ts";
 import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
@@ -12,29 +12,29 @@ const noteBox = (page: Page) => page.getByRole("textbox", { name: "Internal note
 
 test("reply is sent and marked seen, and incoming messages are announced once", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+}, async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveText(["Hello?"]);
-  await expect.poll(() => desk.find(id).seen_by_agent).toBe(1);
+  await expect.poll(() => db.find(id).seen_by_agent).toBe(1);
   await replyBox(page).fill("Hello Maria!\nHow can we help?");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByRole("log")).toContainText("Sent");
   await expect(replyBox(page)).toHaveValue("");
   await expect(replyBox(page)).toBeFocused();
-  expect(desk.live.received.some(({ type }) => type === "typing")).toBe(true);
+  expect(db.live.received.some(({ type }) => type === "typing")).toBe(true);
 
-  desk.markSeenByVisitor(id);
+  db.markSeenByVisitor(id);
   await expect(page.getByRole("log")).toContainText("Seen");
   // The typing indicator expires after a few seconds, so resend until it's visible.
   const typing = page.getByText("Maria is typing…");
   await expect
     .poll(() => {
-      desk.sendVisitorTyping(id);
+      db.sendVisitorTyping(id);
       return typing.isVisible();
     })
     .toBe(true);
-  desk.addVisitorMessage(id, "The tap drips.");
+  db.addVisitorMessage(id, "The tap drips.");
   await expect(bubbles(page)).toHaveText(["Hello?", "Hello Maria!\nHow can we help?", "The tap drips."]);
   await expect(typing).toBeHidden();
   await expect(page.locator("[aria-live=polite] p", { hasText: "The tap drips." })).toHaveCount(1);
@@ -43,9 +43,9 @@ test("reply is sent and marked seen, and incoming messages are announced once", 
 test("server crash doesn't lose, duplicate, or reorder replies", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
   server.crash();
@@ -56,17 +56,17 @@ test("server crash doesn't lose, duplicate, or reorder replies", { tag: "@quick"
   await expect(page.getByText("Waiting for connection").first()).toBeVisible({ timeout: 30_000 });
   await expect(page.getByText("Reconnecting…", { exact: false })).toBeVisible();
   await page.goto("about:blank");
-  desk.addVisitorMessage(id, "Are you there?");
+  db.addVisitorMessage(id, "Are you there?");
   server.down = false;
   await page.goto(`${server.url}/inbox/${id}`);
   await expect
-    .poll(() => desk.messagesOf(id).map(({ body }) => body))
+    .poll(() => db.messagesOf(id).map(({ body }) => body))
     .toEqual(["Hello?", "Are you there?", "one", "two", "three"]);
   await expect(bubbles(page)).toHaveText(["Hello?", "Are you there?", "one", "two", "three"]);
 });
 
-test("rejected reply can be edited and resent", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("rejected reply can be edited and resent", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
   // Replying also claims the chat, and either request may come first.
@@ -81,39 +81,39 @@ test("rejected reply can be edited and resent", async ({ page, server, desk }) =
   await replyBox(page).fill("Good morning");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByRole("log")).toContainText("Sent");
-  expect(desk.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
+  expect(db.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
 });
 
-test("chat recovers from lost or duplicate frames and disconnects", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "1");
+test("chat recovers from lost or duplicate frames and disconnects", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "1");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveText(["1"]);
-  desk.live.copies = [0, 2, 1];
-  for (const text of ["2", "3", "4"]) desk.addVisitorMessage(id, text);
+  db.live.copies = [0, 2, 1];
+  for (const text of ["2", "3", "4"]) db.addVisitorMessage(id, text);
   await expect(bubbles(page)).toHaveText(["1", "2", "3", "4"]);
-  desk.live.closeAll(1011);
-  desk.addVisitorMessage(id, "5");
+  db.live.closeAll(1011);
+  db.addVisitorMessage(id, "5");
   await expect(bubbles(page)).toHaveText(["1", "2", "3", "4", "5"]);
-  await expect.poll(() => desk.live.connections).toBe(1);
-  desk.addVisitorMessage(id, "6");
+  await expect.poll(() => db.live.connections).toBe(1);
+  db.addVisitorMessage(id, "6");
   await expect(bubbles(page)).toHaveText(["1", "2", "3", "4", "5", "6"]);
 });
 
-test("chat resyncs after a database restore", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "1");
-  desk.addVisitorMessage(id, "lost 2");
+test("chat resyncs after a database restore", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "1");
+  db.addVisitorMessage(id, "lost 2");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveText(["1", "lost 2"]);
-  desk.rollBackTo(id, 1);
-  desk.live.closeAll(1012);
+  db.rollBackTo(id, 1);
+  db.live.closeAll(1012);
   await expect(bubbles(page)).toHaveText(["1"], { timeout: 15_000 });
-  desk.addVisitorMessage(id, "new 2");
+  db.addVisitorMessage(id, "new 2");
   await expect(bubbles(page)).toHaveText(["1", "new 2"]);
 });
 
-test("each chat keeps its own draft across a reload", async ({ page, server, desk }) => {
-  const maria = desk.startChat("Maria", "Hello?", { minutesAgo: 2 }).id;
-  const tom = desk.startChat("Tom", "Hi", { minutesAgo: 1 }).id;
+test("each chat keeps its own draft across a reload", async ({ page, server, db }) => {
+  const maria = db.startChat("Maria", "Hello?", { minutesAgo: 2 }).id;
+  const tom = db.startChat("Tom", "Hi", { minutesAgo: 1 }).id;
   await page.goto(`${server.url}/inbox/${maria}`);
   await replyBox(page).fill("For Maria");
   await noteButton(page).click();
@@ -129,12 +129,12 @@ test("each chat keeps its own draft across a reload", async ({ page, server, des
   await expect(page.getByRole("textbox", { name: "Internal note" })).toHaveValue("Call back");
   await noteButton(page).click();
   await expect(replyBox(page)).toHaveValue("For Maria");
-  expect(desk.messagesOf(tom)).toHaveLength(1);
+  expect(db.messagesOf(tom)).toHaveLength(1);
 });
 
-test("two tabs preserve each other's queued replies and drafts", async ({ page, server, desk, context }) => {
-  const maria = desk.startChat("Maria", "Hello?").id;
-  const tom = desk.startChat("Tom", "Hi").id;
+test("two tabs preserve each other's queued replies and drafts", async ({ page, server, db, context }) => {
+  const maria = db.startChat("Maria", "Hello?").id;
+  const tom = db.startChat("Tom", "Hi").id;
   const other = await context.newPage();
   await page.goto(`${server.url}/inbox/${maria}`);
   await other.goto(`${server.url}/inbox/${tom}`);
@@ -150,13 +150,13 @@ test("two tabs preserve each other's queued replies and drafts", async ({ page, 
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(replyBox(page)).toHaveValue("Begun");
   for (const id of [maria, tom])
-    await expect.poll(() => desk.messagesOf(id).map(({ body }) => body)).toContainEqual("On our way");
+    await expect.poll(() => db.messagesOf(id).map(({ body }) => body)).toContainEqual("On our way");
   await expect(page.getByText("Sending…")).toHaveCount(0);
-  expect([maria, tom].map((id) => desk.messagesOf(id).length)).toEqual([2, 2]);
+  expect([maria, tom].map((id) => db.messagesOf(id).length)).toEqual([2, 2]);
 });
 
-test("composer grows with its text, even without field-sizing support", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("composer grows with its text, even without field-sizing support", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await replyBox(page).fill("1\n2\n3\n4\n5");
   const overflowHeight = () =>
@@ -171,8 +171,8 @@ test("composer grows with its text, even without field-sizing support", async ({
   expect(await height()).toBeLessThan(before ?? 0);
 });
 
-test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(bubbles(page)).toHaveCount(1);
   await page.keyboard.press("Escape");
@@ -182,11 +182,11 @@ test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ pag
   await expect(page.getByRole("log")).toContainText("internal note");
   await noteButton(page).click();
   await expect(noteBox(page)).toHaveValue("");
-  expect(desk.messagesOf(id)).toHaveLength(1);
+  expect(db.messagesOf(id)).toHaveLength(1);
 });
 
-test("text typed while a note is saving is preserved", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("text typed while a note is saving is preserved", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   let save = () => {};
   const held = new Promise<void>((resolve) => {
@@ -210,10 +210,10 @@ test("text typed while a note is saving is preserved", async ({ page, server, de
   await expect(noteBox(page)).toHaveValue("Pays late, calls often");
 });
 
-test("note is saved once despite a lost response and stays editable", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("note is saved once despite a lost response and stays editable", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   const notes = () =>
-    (desk.activity.get(id) ?? []).flatMap((item) => (item.type === "note" ? [item.note.body] : []));
+    (db.activity.get(id) ?? []).flatMap((item) => (item.type === "note" ? [item.note.body] : []));
   let lost = 0;
   // Avoid `times`: it stops all interception just as the page requests the toast chunk.
   await page.route("**/notes", async (route) => {
@@ -242,9 +242,9 @@ test("note is saved once despite a lost response and stays editable", async ({ p
   expect(notes()).toEqual(["Pays late", "Pays late, but pays"]);
 });
 
-test("10,000-message chat opens at the end and loads history on scroll", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "message 1", { minutesAgo: 20_000 });
-  for (let i = 2; i <= 10_000; i += 1) desk.addVisitorMessage(id, `message ${i}`, ago(20_000 - i));
+test("10,000-message chat opens at the end and loads history on scroll", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "message 1", { minutesAgo: 20_000 });
+  for (let i = 2; i <= 10_000; i += 1) db.addVisitorMessage(id, `message ${i}`, ago(20_000 - i));
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(page.getByText("message 10000", { exact: true }).first()).toBeVisible();
   const log = page.getByRole("log");
@@ -258,21 +258,21 @@ test("10,000-message chat opens at the end and loads history on scroll", async (
   await expect(page.getByRole("button", { name: "Latest" })).toBeVisible();
   // New messages must not move the scroll position.
   const first = await log.locator("[class*=bubble]").nth(10).textContent();
-  desk.addVisitorMessage(id, "message 10001");
+  db.addVisitorMessage(id, "message 10001");
   await expect(page.locator("[aria-live=polite]", { hasText: "message 10001" })).toBeAttached();
   await expect(log.getByText(first ?? "", { exact: true })).toBeInViewport();
   await page.getByRole("button", { name: "Latest" }).click();
   await expect(log.getByText("message 10001", { exact: true })).toBeInViewport();
 });
 
-test("user content renders as plain text", { tag: "@quick" }, async ({ page, server, desk }) => {
-  desk.quickReplies.replies = XSS_PAYLOADS.map((text) => ({ id: randomUUID(), title: text, body: text }));
+test("user content renders as plain text", { tag: "@quick" }, async ({ page, server, db }) => {
+  db.quickReplies.replies = XSS_PAYLOADS.map((text) => ({ id: randomUUID(), title: text, body: text }));
   for (const [index, text] of XSS_PAYLOADS.entries()) {
     const minutesAgo = 60 - index;
     const contact = { page_url: text, email: text, phone: text, locale: text };
-    const { id } = desk.startChat(text, text, { ...contact, minutesAgo });
+    const { id } = db.startChat(text, text, { ...contact, minutesAgo });
     const note = { client_note_id: randomUUID(), author: { id: randomUUID(), name: text }, body: text };
-    desk.recordActivity(id, {
+    db.recordActivity(id, {
       type: "note",
       note: { ...note, id: randomUUID(), created_at: ago(minutesAgo) },
     });
@@ -296,21 +296,21 @@ test("user content renders as plain text", { tag: "@quick" }, async ({ page, ser
   await expectNoXss(page);
 });
 
-test("expired session redirects to login and keeps the draft", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("expired session redirects to login and keeps the draft", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await replyBox(page).fill("Half an ans");
-  desk.loggedIn = false;
-  desk.live.closeAll(4401);
+  db.loggedIn = false;
+  db.live.closeAll(4401);
   await expect(page).toHaveURL(/\/login\?next=/);
-  await page.getByLabel("Email").fill(desk.me.email);
-  await page.getByLabel("Password").fill(desk.password);
+  await page.getByLabel("Email").fill(db.me.email);
+  await page.getByLabel("Password").fill(db.password);
   await page.keyboard.press("Enter");
   await expect(replyBox(page)).toHaveValue("Half an ans");
 });
 
-test("latest message stays visible on resize unless the user scrolled up", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
+test("latest message stays visible on resize unless the user scrolled up", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
   const latest = page.getByRole("button", { name: "Latest" });
   const end = page.getByText("Tomorrow works. Do I need to be there");
   await page.goto(`${server.url}/inbox/${tom}`);
@@ -328,11 +328,11 @@ test("latest message stays visible on resize unless the user scrolled up", async
   await expect(latest).toBeVisible();
 });
 
-test("reduced motion disables smooth scrolling and animations", async ({ page, server, desk }) => {
+test("reduced motion disables smooth scrolling and animations", async ({ page, server, db }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.setViewportSize({ width: 1100, height: 800 });
-  const { id } = desk.startChat("Maria", "message 1");
-  for (let i = 2; i <= 60; i += 1) desk.addVisitorMessage(id, `message ${i}`);
+  const { id } = db.startChat("Maria", "message 1");
+  for (let i = 2; i <= 60; i += 1) db.addVisitorMessage(id, `message ${i}`);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByText("message 60", { exact: true })).toBeInViewport();

@@ -5,8 +5,8 @@ import { seedChats } from "./sample-data.ts";
 
 test("palette opens a chat without leaking keystrokes into the current reply", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+}, async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const replyBox = page.getByRole("textbox", { name: "Reply" });
   await expect(page.getByRole("link", { name: "Tom Baker" })).toBeVisible();
@@ -22,11 +22,11 @@ test("palette opens a chat without leaking keystrokes into the current reply", {
   await page.keyboard.press("Escape");
   await page.keyboard.type("wer");
   await expect(replyBox).toHaveValue("Half an answer");
-  expect(desk.messagesOf(maria)).toHaveLength(1);
+  expect(db.messagesOf(maria)).toHaveLength(1);
 });
 
-test("palette finds closed chats, messages, teammates, and settings", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("palette finds closed chats, messages, teammates, and settings", async ({ page, server, db }) => {
+  seedChats(db);
   await page.goto(`${server.url}/health`);
   const goTo = async (query: string, group: string, option: string) => {
     await page.getByRole("button", { name: "Go to…" }).click();

@@ -1,5 +1,5 @@
 /** The customer sidebar and "Remind me". */
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
 import { chooseChatAction, customerPane } from "./live-chat-helpers.ts";
 import { getNotifications, spyOnNotifications } from "./notification-spy.ts";
@@ -7,15 +7,15 @@ import { seedChats } from "./sample-data.ts";
 
 const LIST_LABELS = "nav[aria-label$=chats] :is(h2, a bdi)";
 
-test("agent sees previous chats and linked phone numbers and addresses", async ({ page, server, desk }) => {
-  desk.me.role = "agent";
+test("agent sees previous chats and linked phone numbers and addresses", async ({ page, server, db }) => {
+  db.me.role = "agent";
   const email = "ada@example.org";
-  desk.addAgentReply(
-    desk.startChat("A. Whitcombe", "Bath tap drips", { email, minutesAgo: 90_000 }).id,
+  db.addAgentReply(
+    db.startChat("A. Whitcombe", "Bath tap drips", { email, minutesAgo: 90_000 }).id,
     "Done",
-    desk.teammate,
+    db.teammate,
   );
-  const { id } = desk.startChat("Ada", "I am at 12 Mill Road, ring 0117 496 0163.", { email });
+  const { id } = db.startChat("Ada", "I am at 12 Mill Road, ring 0117 496 0163.", { email });
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log.getByRole("link", { name: "0117 496 0163" })).toHaveAttribute("href", "tel:01174960163");
@@ -30,10 +30,10 @@ test("agent sees previous chats and linked phone numbers and addresses", async (
   await expect(chatPane(page).locator("h1")).toHaveText("A. Whitcombe");
 });
 
-test("reminder shows under Later, notifies when due, and syncs", async ({ page, context, server, desk }) => {
-  const { id } = desk.startChat("Wei", "Hello", { minutesAgo: 5 });
-  const other = desk.startChat("Tom", "Hello", { minutesAgo: 9 }).id;
-  for (const chat of [other, id]) desk.addAgentReply(chat, "I will ask.", desk.me, undefined, ago(4));
+test("reminder shows under Later, notifies when due, and syncs", async ({ page, context, server, db }) => {
+  const { id } = db.startChat("Wei", "Hello", { minutesAgo: 5 });
+  const other = db.startChat("Tom", "Hello", { minutesAgo: 9 }).id;
+  for (const chat of [other, id]) db.addAgentReply(chat, "I will ask.", db.me, undefined, ago(4));
   await spyOnNotifications(context, "granted");
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);
@@ -48,18 +48,18 @@ test("reminder shows under Later, notifies when due, and syncs", async ({ page, 
   await expect.poll(() => getNotifications(page)).toEqual(["Wei: Reminder: follow up with Wei", "sound"]);
   await page.getByRole("button", { name: "Open", exact: true }).click();
   await expect(chatPane(page)).toContainText("Reminder: follow up on this chat.");
-  desk.followUps.delete(id);
-  desk.update(id, {});
+  db.followUps.delete(id);
+  db.update(id, {});
   await expect(page.locator(LIST_LABELS)).toHaveText(["Replied", /Wei|Tom/, /Wei|Tom/]);
 });
 
-test("reminder doesn't move a waiting chat to Later", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("reminder doesn't move a waiting chat to Later", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await chooseChatAction(page, "Remind me tomorrow");
   await expect(chatPane(page)).toContainText(/We'll remind you (tomorrow )?at 8:00/);
   await expect(page.locator(LIST_LABELS).nth(1)).toHaveText("Maria Keller");
   await expect(page.getByRole("heading", { name: "Later" })).toBeHidden();
   await chatPane(page).getByRole("button", { name: "Cancel" }).click();
-  await expect.poll(() => desk.followUps.size).toBe(0);
+  await expect.poll(() => db.followUps.size).toBe(0);
 });

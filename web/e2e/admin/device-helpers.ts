@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { BrowserContext, Page } from "@playwright/test";
 import { button } from "../buttons.ts";
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { pushStateOf } from "../fake/admin/push.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
@@ -23,8 +23,8 @@ export const iphone = (osVersion: string, browserToken = "Version/18.0 Mobile/15
 export const emulateInstalledApp = (context: BrowserContext) =>
   context.addInitScript(() => Object.assign(navigator, { standalone: true }));
 
-export const linkNumber = (desk: Desk, verified = true) =>
-  noticesOf(desk).addRecipient("Dana", "+14155552671", { user_id: desk.me.id, verified });
+export const linkNumber = (db: FakeDb, verified = true) =>
+  noticesOf(db).addRecipient("Dana", "+14155552671", { user_id: db.me.id, verified });
 
 export async function enablePush(page: Page, server: FakeAdmin): Promise<void> {
   await stubPushManager(page.context());
@@ -35,12 +35,12 @@ export async function enablePush(page: Page, server: FakeAdmin): Promise<void> {
 }
 
 export function buildPushPayload(
-  { desk, url }: FakeAdmin,
+  { db, url }: FakeAdmin,
   chat: string | null,
   kind = "new_chat",
   body = "My sink leaks",
 ) {
-  const device = pushStateOf(desk).devices.find(({ current }) => current)?.id ?? randomUUID();
+  const device = pushStateOf(db).devices.find(({ current }) => current)?.id ?? randomUUID();
   const [navigate, tag] = chat
     ? [`${url}/inbox/${chat}`, `chat-${chat}`]
     : [`${url}/phone`, `deskbell-${kind}`];

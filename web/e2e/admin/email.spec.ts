@@ -1,13 +1,13 @@
 /** Email to recipients and customers: setup, and labeling that distinguishes it from texts. */
 
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 const EMAIL_SETTINGS = { email: "sam@acme.example", email_when: "at_once" } as const;
 
-test("email address can be added as a fallback for texts, and removed", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("email address can be added as a fallback for texts, and removed", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   const sam = notices.addRecipient("Sam", "+14155552671");
   const dialog = page.getByRole("dialog");
   const save = dialog.getByRole("button", { name: "Save" });
@@ -41,8 +41,8 @@ test("email address can be added as a fallback for texts, and removed", async ({
   await expect.poll(() => sam).toMatchObject({ email: null, email_when: "never" });
 });
 
-test("test results and the log tell emails from texts, even after STOP", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("test results and the log tell emails from texts, even after STOP", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.canEmail = true;
   const sam = notices.addRecipient("Sam", "+14155552671", {
     ...EMAIL_SETTINGS,
@@ -65,10 +65,10 @@ test("test results and the log tell emails from texts, even after STOP", async (
   await expect(attempts).not.toContainText("counts as");
 });
 
-test("chat shows which messages were emailed", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("chat shows which messages were emailed", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   const sam = notices.addRecipient("Sam", "+14155552671", EMAIL_SETTINGS);
-  const { id } = desk.startChat("Boris", "The tap drips", { minutesAgo: 9, visitor_left_at: ago(8) });
+  const { id } = db.startChat("Boris", "The tap drips", { minutesAgo: 9, visitor_left_at: ago(8) });
   const { event_id } = notices.addDelivery("new_chat", sam, 8);
   notices.addEmailDelivery("new_chat", sam, {
     event_id,
@@ -77,8 +77,8 @@ test("chat shows which messages were emailed", async ({ page, server, desk }) =>
     reason: "text_arrived",
   });
   notices.addEmailDelivery("unassigned_chat", sam);
-  for (const delivery of notices.deliveries) desk.recordActivity(id, { type: "notice", delivery });
-  desk.addAgentReply(id, "At four", desk.me);
+  for (const delivery of notices.deliveries) db.recordActivity(id, { type: "notice", delivery });
+  db.addAgentReply(id, "At four", db.me);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
   await expect(log).toContainText("Texted Sam");
@@ -89,7 +89,7 @@ test("chat shows which messages were emailed", async ({ page, server, desk }) =>
     ["sending", "Sending by email…"],
     ["sent", /Sent by email \d/],
   ] as const) {
-    desk.setReachability(id, { can_text: false, by: "mail", state, at: ago(0) });
+    db.setReachability(id, { can_text: false, by: "mail", state, at: ago(0) });
     await expect(log).toContainText(expected);
   }
   await expect(page.getByPlaceholder(/^Reply .*by email$/)).toBeVisible();

@@ -1,6 +1,6 @@
 /** Checks that apply to every page except Live Chat, which has its own tests. */
 import type { Page } from "@playwright/test";
-import { ago, type Desk } from "../fake/admin/chat-state.ts";
+import { ago, type FakeDb } from "../fake/admin/db.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
@@ -17,7 +17,7 @@ interface PageCase {
   /** The URL fragment, without `#`. */
   fragment?: (org: Organization) => string | undefined;
   /** Puts XSS payloads in every user-editable field. */
-  seed: (org: Organization, desk: Desk) => unknown;
+  seed: (org: Organization, db: FakeDb) => unknown;
   /** Text expected after seeding, by selector. */
   expectedTexts?: Record<string, readonly string[]>;
   /** Field values expected after seeding, by label. */
@@ -37,29 +37,29 @@ const [SCRIPT, IMAGE, SVG, , ADDRESS] = XSS_PAYLOADS;
 const WEEK_MIN = 7 * 24 * 60;
 const ADMIN_BUTTONS = /^(Add(?! time off)|Save$|Send|More actions for (?!.*Whitfield)|Move|Resume texts)/;
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
-const addRecipients = (desk: Desk) =>
-  XSS_PAYLOADS.map((name, index) => noticesOf(desk).addRecipient(name, `+1415555010${index}`));
-const addRatedChats = (desk: Desk) =>
+const addRecipients = (db: FakeDb) =>
+  XSS_PAYLOADS.map((name, index) => noticesOf(db).addRecipient(name, `+1415555010${index}`));
+const addRatedChats = (db: FakeDb) =>
   [SCRIPT, IMAGE, ADDRESS].map((text) =>
-    desk.startChat(text, text, { page_url: text, rating: { rating: "bad", words: SVG, at: ago(0) } }),
+    db.startChat(text, text, { page_url: text, rating: { rating: "bad", words: SVG, at: ago(0) } }),
   );
 
 const PAGES: PageCase[] = [
   {
     path: "/reports",
-    seed: (_, desk) => {
-      addRatedChats(desk);
-      reportOf(desk).pages = [SCRIPT, IMAGE, ADDRESS].map((page) => ({ page, chats: 1 }));
-      reportOf(desk).ratings.bad = 3;
+    seed: (_, db) => {
+      addRatedChats(db);
+      reportOf(db).pages = [SCRIPT, IMAGE, ADDRESS].map((page) => ({ page, chats: 1 }));
+      reportOf(db).ratings.bad = 3;
     },
     expectedTexts: { "#pages bdi": [SCRIPT, IMAGE, ADDRESS] },
     steps: [{ run: (page) => page.getByText("3 rated not helpful").click(), until: SVG }],
   },
   {
     path: "/notifications",
-    seed: (_, desk) => {
-      noticesOf(desk).seed();
-      addRecipients(desk);
+    seed: (_, db) => {
+      noticesOf(db).seed();
+      addRecipients(db);
     },
     expectedTexts: { "[aria-label=Recipients] bdi": XSS_PAYLOADS },
     steps: [
@@ -75,9 +75,9 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/notifications/rules",
-    seed: (org, desk) => {
-      noticesOf(desk).seed();
-      addRecipients(desk);
+    seed: (org, db) => {
+      noticesOf(db).seed();
+      addRecipients(db);
       const weekly = { monday: [{ from: "22:00", to: "07:00" }] };
       org.settings.quiet_hours = { time_zone: "America/New_York", weekly };
     },
@@ -95,33 +95,33 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/notifications/usage",
-    seed: (_, desk) => noticesOf(desk).seed(),
+    seed: (_, db) => noticesOf(db).seed(),
     steps: [{ run: (page) => page.getByLabel("Team texts per day").fill("9"), until: "Unsaved changes" }],
     agent: { sees: ["Team texts per day"], noButton: ADMIN_BUTTONS, locked: ["Team texts per day"] },
   },
   {
     path: "/notifications/log",
-    seed: (_, desk) =>
-      addRecipients(desk)
+    seed: (_, db) =>
+      addRecipients(db)
         .slice(0, 3)
         .map((recipient) =>
-          noticesOf(desk).addDelivery("new_chat", recipient, 1, { customer: recipient.name }),
+          noticesOf(db).addDelivery("new_chat", recipient, 1, { customer: recipient.name }),
         ),
     expectedTexts: { "[aria-label=Texts] *": [SCRIPT, IMAGE, SVG] },
     agent: { sees: ["Luis Ortega"], noButton: ADMIN_BUTTONS },
   },
   {
     path: "/notifications/routing",
-    seed: (_, desk) => {
-      const people = addRecipients(desk);
+    seed: (_, db) => {
+      const people = addRecipients(db);
       const members = people.map(({ id }) => id);
       const group_id = crypto.randomUUID();
       const turns = { every: "week", since: "2026-12-21", at: "08:00" } as const;
-      routingOf(desk).routing.groups = [
+      routingOf(db).routing.groups = [
         { id: group_id, name: SCRIPT, members, turns },
         { id: crypto.randomUUID(), name: IMAGE, members: members.slice(0, 1), words: [SVG] },
       ];
-      onCallOf(desk).shifts = people.map((recipient, week) => ({
+      onCallOf(db).shifts = people.map((recipient, week) => ({
         group_id,
         recipient,
         from: ago(-week * WEEK_MIN),
@@ -132,8 +132,8 @@ const PAGES: PageCase[] = [
         reason: "not_in_turn" as const,
         explanation: SVG,
       }));
-      previewOf(desk).steps.push(previewStep(3, {}, skipped));
-      previewOf(desk).group = SCRIPT;
+      previewOf(db).steps.push(previewStep(3, {}, skipped));
+      previewOf(db).group = SCRIPT;
     },
     expectedTexts: { "#rehearsal bdi": XSS_PAYLOADS, "#turns li bdi": XSS_PAYLOADS },
     steps: [{ run: (page) => page.getByText("Groups: 2").click(), until: "Remove group" }],
@@ -145,8 +145,8 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/replies",
-    seed: (_, desk) => {
-      desk.quickReplies.replies = XSS_PAYLOADS.map((body) => ({
+    seed: (_, db) => {
+      db.quickReplies.replies = XSS_PAYLOADS.map((body) => ({
         id: crypto.randomUUID(),
         title: body.slice(0, 40),
         body,
@@ -174,7 +174,7 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/replies/offline",
-    seed: (_, desk) => noticesOf(desk).seed(),
+    seed: (_, db) => noticesOf(db).seed(),
     steps: [
       {
         run: (page) => page.getByText("Terms, privacy, and other countries").click(),
@@ -189,7 +189,7 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/replies/blocked",
-    seed: (_, desk) => desk.blockedNumbers.set("+14155550199", ago(60)),
+    seed: (_, db) => db.blockedNumbers.set("+14155550199", ago(60)),
     expectedTexts: { "#blocked li": ["0199"] },
     agent: { sees: ["Number to block"] },
   },
@@ -235,8 +235,8 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/widget/ratings",
-    seed: (_, desk) =>
-      Object.assign(integrationsOf(desk).postChat, { has_mail: true, ask_rating: true, review_url: ADDRESS }),
+    seed: (_, db) =>
+      Object.assign(integrationsOf(db).postChat, { has_mail: true, ask_rating: true, review_url: ADDRESS }),
     expectedValues: { "Review link": ADDRESS },
   },
   {
@@ -300,9 +300,9 @@ const PAGES: PageCase[] = [
   },
   {
     path: "/phone",
-    seed: (_, desk) => {
-      addRecipients(desk);
-      for (const name of XSS_PAYLOADS) pushStateOf(desk).addDevice(name, { failing_since: ago(3_000) });
+    seed: (_, db) => {
+      addRecipients(db);
+      for (const name of XSS_PAYLOADS) pushStateOf(db).addDevice(name, { failing_since: ago(3_000) });
     },
     expectedTexts: { "#devices bdi": XSS_PAYLOADS, "[aria-label='Unlinked numbers'] bdi": XSS_PAYLOADS },
     steps: [
@@ -332,10 +332,10 @@ for (const {
   agent,
   edit,
 } of PAGES) {
-  test(`${path}: renders user content as plain text and passes axe`, async ({ page, server, desk }) => {
+  test(`${path}: renders user content as plain text and passes axe`, async ({ page, server, db }) => {
     test.slow();
-    seed(orgOf(desk), desk);
-    await page.goto(`${server.url}${path}${fragment ? `#${fragment(orgOf(desk))}` : ""}`);
+    seed(orgOf(db), db);
+    await page.goto(`${server.url}${path}${fragment ? `#${fragment(orgOf(db))}` : ""}`);
     await expect(page.locator("h1").first()).toBeAttached();
     for (const [selector, texts] of Object.entries(expectedTexts))
       for (const text of texts)
@@ -352,10 +352,10 @@ for (const {
   });
 
   if (agent)
-    test(`${path}: is read-only for agents`, async ({ page, server, desk }) => {
+    test(`${path}: is read-only for agents`, async ({ page, server, db }) => {
       test.slow();
-      noticesOf(desk).seed();
-      desk.me = { ...desk.me, role: "agent" };
+      noticesOf(db).seed();
+      db.me = { ...db.me, role: "agent" };
       const forbiddenUrls: string[] = [];
       page.on("response", (response) => response.status() === 403 && forbiddenUrls.push(response.url()));
       await page.goto(`${server.url}${path}`);
@@ -373,8 +373,8 @@ for (const {
 
   if (edit)
     for (const how of ["further", "back to its saved value"])
-      test(`${path}: keeps a field edited ${how} during a save`, async ({ page, server, desk }) => {
-        const stored = () => edit.stored(orgOf(desk)) ?? "";
+      test(`${path}: keeps a field edited ${how} during a save`, async ({ page, server, db }) => {
+        const stored = () => edit.stored(orgOf(db)) ?? "";
         const editedValue = how === "further" ? "Harbor & Sons" : stored();
         await page.goto(`${server.url}${path}`);
         const field = page.getByLabel(edit.label, { exact: true });

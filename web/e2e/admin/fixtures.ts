@@ -1,13 +1,13 @@
 /** Admin panel fixtures: a fake admin-api and a logged-in user. Console errors fail the test. */
 
 import { expect, type Locator, type Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import { FakeAdmin } from "../fake/admin/server.ts";
 import { test as base } from "../fixed-date.ts";
 
 interface Fixtures {
   server: FakeAdmin;
-  desk: Desk;
+  db: FakeDb;
   /** Console errors, including CSP violations, and uncaught exceptions. */
   consoleErrors: string[];
 }
@@ -16,11 +16,11 @@ export const test = base.extend<Fixtures>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern
   server: async ({}, use) => {
     const server = await FakeAdmin.listen();
-    server.desk.loggedIn = true;
+    server.db.loggedIn = true;
     await use(server);
     await server.close();
   },
-  desk: async ({ server }, use) => use(server.desk),
+  db: async ({ server }, use) => use(server.db),
   consoleErrors: [
     async ({ page }, use) => {
       const consoleErrors: string[] = [];

@@ -1,5 +1,5 @@
 import type { Route } from "@playwright/test";
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { orgOf } from "../fake/admin/organization-state.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { assigneeSection, replyBox, search } from "./live-chat-helpers.ts";
@@ -10,10 +10,10 @@ const rows = "nav[aria-label$=chats] a";
 test("chats sort by urgency, then wait time, with live timers", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await page.clock.install();
-  seedChats(desk);
+  seedChats(db);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
   await expect(names).toHaveText([
@@ -34,8 +34,8 @@ test("chats sort by urgency, then wait time, with live timers", { tag: "@quick" 
   await expect(page).toHaveTitle("(4) Live Chat · Deskbell");
 });
 
-test("searching or switching views keeps the chat open", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("searching or switching views keeps the chat open", async ({ page, server, db }) => {
+  seedChats(db);
   await page.goto(server.url);
   const open = page.getByRole("heading", { name: "Tom Baker", level: 1 });
   await page.locator(rows, { hasText: "Tom Baker" }).click();
@@ -47,8 +47,8 @@ test("searching or switching views keeps the chat open", async ({ page, server, 
   await expect(open).toBeVisible();
 });
 
-test("views and search filter the list and persist in the URL", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("views and search filter the list and persist in the URL", async ({ page, server, db }) => {
+  seedChats(db);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
   await page.getByRole("button", { name: "Mine" }).click();
@@ -64,8 +64,8 @@ test("views and search filter the list and persist in the URL", async ({ page, s
   await expect(names).toHaveCount(6);
 });
 
-test("unassigned, teammate, and urgent filters update live", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("unassigned, teammate, and urgent filters update live", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
   const filter = async (name: string) => {
@@ -74,39 +74,39 @@ test("unassigned, teammate, and urgent filters update live", async ({ page, serv
   };
   await page.getByRole("button", { name: "Unassigned" }).click();
   await expect(names).toHaveText(["Maria Keller", "Customer", "Priya Raman"]);
-  desk.update(maria, { taker: "Olga" });
+  db.update(maria, { taker: "Olga" });
   await expect(names).toHaveText(["Customer", "Priya Raman"]);
   await filter("Assigned to Luis Ortega");
   await page.reload();
   await expect(names).toHaveText(["Tom Baker"]);
-  desk.update(maria, { assignee: desk.teammate, taker: null });
+  db.update(maria, { assignee: db.teammate, taker: null });
   await expect(names).toHaveText(["Maria Keller", "Tom Baker"]);
   await filter("Urgent only");
   await expect(names).toHaveText(["Maria Keller"]);
 });
 
-test("reordering pauses briefly while the pointer is over a row", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("reordering pauses briefly while the pointer is over a row", async ({ page, server, db }) => {
+  seedChats(db);
   await page.clock.install();
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
   await expect(names).toHaveCount(6);
-  await expect.poll(() => desk.live.connections).toBe(1);
+  await expect.poll(() => db.live.connections).toBe(1);
   await page.clock.pauseAt(Date.now() + 60_000);
   await names.nth(1).hover();
-  desk.startChat("Ben", "Hello?", { urgent_since: ago(0) });
+  db.startChat("Ben", "Hello?", { urgent_since: ago(0) });
   await expect.poll(() => page.clock.runFor(10).then(() => page.title())).toContain("(5)");
   await expect(names.nth(1)).toHaveText("Customer");
   await page.clock.runFor(1_000);
   await expect(names.nth(1)).toHaveText("Ben");
 });
 
-test("new messages reorder the list", async ({ page, server, desk }) => {
-  const { jonas } = seedChats(desk);
+test("new messages reorder the list", async ({ page, server, db }) => {
+  const { jonas } = seedChats(db);
   await page.goto(server.url);
   const names = page.locator(`${rows} bdi`);
   await expect(names).toHaveCount(6);
-  desk.addVisitorMessage(jonas, "One more question: do you take cards?");
+  db.addVisitorMessage(jonas, "One more question: do you take cards?");
   await expect(names).toHaveText([
     "Maria Keller",
     "Customer",
@@ -116,15 +116,15 @@ test("new messages reorder the list", async ({ page, server, desk }) => {
     "Elena Petrova",
   ]);
   await expect(page.locator(rows).nth(4)).toContainText("do you take cards?");
-  desk.startChat("Ben", "Hello?", { urgent_since: ago(0) });
+  db.startChat("Ben", "Hello?", { urgent_since: ago(0) });
   await expect(names.nth(1)).toHaveText("Ben");
 });
 
-test("chat answered while the lists load appears exactly once", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
+test("chat answered while the lists load appears exactly once", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
   const replyDuringRequest = async (route: Route) => {
     await expect(page.locator(rows, { hasText: "Tom Baker" })).toBeVisible();
-    desk.conversations.set(tom, { ...desk.find(tom), status: "open", waiting_since: null });
+    db.conversations.set(tom, { ...db.find(tom), status: "open", waiting_since: null });
     await route.continue();
   };
   await page.route("**/conversations?needs_answer=false*", replyDuringRequest, { times: 1 });
@@ -133,9 +133,9 @@ test("chat answered while the lists load appears exactly once", async ({ page, s
   await expect(page.locator(rows)).toHaveCount(6);
 });
 
-test("banner warns that notifications are off", async ({ page, server, desk }) => {
-  seedChats(desk);
-  const org = orgOf(desk);
+test("banner warns that notifications are off", async ({ page, server, db }) => {
+  seedChats(db);
+  const org = orgOf(db);
   org.settings = { ...org.settings, enabled: false };
   await page.goto(server.url);
   await expect(
@@ -148,15 +148,15 @@ test("banner warns that notifications are off", async ({ page, server, desk }) =
   ).toBeHidden();
 });
 
-test("banner warns that notifications are failing", async ({ page, server, desk }) => {
-  orgOf(desk).healthItems.push({ part: "mail", status: "alarm", title: "A mail has waited for 3 min." });
+test("banner warns that notifications are failing", async ({ page, server, db }) => {
+  orgOf(db).healthItems.push({ part: "mail", status: "alarm", title: "A mail has waited for 3 min." });
   await page.goto(server.url);
   await page.getByRole("link", { name: "See why" }).click();
   await expect(page.getByText("A mail has waited for 3 min.")).toBeVisible();
 });
 
-test("chat shows who was notified and each delivery result", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("chat shows who was notified and each delivery result", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const log = page.getByRole("log");
   await expect(log).toContainText(/Dana: delivered \d+:\d\d:\d\d/);
@@ -166,27 +166,27 @@ test("chat shows who was notified and each delivery result", async ({ page, serv
   await expect(log).toContainText("Register the sender's brand");
 });
 
-test("user sets their availability and sees who else is viewing", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
+test("user sets their availability and sees who else is viewing", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
   await page.goto(`${server.url}/inbox/${tom}`);
   await expect(chatPane(page).locator("header")).toContainText("Luis Ortega is also viewing");
   await page.getByRole("button", { name: "Available" }).click();
   await page.getByRole("menuitem", { name: "Away for 2 hours" }).click();
   await expect(page.getByRole("button", { name: /, Back / })).toBeVisible();
-  expect(desk.me.away_until).not.toBeNull();
-  desk.live.teammates = [];
-  desk.live.broadcastPresence();
+  expect(db.me.away_until).not.toBeNull();
+  db.live.teammates = [];
+  db.live.broadcastPresence();
   await expect(chatPane(page).locator("header")).not.toContainText("viewing");
   await expect
-    .poll(() => desk.live.received.filter((frame) => frame.type === "looking").at(-1)?.conversation_id)
+    .poll(() => db.live.received.filter((frame) => frame.type === "looking").at(-1)?.conversation_id)
     .toBe(tom);
 });
 
 /** Faster keystrokes count as typing, not shortcuts. */
 const KEY_BY_KEY = { delay: 400 };
 
-test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("keyboard shortcuts cover the inbox workflow", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(server.url);
   await expect(page.locator(rows)).toHaveCount(6);
   await page.keyboard.press("j");
@@ -212,7 +212,7 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk 
   await expect(chatPane(page).locator("header")).toContainText("Replied");
   await page.keyboard.press("e");
   await expect(chatPane(page).locator("h1")).toHaveText("Customer");
-  expect(desk.find(maria).status).toBe("closed");
+  expect(db.find(maria).status).toBe("closed");
   await page.keyboard.press("Escape");
   await page.keyboard.press("?");
   await expect(page.getByRole("dialog", { name: "Keyboard shortcuts" })).toBeVisible();
@@ -226,23 +226,23 @@ test("keyboard shortcuts cover the inbox workflow", async ({ page, server, desk 
   await expect(page.getByRole("heading", { name: "Live Chat", level: 1 })).toBeVisible();
 });
 
-test("empty inbox shows the snippet, and an empty search can be cleared", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("empty inbox shows the snippet, and an empty search can be cleared", async ({ page, server, db }) => {
+  const org = orgOf(db);
   org.installations = [];
   await page.goto(server.url);
   await expect(page.getByText("Chat widget not installed")).toBeVisible();
   await expect(page.getByText("widget.js")).toBeVisible();
   await expectAccessible(page);
 
-  desk.startChat("Maria", "Hello");
+  db.startChat("Maria", "Hello");
   await search(page, "xyz");
   await expect(page.getByText("No results")).toBeVisible();
   await page.getByRole("button", { name: "Show all chats" }).click();
   await expect(page.getByRole("link", { name: "Maria" })).toBeVisible();
 });
 
-test("list of 10,000 chats is virtualized", async ({ page, server, desk }) => {
-  for (let i = 0; i < 10_000; i += 1) desk.startChat(`Visitor ${i}`, "Hello", { minutesAgo: 20_000 - i });
+test("list of 10,000 chats is virtualized", async ({ page, server, db }) => {
+  for (let i = 0; i < 10_000; i += 1) db.startChat(`Visitor ${i}`, "Hello", { minutesAgo: 20_000 - i });
   await page.goto(server.url);
   const list = page.locator("nav[aria-label$=chats]");
   await expect(list.getByText("Visitor 0", { exact: true })).toBeVisible();
@@ -256,9 +256,9 @@ test("list of 10,000 chats is virtualized", async ({ page, server, desk }) => {
 test("mobile layout shows one pane, with reachable controls and no overflow", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const { maria } = seedChats(desk);
+  const { maria } = seedChats(db);
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(server.url);
   await page.locator(rows).first().click();
@@ -282,11 +282,11 @@ test("mobile layout shows one pane, with reachable controls and no overflow", { 
   await page.getByRole("link", { name: "Back to all chats" }).click();
   await expect(page.locator(rows).first()).toBeVisible();
   expect(await overflow()).toBe(0);
-  expect(desk.find(maria).seen_by_agent).toBe(1);
+  expect(db.find(maria).seen_by_agent).toBe(1);
 });
 
-test("tablet layout fits the customer's name and the actions", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("tablet layout fits the customer's name and the actions", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const name = chatPane(page).locator("h1 bdi");
   for (const width of [720, 900, 1180]) {

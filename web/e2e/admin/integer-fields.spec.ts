@@ -9,7 +9,7 @@ const CASES = [
   ["Usage", "Customer texts per day", "2.500"],
 ] as const;
 
-test("thousands separators stay as typed and are parsed on save", async ({ page, server, desk }) => {
+test("thousands separators stay as typed and are parsed on save", async ({ page, server, db }) => {
   await page.goto(`${server.url}/notifications`);
   for (const [tab, label, typed] of CASES) {
     await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: tab }).click();
@@ -27,7 +27,7 @@ test("thousands separators stay as typed and are parsed on save", async ({ page,
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByRole("button", { name: "Save" })).toBeHidden();
   await expect(page.getByText("Saved", { exact: true }).first()).toBeVisible();
-  expect(orgOf(desk).settings).toMatchObject({
+  expect(orgOf(db).settings).toMatchObject({
     daily_cap_segments: 1_000,
     customer_texts: { daily_cap_segments: 2_500 },
     customer_reply_after_s: 1_200,
@@ -36,8 +36,8 @@ test("thousands separators stay as typed and are parsed on save", async ({ page,
   });
 });
 
-test("fractions show a field error, and Discard restores the value", async ({ page, server, desk }) => {
-  const { version } = orgOf(desk).settings;
+test("fractions show a field error, and Discard restores the value", async ({ page, server, db }) => {
+  const { version } = orgOf(db).settings;
   await page.goto(`${server.url}/notifications`);
   for (const [tab, label] of CASES) {
     await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: tab }).click();
@@ -52,5 +52,5 @@ test("fractions show a field error, and Discard restores the value", async ({ pa
     await page.getByRole("button", { name: "Discard" }).click();
     await expect(field).toHaveValue(before);
   }
-  expect(orgOf(desk).settings.version).toBe(version);
+  expect(orgOf(db).settings.version).toBe(version);
 });

@@ -1,15 +1,15 @@
 /** Integrations, ratings, and transcripts, in settings and in a chat. */
 
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { integrationsOf } from "../fake/admin/integrations.ts";
 import { problem } from "../fake/admin/route-helpers.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { chooseChatAction, customerPane } from "./live-chat-helpers.ts";
 
-test("owner enables ratings and resends a failed transcript email", async ({ page, server, desk }) => {
-  const integrations = integrationsOf(desk);
+test("owner enables ratings and resends a failed transcript email", async ({ page, server, db }) => {
+  const integrations = integrationsOf(db);
   integrations.postChat.has_mail = true;
-  const conversation_id = desk.startChat("Ada", "Hello").id;
+  const conversation_id = db.startChat("Ada", "Hello").id;
   const email = integrations.enqueue({
     event: "transcript.setting",
     conversation_id,
@@ -40,9 +40,9 @@ test("owner enables ratings and resends a failed transcript email", async ({ pag
 test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const integrations = integrationsOf(desk);
+  const integrations = integrationsOf(db);
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Add webhook" }).click();
   const urlField = page.getByRole("dialog").getByLabel("Endpoint URL");
@@ -83,13 +83,13 @@ test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, a
   await expect(webhook).toBeHidden();
 });
 
-test("API token is shown once, and an identity secret can be created", async ({ page, server, desk }) => {
-  desk.recentlyAuthenticated = false;
+test("API token is shown once, and an identity secret can be created", async ({ page, server, db }) => {
+  db.recentlyAuthenticated = false;
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Create token" }).click();
   await page.getByRole("dialog").getByLabel("Name", { exact: true }).fill("Our website");
   await page.keyboard.press("Enter");
-  await page.getByLabel("Your password", { exact: true }).fill(desk.password);
+  await page.getByLabel("Your password", { exact: true }).fill(db.password);
   await page.keyboard.press("Enter");
   const tokenDialog = page.getByRole("dialog", { name: "Your API token" });
   await expect(tokenDialog).toContainText('curl -H "Authorization: Bearer deskbell_');
@@ -100,20 +100,20 @@ test("API token is shown once, and an identity secret can be created", async ({ 
 
   await page.getByRole("button", { name: "Create secret" }).click();
   await expect(page.getByRole("button", { name: "Copy the secret" })).toBeVisible();
-  await expect(page.locator("#known-customers")).toContainText(String(integrationsOf(desk).identity.secret));
+  await expect(page.locator("#known-customers")).toContainText(String(integrationsOf(db).identity.secret));
 });
 
 test("agent emails a transcript, sees a rating, and closes without asking for one", async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  desk.me.role = "agent";
-  const integrations = integrationsOf(desk);
+  db.me.role = "agent";
+  const integrations = integrationsOf(db);
   Object.assign(integrations.postChat, { has_mail: true, ask_rating: true });
   const known_customer = { id: "c-17", name: "Ada Example" };
-  const { id } = desk.startChat("Ada", "Hello", { email: "ada@example.com", known_customer, minutesAgo: 5 });
-  desk.addAgentReply(id, "On my way.", desk.me);
+  const { id } = db.startChat("Ada", "Hello", { email: "ada@example.com", known_customer, minutesAgo: 5 });
+  db.addAgentReply(id, "On my way.", db.me);
   await page.goto(`${server.url}/inbox/${id}`);
   await expect(customerPane(page)).toContainText("Logged in on your websiteAda Example · ID c-17");
 
@@ -126,14 +126,14 @@ test("agent emails a transcript, sees a rating, and closes without asking for on
   await expect(log).not.toContainText("emailed the transcript");
   integrations.enqueue({ event: "transcript.customer", conversation_id: id, address: "home@example.com" });
   integrations.settle();
-  desk.update(id, {});
+  db.update(id, {});
   await expect(log).toContainText("Transcript to home@example.com (requested by the customer)");
 
-  desk.update(id, { rating: { rating: "bad", words: "Too late", at: ago(0) } });
+  db.update(id, { rating: { rating: "bad", words: "Too late", at: ago(0) } });
   await expect(log).toContainText("Ada rated this chat not helpful: Too late");
   await expect(page.getByRole("link", { name: "Not helpful" })).toBeVisible();
 
   await chooseChatAction(page, "Close without");
   await expect(chatPane(page).getByRole("button", { name: "Reopen", exact: true })).toBeVisible();
-  expect(desk.find(id).was_asked).toBeUndefined();
+  expect(db.find(id).was_asked).toBeUndefined();
 });

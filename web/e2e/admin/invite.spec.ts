@@ -4,12 +4,12 @@ import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
 const SAM = { name: "Sam Rivers", email: "sam@harbor.example", role: "agent" } as const;
 
-test.beforeEach(({ desk }) => {
-  desk.loggedIn = false;
+test.beforeEach(({ db }) => {
+  db.loggedIn = false;
 });
 
-test("invitee joins with a name and a password", { tag: "@quick" }, async ({ page, server, desk }) => {
-  const { token } = orgOf(desk).invite(SAM);
+test("invitee joins with a name and a password", { tag: "@quick" }, async ({ page, server, db }) => {
+  const { token } = orgOf(db).invite(SAM);
   await page.goto(`${server.url}/invite#${token}`);
   await expect(page.getByRole("heading", { name: "Join Harbor Plumbing" })).toBeVisible();
   await expect(page.getByLabel("Email")).toHaveValue(SAM.email);
@@ -22,8 +22,8 @@ test("invitee joins with a name and a password", { tag: "@quick" }, async ({ pag
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/inbox/);
-  expect(desk.me).toMatchObject({ name: "Sam R.", role: "agent" });
-  expect(desk.password).toBe("long enough");
+  expect(db.me).toMatchObject({ name: "Sam R.", role: "agent" });
+  expect(db.password).toBe("long enough");
   expect(
     server.requests.filter((request) => request.includes(token)),
     "no request URL contains the token",

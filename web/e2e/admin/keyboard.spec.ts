@@ -41,14 +41,14 @@ async function tabTo(page: Page, target: Locator, key: "Tab" | "Shift+Tab" = "Ta
   throw new Error(`${key} doesn't reach ${target}`);
 }
 
-test("session works by keyboard from login to logout", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
-  desk.loggedIn = false;
+test("session works by keyboard from login to logout", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
+  db.loggedIn = false;
   await page.goto(server.url);
   await tabTo(page, page.getByLabel("Email"));
-  await page.keyboard.type(desk.me.email);
+  await page.keyboard.type(db.me.email);
   await tabTo(page, page.getByLabel("Password"));
-  await page.keyboard.type(desk.password);
+  await page.keyboard.type(db.password);
   await page.keyboard.press("Enter");
 
   await expect(page.getByRole("button", { name: "All", exact: true })).toBeVisible();
@@ -73,21 +73,21 @@ test("session works by keyboard from login to logout", async ({ page, server, de
   await tabTo(page, chatPane(page).getByRole("button", { name: "Close", exact: true }), "Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(chatPane(page).locator("h1"), "opens the next waiting chat").toHaveText("Customer");
-  expect(desk.find(maria)).toMatchObject({ status: "closed", assignee: { id: desk.me.id } });
+  expect(db.find(maria)).toMatchObject({ status: "closed", assignee: { id: db.me.id } });
   await expectFocusVisible(page);
 
-  await tabTo(page, page.getByRole("button", { name: `${desk.me.name}, Available: more` }), "Shift+Tab");
+  await tabTo(page, page.getByRole("button", { name: `${db.me.name}, Available: more` }), "Shift+Tab");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("menuitem", { name: "Profile" })).toBeVisible();
   await page.keyboard.press("End");
   await expect(page.getByRole("menuitem", { name: "Log out" })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/login$/);
-  expect(desk.loggedIn).toBe(false);
+  expect(db.loggedIn).toBe(false);
 });
 
-test("disabling single-key shortcuts leaves other keys working", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("disabling single-key shortcuts leaves other keys working", async ({ page, server, db }) => {
+  seedChats(db);
   await page.goto(`${server.url}/profile`);
   const keys = page.getByRole("switch", { name: "Single-key shortcuts" });
   await keys.click();
@@ -104,5 +104,5 @@ test("disabling single-key shortcuts leaves other keys working", async ({ page, 
   await page.keyboard.press("Escape");
   await expect(page.getByText("No chat selected")).toBeVisible();
   await expect(page.getByText("press j")).toBeHidden();
-  expect([...desk.conversations.values()].filter(({ status }) => status === "closed")).toHaveLength(1);
+  expect([...db.conversations.values()].filter(({ status }) => status === "closed")).toHaveLength(1);
 });

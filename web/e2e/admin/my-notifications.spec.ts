@@ -57,14 +57,14 @@ test.describe("on Android", () => {
   });
 });
 
-test("page explains blocked notifications; admins can link their number", async ({ page, server, desk }) => {
-  const dana = noticesOf(desk).addRecipient("Dana", "+14155552671", { verified: false });
+test("page explains blocked notifications; admins can link their number", async ({ page, server, db }) => {
+  const dana = noticesOf(db).addRecipient("Dana", "+14155552671", { verified: false });
   await page.goto(`${server.url}/phone`);
   await expect(page.getByRole("img", { name: `QR code for ${server.url}/phone` })).toBeVisible();
   await page.getByRole("button", { name: "Link to me" }).click();
   await expect(page.getByText("is confirmed")).toBeVisible();
-  expect(dana.user_id).toBe(desk.me.id);
-  pushStateOf(desk).publicKey = null;
+  expect(dana.user_id).toBe(db.me.id);
+  pushStateOf(db).publicKey = null;
   await page.reload();
   await expect(
     page.getByText("This server can't send push notifications while the app is closed"),
@@ -82,13 +82,13 @@ test("page shows a network error and recovers automatically", async ({ page, ser
 test("away shortcut asks for confirmation, and quiet hours and the contact card can be saved", async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const dana = linkNumber(desk);
-  noticesOf(desk).businessNumber = "+14155550100";
+  const dana = linkNumber(db);
+  noticesOf(db).businessNumber = "+14155550100";
   await page.goto(`${server.url}/phone?away=2h`);
   await expect(page.getByRole("dialog", { name: "Set yourself as away for 2 hours?" })).toBeVisible();
-  expect(desk.me.away_until).toBeNull();
+  expect(db.me.away_until).toBeNull();
   await button(page, "Set as away").click();
   await expect(page.getByText("Status: Back")).toBeVisible();
   await expect(page).toHaveURL(`${server.url}/phone`);
@@ -104,9 +104,9 @@ test("away shortcut asks for confirmation, and quiet hours and the contact card 
   await expect(page.getByText("Unsaved changes")).toHaveCount(0);
 });
 
-test("log and chat show the push above the text it suppressed", async ({ page, server, desk }) => {
-  const dana = linkNumber(desk);
-  const { id } = desk.startChat("Ada", "My sink leaks");
+test("log and chat show the push above the text it suppressed", async ({ page, server, db }) => {
+  const dana = linkNumber(db);
+  const { id } = db.startChat("Ada", "My sink leaks");
   const event = { event_id: crypto.randomUUID(), customer: "Ada" };
   const explanation = {
     title: "They had looked at it in the app.",
@@ -117,9 +117,9 @@ test("log and chat show the push above the text it suppressed", async ({ page, s
     { state: "suppressed", step: "not_sent", reason: "seen", explanation, text_after_s: 60 },
     { provider: "push", shown_at: new Date().toISOString() },
   ] as const)
-    desk.recordActivity(id, {
+    db.recordActivity(id, {
       type: "notice",
-      delivery: noticesOf(desk).addDelivery("new_chat", dana, 0, { ...event, ...rest }),
+      delivery: noticesOf(db).addDelivery("new_chat", dana, 0, { ...event, ...rest }),
     });
   await page.goto(`${server.url}/inbox/${id}`);
   await page.getByText("Push delivered to Dana").click();

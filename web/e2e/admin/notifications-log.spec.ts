@@ -17,9 +17,9 @@ async function chooseFilter(page: Page, name: string): Promise<void> {
 test("event row expands to show each recipient and attempt", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  noticesOf(desk).seed();
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/log`);
   await expect(logRows(page)).toContainText([
     /Maria Keller.*Urgent chat · didn't reach Luis/,
@@ -53,10 +53,10 @@ test("event row expands to show each recipient and attempt", { tag: "@quick" }, 
   await expectAccessibleEverywhere(page);
 });
 
-test("row links to its chat", async ({ page, server, desk }) => {
-  const { dana } = noticesOf(desk).seed();
-  const chat = desk.startChat("Ada Whitcombe", "Water everywhere!");
-  noticesOf(desk).addDelivery("new_chat", dana, 0, { conversation_id: chat.id, customer: "Ada Whitcombe" });
+test("row links to its chat", async ({ page, server, db }) => {
+  const { dana } = noticesOf(db).seed();
+  const chat = db.startChat("Ada Whitcombe", "Water everywhere!");
+  noticesOf(db).addDelivery("new_chat", dana, 0, { conversation_id: chat.id, customer: "Ada Whitcombe" });
   await page.goto(`${server.url}/notifications/log`);
   await press(page, "Ada Whitcombe");
   await page.getByRole("link", { name: "Open chat" }).click();
@@ -64,8 +64,8 @@ test("row links to its chat", async ({ page, server, desk }) => {
   await expect(page.getByRole("log")).toContainText("Water everywhere!");
 });
 
-test("search and filters persist in the URL", async ({ page, server, desk }) => {
-  const { luis } = noticesOf(desk).seed();
+test("search and filters persist in the URL", async ({ page, server, db }) => {
+  const { luis } = noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/log?step=failed`);
   await expect(logRows(page)).toHaveText([/Maria Keller/]);
   await page.getByLabel("Status").selectOption("All");
@@ -90,15 +90,15 @@ test("search and filters persist in the URL", async ({ page, server, desk }) => 
 test.describe("date filter", () => {
   test.use({ timezoneId: "America/New_York" });
 
-  test("starts days at midnight in the user's time zone", async ({ page, server, desk }) => {
-    const dana = noticesOf(desk).addRecipient("Dana", "+14155552671");
+  test("starts days at midnight in the user's time zone", async ({ page, server, db }) => {
+    const dana = noticesOf(db).addRecipient("Dana", "+14155552671");
     for (const [customer, created_at] of [
       ["Ada", "2026-03-20T04:00:00Z"],
       ["Ben", "2026-03-20T03:59:00Z"],
       ["Cem", "2026-03-14T12:00:00Z"],
       ["Dov", "2026-03-13T12:00:00Z"],
     ] as const)
-      noticesOf(desk).addDelivery("new_chat", dana, 0, { customer, created_at });
+      noticesOf(db).addDelivery("new_chat", dana, 0, { customer, created_at });
     await page.clock.setFixedTime("2026-03-20T15:00:00Z");
     await page.goto(`${server.url}/notifications/log`);
     const names = logRows(page).locator("bdi");
@@ -117,8 +117,8 @@ test.describe("date filter", () => {
   });
 });
 
-test("undelivered filter finds old entries", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("undelivered filter finds old entries", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   const { dana } = notices.seed();
   for (let minute = 0; minute < 1_050; minute += 1) notices.addDelivery("new_chat", dana, 2_000 + minute);
   notices.addDelivery("customer_answer", null, 9_000, {
@@ -134,18 +134,18 @@ test("undelivered filter finds old entries", async ({ page, server, desk }) => {
   await expect(page.getByRole("button", { name: "Show more" })).toBeHidden();
 });
 
-test("log starts empty and updates live", async ({ page, server, desk }) => {
-  const dana = noticesOf(desk).addRecipient("Dana", "+14155552671");
+test("log starts empty and updates live", async ({ page, server, db }) => {
+  const dana = noticesOf(db).addRecipient("Dana", "+14155552671");
   await page.goto(`${server.url}/notifications/log`);
   await expect(deliveryLog(page)).toContainText("No notifications yet");
-  await expect.poll(() => desk.live.connections).toBe(1);
-  const text = noticesOf(desk).addDelivery("urgent_chat", dana, 0, { step: "sent", state: "sent" });
-  noticesOf(desk).broadcast(text.event_id);
+  await expect.poll(() => db.live.connections).toBe(1);
+  const text = noticesOf(db).addDelivery("urgent_chat", dana, 0, { step: "sent", state: "sent" });
+  noticesOf(db).broadcast(text.event_id);
   await expect(logRows(page)).toHaveText([/Urgent chat/]);
 });
 
-test("load failure shows an error and can be retried", async ({ page, server, desk }) => {
-  noticesOf(desk).addDelivery("new_chat", null, 1, {
+test("load failure shows an error and can be retried", async ({ page, server, db }) => {
+  noticesOf(db).addDelivery("new_chat", null, 1, {
     reason: "no_recipients",
     step: "not_sent",
     attempts: [],

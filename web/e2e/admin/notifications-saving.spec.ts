@@ -6,10 +6,10 @@ import { expect, test } from "./fixtures.ts";
 
 test("main switch saves immediately, while other changes use the save bar and can be undone", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+}, async ({ page, server, db }) => {
+  const org = orgOf(db);
   const { types } = org.settings;
-  noticesOf(desk).seed();
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/rules`);
   for (const name of [
     "New chat",
@@ -37,8 +37,8 @@ test("main switch saves immediately, while other changes use the save bar and ca
     .toMatchObject({ enabled: false, types, visitor_may_mark_urgent: true, quiet_hours: null });
 });
 
-test("failed save shows an error, reverts the switch, and keeps edits", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("failed save shows an error, reverts the switch, and keeps edits", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
   server.rejections.push(problem(503, "unavailable"));
@@ -67,8 +67,8 @@ test("Enter blocks a number and adds a recipient", async ({ page, server }) => {
   await expect(page.getByRole("list", { name: "Recipients" })).toContainText("Dana");
 });
 
-test("“Add a phone number” is visible without scrolling on mobile", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("“Add a phone number” is visible without scrolling on mobile", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByRole("list", { name: "Recipients" })).toBeAttached();

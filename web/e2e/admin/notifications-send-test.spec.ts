@@ -12,8 +12,8 @@ async function sendTest(page: Page, name: string): Promise<void> {
   await page.getByRole("menuitem", { name: "Send test" }).click();
 }
 
-test("status shows whether texts are being delivered", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("status shows whether texts are being delivered", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.addRecipient("Dana Whitfield", "+14155552671", { role: "owner" });
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("No texts sent yet.")).toBeVisible();
@@ -47,9 +47,9 @@ test.describe("test notification", () => {
   test("is tracked from queued to delivered for each recipient", { tag: "@quick" }, async ({
     page,
     server,
-    desk,
+    db,
   }) => {
-    const notices = noticesOf(desk);
+    const notices = noticesOf(db);
     notices.seed();
     await page.goto(`${server.url}/notifications`);
     await page.getByRole("button", { name: "Send test", exact: true }).click();
@@ -76,8 +76,8 @@ test.describe("test notification", () => {
     await expectAccessibleEverywhere(page);
   });
 
-  test("is tracked without WebSocket updates and survives navigation", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("is tracked without WebSocket updates and survives navigation", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     notices.addRecipient("Dana Whitfield", "+14155552671", { role: "owner" });
     await page.goto(`${server.url}/notifications`);
     await sendTest(page, "Dana Whitfield");
@@ -95,8 +95,8 @@ test.describe("test notification", () => {
     await expect(testResult(page, "Send test")).toBeHidden();
   });
 
-  test("asks for confirmation when the carrier sends no receipt", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("asks for confirmation when the carrier sends no receipt", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     notices.addRecipient("Dana Whitfield", "+14155552671", { verified: false });
     await page.clock.install();
     await page.goto(`${server.url}/notifications`);
@@ -113,8 +113,8 @@ test.describe("test notification", () => {
     expect(notices.recipients[0]?.verified).toBe(true);
   });
 
-  test("scrolls into view on mobile, respecting reduced motion", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("scrolls into view on mobile, respecting reduced motion", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     // Results appear above the list, so the test starts from far down it.
     for (let index = 1; index < 9; index += 1) notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
     notices.seed();
@@ -138,8 +138,8 @@ test.describe("test notification", () => {
     await expect(testResult(page, "Dana Whitfield")).toBeInViewport({ ratio: 1 });
   });
 
-  test("shows the logged text when there's no SMS account", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("shows the logged text when there's no SMS account", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     notices.addRecipient("Dana", "+14155552671");
     notices.isDryRun = true;
     await page.goto(`${server.url}/notifications`);
@@ -149,8 +149,8 @@ test.describe("test notification", () => {
     await expectAccessibleEverywhere(page);
   });
 
-  test("stays queued until the notifier consumes it", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("stays queued until the notifier consumes it", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     notices.addRecipient("Dana", "+14155552671");
     notices.isNotifierRunning = false;
     await page.clock.install();
@@ -165,8 +165,8 @@ test.describe("test notification", () => {
     await expect(testResult(page, "Dana")).toContainText("Queued");
   });
 
-  test("shows the retry time when rate limited", async ({ page, server, desk }) => {
-    const notices = noticesOf(desk);
+  test("shows the retry time when rate limited", async ({ page, server, db }) => {
+    const notices = noticesOf(db);
     notices.addRecipient("Dana", "+14155552671");
     notices.testsLeft = 0;
     await page.goto(`${server.url}/notifications`);
@@ -174,8 +174,8 @@ test.describe("test notification", () => {
     await expect(page.getByRole("alert")).toContainText("Too many attempts. Try again in 12 minutes.");
   });
 
-  test("shows the error when rejected", async ({ page, server, desk }) => {
-    noticesOf(desk).addRecipient("Dana", "+14155552671");
+  test("shows the error when rejected", async ({ page, server, db }) => {
+    noticesOf(db).addRecipient("Dana", "+14155552671");
     await page.goto(`${server.url}/notifications`);
     await expect(page.getByText("No texts sent yet")).toBeVisible();
     server.rejections.push(problem(422, "invalid_body", "names no recipient", "/recipient_id"));

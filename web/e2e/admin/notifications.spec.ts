@@ -5,12 +5,12 @@ import { problem } from "../fake/admin/route-helpers.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
-test("page warns when texts are only logged", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("page warns when texts are only logged", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Texts are working")).toBeVisible();
   await expect(page.getByText("only written to the log")).toBeHidden();
-  orgOf(desk).healthItems[2] = {
+  orgOf(db).healthItems[2] = {
     part: "sms",
     status: "warning",
     title: "Nobody's phone rings: texts are only written to the log.",
@@ -25,9 +25,9 @@ test("page warns when texts are only logged", async ({ page, server, desk }) => 
   );
 });
 
-test("out-of-range numbers show client and server errors inline", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
-  noticesOf(desk).seed();
+test("out-of-range numbers show client and server errors inline", async ({ page, server, db }) => {
+  const org = orgOf(db);
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/rules`);
   await expect(page.getByText("of 160 characters")).toBeVisible();
   const minutes = page.getByLabel("Remind after (minutes)");
@@ -67,8 +67,8 @@ test("out-of-range numbers show client and server errors inline", async ({ page,
   await expect(page.getByText("12 of 40 texts")).toBeVisible();
 });
 
-test("urgent keywords are added, edited, pasted, and removed by language", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("urgent keywords are added, edited, pasted, and removed by language", async ({ page, server, db }) => {
+  const org = orgOf(db);
   await page.goto(`${server.url}/notifications/rules`);
   await page.getByText("burst pipe, flooding").click();
   const english = page.getByLabel("Urgent keywords in English").and(page.getByRole("textbox"));
@@ -106,8 +106,8 @@ test("urgent keywords are added, edited, pasted, and removed by language", async
   await expect(page.getByRole("button", { name: "Restore default keywords" })).toHaveCount(0);
 });
 
-test("quiet hours save only when valid", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("quiet hours save only when valid", async ({ page, server, db }) => {
+  const org = orgOf(db);
   await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Quiet hours" });
   await card.getByRole("switch").click();
@@ -133,8 +133,8 @@ test("quiet hours save only when valid", async ({ page, server, desk }) => {
   await expect.poll(() => org.settings.quiet_hours).toBeNull();
 });
 
-test("per-day quiet hours are summarized and replaced only on request", async ({ page, server, desk }) => {
-  orgOf(desk).settings.quiet_hours = {
+test("per-day quiet hours are summarized and replaced only on request", async ({ page, server, db }) => {
+  orgOf(db).settings.quiet_hours = {
     time_zone: "America/New_York",
     weekly: { monday: [{ from: "20:00", to: "07:00" }], sunday: [{ from: "00:00", to: "24:00" }] },
   };
@@ -147,8 +147,8 @@ test("per-day quiet hours are summarized and replaced only on request", async ({
   await expect(card).toContainText("Mon 8:00 PM to 7:00 AM");
 });
 
-test("preview shows the text and its cost", async ({ page, server, desk }) => {
-  noticesOf(desk).seed().luis.types = null;
+test("preview shows the text and its cost", async ({ page, server, db }) => {
+  noticesOf(db).seed().luis.types = null;
   await page.goto(`${server.url}/notifications/rules`);
   const card = page.getByRole("region", { name: "Text preview" });
   await expect(card).toContainText("Harbor Plumbing: New chat from Maria:");
@@ -172,7 +172,7 @@ test("preview shows the text and its cost", async ({ page, server, desk }) => {
   await page.getByRole("group", { name: "Unsaved changes" }).getByRole("button", { name: "Discard" }).click();
   await card.getByRole("switch", { name: "Include non-Latin text" }).click();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => orgOf(desk).settings.other_scripts).toBe("named");
+  await expect.poll(() => orgOf(db).settings.other_scripts).toBe("named");
 });
 
 test("unsaved changes prompt before leaving the tab or page", async ({ page, server }) => {
@@ -229,8 +229,8 @@ test("closing the window with unsaved changes prompts first", async ({ page, ser
   await dialog.accept();
 });
 
-test("edits made during a save are kept for the next save", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("edits made during a save are kept for the next save", async ({ page, server, db }) => {
+  const org = orgOf(db);
   await page.goto(`${server.url}/notifications/usage`);
   const cap = page.getByLabel("Team texts per day");
   const save = page.getByRole("button", { name: "Save" });
@@ -250,9 +250,9 @@ test("edits made during a save are kept for the next save", async ({ page, serve
   expect(server.requests.filter((request) => request.startsWith("PUT"))).toHaveLength(2);
 });
 
-test("page works with only a keyboard", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
-  noticesOf(desk).seed();
+test("page works with only a keyboard", async ({ page, server, db }) => {
+  const org = orgOf(db);
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   const tabTo = async (name: string | RegExp, role: "button" | "switch" | "link" = "button") => {
     const target = page.getByRole(role, { name, exact: typeof name === "string" }).first();
@@ -290,8 +290,8 @@ test("page works with only a keyboard", async ({ page, server, desk }) => {
   await expect.poll(() => org.settings.types).not.toContain("new_chat");
 });
 
-test("page retries after failing to load", async ({ page, server, desk, consoleErrors }) => {
-  noticesOf(desk).seed();
+test("page retries after failing to load", async ({ page, server, db, consoleErrors }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/replies`);
   await expect(page.getByRole("heading", { name: "Replies", level: 1 })).toBeVisible();
   server.down = true;

@@ -29,10 +29,10 @@ async function primeCache(page: Page, server: FakeAdmin, lastMessage: string): P
   await expect.poll(() => dumpStorage(page)).toContain(`"body":"${lastMessage}","created_at"`);
 }
 
-test("cached chats show their last update and accept replies offline", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
-  for (let count = 2; count <= 40; count += 1) desk.addVisitorMessage(id, `Line ${count}`);
-  desk.update(id, { visitor_online: true });
+test("cached chats show their last update and accept replies offline", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
+  for (let count = 2; count <= 40; count += 1) db.addVisitorMessage(id, `Line ${count}`);
+  db.update(id, { visitor_online: true });
   await primeCache(page, server, "Line 40");
   server.crash();
   await page.reload();
@@ -49,25 +49,25 @@ test("cached chats show their last update and accept replies offline", async ({ 
   await expect(page.getByRole("region", { name: "Chats" })).toContainText("You're offline.");
   await page.getByRole("link", { name: "Business", exact: true }).click();
   await expect(page.getByRole("main")).toContainText("You're offline.");
-  desk.startChat("Bob", "Hi");
+  db.startChat("Bob", "Hi");
   server.down = false;
   await expect(page.getByRole("heading", { name: "Business", exact: true, level: 1 })).toBeVisible();
-  await expect.poll(() => messageBodies(desk, id).at(-1)).toBe("We come at 5.");
+  await expect.poll(() => messageBodies(db, id).at(-1)).toBe("We come at 5.");
   await page.getByRole("link", { name: "Live Chat" }).click();
   await expect(chatRow(page, "Bob")).toBeVisible();
   await expect(banner(page)).toBeHidden();
 });
 
-test("last messages before going offline are cached, even if unopened", async ({ page, server, desk }) => {
-  const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
+test("last messages before going offline are cached, even if unopened", async ({ page, server, db }) => {
+  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
   await primeCache(page, server, "Hello?");
   await expect.poll(() => dumpStorage(page)).toContain('"body":"Hi","created_at"');
   await chatRow(page, "Ada").click();
-  await expect.poll(() => desk.live.received.map(({ type }) => type)).toContain("follow");
+  await expect.poll(() => db.live.received.map(({ type }) => type)).toContain("follow");
   await page.context().route("**/api/v1/conversations**", (route) => route.abort());
-  desk.addVisitorMessage(ada, "The gate code is 4711");
-  desk.addVisitorMessage(bob, "Come to the back door");
-  desk.startChat("Cy", "My boiler is cold");
+  db.addVisitorMessage(ada, "The gate code is 4711");
+  db.addVisitorMessage(bob, "Come to the back door");
+  db.startChat("Cy", "My boiler is cold");
   await expect.poll(() => dumpStorage(page)).toContain("My boiler is cold");
   server.crash();
   await page.reload();
@@ -82,8 +82,8 @@ test("last messages before going offline are cached, even if unopened", async ({
   }
 });
 
-test("server-only actions are disabled while offline", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("server-only actions are disabled while offline", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   server.crash();
   await page.goto(`${server.url}/inbox/${id}`);
@@ -99,8 +99,8 @@ test("server-only actions are disabled while offline", async ({ page, server, de
   for (const control of buttons) await expect(control).toBeEnabled();
 });
 
-test("stalled network shows cached chats and delays marking them seen", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("stalled network shows cached chats and delays marking them seen", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   const release = server.hold();
   await page.goto(`${server.url}/inbox/${id}`);
@@ -109,28 +109,28 @@ test("stalled network shows cached chats and delays marking them seen", async ({
   // Frames are ordered, so a `seen` frame would have arrived before `typing`.
   await expect(async () => {
     await replyBox(page).pressSequentially("a");
-    expect(desk.live.received.map(({ type }) => type)).toContain("typing");
+    expect(db.live.received.map(({ type }) => type)).toContain("typing");
   }).toPass();
-  expect(desk.live.received.map(({ type }) => type)).not.toContain("seen");
+  expect(db.live.received.map(({ type }) => type)).not.toContain("seen");
   release();
   await expect(banner(page)).toBeHidden();
-  await expect.poll(() => desk.find(id).seen_by_agent).toBe(1);
+  await expect.poll(() => db.find(id).seen_by_agent).toBe(1);
 });
 
-test("open app falls back to the cache and checks replies for conflicts", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("open app falls back to the cache and checks replies for conflicts", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   server.crash();
-  desk.addAgentReply(id, "We come at 3.", desk.teammate);
+  db.addAgentReply(id, "We come at 3.", db.teammate);
   await chatRow(page, "Ada").click();
   await sendReplies(page, "We come at 5.");
   await restoreNetwork(page, server);
   await expect(page.getByText("Luis Ortega already replied: We come at 3.")).toBeVisible();
 });
 
-test("uncached photo shows a placeholder and loads on reconnect", async ({ page, server, desk }) => {
+test("uncached photo shows a placeholder and loads on reconnect", async ({ page, server, db }) => {
   const sink = await makePhoto(page);
-  const { id } = desk.startChat("Ada", "Hello?");
+  const { id } = db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   await chatRow(page, "Ada").click();
   await chooseFiles(page, sink);
@@ -145,45 +145,45 @@ test("uncached photo shows a placeholder and loads on reconnect", async ({ page,
   await expect(page.getByRole("img", { name: "Your photo" })).toBeVisible();
 });
 
-test("caches the 50 latest open chats and refetches only changed ones", async ({ page, server, desk }) => {
+test("caches the 50 latest open chats and refetches only changed ones", async ({ page, server, db }) => {
   const ids = Array.from(
     { length: 52 },
-    (_, age) => desk.startChat(`Name ${age}.`, `Words ${age}`, { minutesAgo: age }).id,
+    (_, age) => db.startChat(`Name ${age}.`, `Words ${age}`, { minutesAgo: age }).id,
   );
-  desk.update(ids[0] ?? "", { status: "closed" });
+  db.update(ids[0] ?? "", { status: "closed" });
   await primeCache(page, server, "Words 50");
   expect(await dumpStorage(page)).not.toMatch(/Name (0|51)\./);
-  desk.addVisitorMessage(ids[1] ?? "", "More");
+  db.addVisitorMessage(ids[1] ?? "", "More");
   await expect.poll(() => dumpStorage(page)).toContain('"body":"More","created_at"');
   expect(server.requests.filter((request) => request.includes("/messages"))).toHaveLength(51);
 });
 
-test("regular browser tab doesn't cache chats", async ({ page, server, desk }) => {
-  await openChat(page, server, desk.startChat("Ada", "Hello?").id);
+test("regular browser tab doesn't cache chats", async ({ page, server, db }) => {
+  await openChat(page, server, db.startChat("Ada", "Hello?").id);
   await sendReplies(page, "Yes");
   await expect(page.getByRole("log")).toContainText("Sent");
   await expect.poll(() => dumpStorage(page)).not.toMatch(/Ada|Hello|Dana/);
 });
 
 const PURGE_TRIGGERS: Record<string, (page: Page, server: FakeAdmin, id: string) => Promise<unknown>> = {
-  "when the chat is deleted": async (_, { desk }, id) => {
-    desk.conversations.delete(id);
-    desk.live.broadcast({ type: "deleted", conversation_id: id });
+  "when the chat is deleted": async (_, { db }, id) => {
+    db.conversations.delete(id);
+    db.live.broadcast({ type: "deleted", conversation_id: id });
   },
-  "when the session ends": async (_, { desk }) => {
-    desk.loggedIn = false;
-    desk.live.closeAll(4401);
+  "when the session ends": async (_, { db }) => {
+    db.loggedIn = false;
+    db.live.closeAll(4401);
   },
   "when the session ended while offline": async (page, server) => {
     server.crash();
     await page.reload();
     await expect(banner(page)).toBeVisible();
-    server.desk.loggedIn = false;
+    server.db.loggedIn = false;
     server.down = false;
     await expect(page.getByRole("heading", { name: "Log in to Deskbell" })).toBeVisible();
   },
-  "when another user is logged in": async (page, { desk }) => {
-    desk.me = { ...desk.me, id: randomUUID(), name: "Ben" };
+  "when another user is logged in": async (page, { db }) => {
+    db.me = { ...db.me, id: randomUUID(), name: "Ben" };
     // Otherwise the chat would be cached again for the new user.
     await page.context().route("**/api/v1/conversations?*", (route) => route.abort());
     await page.reload();
@@ -197,15 +197,15 @@ const PURGE_TRIGGERS: Record<string, (page: Page, server: FakeAdmin, id: string)
 };
 
 for (const [when, trigger] of Object.entries(PURGE_TRIGGERS))
-  test(`cache is purged ${when}`, async ({ page, server, desk }) => {
-    const { id } = desk.startChat("Ada", "Hello?");
+  test(`cache is purged ${when}`, async ({ page, server, db }) => {
+    const { id } = db.startChat("Ada", "Hello?");
     await primeCache(page, server, "Hello?");
     await trigger(page, server, id);
     await expect.poll(() => dumpStorage(page)).not.toMatch(/Ada|Hello/);
   });
 
-test("logout warns of unsent replies, fails offline, and clears storage", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("logout warns of unsent replies, fails offline, and clears storage", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   await page.context().route("**/messages", (route) => route.abort());
   await chatRow(page, "Ada").click();
@@ -225,11 +225,11 @@ test("logout warns of unsent replies, fails offline, and clears storage", async 
   await button(page, "Log out").click();
   await expect(page.getByRole("heading", { name: "Log in to Deskbell" })).toBeVisible();
   await expect.poll(() => dumpStorage(page)).toBe("[{},{}]");
-  expect(messageBodies(desk, id)).toEqual(["Hello?"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?"]);
 });
 
-test("offline logout shows an error when no replies are queued", async ({ page, server, desk }) => {
-  desk.startChat("Ada", "Hello?");
+test("offline logout shows an error when no replies are queued", async ({ page, server, db }) => {
+  db.startChat("Ada", "Hello?");
   await primeCache(page, server, "Hello?");
   server.crash();
   await logOut(page);

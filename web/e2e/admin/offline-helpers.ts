@@ -1,13 +1,13 @@
 /** Helpers for testing offline behavior. */
 import type { BrowserContext, Page } from "@playwright/test";
 import { SEND_LOCK } from "../../admin/src/live/state.ts";
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { send } from "./attachment-helpers.ts";
 import { expect } from "./fixtures.ts";
 import { replyBox } from "./live-chat-helpers.ts";
 
-export const messageBodies = (desk: Desk, id: string) => desk.messagesOf(id).map(({ body }) => body);
+export const messageBodies = (db: FakeDb, id: string) => db.messagesOf(id).map(({ body }) => body);
 
 export async function sendReplies(page: Page, ...texts: string[]): Promise<void> {
   for (const text of texts) {

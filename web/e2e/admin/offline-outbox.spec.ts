@@ -19,8 +19,8 @@ const CONFLICT_PROMPT = "Sam already replied: We come at 3.";
 
 test("offline replies queue, can be canceled, then send once in order and claim the chat", {
   tag: "@quick",
-}, async ({ page, server, desk, context }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+}, async ({ page, server, db, context }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await openChat(page, server, id);
   await context.setOffline(true);
   await sendReplies(page, "one");
@@ -33,51 +33,49 @@ test("offline replies queue, can be canceled, then send once in order and claim 
   await context.setOffline(false);
   await expect(page.getByRole("log")).toContainText("Sent");
   await expect(chatRow(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
-  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
-  expect(desk.find(id).assignee?.id).toBe(desk.me.id);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
+  expect(db.find(id).assignee?.id).toBe(db.me.id);
 });
 
-test("customer message holds queued replies; editing keeps their order", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Tuesday?");
+test("customer message holds queued replies; editing keeps their order", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Tuesday?");
   await openChat(page, server, id);
   server.crash();
   await sendBackdatedReplies(page, "Tuesday is fine", "It costs 90");
-  desk.addVisitorMessage(id, "Make that Friday");
+  db.addVisitorMessage(id, "Make that Friday");
   await restoreNetwork(page, server);
   await expect(page.getByText("Ada sent a new message: Make that Friday")).toBeVisible();
   await button(page, "Edit reply").click();
   await expect(replyBox(page)).toHaveValue("Tuesday is fine\n\nIt costs 90");
   await sendReplies(page, "Friday, for 90");
-  await expect
-    .poll(() => messageBodies(desk, id))
-    .toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Tuesday?", "Make that Friday", "Friday, for 90"]);
 });
 
 test("queued replies survive closing the app, and legacy entries send without a prompt", async ({
   page,
   server,
-  desk,
+  db,
   context,
 }) => {
-  const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
+  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
   await openChat(page, server, ada);
   server.crash();
   await sendBackdatedReplies(page, "one", "two", "three");
   const old = JSON.stringify({ clientId: SAM.id, conversationId: bob, body: "old", writtenAt: 1 });
   await page.evaluate(
     ([key = "", value = ""]) => localStorage.setItem(key, value),
-    [`deskbell:answer:${desk.me.id}:${SAM.id}`, old],
+    [`deskbell:answer:${db.me.id}:${SAM.id}`, old],
   );
   await page.close();
-  desk.addAgentReply(bob, "We come at 3.", SAM);
+  db.addAgentReply(bob, "We come at 3.", SAM);
   server.down = false;
   await (await context.newPage()).goto(`${server.url}/team`);
-  await expect.poll(() => messageBodies(desk, ada)).toEqual(["Hello?", "one", "two", "three"]);
-  await expect.poll(() => messageBodies(desk, bob)).toEqual(["Hi", "We come at 3.", "old"]);
+  await expect.poll(() => messageBodies(db, ada)).toEqual(["Hello?", "one", "two", "three"]);
+  await expect.poll(() => messageBodies(db, bob)).toEqual(["Hi", "We come at 3.", "old"]);
 });
 
-test("lost response causes no duplicate message or conflict prompt", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("lost response causes no duplicate message or conflict prompt", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await openChat(page, server, id);
   server.crash();
   await sendBackdatedReplies(page, "one");
@@ -87,18 +85,18 @@ test("lost response causes no duplicate message or conflict prompt", async ({ pa
   await page.route("**/messages", async (route) => {
     const response = await route.fetch();
     if (statuses.push(response.status()) > 1) return route.fulfill({ response });
-    desk.addAgentReply(id, "We come at 3.", SAM);
+    db.addAgentReply(id, "We come at 3.", SAM);
     await route.abort();
   });
   server.down = false;
   await page.goto(`${server.url}/team`);
   await expect.poll(() => dumpStorage(page)).not.toContain('"one');
   expect(statuses).toEqual([201, 201]);
-  expect(messageBodies(desk, id)).toEqual(["Hello?", "one", "We come at 3."]);
+  expect(messageBodies(db, id)).toEqual(["Hello?", "one", "We come at 3."]);
 });
 
-test("reply queued in two tabs is sent once", async ({ page, server, desk, context }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("reply queued in two tabs is sent once", async ({ page, server, db, context }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   const other = await context.newPage();
   for (const tab of [other, page]) await openChat(tab, server, id);
   server.crash();
@@ -107,11 +105,11 @@ test("reply queued in two tabs is sent once", async ({ page, server, desk, conte
   await expect(other.getByText("Waiting for connection")).toBeVisible({ timeout: 9_000 });
   await Promise.all([page, other].map((tab) => restoreNetwork(tab, server)));
   for (const tab of [page, other]) await expect(tab.getByRole("log")).toContainText("Sent");
-  expect(messageBodies(desk, id)).toEqual(["Hello?", "one"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?", "one"]);
 });
 
-test("teammate's reply holds only that chat's queue, even after a reload", async ({ page, server, desk }) => {
-  const [ada, bob] = [desk.startChat("Ada", "Hello?").id, desk.startChat("Bob", "Hi").id];
+test("teammate's reply holds only that chat's queue, even after a reload", async ({ page, server, db }) => {
+  const [ada, bob] = [db.startChat("Ada", "Hello?").id, db.startChat("Bob", "Hi").id];
   const toasts = waitForToastChunk(page);
   await openChat(page, server, ada);
   await chatRow(page, "Bob").click();
@@ -124,9 +122,9 @@ test("teammate's reply holds only that chat's queue, even after a reload", async
   await sendBackdatedReplies(page, "We come at 5.", "Is that fine?");
   await chatRow(page, "Bob").click();
   await expect(page.getByRole("log")).toContainText("Soon");
-  desk.addAgentReply(ada, "We come at 3.", SAM);
+  db.addAgentReply(ada, "We come at 3.", SAM);
   await restoreNetwork(page, server);
-  await expect.poll(() => messageBodies(desk, bob)).toEqual(["Hi", "Soon"]);
+  await expect.poll(() => messageBodies(db, bob)).toEqual(["Hi", "Soon"]);
   await expect(page.getByText("Sam already replied to Ada.").first()).toBeVisible();
   await button(page, "Review").click();
   await expect(page.getByText(CONFLICT_PROMPT)).toBeVisible();
@@ -134,13 +132,13 @@ test("teammate's reply holds only that chat's queue, even after a reload", async
   await expect(page.getByText(CONFLICT_PROMPT)).toBeVisible();
   await expect(page.getByText("On hold until you review the reply above")).toBeVisible();
   await expectAccessible(page);
-  expect(messageBodies(desk, ada)).toEqual(["Hello?", "We come at 3."]);
+  expect(messageBodies(db, ada)).toEqual(["Hello?", "We come at 3."]);
   await button(page, "Send mine too").click();
-  await expect.poll(() => messageBodies(desk, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
+  await expect.poll(() => messageBodies(db, ada).slice(2)).toEqual(["We come at 5.", "Is that fine?"]);
 });
 
-test("Edit reply restores text and files, and Discard reply deletes them", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("Edit reply restores text and files, and Discard reply deletes them", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await openChat(page, server, id);
   await chooseFiles(page, { ...PDF, name: "Old.pdf" });
   await expect(draftAttachments(page)).toHaveCount(1);
@@ -150,7 +148,7 @@ test("Edit reply restores text and files, and Discard reply deletes them", async
   await expect(draftAttachments(page)).toHaveCount(1);
   await sendBackdatedReplies(page, "We come at 5.");
   await replyBox(page).fill("And also");
-  desk.addLinkReply(id, "We come at 3.", "Sam");
+  db.addLinkReply(id, "We come at 3.", "Sam");
   await restoreNetwork(page, server);
   await button(page, "Discard reply").click();
   await button(page, "Edit reply").click();
@@ -160,38 +158,38 @@ test("Edit reply restores text and files, and Discard reply deletes them", async
   await expect(draftAttachments(page)).toHaveCount(1);
   await expect.poll(() => dumpStorage(page)).not.toMatch(/Old\.pdf|Never mind/);
   await sendReplies(page, "Here is the quote.");
-  await expect.poll(() => fileStates(desk, id)).toEqual(["document here"]);
-  expect(messageBodies(desk, id)).toEqual(["Hello?", "We come at 3.", "Here is the quote."]);
+  await expect.poll(() => fileStates(db, id)).toEqual(["document here"]);
+  expect(messageBodies(db, id)).toEqual(["Hello?", "We come at 3.", "Here is the quote."]);
 });
 
 for (const [actor, prompt] of [
   ["luis@harbor.example", "Luis Ortega closed this chat in the meantime."],
   ["system", "This chat was closed in the meantime."],
 ] as const)
-  test(`prompts before sending: ${prompt}`, async ({ page, server, desk }) => {
-    const { id } = desk.startChat("Ada", "Hello?");
+  test(`prompts before sending: ${prompt}`, async ({ page, server, db }) => {
+    const { id } = db.startChat("Ada", "Hello?");
     await openChat(page, server, id);
     await chooseFiles(page, PDF);
     await expect(draftAttachments(page)).toHaveCount(1);
     server.crash();
     await sendBackdatedReplies(page, "one", "two");
-    desk.recordActivity(id, { type: "change", actor, action: "conversation.close", detail: {} });
-    desk.update(id, { status: "closed" });
+    db.recordActivity(id, { type: "change", actor, action: "conversation.close", detail: {} });
+    db.update(id, { status: "closed" });
     await restoreNetwork(page, server);
     await expect(page.getByText(prompt)).toBeVisible();
     await button(page, "Send mine too").click();
-    await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "one", "two"]);
-    await expect.poll(() => fileStates(desk, id)).toEqual(["document here"]);
+    await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
+    await expect.poll(() => fileStates(db, id)).toEqual(["document here"]);
   });
 
 test("logout is blocked offline, and the login page mentions the unsent reply", async ({
   page,
   server,
-  desk,
+  db,
   context,
 }) => {
   const toasts = waitForToastChunk(page);
-  await openChat(page, server, desk.startChat("Ada", "Hello?").id);
+  await openChat(page, server, db.startChat("Ada", "Hello?").id);
   await page.route("**/messages", (route) => route.abort());
   await sendReplies(page, "one");
   await page.getByRole("button", { name: /Available: more/ }).click();
@@ -206,18 +204,18 @@ test("logout is blocked offline, and the login page mentions the unsent reply", 
   await expect(page.getByText("This device has an unsent reply.")).toBeVisible();
 });
 
-test("reply to an already closed chat sends without a prompt", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
-  desk.update(id, { status: "closed" });
+test("reply to an already closed chat sends without a prompt", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
+  db.update(id, { status: "closed" });
   await openChat(page, server, id);
   server.crash();
   await sendBackdatedReplies(page, "One more thing");
   await restoreNetwork(page, server);
-  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "One more thing"]);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "One more thing"]);
 });
 
-test("rejected reply shows an error and doesn't block later replies", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "Hello?");
+test("rejected reply shows an error and doesn't block later replies", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "Hello?");
   await openChat(page, server, id);
   server.crash();
   await sendBackdatedReplies(page, "long", "short");
@@ -232,5 +230,5 @@ test("rejected reply shows an error and doesn't block later replies", async ({ p
   await restoreNetwork(page, server);
   await expect(page.getByText("Not sent: Must have 1 to 4000 characters.")).toBeVisible();
   await expect(chatRow(page, "Ada")).toContainText("Not sent");
-  await expect.poll(() => messageBodies(desk, id)).toEqual(["Hello?", "short"]);
+  await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "short"]);
 });

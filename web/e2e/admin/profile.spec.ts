@@ -7,7 +7,7 @@ import { clickCopy, expectNoXss } from "./page-helpers.ts";
 test("name change shows up in the user menu and can be undone", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
@@ -21,12 +21,12 @@ test("name change shows up in the user menu and can be undone", { tag: "@quick" 
   await name.fill(XSS_PAYLOADS[1]);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: `${XSS_PAYLOADS[1]}, Available: more` })).toBeVisible();
-  expect(desk.me.name).toBe(XSS_PAYLOADS[1]);
+  expect(db.me.name).toBe(XSS_PAYLOADS[1]);
   await expectNoXss(page);
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(name).toHaveValue("Dana Whitfield");
-  expect(desk.me.name).toBe("Dana Whitfield");
+  expect(db.me.name).toBe("Dana Whitfield");
 });
 
 test("theme follows the device until the user picks one, which persists", async ({ page, server }) => {
@@ -44,7 +44,7 @@ test("theme follows the device until the user picks one, which persists", async 
   await expect.poll(background).toBe(light);
 });
 
-test("password change requires the current password and a new login", async ({ page, server, desk }) => {
+test("password change requires the current password and a new login", async ({ page, server, db }) => {
   await page.goto(`${server.url}/profile`);
   await page.getByLabel("Your name").fill("Not meant to be saved");
   await page.getByRole("button", { name: "Change password" }).click();
@@ -53,16 +53,16 @@ test("password change requires the current password and a new login", async ({ p
   await page.getByLabel("New password", { exact: true }).fill("a longer password");
   await page.keyboard.press("Enter");
   await expect(current).toHaveAccessibleDescription(/Is not your password\./);
-  await current.fill(desk.password);
+  await current.fill(db.password);
   await page.keyboard.press("Enter");
   await expect(page).toHaveURL(/\/login/);
   await expect(page.getByText("Password changed")).toBeVisible();
-  expect(desk.password).toBe("a longer password");
-  expect(desk.me.name).toBe("Dana Whitfield");
+  expect(db.password).toBe("a longer password");
+  expect(db.me.name).toBe("Dana Whitfield");
 });
 
-test("single session can be logged out", async ({ page, server, desk }) => {
-  const { sessions } = orgOf(desk);
+test("single session can be logged out", async ({ page, server, db }) => {
+  const { sessions } = orgOf(db);
   await page.goto(`${server.url}/profile`);
   const rows = page.getByRole("region", { name: "Active sessions" }).getByRole("listitem");
   await expect(rows).toHaveCount(sessions.length);
@@ -74,7 +74,7 @@ test("single session can be logged out", async ({ page, server, desk }) => {
   await expect(rows.filter({ hasText: "This browser" })).toHaveCount(1);
 });
 
-test("2FA setup verifies a code and shows recovery codes once", async ({ page, server, desk, context }) => {
+test("2FA setup verifies a code and shows recovery codes once", async ({ page, server, db, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto(`${server.url}/profile`);
   await page.getByRole("button", { name: "Set up" }).click();
@@ -100,16 +100,16 @@ test("2FA setup verifies a code and shows recovery codes once", async ({ page, s
   await page.emulateMedia({ media: "screen" });
   await dialog.getByRole("button", { name: "I've saved my codes" }).click();
   await expect(dialog).toBeHidden();
-  expect(desk.me.totp).toBe(true);
+  expect(db.me.totp).toBe(true);
 
   await page.getByRole("button", { name: "Turn off" }).click();
   await dialog.getByLabel("Your password", { exact: true }).fill("wrong");
   await page.keyboard.press("Enter");
   await expect(dialog.getByText("Is not your password.")).toBeVisible();
-  await dialog.getByLabel("Your password", { exact: true }).fill(desk.password);
+  await dialog.getByLabel("Your password", { exact: true }).fill(db.password);
   await page.keyboard.press("Enter");
   await expect(page.getByRole("button", { name: "Set up" })).toBeVisible();
-  expect(desk.me.totp).toBe(false);
+  expect(db.me.totp).toBe(false);
 });
 
 /** Adds a passkey authenticator that approves every request. */
@@ -139,7 +139,7 @@ for (const [how, prepare] of [
     },
   ],
 ] as const)
-  test(`passkey can be added, used to log in, and removed ${how}`, async ({ page, server, desk }) => {
+  test(`passkey can be added, used to log in, and removed ${how}`, async ({ page, server, db }) => {
     await page.addInitScript(prepare);
     await addVirtualAuthenticator(page);
     // Passkeys require a hostname, not an IP address.
@@ -153,31 +153,31 @@ for (const [how, prepare] of [
     await password.fill("wrong");
     await page.keyboard.press("Enter");
     await expect(password).toHaveAccessibleDescription(/Is not your password\./);
-    await password.fill(desk.password);
+    await password.fill(db.password);
     await page.keyboard.press("Enter");
     await expect(page.getByRole("listitem").filter({ hasText: "Work laptop" })).toContainText("never used");
     await expect(dialog).toBeHidden();
 
-    desk.loggedIn = false;
+    db.loggedIn = false;
     await page.goto(`${url}/login`);
     await page.getByRole("button", { name: "Log in with a passkey" }).click();
     await expect(page).toHaveURL(/\/inbox/);
-    expect(orgOf(desk).passkeys[0]?.last_used_at).not.toBeNull();
+    expect(orgOf(db).passkeys[0]?.last_used_at).not.toBeNull();
 
     await page.goto(`${url}/profile`);
     await page.getByRole("button", { name: "Remove passkey Work laptop" }).click();
     await page.getByRole("dialog", { name: "Remove" }).getByRole("button", { name: "Remove" }).click();
     await expect(page.getByText("Work laptop")).toHaveCount(0);
-    expect(orgOf(desk).passkeys).toEqual([]);
+    expect(orgOf(db).passkeys).toEqual([]);
   });
 
-test("declined or duplicate passkey isn't added", async ({ page, server, desk }) => {
+test("declined or duplicate passkey isn't added", async ({ page, server, db }) => {
   await addVirtualAuthenticator(page);
   await page.goto(`${server.url.replace("127.0.0.1", "localhost")}/profile`);
   const dialog = page.getByRole("dialog", { name: "Add a passkey" });
   const password = dialog.getByLabel("Your password", { exact: true });
   await page.getByRole("button", { name: "Add a passkey" }).click();
-  await password.fill(desk.password);
+  await password.fill(db.password);
   await page.evaluate(() => {
     const { credentials } = navigator;
     const create = credentials.create.bind(credentials);
@@ -191,17 +191,17 @@ test("declined or duplicate passkey isn't added", async ({ page, server, desk })
   await dialog.getByRole("button", { name: "Continue" }).click();
   await expect(dialog).toBeHidden();
   await page.getByRole("button", { name: "Add a passkey" }).click();
-  await password.fill(desk.password);
+  await password.fill(db.password);
   await dialog.getByRole("button", { name: "Continue" }).click();
   await expect(dialog.getByText("already has a passkey for this account")).toBeVisible();
-  expect(orgOf(desk).passkeys).toHaveLength(1);
+  expect(orgOf(db).passkeys).toHaveLength(1);
 });
 
-test("logging out everywhere ends this session too", async ({ page, server, desk }) => {
+test("logging out everywhere ends this session too", async ({ page, server, db }) => {
   await page.goto(`${server.url}/profile`);
   await expect(page.getByText(/^This browser/)).toBeVisible();
   await page.getByRole("button", { name: "Log out everywhere" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Log out everywhere" }).click();
   await expect(page).toHaveURL(/\/login/);
-  expect(desk.loggedIn).toBe(false);
+  expect(db.loggedIn).toBe(false);
 });

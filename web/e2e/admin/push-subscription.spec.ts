@@ -11,9 +11,9 @@ import { ANDROID, buildPushPayload, emulateInstalledApp, enablePush, linkNumber 
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
 test.use({ launchOptions: FULL_BROWSER, serviceWorkers: "allow", ...ANDROID });
-test.beforeEach(async ({ context, desk }) => {
+test.beforeEach(async ({ context, db }) => {
   await emulateInstalledApp(context);
-  linkNumber(desk);
+  linkNumber(db);
 });
 
 const returnToApp = (page: Page) =>
@@ -29,7 +29,7 @@ async function syncSubscription(page: Page): Promise<void> {
 test("texts are delayed only after the user confirms hearing the test push", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await enablePush(page, server);
   await button(page, "Test this phone in 5 seconds").click();
@@ -39,7 +39,7 @@ test("texts are delayed only after the user confirms hearing the test push", { t
   await button(page, "No").click();
   await expect(page.getByText("Make sure your phone isn't muted")).toBeVisible();
   await expectAccessible(page);
-  expect(pushStateOf(desk).textAfterS).toBe(0);
+  expect(pushStateOf(db).textAfterS).toBe(0);
 
   await button(page, "Test again").click();
   await expect(page.getByText("Lock your phone now")).toBeVisible();
@@ -48,7 +48,7 @@ test("texts are delayed only after the user confirms hearing the test push", { t
   await button(page, "Yes, I heard it").click();
   await expect(page.getByLabel("Text me if I haven't opened the chat")).toHaveValue("60");
   await page.getByLabel("Text me if I haven't opened the chat").selectOption("After 2 minutes");
-  await expect.poll(() => pushStateOf(desk).textAfterS).toBe(120);
+  await expect.poll(() => pushStateOf(db).textAfterS).toBe(120);
   await expect(button(page, "Dismiss")).toBeVisible();
   await expectAccessible(page);
 });
@@ -63,8 +63,8 @@ test("undelivered test push shows next steps", async ({ page, server }) => {
   await expect(button(page, "Test again")).toBeVisible();
 });
 
-test("re-registers after a lost subscription, key change, or new login", async ({ page, server, desk }) => {
-  const pushState = pushStateOf(desk);
+test("re-registers after a lost subscription, key change, or new login", async ({ page, server, db }) => {
+  const pushState = pushStateOf(db);
   const registeredEndpoints = () =>
     pushState.subscriptions.map(({ endpoint }) => String(endpoint).at(-1)).join();
   await enablePush(page, server);
@@ -76,13 +76,13 @@ test("re-registers after a lost subscription, key change, or new login", async (
   await expect.poll(registeredEndpoints).toBe("1,2,3");
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
   pushState.devices = [];
-  for (const session of orgOf(desk).sessions) session.id = randomUUID();
+  for (const session of orgOf(db).sessions) session.id = randomUUID();
   await page.goto(server.url);
   await expect.poll(registeredEndpoints).toBe("1,2,3,3");
 });
 
-test("device removed locally or remotely isn't re-registered", async ({ page, server, desk }) => {
-  const pushState = pushStateOf(desk);
+test("device removed locally or remotely isn't re-registered", async ({ page, server, db }) => {
+  const pushState = pushStateOf(db);
   await enablePush(page, server);
   await button(page, "Remove Android phone").click();
   await syncSubscription(page);
@@ -97,27 +97,27 @@ test("device removed locally or remotely isn't re-registered", async ({ page, se
   expect(pushState.devices).toEqual([]);
 });
 
-test("another user on the same device isn't subscribed automatically", async ({ page, server, desk }) => {
+test("another user on the same device isn't subscribed automatically", async ({ page, server, db }) => {
   await enablePush(page, server);
-  pushStateOf(desk).devices = [];
-  for (const session of orgOf(desk).sessions) session.id = randomUUID();
-  desk.me = { ...desk.me, ...desk.teammate };
+  pushStateOf(db).devices = [];
+  for (const session of orgOf(db).sessions) session.id = randomUUID();
+  db.me = { ...db.me, ...db.teammate };
   await page.reload();
   await syncSubscription(page);
-  expect(pushStateOf(desk).devices).toEqual([]);
+  expect(pushStateOf(db).devices).toEqual([]);
   await expect(button(page, "Turn off")).toHaveCount(0);
 });
 
-test("denied permission unregisters the device and shows the fix", async ({ page, server, desk }) => {
+test("denied permission unregisters the device and shows the fix", async ({ page, server, db }) => {
   await enablePush(page, server);
   await page.evaluate(() => Object.defineProperty(Notification, "permission", { value: "denied" }));
   await returnToApp(page);
   await expect(page.getByText("App info > Notifications")).toBeVisible();
-  await expect.poll(() => pushStateOf(desk).devices).toEqual([]);
+  await expect.poll(() => pushStateOf(db).devices).toEqual([]);
 });
 
-test("setup promises no notifications while they're off for the business", async ({ page, server, desk }) => {
-  orgOf(desk).settings = { ...orgOf(desk).settings, enabled: false };
+test("setup promises no notifications while they're off for the business", async ({ page, server, db }) => {
+  orgOf(db).settings = { ...orgOf(db).settings, enabled: false };
   await page.goto(`${server.url}/phone`);
   await expect(page.getByText("Texts and push notifications are off for your business")).toBeVisible();
   await expect(page.getByRole("main")).not.toContainText(
@@ -125,10 +125,10 @@ test("setup promises no notifications while they're off for the business", async
   );
 });
 
-test("devices show as inactive while business notifications are off", async ({ page, server, desk }) => {
+test("devices show as inactive while business notifications are off", async ({ page, server, db }) => {
   await enablePush(page, server);
   await expect(page.getByText("Push notifications go to all of these devices.")).toBeVisible();
-  orgOf(desk).settings = { ...orgOf(desk).settings, enabled: false };
+  orgOf(db).settings = { ...orgOf(db).settings, enabled: false };
   await page.reload();
   await expect(page.getByRole("heading", { name: "Push notifications aren't active" })).toBeVisible();
   await expect(page.getByText("None of your devices are getting push notifications.")).toBeVisible();
@@ -140,9 +140,9 @@ for (const [name, userAgent] of [
 ] as const)
   test.describe(() => {
     test.use({ userAgent, isMobile: name === "phone", hasTouch: name === "phone" });
-    test(`inbox warns when the push service rejects this ${name}`, async ({ page, server, desk }) => {
+    test(`inbox warns when the push service rejects this ${name}`, async ({ page, server, db }) => {
       await enablePush(page, server);
-      for (const device of pushStateOf(desk).devices) device.failing_since = new Date().toISOString();
+      for (const device of pushStateOf(db).devices) device.failing_since = new Date().toISOString();
       await page.goto(`${server.url}/inbox`);
       await expect(page.getByText(`Push notifications aren't reaching this ${name}`).first()).toBeVisible();
     });

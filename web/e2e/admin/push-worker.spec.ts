@@ -38,8 +38,8 @@ async function extendWorkerTimeouts(page: Page): Promise<void> {
 
 test("each push is shown, replaces the chat's previous notification, and is acknowledged", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "My sink leaks");
+}, async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "My sink leaks");
   await page.goto(server.url);
   await pushNewChat(page, server, id);
   const notification = { title: "Ada", tag: `chat-${id}` };
@@ -47,7 +47,7 @@ test("each push is shown, replaces the chat's previous notification, and is ackn
     { ...notification, renotify: true, buttons: ["Claim", "Reply"] },
   ]);
   await expect
-    .poll(() => pushStateOf(desk).shown)
+    .poll(() => pushStateOf(db).shown)
     .toEqual([{ delivery: expect.any(String), device: expect.any(String) }]);
   await deliverPush(page, buildPushPayload(server, id, "chat_taken", "Sam has it"));
   await expect
@@ -58,7 +58,7 @@ test("each push is shown, replaces the chat's previous notification, and is ackn
   await expect.poll(() => bodies(page)).toContain("Tap to open Deskbell.");
 });
 
-test("pushes that arrive while a page lists notifications stay tappable", async ({ page, server, desk }) => {
+test("pushes that arrive while a page lists notifications stay tappable", async ({ page, server, db }) => {
   await page.goto(server.url);
   await page.evaluate(async (lock) => {
     const registration = await navigator.serviceWorker.ready;
@@ -68,27 +68,27 @@ test("pushes that arrive while a page lists notifications stay tappable", async 
   }, NOTIFICATION_LOCK);
   for (let count = 1; count <= 8; count += 1) {
     await deliverPush(page, buildPushPayload(server, crypto.randomUUID()));
-    await expect.poll(() => pushStateOf(desk).shown).toHaveLength(count);
+    await expect.poll(() => pushStateOf(db).shown).toHaveLength(count);
   }
   expect(await getShownNotifications(page)).toHaveLength(8);
 });
 
-test("push is shown even if a page never releases the notification lock", async ({ page, server, desk }) => {
+test("push is shown even if a page never releases the notification lock", async ({ page, server, db }) => {
   await page.goto(server.url);
   await page.evaluate(
     (lock) => void navigator.locks.request(lock, () => new Promise(() => {})),
     NOTIFICATION_LOCK,
   );
   await deliverPush(page, buildPushPayload(server, crypto.randomUUID()));
-  await expect.poll(() => pushStateOf(desk).shown).toHaveLength(1);
+  await expect.poll(() => pushStateOf(db).shown).toHaveLength(1);
 });
 
 test("tap opens the chat without a reload, Reply focuses the field, and drafts survive", async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const [ada, ben] = [desk.startChat("Ada", "My sink leaks").id, desk.startChat("Ben", "Hello").id];
+  const [ada, ben] = [db.startChat("Ada", "My sink leaks").id, db.startChat("Ben", "Hello").id];
   const loaded = page.waitForResponse(/\/notify-.*js/);
   await page.goto(`${server.url}/inbox/${ben}`);
   await replyBox(page).fill("Half a thou");
@@ -109,23 +109,23 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   ).toHaveLength(1);
 });
 
-test("tap while logged out opens the chat after login", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "My sink leaks");
-  desk.loggedIn = false;
+test("tap while logged out opens the chat after login", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "My sink leaks");
+  db.loggedIn = false;
   await page.goto(`${server.url}/login`);
   await getServiceWorker(page);
   await page.reload();
   await pushNewChat(page, server, id);
   await tapNotification(page, `chat-${id}`);
   await expect(page).toHaveURL(/next=/);
-  await page.getByLabel("Email").fill(desk.me.email);
-  await page.getByLabel("Password").fill(desk.password);
+  await page.getByLabel("Email").fill(db.me.email);
+  await page.getByLabel("Password").fill(db.password);
   await button(page, "Log in").click();
   await expect(chatPane(page).locator("h1")).toHaveText("Ada");
 });
 
-test("Claim reports the assignee and offers a retry when offline", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "My sink leaks");
+test("Claim reports the assignee and offers a retry when offline", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "My sink leaks");
   await page.goto(`${server.url}/team`);
   await pushNewChat(page, server, id);
   server.down = true;
@@ -136,43 +136,43 @@ test("Claim reports the assignee and offers a retry when offline", async ({ page
   server.down = false;
   await tapNotification(page, `chat-${id}`);
   await expect.poll(() => bodies(page)).toEqual(["You claimed this chat."]);
-  expect(desk.find(id).assignee?.id).toBe(desk.me.id);
-  desk.update(id, { assignee: desk.teammate });
+  expect(db.find(id).assignee?.id).toBe(db.me.id);
+  db.update(id, { assignee: db.teammate });
   await pushNewChat(page, server, id);
   await tapNotification(page, `chat-${id}`, "take");
   await expect.poll(() => bodies(page)).toEqual(["Luis Ortega has already claimed this chat."]);
   await expect(page).toHaveURL(/\/team$/);
 });
 
-test("open page notifies through the worker, and the push replaces it", async ({ page, server, desk }) => {
+test("open page notifies through the worker, and the push replaces it", async ({ page, server, db }) => {
   await page.goto(server.url);
   await getServiceWorker(page);
-  await expect.poll(() => desk.live.connections).toBe(1);
-  const { id } = desk.startChat("Ada", "Hello?");
+  await expect.poll(() => db.live.connections).toBe(1);
+  const { id } = db.startChat("Ada", "Hello?");
   await expect.poll(() => getShownNotifications(page)).toMatchObject([{ body: "Hello?", tag: `chat-${id}` }]);
   await pushNewChat(page, server, id);
 });
 
-test("seen frame is resent on open, tap, tab focus, and reconnect", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Ada", "My sink leaks");
-  desk.markSeenByAgent(id, 1);
+test("seen frame is resent on open, tap, tab focus, and reconnect", async ({ page, server, db }) => {
+  const { id } = db.startChat("Ada", "My sink leaks");
+  db.markSeenByAgent(id, 1);
   const expectSeenFrame = async () => {
-    await expect.poll(() => desk.live.received).toContainEqual({ type: "seen", conversation_id: id, seq: 1 });
-    desk.live.received = [];
+    await expect.poll(() => db.live.received).toContainEqual({ type: "seen", conversation_id: id, seq: 1 });
+    db.live.received = [];
   };
   await page.goto(`${server.url}/inbox/${id}`);
   await expectSeenFrame();
   await pushNewChat(page, server, id);
-  desk.live.received = [];
+  db.live.received = [];
   await tapNotification(page, `chat-${id}`);
   await expectSeenFrame();
   await page.evaluate(() => document.dispatchEvent(new Event("visibilitychange")));
   await expectSeenFrame();
-  desk.live.terminateAll();
+  db.live.terminateAll();
   await expectSeenFrame();
 });
 
-test("changed subscription is uploaded only for a registered device", async ({ page, server, desk }) => {
+test("changed subscription is uploaded only for a registered device", async ({ page, server, db }) => {
   await page.goto(server.url);
   const worker = await getServiceWorker(page);
   const fresh = { endpoint: "https://fcm.googleapis.com/fcm/send/new", keys: { p256dh: "p", auth: "a" } };
@@ -187,8 +187,8 @@ test("changed subscription is uploaded only for a registered device", async ({ p
       await done;
     }, fresh);
   await change();
-  expect(pushStateOf(desk).subscriptions).toEqual([]);
-  pushStateOf(desk).addDevice("Android phone", { current: true });
+  expect(pushStateOf(db).subscriptions).toEqual([]);
+  pushStateOf(db).addDevice("Android phone", { current: true });
   await change();
-  expect(pushStateOf(desk).subscriptions).toEqual([fresh]);
+  expect(pushStateOf(db).subscriptions).toEqual([fresh]);
 });

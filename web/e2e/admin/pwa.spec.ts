@@ -56,8 +56,8 @@ test("app opens offline with an error and recovers when the server returns", { t
 test.describe("without a service worker (plain HTTP)", () => {
   test.use({ serviceWorkers: "block" });
 
-  test("page that fails to load shows an error and recovers", async ({ page, server, desk }) => {
-    desk.startChat("Maria", "Hello?");
+  test("page that fails to load shows an error and recovers", async ({ page, server, db }) => {
+    db.startChat("Maria", "Hello?");
     await page.goto(server.url);
     const row = page.getByRole("link", { name: "Maria" });
     await expect(row).toBeVisible();
@@ -69,8 +69,8 @@ test.describe("without a service worker (plain HTTP)", () => {
     await expect(page.getByRole("log")).toContainText("Hello?");
   });
 
-  test("error toasts appear while the server is down", async ({ page, server, desk }) => {
-    const { id } = desk.startChat("Maria", "Hello?");
+  test("error toasts appear while the server is down", async ({ page, server, db }) => {
+    const { id } = db.startChat("Maria", "Hello?");
     const loaded = page.waitForResponse(/toast-list.*js/);
     await page.goto(`${server.url}/inbox/${id}`);
     await (await loaded).finished();
@@ -80,8 +80,8 @@ test.describe("without a service worker (plain HTTP)", () => {
     await expect(toasts).toContainText("Couldn't claim the chat");
   });
 
-  test("missing chunk doesn't break the rest of the page", async ({ page, server, desk }) => {
-    const { id } = desk.startChat("Maria", "Hello?");
+  test("missing chunk doesn't break the rest of the page", async ({ page, server, db }) => {
+    const { id } = db.startChat("Maria", "Hello?");
     await page.route(/toast-list|menu-popup/, (route) => route.abort());
     await page.goto(`${server.url}/inbox/${id}`);
     await page.getByRole("button", { name: "More", exact: true }).click();

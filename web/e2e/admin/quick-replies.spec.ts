@@ -4,9 +4,9 @@ import { expectAccessibleEverywhere } from "./page-helpers.ts";
 test("quick replies can be added, edited, reordered, removed, and restored", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const titles = () => desk.quickReplies.replies.map(({ title }) => title);
+  const titles = () => db.quickReplies.replies.map(({ title }) => title);
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Add quick reply" }).click();
   const dialog = page.getByRole("dialog", { name: "Add quick reply" });
@@ -21,7 +21,7 @@ test("quick replies can be added, edited, reordered, removed, and restored", { t
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog).toBeHidden();
   await expect.poll(titles).toHaveLength(5);
-  expect(desk.quickReplies.replies[4]).toMatchObject({ title: "Closed today" });
+  expect(db.quickReplies.replies[4]).toMatchObject({ title: "Closed today" });
 
   await page.getByRole("button", { name: "Edit On my way" }).click();
   const edit = page.getByRole("dialog", { name: "Edit quick reply" });
@@ -42,7 +42,7 @@ test("quick replies can be added, edited, reordered, removed, and restored", { t
   await expect.poll(() => titles()[0]).toBe("Closed today");
 });
 
-test("name placeholder is inserted at the cursor", async ({ page, server, desk }) => {
+test("name placeholder is inserted at the cursor", async ({ page, server, db }) => {
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Edit On my way" }).click();
   const text = page.getByRole("dialog").getByLabel("Message");
@@ -51,11 +51,11 @@ test("name placeholder is inserted at the cursor", async ({ page, server, desk }
   await page.getByRole("button", { name: "Insert {name}" }).click();
   await page.keyboard.type(", we are coming");
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => desk.quickReplies.replies[0]?.body).toBe("Hello {name}, we are coming!");
+  await expect.poll(() => db.quickReplies.replies[0]?.body).toBe("Hello {name}, we are coming!");
 });
 
-test("empty state appears when there are no quick replies", async ({ page, server, desk }) => {
-  desk.quickReplies.replies = [];
+test("empty state appears when there are no quick replies", async ({ page, server, db }) => {
+  db.quickReplies.replies = [];
   await page.goto(`${server.url}/replies`);
   await expect(page.getByRole("heading", { name: "No quick replies" })).toBeVisible();
   await expectAccessibleEverywhere(page);
@@ -73,13 +73,13 @@ test("new quick reply scrolls into view on mobile", async ({ page, server }) => 
   await expect(page.getByText("A visit costs $80.")).toBeInViewport({ ratio: 1 });
 });
 
-test("conflict dialog is accessible, and closing it returns to the edit", async ({ page, server, desk }) => {
+test("conflict dialog is accessible, and closing it returns to the edit", async ({ page, server, db }) => {
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Edit On my way" }).click();
   const message = page.getByRole("textbox", { name: "Message" });
   await message.fill("Mine");
-  const replies = desk.quickReplies.replies.map((reply) => ({ ...reply, body: "Theirs" }));
-  desk.quickReplies = { version: 9, replies };
+  const replies = db.quickReplies.replies.map((reply) => ({ ...reply, body: "Theirs" }));
+  db.quickReplies = { version: 9, replies };
   await page.getByRole("button", { name: "Save" }).click();
   const dialog = page.getByRole("dialog", { name: "Conflicting changes" });
   await expect(dialog).toBeVisible();

@@ -7,7 +7,7 @@ import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
 test("empty state prompts for a number, which is validated while typing", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
+}, async ({ page, server, db }) => {
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("No one gets texts yet. Add your mobile number.")).toBeVisible();
   await page.getByRole("button", { name: "Add your number" }).click();
@@ -39,7 +39,7 @@ test("empty state prompts for a number, which is validated while typing", {
   await expect(row).toContainText("Dana, owner");
   await expect(row).not.toContainText("Not confirmed");
   await expect(row).toContainText("New, Urgent, Replies, Unanswered");
-  expect(noticesOf(desk).recipients).toMatchObject([
+  expect(noticesOf(db).recipients).toMatchObject([
     {
       phone: "+442071838750",
       role: "owner",
@@ -50,8 +50,8 @@ test("empty state prompts for a number, which is validated while typing", {
   await expect(page.getByText("1 person is texted when a customer starts a chat")).toBeVisible();
 });
 
-test("duplicate number shows a field error", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("duplicate number shows a field error", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "Add a phone number" }).click();
   const dialog = page.getByRole("dialog");
@@ -60,11 +60,11 @@ test("duplicate number shows a field error", async ({ page, server, desk }) => {
   await dialog.getByRole("button", { name: "Add" }).click();
   await expect(dialog.getByLabel("Mobile number")).toHaveAttribute("aria-invalid", "true");
   await expect(dialog.getByText("Belongs to another recipient.")).toBeVisible();
-  expect(noticesOf(desk).recipients).toHaveLength(3);
+  expect(noticesOf(db).recipients).toHaveLength(3);
 });
 
-test("recipients can be opted back in and confirmed", async ({ page, server, desk }) => {
-  const { old, luis } = noticesOf(desk).seed();
+test("recipients can be opted back in and confirmed", async ({ page, server, db }) => {
+  const { old, luis } = noticesOf(db).seed();
   luis.verified = false;
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("1 person is texted")).toBeVisible();
@@ -77,10 +77,10 @@ test("recipients can be opted back in and confirmed", async ({ page, server, des
   await expect(page.getByText("2 people are texted")).toBeVisible();
 });
 
-test("recipient with failing texts is flagged and links to the log", async ({ page, server, desk }) => {
-  const { luis } = noticesOf(desk).seed();
+test("recipient with failing texts is flagged and links to the log", async ({ page, server, db }) => {
+  const { luis } = noticesOf(db).seed();
   luis.texts_fail = true;
-  orgOf(desk).settings.country = "US";
+  orgOf(db).settings.country = "US";
   await page.goto(`${server.url}/notifications`);
   const row = page
     .getByRole("list", { name: "Recipients" })
@@ -93,8 +93,8 @@ test("recipient with failing texts is flagged and links to the log", async ({ pa
   await expect(page.getByLabel("Sent to")).toHaveValue(luis.id);
 });
 
-test("limits link scrolls to the limits without scrolling the document", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("limits link scrolls to the limits without scrolling the document", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications/usage?text#limits`);
   await expect(page.getByLabel("Team texts per day")).toBeInViewport();
   expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBeLessThanOrEqual(
@@ -102,8 +102,8 @@ test("limits link scrolls to the limits without scrolling the document", async (
   );
 });
 
-test("recipient can have custom quiet hours", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("recipient can have custom quiet hours", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
   await page.getByRole("menuitem", { name: "Edit" }).click();
@@ -121,7 +121,7 @@ test("recipient can have custom quiet hours", async ({ page, server, desk }) => 
     .getByRole("listitem")
     .filter({ hasText: "Luis Ortega" });
   await expect(row).toContainText("Quiet hours: 2:00 AM to 10:00 AM, every day, Europe/Berlin");
-  const quiet = noticesOf(desk).recipients[1]?.quiet_hours;
+  const quiet = noticesOf(db).recipients[1]?.quiet_hours;
   expect(quiet?.weekly.sunday).toEqual([{ from: "02:00", to: "10:00" }]);
 
   await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
@@ -132,11 +132,11 @@ test("recipient can have custom quiet hours", async ({ page, server, desk }) => 
   await expect(row).not.toContainText("Quiet hours:");
 });
 
-test("recipients can be reordered by keyboard, menu, and drag", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("recipients can be reordered by keyboard, menu, and drag", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
-  const order = () => noticesOf(desk).recipients.map(({ name }) => name.split(" ")[0]);
+  const order = () => noticesOf(db).recipients.map(({ name }) => name.split(" ")[0]);
   await expect(names).toHaveText(["Dana Whitfield", "Luis Ortega", "Workshop phone"]);
 
   await page.getByRole("button", { name: "Move Dana Whitfield" }).focus();
@@ -162,8 +162,8 @@ test("recipients can be reordered by keyboard, menu, and drag", async ({ page, s
   await expect.poll(order).toEqual(["Dana", "Luis", "Workshop"]);
 });
 
-test("order reverts when saving fails", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("order reverts when saving fails", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   await expect(page.getByText("Texts are working")).toBeVisible();
   const names = page.getByRole("list", { name: "Recipients" }).locator("bdi");
@@ -173,8 +173,8 @@ test("order reverts when saving fails", async ({ page, server, desk }) => {
   await expect(names).toHaveText(["Dana Whitfield", "Luis Ortega", "Workshop phone"]);
 });
 
-test("removing a recipient requires confirmation", async ({ page, server, desk }) => {
-  noticesOf(desk).seed();
+test("removing a recipient requires confirmation", async ({ page, server, db }) => {
+  noticesOf(db).seed();
   await page.goto(`${server.url}/notifications`);
   const remove = async () => {
     await page.getByRole("button", { name: "More actions for Luis Ortega" }).click();
@@ -184,14 +184,14 @@ test("removing a recipient requires confirmation", async ({ page, server, desk }
   const confirmation = page.getByRole("dialog", { name: "Remove Luis Ortega?" });
   await expect(confirmation).toContainText("stop working");
   await confirmation.getByRole("button", { name: "Cancel" }).click();
-  expect(noticesOf(desk).recipients).toHaveLength(3);
+  expect(noticesOf(db).recipients).toHaveLength(3);
   await remove();
   await confirmation.getByRole("button", { name: "Remove" }).click();
   await expect(page.getByRole("list", { name: "Recipients" })).not.toContainText("Luis Ortega");
-  expect(noticesOf(desk).recipients.map(({ name }) => name)).toEqual(["Dana Whitfield", "Workshop phone"]);
+  expect(noticesOf(db).recipients.map(({ name }) => name)).toEqual(["Dana Whitfield", "Workshop phone"]);
 });
 
-test("form needs only name, number, and consent, and links a teammate", async ({ page, server, desk }) => {
+test("form needs only name, number, and consent, and links a teammate", async ({ page, server, db }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto(`${server.url}/notifications`);
   await page.getByRole("button", { name: "Add your number" }).click();
@@ -203,11 +203,11 @@ test("form needs only name, number, and consent, and links a teammate", async ({
     await expect(element).toBeInViewport({ ratio: 1 });
   await add.click();
   await expect(page.getByText("only get test texts until you confirm their number").first()).toBeVisible();
-  expect(noticesOf(desk).recipients).toMatchObject([{ user_id: desk.teammate.id, verified: false }]);
+  expect(noticesOf(db).recipients).toMatchObject([{ user_id: db.teammate.id, verified: false }]);
 });
 
-test("new recipient scrolls into view on mobile", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("new recipient scrolls into view on mobile", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.addRecipient("Owner", "+14155550100", { role: "owner" });
   for (let index = 1; index < 9; index += 1) notices.addRecipient(`Van ${index}`, `+1415555010${index}`);
   await page.setViewportSize({ width: 390, height: 700 });

@@ -1,5 +1,5 @@
 /** The Reports page and its drill-down chat lists. */
-import { ago } from "../fake/admin/chat-state.ts";
+import { ago } from "../fake/admin/db.ts";
 import { reportOf } from "../fake/admin/reports.ts";
 import { chatPane, expect, test } from "./fixtures.ts";
 
@@ -8,8 +8,8 @@ const SLOW_WAITS = "hour,day,longer,never";
 
 test("each metric links to its chats, and going back keeps the date range", {
   tag: "@quick",
-}, async ({ page, server, desk }) => {
-  desk.startChat("Eve", "Hello", { rating: { rating: "bad", words: "Nobody came.", at: ago(0) } });
+}, async ({ page, server, db }) => {
+  db.startChat("Eve", "Hello", { rating: { rating: "bad", words: "Nobody came.", at: ago(0) } });
   await page.goto(`${server.url}/reports?days=90`);
   const main = page.getByRole("main");
   const link = (name: string | RegExp) => main.getByRole("link", { name });
@@ -18,7 +18,7 @@ test("each metric links to its chats, and going back keeps the date range", {
   await expect(main).not.toContainText("Still waiting");
   expect(server.requests).toContain("GET /api/v1/numbers?days=90");
   const names = main.getByRole("list", { name: "Chats" }).locator("b");
-  const { from, to } = reportOf(desk);
+  const { from, to } = reportOf(db);
   const expectFilter = async (filter: Record<string, string>) => {
     await expect(names).toHaveText(["Eve"]);
     const lastQuery = () =>
@@ -69,8 +69,8 @@ test("each metric links to its chats, and going back keeps the date range", {
   expect(Math.round(rangeMs / 60_000 / DAY_MIN)).toBe(90);
 });
 
-test("mobile back button returns from a chat to the drill-down list", async ({ page, server, desk }) => {
-  desk.startChat("Finn", "Hello");
+test("mobile back button returns from a chat to the drill-down list", async ({ page, server, db }) => {
+  db.startChat("Finn", "Hello");
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.url}/reports`);
   await page.getByRole("link", { name: "got no reply" }).click();
@@ -83,10 +83,10 @@ test("agent sees the empty, offline, and low-data states, and can't export", asy
   page,
   context,
   server,
-  desk,
+  db,
 }) => {
-  desk.me = { ...desk.me, role: "agent" };
-  const report = reportOf(desk);
+  db.me = { ...db.me, role: "agent" };
+  const report = reportOf(db);
   report.chats = 0;
   await page.goto(`${server.url}/reports`);
   const main = page.getByRole("main");

@@ -1,6 +1,6 @@
 /** Checks every page at every width, with sample data, long names, Arabic, and 200% text size. */
 import type { Page } from "@playwright/test";
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { orgOf } from "../fake/admin/organization-state.ts";
 import { requireSetup } from "../fake/admin/setup.ts";
@@ -23,15 +23,15 @@ test.use({ hasTouch: true, viewport: { width: 360, height: 740 } });
 const PAGES: {
   path: string;
   heading: string;
-  before?: (desk: Desk) => unknown;
+  before?: (db: FakeDb) => unknown;
   open?: (page: Page) => Promise<void>;
 }[] = [
   {
     path: "/login",
     heading: "Log in to Deskbell",
-    before: (desk) => Object.assign(desk, { loggedIn: false }),
+    before: (db) => Object.assign(db, { loggedIn: false }),
   },
-  { path: "/setup", heading: "Welcome to Deskbell", before: (desk) => requireSetup(desk, "code") },
+  { path: "/setup", heading: "Welcome to Deskbell", before: (db) => requireSetup(db, "code") },
   { path: "/setup?step=phone", heading: "Where should we text you?" },
   { path: "/setup?step=test", heading: "Test your notifications" },
   { path: "/setup?step=website", heading: "Add chat to your website" },
@@ -73,7 +73,7 @@ const PAGES: {
   {
     path: "/replies/blocked",
     heading: "Replies",
-    before: (desk) => desk.blockedNumbers.set("+4915123456789012", new Date().toISOString()),
+    before: (db) => db.blockedNumbers.set("+4915123456789012", new Date().toISOString()),
     open: (page) => expect(page.getByRole("button", { name: "Unblock" })).toBeVisible(),
   },
   { path: "/team", heading: "Team" },
@@ -91,9 +91,9 @@ const PAGES: {
 ];
 
 for (const { path, heading, before, open } of PAGES)
-  test(`${path} fits`, async ({ page, server, desk }) => {
-    seedLongContent(desk);
-    before?.(desk);
+  test(`${path} fits`, async ({ page, server, db }) => {
+    seedLongContent(db);
+    before?.(db);
     await page.goto(`${server.url}${path}`);
     await expect(page.getByRole("heading", { name: heading, level: 1 })).toBeVisible();
     await open?.(page);
@@ -104,17 +104,17 @@ for (const [who, text] of [
   [LONG_NAME, LONG_WORD],
   [ARABIC_NAME, ARABIC],
 ] as const)
-  test(`chat with ${who} fits`, async ({ page, server, desk }) => {
-    seedLongContent(desk);
-    const chat = [...desk.conversations.values()].find(({ name }) => name === who);
+  test(`chat with ${who} fits`, async ({ page, server, db }) => {
+    seedLongContent(db);
+    const chat = [...db.conversations.values()].find(({ name }) => name === who);
     await page.goto(`${server.url}/inbox/${chat?.id}`);
     await expect(page.getByRole("log").getByText(text).last()).toBeInViewport();
     await expectToFit(page);
   });
 
-test("last message and composer stay visible above the mobile keyboard", async ({ page, server, desk }) => {
-  seedLongContent(desk);
-  const chat = [...desk.conversations.values()].find(({ name }) => name === ARABIC_NAME);
+test("last message and composer stay visible above the mobile keyboard", async ({ page, server, db }) => {
+  seedLongContent(db);
+  const chat = [...db.conversations.values()].find(({ name }) => name === ARABIC_NAME);
   await page.setViewportSize({ width: 360, height: 420 });
   await page.goto(`${server.url}/inbox/${chat?.id}`);
   await expect(page.getByRole("log").getByText(ARABIC).last()).toBeInViewport({ ratio: 1 });
@@ -133,32 +133,32 @@ async function expectToFit(page: Page): Promise<void> {
 }
 
 /** Seeds the sample data, plus very long and right-to-left values. */
-function seedLongContent(desk: Desk): void {
-  seedChats(desk);
+function seedLongContent(db: FakeDb): void {
+  seedChats(db);
   for (const [name, body, minutesAgo] of [
     [LONG_NAME, `${LONG_WORD} https://harbor.example/${LONG_WORD}?${LONG_WORD}`, 3],
     [ARABIC_NAME, ARABIC, 2],
   ] as const) {
     const phone = "+49 1512 3456789012345";
     const email = `${LONG_WORD}@example.org`;
-    const { id } = desk.startChat(name, body, {
+    const { id } = db.startChat(name, body, {
       minutesAgo,
       phone,
       email,
       urgent_since: new Date().toISOString(),
     });
-    desk.addAgentReply(id, body, { ...desk.teammate, name });
-    desk.addVisitorMessage(id, body);
-    desk.update(id, { urgent_since: new Date().toISOString() });
+    db.addAgentReply(id, body, { ...db.teammate, name });
+    db.addVisitorMessage(id, body);
+    db.update(id, { urgent_since: new Date().toISOString() });
   }
-  const notices = noticesOf(desk);
+  const notices = noticesOf(db);
   notices.seed();
   const long = notices.addRecipient(LONG_NAME, "+4915123456789012", {
     types: ["urgent_chat", "unassigned_chat"],
   });
   notices.addDelivery("urgent_chat", long, 1);
   notices.addRecipient(ARABIC_NAME, "+14155550177", { verified: false });
-  const org = orgOf(desk);
+  const org = orgOf(db);
   Object.assign(org.settings, { urgent_words: { en: ["burst pipe", LONG_WORD], ar: ["ماء", "حريق"] } });
   org.teammates.push(org.makeMember(LONG_NAME, { email: `${LONG_WORD}@harbor.example`, role: "admin" }));
   org.teammates.push(org.makeMember(ARABIC_NAME, { active: false }));
@@ -171,5 +171,5 @@ function seedLongContent(desk: Desk): void {
     { minutesAgo: 1, actor: LONG_WORD },
   );
   org.addAuditEntry("settings.update", { daily_cap_segments: { from: 100, to: 200 } }, { minutesAgo: 3 });
-  desk.quickReplies.replies.push({ id: desk.me.id, title: LONG_WORD, body: `${LONG_WORD} ${ARABIC}` });
+  db.quickReplies.replies.push({ id: db.me.id, title: LONG_WORD, body: `${LONG_WORD} ${ARABIC}` });
 }

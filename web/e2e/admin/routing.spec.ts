@@ -1,7 +1,7 @@
 /** The Routing tab, and how calls appear alongside other deliveries. */
 import { readFile } from "node:fs/promises";
 import { clickButton } from "../buttons.ts";
-import { ago, type Desk } from "../fake/admin/chat-state.ts";
+import { ago, type FakeDb } from "../fake/admin/db.ts";
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { onCallOf } from "../fake/admin/on-call.ts";
 import { orgOf } from "../fake/admin/organization-state.ts";
@@ -10,8 +10,8 @@ import { expect, test } from "./fixtures.ts";
 
 const PATH = "/notifications/routing";
 
-function seedRecipients(desk: Desk) {
-  const notices = noticesOf(desk);
+function seedRecipients(db: FakeDb) {
+  const notices = noticesOf(db);
   return {
     sam: notices.addRecipient("Sam", "+14155550101", { role: "owner" }),
     ana: notices.addRecipient("Ana", "+14155550102"),
@@ -22,14 +22,14 @@ function seedRecipients(desk: Desk) {
 test("rotations, calls, and groups are previewed before saving", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
-  const { sam, ana, ben } = seedRecipients(desk);
+  const { sam, ana, ben } = seedRecipients(db);
   const everyone = [sam, ana, ben];
-  previewOf(desk).steps = [0, 3, 10, 30, 1_745, 1_805, 1_865].map((minutes) =>
+  previewOf(db).steps = [0, 3, 10, 30, 1_745, 1_805, 1_865].map((minutes) =>
     previewStep(minutes, { sms: everyone }),
   );
-  const previewRequest = () => previewOf(desk).lastRequest;
+  const previewRequest = () => previewOf(db).lastRequest;
   await page.goto(`${server.url}${PATH}`);
   const preview = page.getByRole("region", { name: "Routing preview" });
   await expect(preview).toContainText(
@@ -48,7 +48,7 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
     reason: "not_in_turn" as const,
     explanation: "Sam is on call.",
   }));
-  previewOf(desk).steps = [
+  previewOf(db).steps = [
     previewStep(0, { sms: [sam] }, skipped),
     previewStep(3, { sms: [sam], call: [sam] }, skipped),
     previewStep(10, { sms: everyone, call: everyone }),
@@ -79,17 +79,17 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
   await expect(added).toContainText("Add at least one person.");
   await added.getByRole("button", { name: "Add Ben" }).click();
   await page.getByLabel("Scenario").selectOption("Custom scenario…");
-  previewOf(desk).group = "Electricians";
+  previewOf(db).group = "Electricians";
   await page.getByLabel("Page", { exact: true }).fill("/electric/fuses");
   await expect
     .poll(previewRequest)
     .toMatchObject({ page_url: "/electric/fuses", routing: { groups: [{}, { pages: ["/electric"] }] } });
   await expect(preview).toContainText("Routed to Electricians.");
-  expect(routingOf(desk).routing.groups).toEqual([]);
+  expect(routingOf(db).routing.groups).toEqual([]);
 
   await clickButton(page, "Save");
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  expect(routingOf(desk).routing).toMatchObject({
+  expect(routingOf(db).routing).toMatchObject({
     groups: [
       { members: [ana.id, sam.id, ben.id], turns: { every: "week", at: "08:00" } },
       { name: "Electricians", members: [ben.id], pages: ["/electric"] },
@@ -98,12 +98,12 @@ test("rotations, calls, and groups are previewed before saving", { tag: "@quick"
   });
 });
 
-test("teammate's change is merged, with a prompt only on conflict", async ({ page, server, desk }) => {
-  seedRecipients(desk);
-  const stored = routingOf(desk);
+test("teammate's change is merged, with a prompt only on conflict", async ({ page, server, db }) => {
+  seedRecipients(db);
+  const stored = routingOf(db);
   const saveAsTeammate = (change: Partial<typeof stored.routing>) => {
     stored.routing = { ...stored.routing, ...change };
-    orgOf(desk).settings.version += 1;
+    orgOf(db).settings.version += 1;
   };
   const call = page.getByLabel("Call", { exact: true });
   await page.goto(`${server.url}${PATH}`);
@@ -132,22 +132,22 @@ test("teammate's change is merged, with a prompt only on conflict", async ({ pag
   expect((await saved).status()).toBe(200);
 });
 
-test("rotation requires a shift time and shows on the Recipients tab", async ({ page, server, desk }) => {
-  const { sam } = seedRecipients(desk);
+test("rotation requires a shift time and shows on the Recipients tab", async ({ page, server, db }) => {
+  const { sam } = seedRecipients(db);
   await page.goto(`${server.url}${PATH}`);
   await clickButton(page, "Set up rotation");
   await page.getByLabel("At", { exact: true }).fill("");
   await clickButton(page, "Save");
   await expect(page.getByText("Enter a shift change time.", { exact: true })).toBeVisible();
-  expect(routingOf(desk).routing.groups).toEqual([]);
+  expect(routingOf(db).routing.groups).toEqual([]);
   await page.getByLabel("At", { exact: true }).fill("07:00");
   await expect(page.getByText("unless they have time off")).toBeVisible();
   await clickButton(page, "Save");
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
   await expect(page.getByText("unless they have time off")).toBeHidden();
 
-  const group_id = routingOf(desk).routing.groups[0]?.id ?? "";
-  onCallOf(desk).shifts = [{ group_id, recipient: sam, from: ago(60), until: ago(-60) }];
+  const group_id = routingOf(db).routing.groups[0]?.id ?? "";
+  onCallOf(db).shifts = [{ group_id, recipient: sam, from: ago(60), until: ago(-60) }];
   await page.getByRole("navigation", { name: "Sections" }).getByRole("link", { name: "Recipients" }).click();
   await expect(page.getByText("3 people can be texted")).toContainText(
     "the person on call is notified first",
@@ -159,9 +159,9 @@ test("rotation requires a shift time and shows on the Recipients tab", async ({ 
   );
 });
 
-test("missing calling setup and time zone show warnings", async ({ page, server, desk }) => {
-  seedRecipients(desk);
-  Object.assign(routingOf(desk), { can_call: false, time_zone: null });
+test("missing calling setup and time zone show warnings", async ({ page, server, db }) => {
+  seedRecipients(db);
+  Object.assign(routingOf(db), { can_call: false, time_zone: null });
   await page.goto(`${server.url}${PATH}`);
   await expect(page.getByLabel("Call", { exact: true })).toBeDisabled();
   await expect(page.getByText("Calling isn't set up")).toBeVisible();
@@ -171,15 +171,11 @@ test("missing calling setup and time zone show warnings", async ({ page, server,
   await expect(page.getByRole("group", { name: "Unsaved changes" })).toBeHidden();
 });
 
-test("calls can be tested, saved as a contact, and aren't counted as texts", async ({
-  page,
-  server,
-  desk,
-}) => {
-  const { sam, ana } = seedRecipients(desk);
-  const notices = noticesOf(desk);
+test("calls can be tested, saved as a contact, and aren't counted as texts", async ({ page, server, db }) => {
+  const { sam, ana } = seedRecipients(db);
+  const notices = noticesOf(db);
   notices.businessNumber = "+14155550111";
-  orgOf(desk).settings.business_name = "Pipes, Taps; Co";
+  orgOf(db).settings.business_name = "Pipes, Taps; Co";
   const event = { event_id: crypto.randomUUID(), customer: "Maria" };
   notices.addDelivery("urgent_chat", sam, 5, event);
   notices.addDelivery("urgent_chat", ana, 5, { ...event, step: "not_sent", reason: "not_in_turn" });

@@ -1,11 +1,11 @@
 /** Realistic sample data for tests and screenshots. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "../fake/admin/chat-state.ts";
+import { ago, type FakeDb } from "../fake/admin/db.ts";
 
-export function seedChats(desk: Desk): { maria: string; tom: string; jonas: string } {
-  const { id, name } = desk.me;
+export function seedChats(db: FakeDb): { maria: string; tom: string; jonas: string } {
+  const { id, name } = db.me;
   const dana = { id, name };
-  const maria = desk.startChat(
+  const maria = db.startChat(
     "Maria Keller",
     "Water is coming through the kitchen ceiling, the floor is flooding!",
     {
@@ -15,73 +15,73 @@ export function seedChats(desk: Desk): { maria: string; tom: string; jonas: stri
       urgent_since: ago(4.2),
     },
   ).id;
-  seedDeliveries(desk, maria, "urgent_chat", 4.1);
-  const tom = desk.startChat("Tom Baker", "Hi, do you also replace water heaters?", {
+  seedDeliveries(db, maria, "urgent_chat", 4.1);
+  const tom = db.startChat("Tom Baker", "Hi, do you also replace water heaters?", {
     minutesAgo: 52,
     phone: "+1 415 555 0134",
     page_url: "https://harbor.example/services/water-heaters",
   }).id;
-  desk.recordActivity(
+  db.recordActivity(
     tom,
     { type: "change", actor: "luis@harbor.example", action: "conversation.claim", detail: {} },
     ago(50),
   );
-  desk.addAgentReply(tom, "We do! Gas or electric?", desk.teammate, undefined, ago(49));
-  desk.addVisitorMessage(tom, "Electric, 50 gallons. It is about 14 years old.", ago(48));
-  desk.addVisitorMessage(tom, "It started to make a rumbling noise last week.", ago(47.5));
-  desk.recordActivity(
+  db.addAgentReply(tom, "We do! Gas or electric?", db.teammate, undefined, ago(49));
+  db.addVisitorMessage(tom, "Electric, 50 gallons. It is about 14 years old.", ago(48));
+  db.addVisitorMessage(tom, "It started to make a rumbling noise last week.", ago(47.5));
+  db.recordActivity(
     tom,
     {
       type: "note",
       note: {
         id: "0197a000-0000-7000-8000-000000000001",
         client_note_id: "0197a000-0000-7000-8000-000000000002",
-        author: desk.teammate,
+        author: db.teammate,
         body: "Same house as the job in March. Parking is in the back.",
         created_at: ago(46),
       },
     },
     ago(46),
   );
-  desk.addAgentReply(
+  db.addAgentReply(
     tom,
     "That is usually sediment. We could have a look tomorrow between 9 and 11.",
-    desk.teammate,
+    db.teammate,
     undefined,
     ago(45),
   );
-  desk.addVisitorMessage(tom, "Tomorrow works. Do I need to be there the whole time?", ago(12));
-  const jonas = desk.startChat("Jonas", "What does a boiler inspection cost?", {
+  db.addVisitorMessage(tom, "Tomorrow works. Do I need to be there the whole time?", ago(12));
+  const jonas = db.startChat("Jonas", "What does a boiler inspection cost?", {
     minutesAgo: 180,
     email: "jonas@example.net",
   }).id;
-  seedDeliveries(desk, jonas, "new_chat", 179.8);
-  desk.recordActivity(
+  seedDeliveries(db, jonas, "new_chat", 179.8);
+  db.recordActivity(
     jonas,
-    { type: "change", actor: desk.me.email, action: "conversation.claim", detail: {} },
+    { type: "change", actor: db.me.email, action: "conversation.claim", detail: {} },
     ago(176),
   );
-  desk.addAgentReply(jonas, "The inspection is $120 and takes about an hour.", dana, undefined, ago(175));
-  desk.addVisitorMessage(
+  db.addAgentReply(jonas, "The inspection is $120 and takes about an hour.", dana, undefined, ago(175));
+  db.addVisitorMessage(
     jonas,
     "Great. Could you come on Thursday? Details are at https://jonas.example/boiler.",
     ago(172),
   );
-  desk.addAgentReply(jonas, "Thursday at 14:00 is yours. See you then!", dana, undefined, ago(170));
-  desk.markSeenByVisitor(jonas);
-  desk.startChat("Priya Raman", "The shower drain is slow again", { minutesAgo: 21, phone: "415 555 0188" });
-  desk.startChat(null, "do you work weekends", { minutesAgo: 95 });
-  const old = desk.startChat("Elena Petrova", "Thanks, everything works now!", { minutesAgo: 2_000 }).id;
-  desk.addAgentReply(old, "Glad to hear it. Have a good week!", dana, undefined, ago(1_990));
-  const closed = desk.startChat("Sam Lee", "Can I get a copy of the invoice?", { minutesAgo: 5_000 }).id;
-  desk.addAgentReply(closed, "I just emailed it to you.", desk.teammate, undefined, ago(4_990));
-  desk.update(closed, { status: "closed", closed_at: ago(4_980) });
-  desk.live.teammates = [{ ...desk.teammate, away_until: null, looking_at: tom }];
+  db.addAgentReply(jonas, "Thursday at 14:00 is yours. See you then!", dana, undefined, ago(170));
+  db.markSeenByVisitor(jonas);
+  db.startChat("Priya Raman", "The shower drain is slow again", { minutesAgo: 21, phone: "415 555 0188" });
+  db.startChat(null, "do you work weekends", { minutesAgo: 95 });
+  const old = db.startChat("Elena Petrova", "Thanks, everything works now!", { minutesAgo: 2_000 }).id;
+  db.addAgentReply(old, "Glad to hear it. Have a good week!", dana, undefined, ago(1_990));
+  const closed = db.startChat("Sam Lee", "Can I get a copy of the invoice?", { minutesAgo: 5_000 }).id;
+  db.addAgentReply(closed, "I just emailed it to you.", db.teammate, undefined, ago(4_990));
+  db.update(closed, { status: "closed", closed_at: ago(4_980) });
+  db.live.teammates = [{ ...db.teammate, away_until: null, looking_at: tom }];
   return { maria, tom, jonas };
 }
 
 function seedDeliveries(
-  desk: Desk,
+  db: FakeDb,
   conversation_id: string,
   kind: Schemas["Delivery"]["kind"],
   minutesAgo: number,
@@ -126,5 +126,5 @@ function seedDeliveries(
     },
   );
   for (const entry of [owner, manager])
-    desk.recordActivity(conversation_id, { type: "notice", delivery: entry }, ago(minutesAgo));
+    db.recordActivity(conversation_id, { type: "notice", delivery: entry }, ago(minutesAgo));
 }

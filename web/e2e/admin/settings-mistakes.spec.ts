@@ -3,8 +3,8 @@ import { noticesOf } from "../fake/admin/notice-state.ts";
 import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, expectAccessible, test } from "./fixtures.ts";
 
-test("phone number can be corrected during setup", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("phone number can be corrected during setup", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.addRecipient("Dana", "+14155552617", { role: "owner" });
   await page.goto(`${server.url}/setup?step=test`);
   await page.getByRole("button", { name: "Send a test" }).click();
@@ -29,8 +29,8 @@ test("phone number can be corrected during setup", async ({ page, server, desk }
     .toEqual(["+14155552671", "+14155550135"]);
 });
 
-test("business hours reject AM/PM mistakes but allow overnight ranges", async ({ page, server, desk }) => {
-  const { version } = orgOf(desk).settings;
+test("business hours reject AM/PM mistakes but allow overnight ranges", async ({ page, server, db }) => {
+  const { version } = orgOf(db).settings;
   await page.goto(`${server.url}/business`);
   for (const [from, to, hours] of [
     ["18:00", "17:00", 23],
@@ -43,14 +43,14 @@ test("business hours reject AM/PM mistakes but allow overnight ranges", async ({
       page.getByText(`Tuesday: That's ${hours} hours, ending the next day. Check AM and PM.`),
     ).toBeVisible();
   }
-  expect(orgOf(desk).settings.version).toBe(version);
+  expect(orgOf(db).settings.version).toBe(version);
   await page.getByLabel("Tuesday from").first().fill("18:00");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
 });
 
-test("recipient count includes only people texted about new chats", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("recipient count includes only people texted about new chats", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.addRecipient("Tess", "+14155552671", { types: [] });
   const status = page.getByRole("main");
   for (const [overrides, sentence] of [

@@ -21,12 +21,12 @@ test.use({ timezoneId: "America/Denver" });
 test("setup completes the account, phone, test, and website steps", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   test.slow();
-  requireSetup(desk, CODE);
-  orgOf(desk).chatUrl = "http://localhost:8080";
-  const notices = noticesOf(desk);
+  requireSetup(db, CODE);
+  orgOf(db).chatUrl = "http://localhost:8080";
+  const notices = noticesOf(db);
   await page.goto(`${server.url}/setup#${CODE}`);
   await expect(page.getByRole("heading", { name: "Welcome to Deskbell" })).toBeVisible();
   await expect(page.getByLabel("Setup code")).toHaveCount(0);
@@ -45,7 +45,7 @@ test("setup completes the account, phone, test, and website steps", { tag: "@qui
 
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await expect(page).toHaveURL(`${server.url}/setup?step=phone`);
-  expect(orgOf(desk).settings).toMatchObject({
+  expect(orgOf(db).settings).toMatchObject({
     business_name: "Harbor Plumbing",
     time_zone: "America/Denver",
     country: "US",
@@ -78,8 +78,8 @@ test("setup completes the account, phone, test, and website steps", { tag: "@qui
   await expect(page).toHaveURL(/\/inbox$/);
 });
 
-test("server with no accounts redirects to setup", async ({ page, server, desk }) => {
-  requireSetup(desk, CODE);
+test("server with no accounts redirects to setup", async ({ page, server, db }) => {
+  requireSetup(db, CODE);
   await page.goto(server.url);
   await expect(page).toHaveURL(`${server.url}/setup`);
   await fillAccount(page);
@@ -94,8 +94,8 @@ test("server with no accounts redirects to setup", async ({ page, server, desk }
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
-test("stale setup code can be corrected in the form", async ({ page, server, desk }) => {
-  requireSetup(desk, CODE);
+test("stale setup code can be corrected in the form", async ({ page, server, db }) => {
+  requireSetup(db, CODE);
   await page.goto(`${server.url}/setup#stale`);
   await fillAccount(page);
   await page.getByRole("button", { name: "Continue" }).click();
@@ -105,8 +105,8 @@ test("stale setup code can be corrected in the form", async ({ page, server, des
   await expect(page.getByLabel("Your mobile number")).toBeFocused();
 });
 
-test("setup link works when the setup page is already open", async ({ page, server, desk }) => {
-  requireSetup(desk, CODE);
+test("setup link works when the setup page is already open", async ({ page, server, db }) => {
+  requireSetup(db, CODE);
   await page.goto(server.url);
   await expect(page.getByLabel("Setup code")).toBeVisible();
   await fillAccount(page);
@@ -116,8 +116,8 @@ test("setup link works when the setup page is already open", async ({ page, serv
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
 });
 
-test("setup resumes where it left off, and steps can be skipped", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("setup resumes where it left off, and steps can be skipped", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   await page.goto(`${server.url}/setup`);
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await page.getByRole("button", { name: "Skip for now" }).click();
@@ -141,18 +141,18 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
 });
 
-test("setup redirects logged-out users and agents once an account exists", async ({ page, server, desk }) => {
-  desk.loggedIn = false;
+test("setup redirects logged-out users and agents once an account exists", async ({ page, server, db }) => {
+  db.loggedIn = false;
   await page.goto(`${server.url}/setup#${CODE}`);
   await expect(page).toHaveURL(/\/login\?next=%2Fsetup/);
-  desk.loggedIn = true;
-  desk.me = { ...desk.me, role: "agent" };
+  db.loggedIn = true;
+  db.me = { ...db.me, role: "agent" };
   await page.goto(`${server.url}/setup`);
   await expect(page).toHaveURL(/\/inbox$/);
 });
 
-test("setup links to login if someone else finished it first", async ({ page, server, desk }) => {
-  requireSetup(desk, CODE);
+test("setup links to login if someone else finished it first", async ({ page, server, db }) => {
+  requireSetup(db, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
   await fillAccount(page);
   server.rejections.push(problem(409, "setup_done", "there is a user already: log in"));
@@ -161,8 +161,8 @@ test("setup links to login if someone else finished it first", async ({ page, se
   await expect(page.getByRole("link", { name: "Go to the login page" })).toBeVisible();
 });
 
-test("setup works with only a keyboard", async ({ page, server, desk }) => {
-  requireSetup(desk, CODE);
+test("setup works with only a keyboard", async ({ page, server, db }) => {
+  requireSetup(db, CODE);
   await page.goto(`${server.url}/setup#${CODE}`);
   await page.getByLabel("Business name").focus();
   for (const text of ["Harbor Plumbing", "Dana", "dana@harbor.example"]) {

@@ -2,12 +2,7 @@ import { orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy, expectAccessibleEverywhere } from "./page-helpers.ts";
 
-test("inviting a teammate shows the link once", { tag: "@quick" }, async ({
-  page,
-  server,
-  desk,
-  context,
-}) => {
+test("inviting a teammate shows the link once", { tag: "@quick" }, async ({ page, server, db, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.goto(`${server.url}/team`);
   await page.getByRole("button", { name: "Invite" }).click();
@@ -24,7 +19,7 @@ test("inviting a teammate shows the link once", { tag: "@quick" }, async ({
   await email.fill("kim@harbor.example");
   await page.keyboard.press("Enter");
   await expect(dialog.getByText("You won't see this link again")).toBeVisible();
-  const [invitation] = orgOf(desk).invitations;
+  const [invitation] = orgOf(db).invitations;
   expect(invitation).toMatchObject({ name: "Kim Park", role: "admin" });
   const link = `${server.url}/invite#${invitation?.token}`;
   await expect(dialog.getByText(link)).toBeVisible();
@@ -42,8 +37,8 @@ test("inviting a teammate shows the link once", { tag: "@quick" }, async ({
   await expect(row).toBeHidden();
 });
 
-test("inviting from an unattended session requires the password", async ({ page, server, desk }) => {
-  desk.recentlyAuthenticated = false;
+test("inviting from an unattended session requires the password", async ({ page, server, db }) => {
+  db.recentlyAuthenticated = false;
   await page.goto(`${server.url}/team`);
   const invite = async () => {
     await page.getByRole("button", { name: "Invite" }).click();
@@ -67,11 +62,11 @@ test("inviting from an unattended session requires the password", async ({ page,
   await expect(identityDialog.getByLabel("Your password", { exact: true })).toHaveAccessibleDescription(
     "Is not your password.",
   );
-  expect(orgOf(desk).invitations).toHaveLength(0);
+  expect(orgOf(db).invitations).toHaveLength(0);
   await expectAccessibleEverywhere(page);
-  await identityDialog.getByLabel("Your password", { exact: true }).fill(desk.password);
+  await identityDialog.getByLabel("Your password", { exact: true }).fill(db.password);
   await page.keyboard.press("Enter");
   await expect(identityDialog).toBeHidden();
   await expect(page.getByText("You won't see this link again")).toBeVisible();
-  expect(orgOf(desk).invitations).toHaveLength(1);
+  expect(orgOf(db).invitations).toHaveLength(1);
 });

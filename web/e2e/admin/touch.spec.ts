@@ -26,8 +26,8 @@ async function findSmallTargets(page: Page): Promise<string[]> {
     .map(({ name, width, height }) => `${name}: ${width}×${height}`);
 }
 
-test("inbox shows when it's reconnecting", async ({ page, server, desk, context }) => {
-  seedChats(desk);
+test("inbox shows when it's reconnecting", async ({ page, server, db, context }) => {
+  seedChats(db);
   await page.goto(`${server.url}/inbox`);
   await expect(page.getByText("Maria Keller")).toBeVisible();
   const notice = page.getByText("Reconnecting…");
@@ -41,8 +41,8 @@ test("inbox shows when it's reconnecting", async ({ page, server, desk, context 
   await expect(notice).toBeHidden();
 });
 
-test("focus moves to the opened chat and back to its row", async ({ page, server, desk }) => {
-  seedChats(desk);
+test("focus moves to the opened chat and back to its row", async ({ page, server, db }) => {
+  seedChats(db);
   await page.goto(`${server.url}/inbox`);
   const row = page.getByRole("link", { name: "Jonas" });
   await row.press("Enter");
@@ -51,8 +51,8 @@ test("focus moves to the opened chat and back to its row", async ({ page, server
   await expect(row).toBeFocused();
 });
 
-test("chat opens at the bottom even if the timeline loads last", async ({ page, server, desk }) => {
-  const { jonas } = seedChats(desk);
+test("chat opens at the bottom even if the timeline loads last", async ({ page, server, db }) => {
+  const { jonas } = seedChats(db);
   const last = page.getByRole("log").getByText("Thursday at 14:00 is yours.");
   await page.route("**/timeline", async (route) => {
     await expect(last).toBeVisible();
@@ -64,8 +64,8 @@ test("chat opens at the bottom even if the timeline loads last", async ({ page, 
   await expect(page.getByRole("button", { name: "Latest" })).toBeHidden();
 });
 
-test("tap targets meet the minimum size", async ({ page, server, desk }) => {
-  const { maria, tom } = seedChats(desk);
+test("tap targets meet the minimum size", async ({ page, server, db }) => {
+  const { maria, tom } = seedChats(db);
   await page.goto(`${server.url}/inbox`);
   await expect(page.getByText("Maria Keller")).toBeVisible();
   expect(await findSmallTargets(page)).toEqual([]);
@@ -87,8 +87,8 @@ test("tap targets meet the minimum size", async ({ page, server, desk }) => {
   expect(await findSmallTargets(page)).toEqual([]);
 });
 
-test("send button stays in bounds with a very long draft", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("send button stays in bounds with a very long draft", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const [kind, field, button] of [
     ["Add internal note", "Internal note", "Save note"],
@@ -109,10 +109,10 @@ test("send button stays in bounds with a very long draft", async ({ page, server
   }
 });
 
-test("last two messages stay visible above the keyboard despite banners", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
-  desk.update(tom, { visitor_left_at: new Date().toISOString() });
-  desk.followUps.set(tom, new Date().toISOString());
+test("last two messages stay visible above the keyboard despite banners", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
+  db.update(tom, { visitor_left_at: new Date().toISOString() });
+  db.followUps.set(tom, new Date().toISOString());
   await page.goto(`${server.url}/inbox/${tom}`);
   await replyBox(page).tap();
   await page.setViewportSize({ width: 360, height: 360 });

@@ -1,18 +1,18 @@
 /** Typing in Live Chat goes to the reply field unless the user activates shortcuts. */
 
-import type { Desk } from "../fake/admin/chat-state.ts";
+import type { FakeDb } from "../fake/admin/db.ts";
 import { translate } from "../fake-translator.ts";
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { assigneeSection, chatRow, noteButton, replyBox } from "./live-chat-helpers.ts";
 import { seedChats } from "./sample-data.ts";
 
 const SENTENCE = "Yes, we are there at three";
-const chatStates = (desk: Desk) =>
-  [...desk.conversations.values()].map(({ status, assignee }) => [status, assignee?.name]);
+const chatStates = (db: FakeDb) =>
+  [...db.conversations.values()].map(({ status, assignee }) => [status, assignee?.name]);
 
-test("typing after a row or log click starts a reply, even while loading", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
-  const before = chatStates(desk);
+test("typing after a row or log click starts a reply, even while loading", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
+  const before = chatStates(db);
   await page.goto(`${server.url}/inbox`);
   await chatRow(page, "Maria Keller").click();
   await expect(replyBox(page)).toBeFocused();
@@ -33,12 +33,12 @@ test("typing after a row or log click starts a reply, even while loading", async
   await page.keyboard.type(" moment");
   await expect(replyBox(page)).toHaveValue("just a moment");
   await expect(chatPane(page).locator("h1")).toHaveText("Tom Baker");
-  expect(chatStates(desk)).toEqual(before);
+  expect(chatStates(db)).toEqual(before);
 });
 
-test("after Escape, one letter is a shortcut but a word is a reply", async ({ page, server, desk }) => {
-  const { jonas } = seedChats(desk);
-  const before = chatStates(desk);
+test("after Escape, one letter is a shortcut but a word is a reply", async ({ page, server, db }) => {
+  const { jonas } = seedChats(db);
+  const before = chatStates(db);
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${jonas}`);
   await expect(replyBox(page)).toBeFocused();
@@ -50,15 +50,15 @@ test("after Escape, one letter is a shortcut but a word is a reply", async ({ pa
     await page.clock.runFor(1_000);
     await expect(replyBox(page)).toHaveValue(text);
   }
-  expect(chatStates(desk)).toEqual(before);
+  expect(chatStates(db)).toEqual(before);
   await page.clock.resume();
   await page.keyboard.press("Escape");
   await page.keyboard.press("e");
-  await expect.poll(() => desk.find(jonas).status).toBe("closed");
+  await expect.poll(() => db.find(jonas).status).toBe("closed");
 });
 
-test("automatically opened chat ignores typing until selected", async ({ page, server, desk }) => {
-  const { jonas, maria } = seedChats(desk);
+test("automatically opened chat ignores typing until selected", async ({ page, server, db }) => {
+  const { jonas, maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${jonas}`);
   await expect(chatRow(page, "Maria Keller")).toBeVisible();
   await chatPane(page).getByRole("button", { name: "Close", exact: true }).click();
@@ -69,11 +69,11 @@ test("automatically opened chat ignores typing until selected", async ({ page, s
   await expect(replyBox(page)).toHaveValue("");
   await chatRow(page, "Maria Keller").click();
   await page.keyboard.type("We come\n");
-  await expect.poll(() => desk.messagesOf(maria).slice(1)).toMatchObject([{ body: "We come" }]);
+  await expect.poll(() => db.messagesOf(maria).slice(1)).toMatchObject([{ body: "We come" }]);
 });
 
-test("typing with a menu open doesn't select an item", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("typing with a menu open doesn't select an item", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const text of ["no problem at all", "Luis will come", " at five"]) {
     await replyBox(page).fill("");
@@ -84,11 +84,11 @@ test("typing with a menu open doesn't select an item", async ({ page, server, de
     await expect(page.getByRole("menu")).toBeHidden();
     await expect(replyBox(page)).toBeFocused();
   }
-  expect(desk.find(maria)).toMatchObject({ status: "waiting", assignee: null });
+  expect(db.find(maria)).toMatchObject({ status: "waiting", assignee: null });
 });
 
-test("note draft stays a note, and typing in an unloaded chat is kept", async ({ page, server, desk }) => {
-  const { tom } = seedChats(desk);
+test("note draft stays a note, and typing in an unloaded chat is kept", async ({ page, server, db }) => {
+  const { tom } = seedChats(db);
   await page.route(`**/conversations/${tom}`, () => {});
   await page.goto(`${server.url}/inbox`);
   await chatRow(page, "Maria Keller").click();
@@ -103,8 +103,8 @@ test("note draft stays a note, and typing in an unloaded chat is kept", async ({
   await expect(chatRow(page, "Tom Baker")).toContainText("Draft");
 });
 
-test("closing a chat with a waiting customer requires confirmation", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("closing a chat with a waiting customer requires confirmation", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await expect(replyBox(page)).toBeFocused();
   const confirmation = page.getByRole("dialog", { name: "Close this urgent chat without replying?" });
@@ -114,21 +114,21 @@ test("closing a chat with a waiting customer requires confirmation", async ({ pa
   await expectAccessible(page);
   await page.keyboard.press("Enter");
   await expect(confirmation, "Enter does not close it").toBeHidden();
-  expect(desk.find(maria).status).toBe("waiting");
+  expect(db.find(maria).status).toBe("waiting");
 
   await chatPane(page).getByRole("button", { name: "Close", exact: true }).click();
   await confirmation.getByRole("button", { name: "Close anyway" }).click();
-  await expect.poll(() => desk.find(maria).status).toBe("closed");
+  await expect.poll(() => db.find(maria).status).toBe("closed");
 });
 
-test("composer switches back to replies after a note is saved", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("composer switches back to replies after a note is saved", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await noteButton(page).click();
   await page.keyboard.type("Third time this year\nWe are on our way\n");
   await expect
     .poll(() =>
-      desk
+      db
         .messagesOf(maria)
         .map(({ body }) => body)
         .slice(1),
@@ -137,8 +137,8 @@ test("composer switches back to replies after a note is saved", async ({ page, s
   await expect(page.getByRole("log")).toContainText(/internal note.*Third time this year/);
 });
 
-test("Enter and Escape are ignored during IME composition", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("Enter and Escape are ignored during IME composition", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   for (const field of [replyBox(page), page.getByRole("combobox", { name: "Go to" })]) {
     if (await replyBox(page).inputValue()) await page.keyboard.press("Control+k");
@@ -148,11 +148,11 @@ test("Enter and Escape are ignored during IME composition", async ({ page, serve
     await expect(field).toHaveValue("水漏れ");
     await expect(field).toBeFocused();
   }
-  expect(desk.messagesOf(maria)).toHaveLength(1);
+  expect(db.messagesOf(maria)).toHaveLength(1);
 });
 
-test("admin panel keeps updating after browser translation", async ({ page, server, desk }) => {
-  const { maria } = seedChats(desk);
+test("admin panel keeps updating after browser translation", async ({ page, server, db }) => {
+  const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const header = chatPane(page).locator("header");
   await expect(header).toContainText("Waiting");
@@ -165,7 +165,7 @@ test("admin panel keeps updating after browser translation", async ({ page, serv
   await expect(header).not.toContainText("Waiting");
   await expect(chatRow(page, "Maria Keller")).toContainText(/You.*: .*Ya vamos/);
   await expect(chatRow(page, "Maria Keller")).not.toContainText("Water");
-  desk.markSeenByVisitor(maria);
+  db.markSeenByVisitor(maria);
   await expect(page.getByRole("log")).toContainText("Seen");
   await noteButton(page).click();
   await expect(page.getByRole("button", { name: "Save note" })).toHaveText("»Save note");

@@ -2,8 +2,8 @@
 import { noticesOf } from "../fake/admin/notice-state.ts";
 import { expect, test } from "./fixtures.ts";
 
-test("daily usage appears as a chart with hover details and as a list", async ({ page, server, desk }) => {
-  const notices = noticesOf(desk);
+test("daily usage appears as a chart with hover details and as a list", async ({ page, server, db }) => {
+  const notices = noticesOf(db);
   notices.seed();
   notices.spentByDay = [...Array(28).fill(0), 7, 1];
   await page.goto(`${server.url}/notifications/usage`);

@@ -13,8 +13,8 @@ async function startRecording(page: Page): Promise<void> {
   await expect(page.getByRole("timer")).toHaveText(/0:0[1-9] of 2:00/);
 }
 
-test("recording can be canceled, deleted, or played and sent", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
+test("recording can be canceled, deleted, or played and sent", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
   await page.goto(`${server.url}/inbox/${id}`);
   await startRecording(page);
   await expectAccessible(page);
@@ -30,13 +30,13 @@ test("recording can be canceled, deleted, or played and sent", async ({ page, se
     .poll(async () => Number(await page.getByRole("slider").inputValue()), { intervals: [50] })
     .toBeGreaterThan(0);
   await send(page);
-  await expect.poll(() => fileStates(desk, id)).toEqual(["voice here"]);
-  expect(desk.messagesOf(id)[1]?.files?.[0]?.duration_ms).toBeGreaterThan(499);
+  await expect.poll(() => fileStates(db, id)).toEqual(["voice here"]);
+  expect(db.messagesOf(id)[1]?.files?.[0]?.duration_ms).toBeGreaterThan(499);
 });
 
-test("auto-stopped recording stays in its chat with an explanation", async ({ page, server, desk }) => {
-  const { id } = desk.startChat("Maria", "Hello?");
-  desk.startChat("Tom", "Hi");
+test("auto-stopped recording stays in its chat with an explanation", async ({ page, server, db }) => {
+  const { id } = db.startChat("Maria", "Hello?");
+  db.startChat("Tom", "Hi");
   await page.clock.install();
   await page.goto(`${server.url}/inbox/${id}`);
   await startRecording(page);
@@ -54,11 +54,11 @@ test("auto-stopped recording stays in its chat with an explanation", async ({ pa
   await expect(draftAttachments(page)).toHaveCount(2);
 });
 
-test("denied microphone access returns focus to the reply field", async ({ page, server, desk }) => {
+test("denied microphone access returns focus to the reply field", async ({ page, server, db }) => {
   await page.addInitScript(() => {
     navigator.mediaDevices.getUserMedia = () => Promise.reject(new DOMException("", "NotAllowedError"));
   });
-  await page.goto(`${server.url}/inbox/${desk.startChat("Maria", "Hello?").id}`);
+  await page.goto(`${server.url}/inbox/${db.startChat("Maria", "Hello?").id}`);
   await page.getByRole("button", { name: "Voice message" }).click();
   await expect(page.getByText("Microphone access is blocked.")).toBeVisible();
   await expect(replyBox(page)).toBeFocused();

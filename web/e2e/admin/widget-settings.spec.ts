@@ -3,10 +3,10 @@ import { makeInstallation, orgOf } from "../fake/admin/organization-state.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy } from "./page-helpers.ts";
 
-test("installation is detected without a reload", async ({ page, server, desk, context }) => {
+test("installation is detected without a reload", async ({ page, server, db, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.clock.install();
-  const org = orgOf(desk);
+  const org = orgOf(db);
   org.installations = [];
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Not installed yet.")).toBeVisible();
@@ -31,8 +31,8 @@ test("installation is detected without a reload", async ({ page, server, desk, c
   await expect(page.getByText("Live on harbor.example. Is copycat.example yours?")).toBeVisible();
 });
 
-test("each platform has its own steps and the same snippet", async ({ page, server, desk }) => {
-  const snippet = `<script src="${orgOf(desk).chatUrl}/widget.js" async></script>`;
+test("each platform has its own steps and the same snippet", async ({ page, server, db }) => {
+  const snippet = `<script src="${orgOf(db).chatUrl}/widget.js" async></script>`;
   await page.goto(`${server.url}/widget`);
   for (const [name, instruction] of [
     ["Wix", "Custom Code"],
@@ -56,8 +56,8 @@ test("each platform has its own steps and the same snippet", async ({ page, serv
   await expect(page.getByText('["opened", "started", "answered"]')).toBeVisible();
 });
 
-test("button label is previewed, length-checked, saved, and undone", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("button label is previewed, length-checked, saved, and undone", async ({ page, server, db }) => {
+  const org = orgOf(db);
   await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Button label");
   const bar = page.getByRole("group", { name: "Unsaved changes" });
@@ -78,7 +78,7 @@ test("button label is previewed, length-checked, saved, and undone", async ({ pa
   expect(org.site).toMatchObject({ version: 5, widget: { label: null } });
 });
 
-test("hidden pages are normalized, and invalid ones show a field error", async ({ page, server, desk }) => {
+test("hidden pages are normalized, and invalid ones show a field error", async ({ page, server, db }) => {
   await page.goto(`${server.url}/widget`);
   for (const typed of ["", "checkout", "/?page_id=12", "https://example.com/%C3%9Cber%20uns/?x=1"]) {
     await page.getByRole("button", { name: "Add page" }).click();
@@ -93,18 +93,18 @@ test("hidden pages are normalized, and invalid ones show a field error", async (
   await expect(second).toHaveAccessibleDescription("");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(second).toHaveValue("/über uns");
-  expect(orgOf(desk).site.widget.hidden_on).toEqual(["/checkout", "/über uns"]);
+  expect(orgOf(db).site.widget.hidden_on).toEqual(["/checkout", "/über uns"]);
 });
 
-test("hidden pages are limited to 50", async ({ page, server, desk }) => {
-  orgOf(desk).site.widget.hidden_on = Array.from({ length: 50 }, (_, index) => `/${index}`);
+test("hidden pages are limited to 50", async ({ page, server, db }) => {
+  orgOf(db).site.widget.hidden_on = Array.from({ length: 50 }, (_, index) => `/${index}`);
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("You've reached the limit of 50 pages.")).toBeVisible();
   await expect(page.getByRole("button", { name: "Add page" })).toBeDisabled();
 });
 
-test("one click allows a detected website, regardless of unsaved edits", async ({ page, server, desk }) => {
-  const org = orgOf(desk);
+test("one click allows a detected website, regardless of unsaved edits", async ({ page, server, db }) => {
+  const org = orgOf(db);
   org.installations = [makeInstallation("https://shop.harbor.example", 1, false)];
   await page.goto(`${server.url}/widget`);
   await page.getByLabel("Greeting").fill("Hi!");
@@ -126,19 +126,19 @@ test("one click allows a detected website, regardless of unsaved edits", async (
   expect(org.site.allowed_origins).toContain("https://shop.harbor.example");
 });
 
-test("pasted emergency phone text isn't truncated", async ({ page, server, desk }) => {
+test("pasted emergency phone text isn't truncated", async ({ page, server, db }) => {
   await page.goto(`${server.url}/business`);
   const phone = "(415) 555-2671, day and night, ask for Dana";
   await page.getByLabel("Emergency phone number").focus();
   await page.keyboard.insertText(phone);
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => orgOf(desk).site.emergency_phone).toBe(phone);
+  await expect.poll(() => orgOf(db).site.emergency_phone).toBe(phone);
 });
 
 test("appearance changes are previewed immediately and saved", { tag: "@quick" }, async ({
   page,
   server,
-  desk,
+  db,
 }) => {
   await page.goto(`${server.url}/widget`);
   const preview = page.getByTestId("preview");
@@ -156,23 +156,23 @@ test("appearance changes are previewed immediately and saved", { tag: "@quick" }
   await expect(preview).toContainText("Hi! Burst pipe?");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  expect(orgOf(desk).site).toMatchObject({
+  expect(orgOf(db).site).toMatchObject({
     version: 4,
     widget: { colour: "#ffdd00", position: "left", greeting: "Hi! Burst pipe?" },
   });
 });
 
-test("invalid color isn't saved", async ({ page, server, desk }) => {
+test("invalid color isn't saved", async ({ page, server, db }) => {
   await page.goto(`${server.url}/widget`);
   const code = page.getByLabel("Hex code", { exact: true });
   await code.fill("red");
   await expect(code).toHaveAccessibleDescription("Enter a hex code, such as #0f6b66.");
   await page.getByRole("button", { name: "Save" }).click();
   await expect(code).toHaveAttribute("aria-invalid", "true");
-  expect(orgOf(desk).site.version).toBe(3);
+  expect(orgOf(db).site.version).toBe(3);
 });
 
-test("allowed websites are normalized when added and can be removed", async ({ page, server, desk }) => {
+test("allowed websites are normalized when added and can be removed", async ({ page, server, db }) => {
   await page.goto(`${server.url}/widget`);
   const field = page.getByLabel("Add a website");
   await field.fill("javascript:alert(1)");
@@ -196,24 +196,24 @@ test("allowed websites are normalized when added and can be removed", async ({ p
   await expect(page.getByText("Is not allowed here.", { exact: true })).toBeVisible();
   await page.getByRole("button", { name: "Save" }).click();
   await expect(page.getByText("Saved", { exact: true })).toBeVisible();
-  expect(orgOf(desk).site.allowed_origins).toEqual([
+  expect(orgOf(db).site.allowed_origins).toEqual([
     "https://harbor.example",
     "https://shop.harbor.example",
     "http://intern.harbor.example",
   ]);
 });
 
-test("owner can ask for name and number first", async ({ page, server, desk }) => {
+test("owner can ask for name and number first", async ({ page, server, db }) => {
   await page.goto(`${server.url}/widget`);
   const first = page.getByRole("switch", { name: "Ask for name and number first" });
   await expect(first).not.toBeChecked();
   await first.click();
   await page.getByRole("button", { name: "Save" }).click();
-  await expect.poll(() => orgOf(desk).site.widget.contact_first).toBe(true);
+  await expect.poll(() => orgOf(db).site.widget.contact_first).toBe(true);
 });
 
-test("chat page is offered as a link, HTML, and downloadable QR code", async ({ page, server, desk }) => {
-  const url = `${orgOf(desk).chatUrl}/chat`;
+test("chat page is offered as a link, HTML, and downloadable QR code", async ({ page, server, db }) => {
+  const url = `${orgOf(db).chatUrl}/chat`;
   await page.goto(`${server.url}/widget`);
   const section = page.getByRole("region", { name: "Chat link and QR code" });
   await expect(section.locator("pre")).toHaveText([url, `<a href="${url}">Chat with us</a>`]);
@@ -225,15 +225,15 @@ test("chat page is offered as a link, HTML, and downloadable QR code", async ({ 
   expect(await file.failure()).toBeNull();
 });
 
-test("business texting number has its own QR code", async ({ page, server, desk }) => {
-  noticesOf(desk).businessNumber = "+14155550100";
+test("business texting number has its own QR code", async ({ page, server, db }) => {
+  noticesOf(db).businessNumber = "+14155550100";
   await page.goto(`${server.url}/widget`);
   await expect(page.getByText("Text us: +1 415 555 0100")).toBeVisible();
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download QR code for texts" }).click();
   expect((await download).suggestedFilename()).toBe("text-us-qr-code.png");
   await expect(page.getByText("can't text customers back")).toBeHidden();
-  orgOf(desk).settings.needs_text_terms = true;
+  orgOf(db).settings.needs_text_terms = true;
   await page.reload();
   await expect(page.getByText("can't text customers back")).toBeVisible();
 });

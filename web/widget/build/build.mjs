@@ -122,7 +122,7 @@ for (const name of ["later", "login"]) {
 }
 
 const widgetCode = await bundleJsx("src/ui/main.tsx", "build/jsx.mjs", {
-  WORDS_HASH: JSON.stringify(stringsHash),
+  STRINGS_HASH: JSON.stringify(stringsHash),
   FILES_HASH: JSON.stringify(await emitChunk("files")),
   POST_CHAT_HASH: JSON.stringify(await emitChunk("after", "post-chat")),
 });

@@ -8,7 +8,7 @@ import type { FakeClock } from "./fake-clock.ts";
 /** How many more times to inject each fault. */
 interface Faults {
   loseRequests: number;
-  loseAnswers: number;
+  loseResponses: number;
   loseFrames: number;
   repeatFrames: number;
   refuseRate: number;
@@ -27,7 +27,7 @@ export class FakeChatServer {
   log: Message[] = [];
   token: string | null = null;
   connections = 0;
-  faults: Faults = { loseRequests: 0, loseAnswers: 0, loseFrames: 0, repeatFrames: 0, refuseRate: 0 };
+  faults: Faults = { loseRequests: 0, loseResponses: 0, loseFrames: 0, repeatFrames: 0, refuseRate: 0 };
   #openConnections = new Set<Connection>();
   #seen = { visitor: 0, agent: 0 };
   #clock: FakeClock;
@@ -165,7 +165,7 @@ export class FakeChatServer {
       this.#clock.after(this.#latency(), () => {
         if (this.#consumeFault("refuseRate")) return resolve({ kind: "unreachable", retryAfterMs: 3_000 });
         const outcome = respond();
-        if (this.#consumeFault("loseAnswers")) return lost(10_000);
+        if (this.#consumeFault("loseResponses")) return lost(10_000);
         return this.#clock.after(this.#latency(), () => resolve(outcome));
       });
     });

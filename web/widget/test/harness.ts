@@ -84,7 +84,7 @@ export class Harness {
   /** Silently clears all faults and advances time until the tabs recover. */
   async heal(): Promise<void> {
     this.chat.up = true;
-    this.chat.faults = { loseRequests: 0, loseAnswers: 0, loseFrames: 0, repeatFrames: 0, refuseRate: 0 };
+    this.chat.faults = { loseRequests: 0, loseResponses: 0, loseFrames: 0, repeatFrames: 0, refuseRate: 0 };
     await this.clock.advance(300_000);
     this.chat.sendAgentMessage("Goodbye");
     await this.clock.advance(300_000);

@@ -39,7 +39,7 @@ const action: fc.Arbitrary<Action> = fc.oneof(
   fc.constantFrom(1006, 1012, 4408, 4429).map((code) => (harness: Harness) => harness.chat.closeAll(code)),
   fc
     .tuple(
-      fc.constantFrom("loseRequests", "loseAnswers", "loseFrames", "repeatFrames", "refuseRate" as const),
+      fc.constantFrom("loseRequests", "loseResponses", "loseFrames", "repeatFrames", "refuseRate" as const),
       faultCount,
     )
     .map(([fault, count]) => (harness: Harness) => {

@@ -13,7 +13,7 @@ export const InsideMain = createContext(false);
 
 function FallbackLayout({ children }: { children: ReactNode }) {
   const Container = use(InsideMain) ? "div" : "main";
-  return <Container className="centred">{children}</Container>;
+  return <Container className="centered">{children}</Container>;
 }
 
 export function RoutePending() {

@@ -22,20 +22,20 @@ export function Sidebar() {
   return (
     <nav className={styles.nav} aria-label="Main">
       <p className={styles.company}>
-        <span className={styles.sign}>
-          <Icon name="desk" />
+        <span className={styles.logo}>
+          <Icon name="logo" />
         </span>
-        <bdi className={styles.words}>{businessName}</bdi>
+        <bdi className={styles.text}>{businessName}</bdi>
       </p>
       <button
         type="button"
-        className={styles.place}
+        className={styles.item}
         title="Go to…"
         aria-keyshortcuts="Control+K Meta+K"
         onClick={openCommandPalette}
       >
         <Icon name="search" />
-        <span className={styles.words}>Go to…</span>
+        <span className={styles.text}>Go to…</span>
         <kbd>{/Mac|iPad/.test(navigator.userAgent) ? "⌘" : "Ctrl"} K</kbd>
       </button>
       {groups.map(({ title, items }) => (
@@ -55,13 +55,13 @@ function NavLink({ item: { to, label, tab, icon } }: { item: NavItem }) {
   return (
     <Link
       to={to}
-      className={styles.place}
+      className={styles.item}
       title={label}
       data-tab={tab ? "" : undefined}
       activeProps={{ "aria-current": "page" }}
     >
       <Icon name={icon} />
-      <span className={styles.words}>{label}</span>
+      <span className={styles.text}>{label}</span>
       <span className={styles.tab} aria-hidden="true">
         {tab}
       </span>

@@ -57,7 +57,7 @@ export function UserMenu({ overflowItems }: { overflowItems: readonly NavItem[] 
         ]}
       >
         <Avatar name={name} />
-        <span className={styles.words}>
+        <span className={styles.text}>
           <bdi>{name}</bdi>
           <small>
             <span className="dot" data-off={away ? "" : undefined} />

@@ -16,13 +16,17 @@ export function Disclosure({ title, forceOpen = false, lazy = false, children }:
   const [open, setOpen] = useState(forceOpen);
   if (forceOpen && !open) setOpen(true);
   return (
-    <details className={styles.fold} open={open} onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details
+      className={styles.disclosure}
+      open={open}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
       {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
       <summary onClick={(event) => forceOpen && event.preventDefault()}>
         {title}
         <Icon name="next" size={16} />
       </summary>
-      <div className={styles.within}>{(open || !lazy) && children}</div>
+      <div className={styles.content}>{(open || !lazy) && children}</div>
     </details>
   );
 }

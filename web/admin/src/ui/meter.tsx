@@ -14,7 +14,7 @@ const WARNING_RATIO = 0.8;
 
 export function Meter({ label, value, max, text }: Props) {
   const ratio = max > 0 ? value / max : 1;
-  const tone = ratio >= 1 ? styles.full : ratio >= WARNING_RATIO ? styles.nearly : "";
+  const tone = ratio >= 1 ? styles.full : ratio >= WARNING_RATIO ? styles.warning : "";
   return (
     <Base.Root
       className={`${styles.meter} ${tone}`}
@@ -22,7 +22,7 @@ export function Meter({ label, value, max, text }: Props) {
       max={Math.max(max, 1)}
       getAriaValueText={() => text}
     >
-      <div className={styles.words}>
+      <div className={styles.textBlock}>
         <Base.Label>{label}</Base.Label>
         <span className={styles.text} aria-hidden="true">
           {text}

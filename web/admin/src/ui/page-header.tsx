@@ -16,7 +16,7 @@ export function PageHeader({ title, text, back, actions }: Props) {
   return (
     <header className={styles.header}>
       {back && <span className={styles.back}>{back}</span>}
-      <div className={styles.words}>
+      <div className={styles.textBlock}>
         <h1>{title}</h1>
         {text && <p className={styles.text}>{text}</p>}
       </div>

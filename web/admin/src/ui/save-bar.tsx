@@ -24,10 +24,10 @@ export function SaveBar({ changed, validationError, saving, onDiscard, saveError
   return (
     <div className={styles.bar} role="group" aria-label="Unsaved changes" data-save-bar>
       <UnsavedChangesGuard changed={changed} />
-      <div className={styles.trouble}>{saveError}</div>
-      <p className={styles.words} role="status">
+      <div className={styles.error}>{saveError}</div>
+      <p className={styles.text} role="status">
         {validationError ? (
-          <span className={styles.fault}>{validationError}</span>
+          <span className={styles.validationError}>{validationError}</span>
         ) : (
           <>
             <b>Unsaved changes:</b> {changed.join(", ")}

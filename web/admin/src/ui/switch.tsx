@@ -14,7 +14,7 @@ export function Switch({ label, hint, checked, disabled = false, onChange }: Pro
   const id = useId();
   return (
     <div className={styles.row}>
-      <span className={styles.words}>
+      <span className={styles.text}>
         <span id={`${id}-label`}>{label}</span>
         {hint && (
           <span id={`${id}-hint`} className={styles.hint}>

@@ -105,7 +105,7 @@ export function TagInput({
         )}
         <ul className={styles.list} aria-label={label}>
           {tags.map((tag) => (
-            <li key={tag} className={styles.word}>
+            <li key={tag} className={styles.tag}>
               <bdi lang={lang}>{tag}</bdi>
               {!disabled && (
                 <button

@@ -46,7 +46,7 @@ function List() {
   return toasts.map((toast) => (
     <Base.Root key={toast.id} toast={toast} className={styles.toast}>
       <Base.Content className={styles.content}>
-        <div className={styles.words}>
+        <div className={styles.textBlock}>
           <Base.Title render={<p />} />
           <Base.Description className={styles.text} />
         </div>

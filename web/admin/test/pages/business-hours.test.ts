@@ -25,7 +25,7 @@ async function save(): Promise<void> {
   await expectSaved();
 }
 
-test("days can be copied, opened all day, or closed", async ({ desk }) => {
+test("days can be copied, opened all day, or closed", async ({ db }) => {
   await open("/business");
   await chooseFromMenu("More actions for Tuesday", "Copy to all weekdays");
   await chooseFromMenu("More actions for Sunday", /all day/i);
@@ -33,7 +33,7 @@ test("days can be copied, opened all day, or closed", async ({ desk }) => {
   await save();
   await screen.findByText("Saved");
   const usual = [{ from: "08:00", to: "18:00" }];
-  expect(orgOf(desk).settings.opening_hours?.weekly).toEqual({
+  expect(orgOf(db).settings.opening_hours?.weekly).toEqual({
     monday: usual,
     tuesday: usual,
     thursday: usual,
@@ -42,8 +42,8 @@ test("days can be copied, opened all day, or closed", async ({ desk }) => {
   });
 });
 
-test("Monday can be copied to all weekdays, and Undo restores the saved hours", async ({ desk }) => {
-  const fixture = orgOf(desk);
+test("Monday can be copied to all weekdays, and Undo restores the saved hours", async ({ db }) => {
+  const fixture = orgOf(db);
   const before = structuredClone(fixture.settings.opening_hours);
   await open("/business");
   await press("Copy Monday to weekdays");
@@ -56,7 +56,7 @@ test("Monday can be copied to all weekdays, and Undo restores the saved hours", 
   await expectSaved();
 });
 
-test("toggling a switch twice keeps the hours", async ({ desk }) => {
+test("toggling a switch twice keeps the hours", async ({ db }) => {
   await open("/business");
   for (const name of ["Open on Monday", "Always open"]) {
     await click("switch", name);
@@ -68,7 +68,7 @@ test("toggling a switch twice keeps the hours", async ({ desk }) => {
   await click("switch", "Always open");
   await save();
   await expectText("Open 24/7.");
-  expect(orgOf(desk).settings.opening_hours ?? null).toBeNull();
+  expect(orgOf(db).settings.opening_hours ?? null).toBeNull();
 });
 
 test("invalid holiday shows a field error", async () => {
@@ -105,9 +105,9 @@ test.for([
   ],
   ["Always open, Time zone", { country: "DE" }, () => click("switch", "Always open"), "America/New_York"],
 ] as const)("inferred time zone still applies after saving %s", async ([changed, stored, edit, zone], {
-  desk,
+  db,
 }) => {
-  Object.assign(orgOf(desk).settings, { time_zone: undefined }, stored);
+  Object.assign(orgOf(db).settings, { time_zone: undefined }, stored);
   await open("/business");
   expect(await field("Time zone")).toHaveValue(zone);
   await expectSaved();
@@ -115,7 +115,7 @@ test.for([
   expect(within(await saveBar()).getByRole("status").textContent).toBe(`Unsaved changes: ${changed}`);
   await save();
   expect(await field("Time zone")).toHaveValue(zone);
-  expect(orgOf(desk).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
+  expect(orgOf(db).settings.time_zone).toBe(changed.includes("Time zone") ? zone : undefined);
 });
 
 test("invalid business name shows a field error", async ({ server }) => {

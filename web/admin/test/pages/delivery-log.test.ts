@@ -1,6 +1,6 @@
 import { within } from "@testing-library/react";
 import { expect } from "vitest";
-import { ago } from "../../../e2e/fake/admin/chat-state.ts";
+import { ago } from "../../../e2e/fake/admin/db.ts";
 import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
 import { open, test } from "./harness.tsx";
 import { expand, expectNoText, expectText, find, press } from "./user-actions.ts";
@@ -11,8 +11,8 @@ async function openLog() {
   return { log, rows: () => [...log.querySelectorAll("li > button")].map((row) => row.textContent) };
 }
 
-test("scheduled text shows its send time", async ({ desk }) => {
-  const notices = noticesOf(desk);
+test("scheduled text shows its send time", async ({ db }) => {
+  const notices = noticesOf(db);
   const dana = notices.addRecipient("Dana Whitfield", "+14155552671");
   const queued = { state: "ready" as const, step: "queued" as const, attempts: [] };
   notices.addDelivery("new_chat", dana, 1, { ...queued, due_at: ago(-120) });
@@ -28,9 +28,9 @@ test("scheduled text shows its send time", async ({ desk }) => {
   await expectText("Scheduled for", within(log).getByRole("definition"));
 });
 
-test("text with an unknown status can be acknowledged", async ({ desk }) => {
-  const dana = noticesOf(desk).addRecipient("Dana Whitfield", "+14155552671");
-  const text = noticesOf(desk).addDelivery("new_chat", dana, 5, {
+test("text with an unknown status can be acknowledged", async ({ db }) => {
+  const dana = noticesOf(db).addRecipient("Dana Whitfield", "+14155552671");
+  const text = noticesOf(db).addDelivery("new_chat", dana, 5, {
     state: "unknown",
     step: "unknown",
     reason: "never_found",
@@ -42,8 +42,8 @@ test("text with an unknown status can be acknowledged", async ({ desk }) => {
   expect(text.acknowledged_at).toEqual(expect.any(String));
 });
 
-test("paginates rows and merges events that span two pages", async ({ server, desk }) => {
-  const notices = noticesOf(desk);
+test("paginates rows and merges events that span two pages", async ({ server, db }) => {
+  const notices = noticesOf(db);
   const names = ["Dana", "Luis", "Sam"];
   const people = names.map((name, index) => notices.addRecipient(name, `+1415555010${index}`));
   for (let chat = 0; chat < 30; chat += 1) {
@@ -65,9 +65,9 @@ test("paginates rows and merges events that span two pages", async ({ server, de
   await expect.poll(rows).toHaveLength(30);
 });
 
-test("agents see masked numbers and no message text", async ({ desk }) => {
-  noticesOf(desk).seed();
-  desk.me = { ...desk.me, role: "agent" };
+test("agents see masked numbers and no message text", async ({ db }) => {
+  noticesOf(db).seed();
+  db.me = { ...db.me, role: "agent" };
   const { log } = await openLog();
   await press(/Maria Keller/, log);
   await expand("Details");

@@ -11,8 +11,8 @@ async function save(): Promise<void> {
   await expectGone("group", "Unsaved changes");
 }
 
-test("saves and undoes the emergency phone with the rest of the page", async ({ desk }) => {
-  const fixture = orgOf(desk);
+test("saves and undoes the emergency phone with the rest of the page", async ({ db }) => {
+  const fixture = orgOf(db);
   const stored = () => [fixture.settings.business_name, fixture.site.emergency_phone ?? null];
   const before = stored();
   await open("/business");
@@ -24,8 +24,8 @@ test("saves and undoes the emergency phone with the rest of the page", async ({ 
   await waitFor(() => expect(stored()).toEqual(before));
 });
 
-test("saves the rest of the page if the number is in conflict", async ({ desk }) => {
-  const fixture = orgOf(desk);
+test("saves the rest of the page if the number is in conflict", async ({ db }) => {
+  const fixture = orgOf(db);
   await open("/business");
   await fill(PHONE, "415 555 0111");
   await fill("Business name", "Ace Plumbing");

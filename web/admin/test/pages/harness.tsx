@@ -5,7 +5,7 @@ import { QueryClientProvider } from "@tanstack/react-query";
 import { createMemoryHistory, createRouter, RouterProvider } from "@tanstack/react-router";
 import { cleanup, configure, render } from "@testing-library/react";
 import { test as base } from "vitest";
-import type { Desk } from "../../../e2e/fake/admin/chat-state.ts";
+import type { FakeDb } from "../../../e2e/fake/admin/db.ts";
 import { FakeAdmin } from "../../../e2e/fake/admin/server.ts";
 import { startAtFixedDate } from "../../../e2e/fake/clock.ts";
 import { queryClient } from "../../src/app/query-client.ts";
@@ -22,12 +22,12 @@ const server = await FakeAdmin.listen();
 happyDOM.setURL(server.url);
 const { router } = await import("../../src/app/router.tsx");
 
-export const test = base.extend<{ server: FakeAdmin; desk: Desk }>({
+export const test = base.extend<{ server: FakeAdmin; db: FakeDb }>({
   server: [
     async ({ task: _ }, use) => {
       const restoreDate = startAtFixedDate();
       server.reset();
-      server.desk.loggedIn = true;
+      server.db.loggedIn = true;
       await use(server);
       close();
       localStorage.clear();
@@ -36,7 +36,7 @@ export const test = base.extend<{ server: FakeAdmin; desk: Desk }>({
     },
     { auto: true },
   ],
-  desk: ({ server }, use) => use(server.desk),
+  db: ({ server }, use) => use(server.db),
 });
 
 /** Loads the panel at `path`. Returns a function that gives its current path. */

@@ -15,30 +15,30 @@ import {
 
 const SAM = { name: "Sam Rivers", email: "sam@harbor.example", role: "agent" } as const;
 
-test.beforeEach(({ desk }) => {
-  desk.loggedIn = false;
+test.beforeEach(({ db }) => {
+  db.loggedIn = false;
 });
 
-test("logging in requires a password", async ({ desk }) => {
+test("logging in requires a password", async ({ db }) => {
   await open("/login");
-  await fill("Email", desk.me.email);
+  await fill("Email", db.me.email);
   await pressEnter();
   await expectFieldError("Password", "Enter your password.");
   expect(await field("Password")).toHaveFocus();
 });
 
-test("reset link asks only for a password, then logs in", async ({ desk }) => {
-  const path = await open(`/invite#${orgOf(desk).invite(SAM, "reset").token}`);
+test("reset link asks only for a password, then logs in", async ({ db }) => {
+  const path = await open(`/invite#${orgOf(db).invite(SAM, "reset").token}`);
   await find("heading", "Set a new password");
   await expectNoText("Your name");
   await fill("Password", "another long one");
   await press("Set password and log in");
   await expect.poll(path).toBe("/inbox");
-  expect(desk.me.name).toBe(SAM.name);
+  expect(db.me.name).toBe(SAM.name);
 });
 
-test("short or weak password shows a field error", async ({ server, desk }) => {
-  await open(`/invite#${orgOf(desk).invite(SAM).token}`);
+test("short or weak password shows a field error", async ({ server, db }) => {
+  await open(`/invite#${orgOf(db).invite(SAM).token}`);
   await fill("Password", "short");
   await press(/^Join/);
   await expectFieldError("Password", /Use 8 characters or more/);
@@ -58,10 +58,10 @@ test.for([
   await expectText("Ask the sender for a new link.");
 });
 
-test("shows an error if the invitation is revoked while its form is open", async ({ desk }) => {
-  await open(`/invite#${orgOf(desk).invite(SAM).token}`);
+test("shows an error if the invitation is revoked while its form is open", async ({ db }) => {
+  await open(`/invite#${orgOf(db).invite(SAM).token}`);
   await fill("Password", "long enough");
-  orgOf(desk).invitations = [];
+  orgOf(db).invitations = [];
   await press(/^Join/);
   expect(await find("heading", "This link isn't valid")).toBeVisible();
 });

@@ -14,8 +14,8 @@ import {
   select,
 } from "./user-actions.ts";
 
-test("warns about required terms until both URLs are saved", async ({ desk }) => {
-  orgOf(desk).settings.needs_text_terms = true;
+test("warns about required terms until both URLs are saved", async ({ db }) => {
+  orgOf(db).settings.needs_text_terms = true;
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
   await expectText("customer care", card);
@@ -29,7 +29,7 @@ test("warns about required terms until both URLs are saved", async ({ desk }) =>
   await expectNoText("Customers won't get texts until", card);
 });
 
-test("saves countries, the daily limit, and switches", async ({ desk }) => {
+test("saves countries, the daily limit, and switches", async ({ db }) => {
   await open("/replies/offline");
   const card = await find("region", "Offline replies");
   await expand("Terms, privacy, and other countries");
@@ -49,7 +49,7 @@ test("saves countries, the daily limit, and switches", async ({ desk }) => {
   await fill("Customer texts per day", "40");
   await press("Save");
   await expect
-    .poll(() => orgOf(desk).settings)
+    .poll(() => orgOf(db).settings)
     .toMatchObject({
       daily_cap_segments: 200,
       mail_customers: false,

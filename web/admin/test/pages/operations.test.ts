@@ -3,14 +3,14 @@ import { orgOf } from "../../../e2e/fake/admin/organization-state.ts";
 import { open, test } from "./harness.tsx";
 import { expectGone, expectText, find, press } from "./user-actions.ts";
 
-test("audit entry names the customer and links to the chat if it exists", async ({ desk }) => {
-  const { id } = desk.startChat("Ada Whitcombe", "The tap drips.");
-  orgOf(desk).addAuditEntry(
+test("audit entry names the customer and links to the chat if it exists", async ({ db }) => {
+  const { id } = db.startChat("Ada Whitcombe", "The tap drips.");
+  orgOf(db).addAuditEntry(
     "conversation.close",
     {},
     { actor: "luis@harbor.example", target: `conversation:${id}` },
   );
-  orgOf(desk).addAuditEntry("conversation.reopen", {}, { target: "conversation:gone" });
+  orgOf(db).addAuditEntry("conversation.reopen", {}, { target: "conversation:gone" });
   await open("/audit");
   expect(await find("link", /Luis Ortega closed the chat with Ada Whitcombe/)).toHaveAttribute(
     "href",
@@ -20,18 +20,18 @@ test("audit entry names the customer and links to the chat if it exists", async 
   await expectGone("link", /reopened/);
 });
 
-test("audit log requires an administrator", async ({ desk }) => {
-  desk.me = { ...desk.me, role: "agent" };
+test("audit log requires an administrator", async ({ db }) => {
+  db.me = { ...db.me, role: "agent" };
   await open("/audit");
   expect(await find("heading", "Administrator access required")).toBeVisible();
 });
 
-test("failed events can be dismissed", async ({ desk }) => {
-  orgOf(desk).addDeadLetter("party_time", "unknown event");
+test("failed events can be dismissed", async ({ db }) => {
+  orgOf(db).addDeadLetter("party_time", "unknown event");
   await open("/health");
   await press(/^Dismiss Event/, await find("region", "Failed events"));
   await expectGone("region", "Failed events");
-  expect(orgOf(desk).deadLetters).toEqual([]);
+  expect(orgOf(db).deadLetters).toEqual([]);
 });
 
 test("diagnostics run on demand, and again after an error", async ({ server }) => {

@@ -4,26 +4,26 @@ import { problem } from "../../../e2e/fake/admin/route-helpers.ts";
 import { open, test } from "./harness.tsx";
 import { chooseFromMenu, expectFieldError, expectText, fill, find, press } from "./user-actions.ts";
 
-test("removing a reply keeps a teammate's concurrent change", async ({ desk }) => {
+test("removing a reply keeps a teammate's concurrent change", async ({ db }) => {
   await open("/replies");
   const list = await find("list", "Quick replies");
   const theirs = { id: crypto.randomUUID(), title: "Theirs", body: "Theirs" };
-  desk.quickReplies = { version: 9, replies: [theirs, ...desk.quickReplies.replies] };
+  db.quickReplies = { version: 9, replies: [theirs, ...db.quickReplies.replies] };
   await chooseFromMenu("More actions for On my way", "Remove");
   await expect
-    .poll(() => desk.quickReplies.replies.map(({ title }) => title))
+    .poll(() => db.quickReplies.replies.map(({ title }) => title))
     .toEqual(["Theirs", "Please send a photo", "What is your address?", "We will call you shortly"]);
   await expectText("Theirs", list);
 });
 
-test("server errors are shown at their field or in the dialog", async ({ server, desk }) => {
+test("server errors are shown at their field or in the dialog", async ({ server, db }) => {
   await open("/replies");
   await press("Edit Please send a photo");
   server.rejections.push(problem(422, "invalid_body", "must have 1 to 1000 characters", "/replies/1/body"));
   await fill("Message", "Zero\u0000");
   await press("Save");
   await expectFieldError("Message", /Must have 1 to 1000 characters\./);
-  expect(desk.quickReplies.version).toBe(1);
+  expect(db.quickReplies.version).toBe(1);
   server.rejections.push(problem(503, "unavailable"));
   await press("Save");
   await expect
@@ -31,8 +31,8 @@ test("server errors are shown at their field or in the dialog", async ({ server,
     .toContain("Something went wrong on the server");
 });
 
-test("quick replies are limited to 50", async ({ desk }) => {
-  desk.quickReplies.replies = Array.from({ length: 50 }, (_, index) => ({
+test("quick replies are limited to 50", async ({ db }) => {
+  db.quickReplies.replies = Array.from({ length: 50 }, (_, index) => ({
     id: crypto.randomUUID(),
     title: `Reply ${index}`,
     body: "Yes",

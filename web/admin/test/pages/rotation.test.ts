@@ -3,8 +3,8 @@ import { noticesOf } from "../../../e2e/fake/admin/notice-state.ts";
 import { open, test } from "./harness.tsx";
 import { click, find, press } from "./user-actions.ts";
 
-test("new rotation excludes people who can't be texted", async ({ desk }) => {
-  const notices = noticesOf(desk);
+test("new rotation excludes people who can't be texted", async ({ db }) => {
+  const notices = noticesOf(db);
   notices.addRecipient("Al", "+14155550101");
   notices.addRecipient("Bo", "+14155550102");
   notices.addRecipient("Cy", "+14155550103", { verified: false });

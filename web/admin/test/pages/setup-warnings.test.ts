@@ -12,9 +12,9 @@ const NO_ACCOUNT = {
   why: "Texting isn't set up.",
 } as const;
 
-test("no page promises a text that can't be sent", async ({ desk }) => {
-  noticesOf(desk).addRecipient("Owner", "+14155552671");
-  noticesOf(desk).staffReach = NO_ACCOUNT;
+test("no page promises a text that can't be sent", async ({ db }) => {
+  noticesOf(db).addRecipient("Owner", "+14155552671");
+  noticesOf(db).staffReach = NO_ACCOUNT;
   await open("/inbox");
   await expectText("No one is notified of new chats. Texting isn't set up.");
   await open("/notifications");
@@ -22,10 +22,10 @@ test("no page promises a text that can't be sent", async ({ desk }) => {
   await expectNoText("when a customer starts a chat");
 });
 
-test("admin links the owner's phone from Live Chat", async ({ desk }) => {
-  noticesOf(desk).addRecipient("Owner", "+14155552671", { role: "owner" });
+test("admin links the owner's phone from Live Chat", async ({ db }) => {
+  noticesOf(db).addRecipient("Owner", "+14155552671", { role: "owner" });
   await open("/inbox");
   await press("Link phone");
   await expectNoText("your phone?");
-  expect(noticesOf(desk).recipients[0]?.user_id).toBe(desk.me.id);
+  expect(noticesOf(db).recipients[0]?.user_id).toBe(db.me.id);
 });

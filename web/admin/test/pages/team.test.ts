@@ -22,8 +22,8 @@ const memberRow = (name: string) =>
     .map((row) => row.textContent)
     .find((text) => text.includes(name));
 
-test("team of one sees an empty state", async ({ desk }) => {
-  orgOf(desk).teammates = [];
+test("team of one sees an empty state", async ({ db }) => {
+  orgOf(db).teammates = [];
   await open("/team");
   await expectText("It's just you so far");
   await expect.poll(() => document.title).toBe("Team · Deskbell");
@@ -42,7 +42,7 @@ test("#invite opens the invitation form, which validates and resets its fields",
   expect(await field("Name")).not.toHaveAttribute("aria-invalid");
 });
 
-test("roles can change, except the last administrator's", async ({ desk }) => {
+test("roles can change, except the last administrator's", async ({ db }) => {
   await open("/team");
   await chooseFromMenu("Manage Dana Whitfield", /^Edit name and role/);
   await click("radio", /^Agent/);
@@ -55,22 +55,22 @@ test("roles can change, except the last administrator's", async ({ desk }) => {
   await click("radio", /^Administrator/);
   await press("Save");
   await expect.poll(() => memberRow("Luis Ortega-Ruiz")).toContain("Administrator");
-  expect(orgOf(desk).teammates[0]).toMatchObject({ name: "Luis Ortega-Ruiz", role: "admin" });
+  expect(orgOf(db).teammates[0]).toMatchObject({ name: "Luis Ortega-Ruiz", role: "admin" });
 });
 
-test("disabling a teammate needs confirmation and can be undone", async ({ desk }) => {
+test("disabling a teammate needs confirmation and can be undone", async ({ db }) => {
   await open("/team");
   await chooseFromMenu("Manage Luis Ortega", /^Disable/);
   await press("Disable", await find("dialog", "Disable Luis Ortega?"));
   await expect.poll(() => memberRow("Luis Ortega")).toContain("Disabled");
-  expect(orgOf(desk).teammates[0]?.active).toBe(false);
+  expect(orgOf(db).teammates[0]?.active).toBe(false);
   await chooseFromMenu("Manage Luis Ortega", "Enable");
   await expect.poll(() => memberRow("Luis Ortega")).not.toContain("Disabled");
 });
 
-test("disabling a teammate stops their texts by default", async ({ desk }) => {
-  const phone = noticesOf(desk).addRecipient("Luis", "+14155550177", {
-    user_id: orgOf(desk).teammates[0]?.id ?? null,
+test("disabling a teammate stops their texts by default", async ({ db }) => {
+  const phone = noticesOf(db).addRecipient("Luis", "+14155550177", {
+    user_id: orgOf(db).teammates[0]?.id ?? null,
   });
   await open("/team");
   await chooseFromMenu("Manage Luis Ortega", /^Disable/);
@@ -80,8 +80,8 @@ test("disabling a teammate stops their texts by default", async ({ desk }) => {
   expect(phone.verified).toBe(false);
 });
 
-test("disabling a teammate removes only the selected destinations", async ({ desk }) => {
-  const [integrations, notices] = [integrationsOf(desk), noticesOf(desk)];
+test("disabling a teammate removes only the selected destinations", async ({ db }) => {
+  const [integrations, notices] = [integrationsOf(db), noticesOf(db)];
   const webhook = { id: crypto.randomUUID(), host: "luis.example" };
   integrations.webhooks.push({
     id: webhook.id,
@@ -96,9 +96,9 @@ test("disabling a teammate removes only the selected destinations", async ({ des
     notices.addRecipient("Spare", "+14155550177"),
     notices.addRecipient("Office", "+14155550178"),
   ];
-  orgOf(desk).access = {
+  orgOf(db).access = {
     tokens: ["CRM"],
-    users: orgOf(desk).members.slice(0, 1),
+    users: orgOf(db).members.slice(0, 1),
     webhooks: [webhook],
     recipients,
     copies_to: "me@luis.example",

@@ -10,9 +10,9 @@ async function openUsage(): Promise<HTMLElement> {
   return find("region", "Daily limits");
 }
 
-test("usage is shown against the daily limit, with its estimated cost", async ({ desk }) => {
-  noticesOf(desk).seed();
-  noticesOf(desk).spent = { today: 170, month: 900 };
+test("usage is shown against the daily limit, with its estimated cost", async ({ db }) => {
+  noticesOf(db).seed();
+  noticesOf(db).spent = { today: 170, month: 900 };
   const card = await openUsage();
   expect(await find("meter", "Team texts today", card)).toHaveAttribute("aria-valuetext", "170 of 200 texts");
   await expectText("close to today's limit", card);
@@ -20,18 +20,18 @@ test("usage is shown against the daily limit, with its estimated cost", async ({
   await expectText("Estimated at $0.0083 per text, as set under Costs", card);
 });
 
-test("reaching the limit shows a warning, and cost is hidden without a price", async ({ desk }) => {
-  noticesOf(desk).spent = { today: 200, month: 930 };
-  orgOf(desk).settings.price_per_segment = null;
+test("reaching the limit shows a warning, and cost is hidden without a price", async ({ db }) => {
+  noticesOf(db).spent = { today: 200, month: 930 };
+  orgOf(db).settings.price_per_segment = null;
   const card = await openUsage();
   await expectText("You've reached today's limit.", card);
   await expectText("930 texts", card);
   await expectNoText("$", card);
 });
 
-test("texts to customers count against their own limit", async ({ desk }) => {
-  noticesOf(desk).spent = { today: 210, month: 900 };
-  noticesOf(desk).spentOnCustomers = { today: 100, month: 300 };
+test("texts to customers count against their own limit", async ({ db }) => {
+  noticesOf(db).spent = { today: 210, month: 900 };
+  noticesOf(db).spentOnCustomers = { today: 100, month: 300 };
   const card = await openUsage();
   const [staff, customers] = await within(card).findAllByRole("meter");
   expect(staff).toHaveTextContent("110 of 200 texts");

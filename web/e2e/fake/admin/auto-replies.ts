@@ -1,11 +1,11 @@
 /** Fake auto-reply endpoints. Placeholders aren't filled in. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 import { ok, problem, route } from "./route-helpers.ts";
 
 type AutoReplies = Required<Schemas["AutoAnswers"]>;
 
-const STATES = new WeakMap<Desk, AutoReplies>();
+const STATES = new WeakMap<FakeDb, AutoReplies>();
 
 const standard = (en: string) => ({ on: true, texts: {}, standard: { en } });
 const withPreview = (reply: AutoReplies["late"]) => ({
@@ -13,8 +13,8 @@ const withPreview = (reply: AutoReplies["late"]) => ({
   reads_now: { ...reply.standard, ...reply.texts },
 });
 
-export function autoRepliesOf(desk: Desk): AutoReplies {
-  const { closed, urgent, late, safety, ...rest } = STATES.get(desk) ?? {
+export function autoRepliesOf(db: FakeDb): AutoReplies {
+  const { closed, urgent, late, safety, ...rest } = STATES.get(db) ?? {
     version: 0,
     closed: standard("Your message is here and will be answered in the morning."),
     urgent: standard("We're notifying our team now."),
@@ -32,10 +32,10 @@ export function autoRepliesOf(desk: Desk): AutoReplies {
 }
 
 export const AUTO_REPLY_ROUTES = [
-  route("GET", "/auto-answers", ({ desk }) => ok(autoRepliesOf(desk))),
-  route("PUT", "/auto-answers", ({ desk, body }) => {
+  route("GET", "/auto-answers", ({ db }) => ok(autoRepliesOf(db))),
+  route("PUT", "/auto-answers", ({ db, body }) => {
     const replies = body as AutoReplies;
-    if (replies.version !== autoRepliesOf(desk).version)
+    if (replies.version !== autoRepliesOf(db).version)
       return problem(409, "auto_answers_changed", "someone else changed the auto-replies");
     if (replies.urgent.texts.en?.includes("{name}"))
       return problem(
@@ -44,7 +44,7 @@ export const AUTO_REPLY_ROUTES = [
         "can fill in only {phone}: write the rest without curly brackets",
         "/urgent/texts/en",
       );
-    STATES.set(desk, { ...replies, version: replies.version + 1 });
-    return ok(autoRepliesOf(desk));
+    STATES.set(db, { ...replies, version: replies.version + 1 });
+    return ok(autoRepliesOf(db));
   }),
 ];

@@ -12,12 +12,12 @@ function settingsResponse({ local_time_zone: _, ...settings }: Schemas["Notifica
 }
 
 export const BUSINESS_ROUTES = [
-  route("GET", "/notifications/settings", ({ desk }) => settingsResponse(orgOf(desk).settings)),
+  route("GET", "/notifications/settings", ({ db }) => settingsResponse(orgOf(db).settings)),
   route("GET", "/notifications/default-urgent-words", () =>
     ok({ en: ["burst pipe", "flooding"], es: ["fuga de gas"] }),
   ),
-  route("PUT", "/notifications/settings", ({ desk, body }) => {
-    const org = orgOf(desk);
+  route("PUT", "/notifications/settings", ({ db, body }) => {
+    const org = orgOf(db);
     if (body.version !== org.settings.version)
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
     if (!String(body.business_name).trim())

@@ -2,7 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 import { created, type FakeResponse, noContent, problem, route } from "./route-helpers.ts";
 
 interface FileRow {
@@ -24,7 +24,7 @@ export class FakeFiles {
   rejections: FakeResponse<never>[] = [];
   rows = new Map<string, FileRow>();
 
-  constructor(readonly desk: Desk) {}
+  constructor(readonly db: FakeDb) {}
 
   announce(chat: string, message: string, files: readonly Schemas["AnnouncedFile"][]): void {
     for (const file of files)
@@ -40,7 +40,7 @@ export class FakeFiles {
       this.rows.set(id, { file: { ...rest, id, state: bytes ? "here" : "coming" }, chat, message, bytes });
       return id;
     });
-    this.desk.addVisitorMessage(chat, body, ago(minutesAgo), undefined, message);
+    this.db.addVisitorMessage(chat, body, ago(minutesAgo), undefined, message);
     return ids;
   }
 
@@ -50,8 +50,8 @@ export class FakeFiles {
     if (!row) throw new Error(`no file ${id}`);
     this.rows.set(id, { ...row, bytes, file: { ...row.file, state: bytes ? "here" : "removed" } });
     const seq =
-      this.desk.messagesOf(row.chat).findIndex((message) => message.client_message_id === row.message) + 1;
-    this.desk.live.broadcastToFollowers({ type: "file", conversation_id: row.chat, seq });
+      this.db.messagesOf(row.chat).findIndex((message) => message.client_message_id === row.message) + 1;
+    this.db.live.broadcastToFollowers({ type: "file", conversation_id: row.chat, seq });
   }
 
   /** Returns the message with the current state of its files. */
@@ -85,7 +85,7 @@ export const FILE_ROUTES = [
   route(
     "PUT",
     "/conversations/{id}/files/{file_id}",
-    ({ desk: { files }, params: { id, file_id: file = "" }, body }) => {
+    ({ db: { files }, params: { id, file_id: file = "" }, body }) => {
       const rejection = files.rejections.shift();
       if (rejection) return rejection;
       const row = files.rows.get(file);
@@ -97,15 +97,15 @@ export const FILE_ROUTES = [
   route(
     "DELETE",
     "/conversations/{id}/files/{file_id}",
-    ({ desk, params: { id = "", file_id: file = "" } }) => {
-      const detail = { kind: desk.files.rows.get(file)?.file.kind } as never;
-      desk.recordActivity(id, {
+    ({ db, params: { id = "", file_id: file = "" } }) => {
+      const detail = { kind: db.files.rows.get(file)?.file.kind } as never;
+      db.recordActivity(id, {
         type: "change",
-        actor: desk.me.email,
+        actor: db.me.email,
         action: "conversation.remove_file",
         detail,
       });
-      desk.files.set(file);
+      db.files.set(file);
       return noContent;
     },
   ),

@@ -1,7 +1,7 @@
 /** Fake endpoints for conversations, messages, notes, timelines, and quick replies. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { StoredConversation } from "./chat-state.ts";
+import type { StoredConversation } from "./db.ts";
 import { integrationsOf } from "./integrations.ts";
 import { noticesOf } from "./notice-state.ts";
 import { created, type FakeRequest, noContent, ok, problem, route } from "./route-helpers.ts";
@@ -13,16 +13,16 @@ const actionRoute = (
   next: (request: FakeRequest, conversation: StoredConversation) => Partial<StoredConversation>,
 ) =>
   route("POST", `/conversations/{id}/${action}`, (request) => {
-    const conversation = request.desk.conversations.get(request.params.id ?? "");
+    const conversation = request.db.conversations.get(request.params.id ?? "");
     if (!conversation) return conversationNotFound();
-    const { me } = request.desk;
-    request.desk.recordActivity(conversation.id, {
+    const { me } = request.db;
+    request.db.recordActivity(conversation.id, {
       type: "change",
       actor: me.email,
       action: `conversation.${action.replace("-", "_")}`,
       detail: {},
     });
-    return ok(request.desk.update(conversation.id, next(request, conversation)));
+    return ok(request.db.update(conversation.id, next(request, conversation)));
   });
 
 export const INBOX_ROUTES = [
@@ -33,38 +33,38 @@ export const INBOX_ROUTES = [
     const next_cursor = end < rows.length ? String(end) : null;
     return ok({ conversations: rows.slice(from, end), next_cursor });
   }),
-  route("GET", "/conversations/counts", ({ desk }) => {
-    const all = [...desk.conversations.values()].filter(({ status }) => status !== "closed");
+  route("GET", "/conversations/counts", ({ db }) => {
+    const all = [...db.conversations.values()].filter(({ status }) => status !== "closed");
     const count = (predicate: (conversation: StoredConversation) => boolean) => all.filter(predicate).length;
     return ok({
       waiting: count(({ waiting_since }) => waiting_since !== null),
       answered: count(({ waiting_since }) => waiting_since === null),
-      mine: count(({ assignee }) => assignee?.id === desk.me.id),
+      mine: count(({ assignee }) => assignee?.id === db.me.id),
       unassigned: count(({ assignee }) => assignee === null),
       urgent: count(({ urgent_since }) => urgent_since !== null),
     });
   }),
-  route("GET", "/conversations/{id}", ({ desk, params }) => {
-    const conversation = desk.conversations.get(params.id ?? "");
+  route("GET", "/conversations/{id}", ({ db, params }) => {
+    const conversation = db.conversations.get(params.id ?? "");
     return conversation ? ok(conversation) : conversationNotFound();
   }),
-  route("GET", "/conversations/{id}/messages", ({ desk, params, query }) => {
+  route("GET", "/conversations/{id}/messages", ({ db, params, query }) => {
     const after = Number(query.get("after_seq") ?? 0);
     const end = after + Number(query.get("limit") ?? PAGE_SIZE);
-    const log = desk.messagesOf(params.id ?? "");
+    const log = db.messagesOf(params.id ?? "");
     return ok({ messages: log.slice(after, end), has_more: end < log.length });
   }),
-  route("POST", "/conversations/{id}/messages", ({ desk, params, body }) => {
-    const { id, name } = desk.me;
+  route("POST", "/conversations/{id}/messages", ({ db, params, body }) => {
+    const { id, name } = db.me;
     const text = String(body.body).trim();
     const files = (body.files ?? []) as Schemas["AnnouncedFile"][];
     if ((text.length === 0 && files.length === 0) || text.length > 4000)
       return problem(422, "invalid_body", "must have 1 to 4000 characters", "/body");
-    if (hasReplyConflict(desk, params.id ?? "", body))
+    if (hasReplyConflict(db, params.id ?? "", body))
       return problem(409, "answered_meanwhile", "somebody has answered, or the chat was closed");
-    desk.files.announce(params.id ?? "", String(body.client_message_id), files);
+    db.files.announce(params.id ?? "", String(body.client_message_id), files);
     const chat = params.id ?? "";
-    const message = desk.addAgentReply(
+    const message = db.addAgentReply(
       chat,
       text,
       { id, name },
@@ -72,37 +72,37 @@ export const INBOX_ROUTES = [
       undefined,
       false,
     );
-    if (body.claim && !desk.find(chat).assignee) claim(desk, chat);
+    if (body.claim && !db.find(chat).assignee) claim(db, chat);
     return created(message);
   }),
-  route("POST", "/conversations/{id}/claim", ({ desk, params }) => {
-    const conversation = desk.find(params.id ?? "");
-    if (conversation.assignee && conversation.assignee.id !== desk.me.id)
+  route("POST", "/conversations/{id}/claim", ({ db, params }) => {
+    const conversation = db.find(params.id ?? "");
+    if (conversation.assignee && conversation.assignee.id !== db.me.id)
       return problem(409, "already_claimed", `${conversation.assignee.name} has already claimed this chat`);
-    return ok(claim(desk, conversation.id));
+    return ok(claim(db, conversation.id));
   }),
-  actionRoute("assign", ({ desk, body }) => {
-    const people = [desk.me, desk.teammate].map(({ id, name }) => ({ id, name }));
-    const taker = noticesOf(desk).recipients.find(({ id }) => id === body.recipient_id)?.name ?? null;
+  actionRoute("assign", ({ db, body }) => {
+    const people = [db.me, db.teammate].map(({ id, name }) => ({ id, name }));
+    const taker = noticesOf(db).recipients.find(({ id }) => id === body.recipient_id)?.name ?? null;
     return { assignee: people.find(({ id }) => id === body.user_id) ?? null, taker };
   }),
   actionRoute("end-wait", () => ({ status: "open", waiting_since: null })),
   actionRoute("send-now", () => ({ reach: { can_text: true, state: "sending" } })),
-  route("PUT", "/conversations/{id}/contact", ({ desk, params, body }) => {
+  route("PUT", "/conversations/{id}/contact", ({ db, params, body }) => {
     const id = params.id ?? "";
     if (body.email && !String(body.email).includes("@"))
       return problem(422, "invalid_body", "this is not an email address", "/email");
-    desk.recordActivity(id, {
+    db.recordActivity(id, {
       type: "change",
-      actor: desk.me.email,
+      actor: db.me.email,
       action: "conversation.edit_contact",
       detail: {},
     });
     const fields = Object.entries(body).map(([field, text]) => [field, text || null]);
-    return ok(desk.update(id, Object.fromEntries(fields)));
+    return ok(db.update(id, Object.fromEntries(fields)));
   }),
-  actionRoute("close", ({ desk, query }, { first_reply_at }) => ({
-    ...(integrationsOf(desk).postChat.ask_rating &&
+  actionRoute("close", ({ db, query }, { first_reply_at }) => ({
+    ...(integrationsOf(db).postChat.ask_rating &&
       first_reply_at !== null &&
       query.get("ask") !== "false" && { was_asked: true }),
     status: "closed",
@@ -118,38 +118,38 @@ export const INBOX_ROUTES = [
       ? { status: "waiting", waiting_since: last_message_at }
       : { status: "open", waiting_since: null }),
   })),
-  route("DELETE", "/conversations/{id}", ({ desk, params, query }) => {
+  route("DELETE", "/conversations/{id}", ({ db, params, query }) => {
     const id = params.id ?? "";
-    const others = query.get("same_customer") === "true" ? findRelatedChats(desk, id) : [];
-    if (!desk.conversations.delete(id)) return conversationNotFound();
-    desk.live.broadcast({ type: "deleted", conversation_id: id });
+    const others = query.get("same_customer") === "true" ? findRelatedChats(db, id) : [];
+    if (!db.conversations.delete(id)) return conversationNotFound();
+    db.live.broadcast({ type: "deleted", conversation_id: id });
     for (const other of others) {
-      desk.conversations.delete(other.id);
-      desk.live.broadcast({ type: "deleted", conversation_id: other.id });
+      db.conversations.delete(other.id);
+      db.live.broadcast({ type: "deleted", conversation_id: other.id });
     }
     return noContent;
   }),
-  route("GET", "/conversations/{id}/same-customer", ({ desk, params }) =>
-    ok({ conversations: findRelatedChats(desk, params.id ?? "") }),
+  route("GET", "/conversations/{id}/same-customer", ({ db, params }) =>
+    ok({ conversations: findRelatedChats(db, params.id ?? "") }),
   ),
-  route("GET", "/follow-ups", ({ desk }) => {
-    const all = [...desk.followUps].filter(([id]) => desk.conversations.has(id));
-    const follow_ups = all.map(([id, due_at]) => ({ due_at, conversation: desk.find(id) }));
+  route("GET", "/follow-ups", ({ db }) => {
+    const all = [...db.followUps].filter(([id]) => db.conversations.has(id));
+    const follow_ups = all.map(([id, due_at]) => ({ due_at, conversation: db.find(id) }));
     return ok({
       follow_ups: follow_ups.sort((a, b) => (a.due_at < b.due_at ? -1 : 1)),
     });
   }),
-  route("PUT", "/conversations/{id}/follow-up", ({ desk, params, body }) => {
-    desk.followUps.set(params.id ?? "", String(body.due_at));
+  route("PUT", "/conversations/{id}/follow-up", ({ db, params, body }) => {
+    db.followUps.set(params.id ?? "", String(body.due_at));
     return noContent;
   }),
-  route("DELETE", "/conversations/{id}/follow-up", ({ desk, params }) => {
-    desk.followUps.delete(params.id ?? "");
+  route("DELETE", "/conversations/{id}/follow-up", ({ db, params }) => {
+    db.followUps.delete(params.id ?? "");
     return noContent;
   }),
-  route("DELETE", "/conversations/{id}/links", ({ desk, params }) => {
-    const actor = desk.me.email;
-    desk.recordActivity(params.id ?? "", {
+  route("DELETE", "/conversations/{id}/links", ({ db, params }) => {
+    const actor = db.me.email;
+    db.recordActivity(params.id ?? "", {
       type: "change",
       actor,
       action: "conversation.revoke_links",
@@ -157,20 +157,20 @@ export const INBOX_ROUTES = [
     });
     return ok({ revoked: 2 });
   }),
-  route("GET", "/conversations/{id}/timeline", ({ desk, params }) => {
+  route("GET", "/conversations/{id}/timeline", ({ db, params }) => {
     const id = params.id ?? "";
-    const messages = desk
+    const messages = db
       .messagesOf(id)
       .map((message) => ({ at: message.created_at, type: "message" as const, message }));
-    const entries = [...messages, ...(desk.activity.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
-    const transcripts = integrationsOf(desk).outboundJobs.filter(
+    const entries = [...messages, ...(db.activity.get(id) ?? [])].sort((a, b) => (a.at < b.at ? -1 : 1));
+    const transcripts = integrationsOf(db).outboundJobs.filter(
       ({ hook_id, conversation_id }) => !hook_id && conversation_id === id,
     );
     return ok({ entries, transcripts, truncated: false });
   }),
-  route("POST", "/conversations/{id}/notes", ({ desk, params, body }) => {
-    const { id, name } = desk.me;
-    const existing = (desk.activity.get(params.id ?? "") ?? [])
+  route("POST", "/conversations/{id}/notes", ({ db, params, body }) => {
+    const { id, name } = db.me;
+    const existing = (db.activity.get(params.id ?? "") ?? [])
       .flatMap((item) => (item.type === "note" ? [item.note] : []))
       .find(({ client_note_id }) => client_note_id === body.client_note_id);
     if (existing && existing.body === body.body) return ok(existing);
@@ -183,54 +183,54 @@ export const INBOX_ROUTES = [
       body: String(body.body),
       created_at: new Date().toISOString(),
     };
-    desk.recordActivity(params.id ?? "", { type: "note", note });
-    desk.live.broadcast({ type: "note", conversation_id: params.id ?? "" });
+    db.recordActivity(params.id ?? "", { type: "note", note });
+    db.live.broadcast({ type: "note", conversation_id: params.id ?? "" });
     return created(note);
   }),
-  route("GET", "/quick-replies", ({ desk }) => ok(desk.quickReplies)),
-  route("PUT", "/quick-replies", ({ desk, body }) => {
-    if (body.version !== desk.quickReplies.version)
+  route("GET", "/quick-replies", ({ db }) => ok(db.quickReplies)),
+  route("PUT", "/quick-replies", ({ db, body }) => {
+    if (body.version !== db.quickReplies.version)
       return problem(409, "quick_replies_changed", "somebody has changed the quick replies meanwhile");
-    desk.quickReplies = {
-      version: desk.quickReplies.version + 1,
-      replies: body.replies as typeof desk.quickReplies.replies,
+    db.quickReplies = {
+      version: db.quickReplies.version + 1,
+      replies: body.replies as typeof db.quickReplies.replies,
     };
-    return ok(desk.quickReplies);
+    return ok(db.quickReplies);
   }),
 ];
 
 function hasReplyConflict(
-  desk: FakeRequest["desk"],
+  db: FakeRequest["db"],
   id: string,
   { last_seen_seq, client_message_id }: FakeRequest["body"],
 ): boolean {
-  const log = desk.messagesOf(id);
+  const log = db.messagesOf(id);
   if (typeof last_seen_seq !== "number" || log.some((item) => item.client_message_id === client_message_id))
     return false;
   const isFromSomeoneElse = ({ agent, automatic }: Schemas["Message"]) =>
-    !automatic && agent?.id !== desk.me.id;
-  return desk.find(id).status === "closed" || log.slice(last_seen_seq).some(isFromSomeoneElse);
+    !automatic && agent?.id !== db.me.id;
+  return db.find(id).status === "closed" || log.slice(last_seen_seq).some(isFromSomeoneElse);
 }
 
-function claim(desk: FakeRequest["desk"], chat: string) {
-  const { id, name, email } = desk.me;
-  desk.recordActivity(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
-  delete desk.find(chat).hand_over;
-  delete desk.find(chat).offer;
-  return desk.update(chat, { assignee: { id, name }, status: "open", urgent_since: null });
+function claim(db: FakeRequest["db"], chat: string) {
+  const { id, name, email } = db.me;
+  db.recordActivity(chat, { type: "change", actor: email, action: "conversation.claim", detail: {} });
+  delete db.find(chat).hand_over;
+  delete db.find(chat).offer;
+  return db.update(chat, { assignee: { id, name }, status: "open", urgent_since: null });
 }
 
 function conversationNotFound() {
   return problem(404, "conversation_not_found", "there is no such conversation");
 }
 
-function filterConversations({ desk, query }: FakeRequest): StoredConversation[] {
+function filterConversations({ db, query }: FakeRequest): StoredConversation[] {
   const status = query.get("status");
   const needsReply = query.get("needs_answer");
   const assignee = query.get("assignee");
   const text = query.get("q")?.toLowerCase();
-  const assigneeId = assignee === "me" ? desk.me.id : assignee === "none" ? null : assignee;
-  const rows = [...desk.conversations.values()]
+  const assigneeId = assignee === "me" ? db.me.id : assignee === "none" ? null : assignee;
+  const rows = [...db.conversations.values()]
     .filter(
       (item) =>
         (status === null || item.status === status) &&
@@ -238,11 +238,11 @@ function filterConversations({ desk, query }: FakeRequest): StoredConversation[]
           (item.status !== "closed" && String(item.waiting_since !== null) === needsReply)) &&
         (assignee === null || (item.assignee?.id ?? null) === assigneeId) &&
         (query.get("urgent") !== "true" || item.urgent_since !== null) &&
-        (!text || matchesSearch(desk, item, text)),
+        (!text || matchesSearch(db, item, text)),
     )
     .map((item) => {
       const body =
-        text && desk.messagesOf(item.id).find((message) => message.body.toLowerCase().includes(text))?.body;
+        text && db.messagesOf(item.id).find((message) => message.body.toLowerCase().includes(text))?.body;
       if (!text || !body) return item;
       const at = body.toLowerCase().indexOf(text);
       const [before, found, after] = [
@@ -258,18 +258,18 @@ function filterConversations({ desk, query }: FakeRequest): StoredConversation[]
 }
 
 function matchesSearch(
-  desk: FakeRequest["desk"],
+  db: FakeRequest["db"],
   { id, name, email, phone }: StoredConversation,
   text: string,
 ): boolean {
-  const bodies = desk.messagesOf(id).map(({ body }) => body);
+  const bodies = db.messagesOf(id).map(({ body }) => body);
   return [name, email, phone, ...bodies].some((part) => part?.toLowerCase().includes(text));
 }
 
 /** Finds the customer's other chats by email address. */
-function findRelatedChats(desk: FakeRequest["desk"], id: string): StoredConversation[] {
-  const email = desk.conversations.get(id)?.email;
-  return [...desk.conversations.values()]
+function findRelatedChats(db: FakeRequest["db"], id: string): StoredConversation[] {
+  const email = db.conversations.get(id)?.email;
+  return [...db.conversations.values()]
     .filter((other) => email && other.id !== id && other.email === email)
-    .map((other) => ({ ...other, first_words: desk.messagesOf(other.id)[0]?.body ?? "" }));
+    .map((other) => ({ ...other, first_words: db.messagesOf(other.id)[0]?.body ?? "" }));
 }

@@ -1,7 +1,7 @@
 /** Fake post-chat, webhook, API token, and identity endpoints. Nothing is sent: tests set each job's result. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 import {
   created,
   type FakeRequest,
@@ -57,11 +57,11 @@ class IntegrationState {
   }
 }
 
-const STATES = new WeakMap<Desk, IntegrationState>();
+const STATES = new WeakMap<FakeDb, IntegrationState>();
 
-export function integrationsOf(desk: Desk): IntegrationState {
-  const existing = STATES.get(desk) ?? new IntegrationState();
-  STATES.set(desk, existing);
+export function integrationsOf(db: FakeDb): IntegrationState {
+  const existing = STATES.get(db) ?? new IntegrationState();
+  STATES.set(db, existing);
   return existing;
 }
 
@@ -72,44 +72,44 @@ const secret = (prefix: string) => prefix + randomBytes(32).toString("base64url"
 const withWebhook =
   <Body>(handle: (webhook: Webhook, request: FakeRequest) => FakeResponse<Body>) =>
   (request: FakeRequest): FakeResponse<Body> => {
-    const webhook = integrationsOf(request.desk).webhooks.find(({ id }) => id === request.params.id);
+    const webhook = integrationsOf(request.db).webhooks.find(({ id }) => id === request.params.id);
     return webhook ? handle(webhook, request) : problem(404, "hook_not_found");
   };
 
 const POST_CHAT_ROUTES = [
-  route("GET", "/after-chat", ({ desk }) => ok(integrationsOf(desk).postChat)),
-  route("PUT", "/after-chat", ({ desk, body }) => {
-    const state = integrationsOf(desk);
+  route("GET", "/after-chat", ({ db }) => ok(integrationsOf(db).postChat)),
+  route("PUT", "/after-chat", ({ db, body }) => {
+    const state = integrationsOf(db);
     const next = body as Schemas["AfterChat"];
     if (next.version !== state.postChat.version) return problem(409, "settings_changed");
-    if (next.copies_to && next.copies_to !== state.postChat.copies_to && !desk.recentlyAuthenticated)
+    if (next.copies_to && next.copies_to !== state.postChat.copies_to && !db.recentlyAuthenticated)
       return reauthRequired();
     state.postChat = { ...next, version: next.version + 1 };
     return ok(state.postChat);
   }),
-  route("POST", "/conversations/{id}/transcript", ({ desk, params, body }) => {
+  route("POST", "/conversations/{id}/transcript", ({ db, params, body }) => {
     const [id, address] = [params.id ?? "", String(body.address)];
-    const email = integrationsOf(desk).enqueue({ event: "transcript.agent", conversation_id: id, address });
-    const change = { actor: desk.me.email, action: "conversation.mail", detail: {} };
-    desk.recordActivity(id, { type: "change", ...change }, email.created_at);
+    const email = integrationsOf(db).enqueue({ event: "transcript.agent", conversation_id: id, address });
+    const change = { actor: db.me.email, action: "conversation.mail", detail: {} };
+    db.recordActivity(id, { type: "change", ...change }, email.created_at);
     return accepted;
   }),
 ];
 
 const WEBHOOK_ROUTES = [
-  route("GET", "/hooks", ({ desk }) => ok({ hooks: integrationsOf(desk).webhooks })),
-  route("POST", "/hooks", ({ desk, body }) => {
-    if (!desk.recentlyAuthenticated) return reauthRequired();
+  route("GET", "/hooks", ({ db }) => ok({ hooks: integrationsOf(db).webhooks })),
+  route("POST", "/hooks", ({ db, body }) => {
+    if (!db.recentlyAuthenticated) return reauthRequired();
     const { url, events } = body as Schemas["NewHook"];
     const webhook: Webhook = {
       id: randomUUID(),
       url,
       events,
       secret: secret("whsec_"),
-      sentence_only: integrationsOf(desk).summaryOnly,
+      sentence_only: integrationsOf(db).summaryOnly,
       created_at: ago(0),
     };
-    integrationsOf(desk).webhooks.push(webhook);
+    integrationsOf(db).webhooks.push(webhook);
     return created(webhook);
   }),
   route(
@@ -123,8 +123,8 @@ const WEBHOOK_ROUTES = [
   route(
     "DELETE",
     "/hooks/{id}",
-    withWebhook((webhook, { desk }) => {
-      const state = integrationsOf(desk);
+    withWebhook((webhook, { db }) => {
+      const state = integrationsOf(db);
       state.webhooks = state.webhooks.filter((item) => item !== webhook);
       return noContent;
     }),
@@ -139,19 +139,19 @@ const WEBHOOK_ROUTES = [
   route(
     "POST",
     "/hooks/{id}/test",
-    withWebhook((webhook, { desk }) => {
-      const { id } = integrationsOf(desk).enqueue({ event: "test", hook_id: webhook.id });
+    withWebhook((webhook, { db }) => {
+      const { id } = integrationsOf(db).enqueue({ event: "test", hook_id: webhook.id });
       return { ...accepted, body: { id } };
     }),
   ),
-  route("GET", "/outgoing", ({ desk, query }) => {
-    const rows = integrationsOf(desk)
+  route("GET", "/outgoing", ({ db, query }) => {
+    const rows = integrationsOf(db)
       .outboundJobs.filter(({ hook_id }) => (hook_id ?? null) === query.get("hook"))
       .filter(({ last_error }) => query.get("failed") !== "true" || last_error);
     return ok({ outgoing: rows, next_cursor: null });
   }),
-  route("POST", "/outgoing/{id}/again", ({ desk, params }) => {
-    const existing = integrationsOf(desk).outboundJobs.find(({ id }) => id === params.id);
+  route("POST", "/outgoing/{id}/again", ({ db, params }) => {
+    const existing = integrationsOf(db).outboundJobs.find(({ id }) => id === params.id);
     if (!existing) return problem(404, "not_found");
     Object.assign(existing, { state: "waiting", attempts: 0, next_at: ago(0), last_error: null });
     return accepted;
@@ -159,28 +159,28 @@ const WEBHOOK_ROUTES = [
 ];
 
 const SECRET_ROUTES = [
-  route("GET", "/tokens", ({ desk }) => ok({ tokens: integrationsOf(desk).tokens })),
-  route("POST", "/tokens", ({ desk, body }) => {
-    if (!desk.recentlyAuthenticated) return reauthRequired();
+  route("GET", "/tokens", ({ db }) => ok({ tokens: integrationsOf(db).tokens })),
+  route("POST", "/tokens", ({ db, body }) => {
+    if (!db.recentlyAuthenticated) return reauthRequired();
     const { name, role } = body as Schemas["NewApiToken"];
     const issued = { id: randomUUID(), expires_at: ago(-365 * MINUTES_PER_DAY) };
-    const made_by = { id: desk.me.id, name: desk.me.name };
-    integrationsOf(desk).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
+    const made_by = { id: db.me.id, name: db.me.name };
+    integrationsOf(db).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
     return created({ ...issued, token: secret("deskbell_") });
   }),
-  route("DELETE", "/tokens/{id}", ({ desk, params }) => {
-    const state = integrationsOf(desk);
+  route("DELETE", "/tokens/{id}", ({ db, params }) => {
+    const state = integrationsOf(db);
     state.tokens = state.tokens.filter(({ id }) => id !== params.id);
     return noContent;
   }),
-  route("GET", "/identity", ({ desk }) => ok(integrationsOf(desk).identity)),
-  route("POST", "/identity", ({ desk }) => {
-    const state = integrationsOf(desk);
+  route("GET", "/identity", ({ db }) => ok(integrationsOf(db).identity)),
+  route("POST", "/identity", ({ db }) => {
+    const state = integrationsOf(db);
     state.identity = { secret: secret(""), old_secret_until: null };
     return ok(state.identity);
   }),
-  route("DELETE", "/identity", ({ desk }) => {
-    const state = integrationsOf(desk);
+  route("DELETE", "/identity", ({ db }) => {
+    const state = integrationsOf(db);
     state.identity = { secret: null, old_secret_until: null };
     return ok(state.identity);
   }),

@@ -1,16 +1,16 @@
 /** In-memory recipients and delivery log. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 
 type Recipient = Schemas["Recipient"];
 type Delivery = Schemas["Delivery"];
 
-const STATES = new WeakMap<Desk, NoticeState>();
+const STATES = new WeakMap<FakeDb, NoticeState>();
 
-export function noticesOf(desk: Desk): NoticeState {
-  const notices = STATES.get(desk) ?? new NoticeState(desk);
-  STATES.set(desk, notices);
+export function noticesOf(db: FakeDb): NoticeState {
+  const notices = STATES.get(db) ?? new NoticeState(db);
+  STATES.set(db, notices);
   return notices;
 }
 
@@ -45,7 +45,7 @@ class NoticeState {
   testsLeft = 5;
   tests = new Set<string>();
 
-  constructor(readonly desk: Desk) {}
+  constructor(readonly db: FakeDb) {}
 
   addRecipient(name: string, phone: string, overrides: Partial<Recipient> = {}): Recipient {
     const recipient: Recipient = {
@@ -186,7 +186,7 @@ class NoticeState {
   }
 
   broadcast(event_id: string): void {
-    this.desk.live.broadcast({ type: "delivery", conversation_id: null, event_id });
+    this.db.live.broadcast({ type: "delivery", conversation_id: null, event_id });
   }
 
   /** Adds sample recipients and delivery history. */

@@ -1,6 +1,6 @@
 /** Fake endpoints for recipients, test notifications, the delivery log, and usage. Settings are in business.ts. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization-state.ts";
 import { created, noContent, ok, problem, route } from "./route-helpers.ts";
@@ -9,21 +9,21 @@ const PAGE_SIZE = 50;
 const MINUTES_PER_DAY = 24 * 60;
 
 export const NOTIFICATION_ROUTES = [
-  route("GET", "/notifications/recipients", ({ desk }) => {
-    const { recipients, canEmail, isDryRun, businessNumber } = noticesOf(desk);
-    const isAdmin = desk.me.role === "admin";
+  route("GET", "/notifications/recipients", ({ db }) => {
+    const { recipients, canEmail, isDryRun, businessNumber } = noticesOf(db);
+    const isAdmin = db.me.role === "admin";
     return ok({
       recipients: recipients.map((recipient) =>
         isAdmin ? recipient : { ...recipient, phone: maskPhone(recipient.phone) },
       ),
       can_mail: canEmail,
       can_text: !isDryRun,
-      staff_reach: noticesOf(desk).staffReach,
+      staff_reach: noticesOf(db).staffReach,
       company_number: businessNumber,
     });
   }),
-  route("POST", "/notifications/recipients", ({ desk, body }) => {
-    const notices = noticesOf(desk);
+  route("POST", "/notifications/recipients", ({ db, body }) => {
+    const notices = noticesOf(db);
     const number = parsePhone(String(body.phone));
     if (typeof number === "string") return problem(422, "invalid_body", number, "/phone");
     if (notices.recipients.some(({ phone }) => phone === number.e164)) return numberTaken();
@@ -44,8 +44,8 @@ export const NOTIFICATION_ROUTES = [
       )
     );
   }),
-  route("PATCH", "/notifications/recipients/{id}", ({ desk, params, body }) => {
-    const { recipients } = noticesOf(desk);
+  route("PATCH", "/notifications/recipients/{id}", ({ db, params, body }) => {
+    const { recipients } = noticesOf(db);
     const recipient = recipients.find(({ id }) => id === params.id);
     if (!recipient) return problem(404, "recipient_not_found", "there is no such recipient");
     const change = { ...body } as Partial<typeof recipient>;
@@ -58,13 +58,13 @@ export const NOTIFICATION_ROUTES = [
     }
     return validateEmail(body) ?? ok(Object.assign(recipient, change));
   }),
-  route("DELETE", "/notifications/recipients/{id}", ({ desk, params }) => {
-    const notices = noticesOf(desk);
+  route("DELETE", "/notifications/recipients/{id}", ({ db, params }) => {
+    const notices = noticesOf(db);
     notices.recipients = notices.recipients.filter(({ id }) => id !== params.id);
     return noContent;
   }),
-  route("PUT", "/notifications/recipients/order", ({ desk, body }) => {
-    const notices = noticesOf(desk);
+  route("PUT", "/notifications/recipients/order", ({ db, body }) => {
+    const notices = noticesOf(db);
     const ids = body.ids as string[];
     notices.recipients = notices.recipients
       .sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))
@@ -75,7 +75,7 @@ export const NOTIFICATION_ROUTES = [
     const number = parsePhone(String(body.phone));
     return typeof number === "string" ? problem(422, "invalid_body", number, "/phone") : ok(number);
   }),
-  route("POST", "/notifications/preview", ({ desk, body }) => {
+  route("POST", "/notifications/preview", ({ db, body }) => {
     const { business_name = "Deskbell", customer, body: message } = body as Record<string, string>;
     const text = `${business_name}: New chat from ${customer}: ${message} https://desk.harbor.example/r/example`;
     const isAscii = [...text].every((char) => char.charCodeAt(0) < 128);
@@ -87,32 +87,32 @@ export const NOTIFICATION_ROUTES = [
       segments,
       septets_or_units: text.length,
       max_in_segment,
-      cost: costOf(desk, segments),
+      cost: costOf(db, segments),
     });
   }),
-  route("GET", "/notifications/spend", ({ desk }) => {
-    const { spent, spentByDay, spentOnCustomers } = noticesOf(desk);
+  route("GET", "/notifications/spend", ({ db }) => {
+    const { spent, spentByDay, spentOnCustomers } = noticesOf(db);
     const { today, month } = spent;
-    const { price_per_segment, currency = "USD", daily_cap_segments: cap_segments } = orgOf(desk).settings;
+    const { price_per_segment, currency = "USD", daily_cap_segments: cap_segments } = orgOf(db).settings;
     return ok({
       today: {
         segments: today,
         cap_segments,
         customer_segments: spentOnCustomers.today,
-        customer_cap_segments: orgOf(desk).settings.customer_texts?.daily_cap_segments ?? 0,
-        cost: costOf(desk, today),
+        customer_cap_segments: orgOf(db).settings.customer_texts?.daily_cap_segments ?? 0,
+        cost: costOf(db, today),
       },
-      month: { segments: month, customer_segments: spentOnCustomers.month, cost: costOf(desk, month) },
+      month: { segments: month, customer_segments: spentOnCustomers.month, cost: costOf(db, month) },
       days: spentByDay.map((segments, index) => ({
         date: ago((spentByDay.length - 1 - index) * MINUTES_PER_DAY).slice(0, 10),
         segments,
-        cost: costOf(desk, segments),
+        cost: costOf(db, segments),
       })),
       price_per_segment: price_per_segment ? { amount: price_per_segment, currency } : null,
     });
   }),
-  route("POST", "/notifications/test", ({ desk, body }) => {
-    const notices = noticesOf(desk);
+  route("POST", "/notifications/test", ({ db, body }) => {
+    const notices = noticesOf(db);
     notices.testsLeft -= 1;
     if (notices.testsLeft < 0)
       return {
@@ -121,8 +121,8 @@ export const NOTIFICATION_ROUTES = [
       };
     return { status: 202, body: { event_id: notices.startTest(body.recipient_id as string | undefined) } };
   }),
-  route("GET", "/notifications/test/{event_id}", ({ desk, params }) => {
-    const notices = noticesOf(desk);
+  route("GET", "/notifications/test/{event_id}", ({ db, params }) => {
+    const notices = noticesOf(db);
     const event_id = params.event_id ?? "";
     if (!notices.tests.has(event_id)) return problem(404, "not_found", "there is no such test notification");
     const deliveries = notices.deliveries.filter((delivery) => delivery.event_id === event_id);
@@ -130,35 +130,35 @@ export const NOTIFICATION_ROUTES = [
       deliveries.length > 0 && deliveries.every(({ step }) => !["queued", "sending", "sent"].includes(step));
     return ok({ event_id, done, deliveries });
   }),
-  route("GET", "/notifications/deliveries", ({ desk, query }) => {
+  route("GET", "/notifications/deliveries", ({ db, query }) => {
     if ((query.get("q") ?? "").length > 100) return problem(400, "invalid_query", "q is too long");
-    const rows = noticesOf(desk).deliveries.filter((row) => matchesQuery(row, query));
+    const rows = noticesOf(db).deliveries.filter((row) => matchesQuery(row, query));
     const limit = Number(query.get("limit") ?? PAGE_SIZE);
     const cursor = query.get("cursor");
     const from = cursor ? rows.findIndex(({ id }) => id === cursor) + 1 : 0;
-    const deliveries = rows.slice(from, from + limit).map((row) => redactForRole(row, desk));
+    const deliveries = rows.slice(from, from + limit).map((row) => redactForRole(row, db));
     const last = deliveries.at(-1);
     return ok({ deliveries, next_cursor: last && from + limit < rows.length ? last.id : null });
   }),
-  route("POST", "/notifications/deliveries/{id}/acknowledge", ({ desk, params }) => {
-    const delivery = noticesOf(desk).deliveries.find(
+  route("POST", "/notifications/deliveries/{id}/acknowledge", ({ db, params }) => {
+    const delivery = noticesOf(db).deliveries.find(
       ({ id, state }) => id === params.id && state === "unknown",
     );
     if (!delivery) return problem(404, "delivery_not_found", "There is no such text");
     delivery.acknowledged_at = ago(0);
     return noContent;
   }),
-  route("GET", "/silenced", ({ desk }) =>
-    ok({ numbers: [...desk.blockedNumbers].map(([phone, blocked_at]) => ({ phone, blocked_at })) }),
+  route("GET", "/silenced", ({ db }) =>
+    ok({ numbers: [...db.blockedNumbers].map(([phone, blocked_at]) => ({ phone, blocked_at })) }),
   ),
-  route("PUT", "/silenced/{number}", ({ desk, params }) => {
+  route("PUT", "/silenced/{number}", ({ db, params }) => {
     const number = parsePhone(decodeURIComponent(params.number ?? ""));
     if (typeof number === "string") return problem(422, "invalid_body", number);
-    desk.blockedNumbers.set(number.e164, ago(0));
+    db.blockedNumbers.set(number.e164, ago(0));
     return noContent;
   }),
-  route("DELETE", "/silenced/{number}", ({ desk, params }) => {
-    desk.blockedNumbers.delete(decodeURIComponent(params.number ?? ""));
+  route("DELETE", "/silenced/{number}", ({ db, params }) => {
+    db.blockedNumbers.delete(decodeURIComponent(params.number ?? ""));
     return noContent;
   }),
 ];
@@ -177,17 +177,17 @@ function matchesQuery(row: Schemas["Delivery"], query: URLSearchParams): boolean
   );
 }
 
-function costOf(desk: Desk, segments: number) {
-  const { price_per_segment: price, currency = "USD" } = orgOf(desk).settings;
+function costOf(db: FakeDb, segments: number) {
+  const { price_per_segment: price, currency = "USD" } = orgOf(db).settings;
   return price ? { amount: (Number(price) * segments).toFixed(4), currency } : null;
 }
 
 /** Hides message text and masks phone numbers for agents. */
 function redactForRole<Row extends { recipient?: { phone: string } | null; attempts: object[] }>(
   row: Row,
-  desk: Desk,
+  db: FakeDb,
 ): Row {
-  if (desk.me.role === "admin") return row;
+  if (db.me.role === "admin") return row;
   return {
     ...row,
     recipient: row.recipient && { ...row.recipient, phone: maskPhone(row.recipient.phone) },

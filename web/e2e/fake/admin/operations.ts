@@ -5,12 +5,12 @@ import { orgOf } from "./organization-state.ts";
 import { noContent, ok, problem, route } from "./route-helpers.ts";
 
 export const OPERATIONS_ROUTES = [
-  route("GET", "/audit", ({ desk, query }) => {
-    const { auditLog } = orgOf(desk);
+  route("GET", "/audit", ({ db, query }) => {
+    const { auditLog } = orgOf(db);
     const after = auditLog.findIndex(({ id }) => id === query.get("cursor"));
     const end = after + 1 + Number(query.get("limit") ?? 50);
     const entries = auditLog.slice(after + 1, end).map((entry) => {
-      const customer = [...desk.conversations.values()].find(
+      const customer = [...db.conversations.values()].find(
         ({ id }) => entry.target === `conversation:${id}`,
       )?.name;
       return customer ? { ...entry, customer } : entry;
@@ -20,16 +20,16 @@ export const OPERATIONS_ROUTES = [
       next_cursor: end < auditLog.length ? (entries.at(-1)?.id ?? null) : null,
     });
   }),
-  route("GET", "/health", ({ desk }) => {
-    const { healthItems, deadLetters } = orgOf(desk);
+  route("GET", "/health", ({ db }) => {
+    const { healthItems, deadLetters } = orgOf(db);
     const status = healthItems.some((item) => item.status === "alarm") ? "alarm" : "ok";
     return ok({
       status,
       words: healthItems,
-      ...(desk.files.storage && { files: desk.files.storage }),
+      ...(db.files.storage && { files: db.files.storage }),
       dead_letters: deadLetters.length,
       broker_ready: true,
-      staff_reach: noticesOf(desk).staffReach,
+      staff_reach: noticesOf(db).staffReach,
       unknown: 0,
       unpublished: 0,
       unsettled: 0,
@@ -39,15 +39,15 @@ export const OPERATIONS_ROUTES = [
       circuit_open_until: null,
     });
   }),
-  route("GET", "/doctor", ({ desk }) => ok({ checks: orgOf(desk).checks })),
-  route("GET", "/dead-letters", ({ desk }) => ok({ dead_letters: orgOf(desk).deadLetters })),
-  route("DELETE", "/dead-letters/{id}", ({ desk, params }) => {
-    const org = orgOf(desk);
+  route("GET", "/doctor", ({ db }) => ok({ checks: orgOf(db).checks })),
+  route("GET", "/dead-letters", ({ db }) => ok({ dead_letters: orgOf(db).deadLetters })),
+  route("DELETE", "/dead-letters/{id}", ({ db, params }) => {
+    const org = orgOf(db);
     org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);
     return noContent;
   }),
-  route("POST", "/dead-letters/{id}/replay", ({ desk, params }) => {
-    const org = orgOf(desk);
+  route("POST", "/dead-letters/{id}/replay", ({ db, params }) => {
+    const org = orgOf(db);
     if (!org.deadLetters.some(({ id }) => id === params.id))
       return problem(409, "already_replayed", "somebody has replayed this dead letter already");
     org.deadLetters = org.deadLetters.filter(({ id }) => id !== params.id);

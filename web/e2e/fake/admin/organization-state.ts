@@ -1,7 +1,7 @@
 /** In-memory state other than chats: team, credentials, settings, audit log, and health. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 
 type Member = Schemas["User"];
 
@@ -11,12 +11,12 @@ export type Invitation = Schemas["Invitation"] & { token: string; purpose: Schem
 /** A passkey with its WebAuthn credential ID. */
 type Passkey = Schemas["Passkey"] & { credential: string };
 
-const STATES = new WeakMap<Desk, Organization>();
+const STATES = new WeakMap<FakeDb, Organization>();
 
-/** Returns the desk's organization, creating it on first use. */
-export function orgOf(desk: Desk): Organization {
-  const org = STATES.get(desk) ?? new Organization(desk);
-  STATES.set(desk, org);
+/** Returns the organization, creating it on first use. */
+export function orgOf(db: FakeDb): Organization {
+  const org = STATES.get(db) ?? new Organization(db);
+  STATES.set(db, org);
   return org;
 }
 
@@ -121,8 +121,8 @@ export class Organization {
     },
   ];
 
-  constructor(readonly desk: Desk) {
-    const { id, name } = desk.teammate;
+  constructor(readonly db: FakeDb) {
+    const { id, name } = db.teammate;
     this.teammates = [this.makeMember(name, { id, email: "luis@harbor.example", last_seen_at: ago(12) })];
   }
 
@@ -145,7 +145,7 @@ export class Organization {
   }
 
   get members(): Member[] {
-    const { id, name, email, role, totp } = this.desk.me;
+    const { id, name, email, role, totp } = this.db.me;
     const me = this.makeMember(name, { id, email, role, totp, last_seen_at: ago(0) });
     return [{ ...me, passkeys: this.passkeys.length }, ...this.teammates];
   }

@@ -1,7 +1,7 @@
 /** Fake endpoints for the current user's push devices and test notification. */
 import { randomBytes, randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import { ago, type Desk } from "./chat-state.ts";
+import { ago, type FakeDb } from "./db.ts";
 import { noticesOf } from "./notice-state.ts";
 import { noContent, ok, problem, route } from "./route-helpers.ts";
 
@@ -24,25 +24,24 @@ class PushState {
   }
 }
 
-const STATES = new WeakMap<Desk, PushState>();
+const STATES = new WeakMap<FakeDb, PushState>();
 
-export function pushStateOf(desk: Desk): PushState {
-  const state = STATES.get(desk) ?? new PushState();
-  STATES.set(desk, state);
+export function pushStateOf(db: FakeDb): PushState {
+  const state = STATES.get(db) ?? new PushState();
+  STATES.set(db, state);
   return state;
 }
 
-const findOwnRecipient = (desk: Desk) =>
-  noticesOf(desk).recipients.find(({ user_id }) => user_id === desk.me.id);
+const findOwnRecipient = (db: FakeDb) => noticesOf(db).recipients.find(({ user_id }) => user_id === db.me.id);
 const noRecipient = () => problem(409, "no_recipient", "ask an administrator to link your number");
 
-function toResponse(desk: Desk): Schemas["Alerts"] {
-  const { publicKey, devices, textAfterS } = pushStateOf(desk);
-  const own = findOwnRecipient(desk);
+function toResponse(db: FakeDb): Schemas["Alerts"] {
+  const { publicKey, devices, textAfterS } = pushStateOf(db);
+  const own = findOwnRecipient(db);
   return {
     public_key: publicKey,
     off_because: publicKey ? null : "PUBLIC_ADMIN_URL is no https address.",
-    company_number: noticesOf(desk).businessNumber,
+    company_number: noticesOf(db).businessNumber,
     recipient: own
       ? {
           id: own.id,
@@ -58,35 +57,33 @@ function toResponse(desk: Desk): Schemas["Alerts"] {
 }
 
 export const PUSH_ROUTES = [
-  route("GET", "/me/alerts", ({ desk }) => ok(toResponse(desk))),
-  route("PATCH", "/me/alerts", ({ desk, body: { text_after_s, ...rest } }) => {
-    const own = findOwnRecipient(desk);
+  route("GET", "/me/alerts", ({ db }) => ok(toResponse(db))),
+  route("PATCH", "/me/alerts", ({ db, body: { text_after_s, ...rest } }) => {
+    const own = findOwnRecipient(db);
     if (!own) return noRecipient();
-    if (typeof text_after_s === "number") pushStateOf(desk).textAfterS = text_after_s;
+    if (typeof text_after_s === "number") pushStateOf(db).textAfterS = text_after_s;
     Object.assign(own, rest);
-    return ok(toResponse(desk));
+    return ok(toResponse(db));
   }),
-  route("PUT", "/me/alerts/device", ({ desk, body }) => {
-    const state = pushStateOf(desk);
+  route("PUT", "/me/alerts/device", ({ db, body }) => {
+    const state = pushStateOf(db);
     if (Object.keys(body).join() !== "endpoint,keys") return problem(422, "invalid_body", "unknown field");
     state.subscriptions.push(body);
     return ok(
       state.devices.find(({ current }) => current) ?? state.addDevice("Android phone", { current: true }),
     );
   }),
-  route("DELETE", "/me/alerts/devices/{id}", ({ desk, params }) => {
-    const state = pushStateOf(desk);
+  route("DELETE", "/me/alerts/devices/{id}", ({ db, params }) => {
+    const state = pushStateOf(db);
     state.devices = state.devices.filter(({ id }) => id !== params.id);
     return noContent;
   }),
   // Ignores the requested delay, because the test delivers the push itself.
-  route("POST", "/me/alerts/test", ({ desk }) =>
-    findOwnRecipient(desk)
-      ? { status: 202, body: { event_id: randomUUID(), due_at: ago(0) } }
-      : noRecipient(),
+  route("POST", "/me/alerts/test", ({ db }) =>
+    findOwnRecipient(db) ? { status: 202, body: { event_id: randomUUID(), due_at: ago(0) } } : noRecipient(),
   ),
-  route("POST", "/me/alerts/shown", ({ desk, body }) => {
-    const { devices, shown } = pushStateOf(desk);
+  route("POST", "/me/alerts/shown", ({ db, body }) => {
+    const { devices, shown } = pushStateOf(db);
     shown.push(body);
     for (const device of devices) if (device.id === body.device) device.shown_at = ago(0);
     return noContent;

@@ -1,13 +1,13 @@
 /** Fake reports. Nothing is calculated: tests set the figures, and drill-down lists return every chat. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 import { ok, route } from "./route-helpers.ts";
 
-const STATES = new WeakMap<Desk, Schemas["Numbers"]>();
+const STATES = new WeakMap<FakeDb, Schemas["Numbers"]>();
 
 /** Returns a sample report that tests can mutate. */
-export function reportOf(desk: Desk): Schemas["Numbers"] {
-  const report = STATES.get(desk) ?? {
+export function reportOf(db: FakeDb): Schemas["Numbers"] {
+  const report = STATES.get(db) ?? {
     from: "2026-09-18",
     to: "2026-12-16",
     chats: 6,
@@ -33,8 +33,8 @@ export function reportOf(desk: Desk): Schemas["Numbers"] {
     pages: [{ page: "https://harbor.example/boilers", chats: 1 }],
     ratings: { good: 1, bad: 1 },
   };
-  STATES.set(desk, report);
+  STATES.set(db, report);
   return report;
 }
 
-export const REPORT_ROUTES = [route("GET", "/numbers", ({ desk }) => ok(reportOf(desk)))];
+export const REPORT_ROUTES = [route("GET", "/numbers", ({ db }) => ok(reportOf(db)))];

@@ -1,6 +1,6 @@
 /** Route and response helpers for the fake admin-api. */
 import type { paths } from "@deskbell/api-client/admin";
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 
 type Method = "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
 type RelativePath<P> = P extends `/api/v1${infer Rest}` ? Rest : never;
@@ -10,7 +10,7 @@ type Json<T> = T extends { content: { "application/json": infer Body } } ? Body 
 type ResponseBody<T> = T extends { responses: infer R } ? Json<R[keyof R]> : never;
 
 export interface FakeRequest {
-  desk: Desk;
+  db: FakeDb;
   /** The admin panel's origin, for building links. */
   origin: string;
   /** Values of the path's `{…}` parameters. */

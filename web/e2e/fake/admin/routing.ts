@@ -1,20 +1,20 @@
 /** Fake notification routing endpoints. Settings are stored, but tests set the preview. */
 import { randomUUID } from "node:crypto";
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 import { noticesOf } from "./notice-state.ts";
 import { orgOf } from "./organization-state.ts";
 import { ok, problem, route } from "./route-helpers.ts";
 
 type Preview = Schemas["Rehearsal"] & { lastRequest?: unknown };
 
-const STATES = new WeakMap<Desk, Schemas["StoredRouting"]>();
-const PREVIEWS = new WeakMap<Desk, Preview>();
+const STATES = new WeakMap<FakeDb, Schemas["StoredRouting"]>();
+const PREVIEWS = new WeakMap<FakeDb, Preview>();
 const PREVIEW_AT = "2026-12-20T03:00:00-05:00";
 
 /** Returns state that tests can mutate. */
-export function routingOf(desk: Desk): Schemas["StoredRouting"] {
-  const stored = STATES.get(desk) ?? {
+export function routingOf(db: FakeDb): Schemas["StoredRouting"] {
+  const stored = STATES.get(db) ?? {
     version: 7,
     routing: {
       groups: [],
@@ -26,8 +26,8 @@ export function routingOf(desk: Desk): Schemas["StoredRouting"] {
     hears_keys: true,
     call_number: "+14155550100",
   };
-  stored.version = orgOf(desk).settings.version;
-  STATES.set(desk, stored);
+  stored.version = orgOf(db).settings.version;
+  STATES.set(db, stored);
   return stored;
 }
 
@@ -46,34 +46,34 @@ export function previewStep(
 }
 
 /** Returns a preview that tests can mutate. By default, it lists one text to each recipient. */
-export function previewOf(desk: Desk): Preview {
-  const preview = PREVIEWS.get(desk) ?? {
+export function previewOf(db: FakeDb): Preview {
+  const preview = PREVIEWS.get(db) ?? {
     at: PREVIEW_AT,
     kind: "urgent_chat",
     word: "burst pipe",
     group: null,
     customer_reads: ["We're texting our team now."],
-    steps: [previewStep(0, { sms: noticesOf(desk).recipients })],
+    steps: [previewStep(0, { sms: noticesOf(db).recipients })],
   };
-  PREVIEWS.set(desk, preview);
+  PREVIEWS.set(db, preview);
   return preview;
 }
 
 export const ROUTING_ROUTES = [
-  route("GET", "/routing", ({ desk }) => ok(routingOf(desk))),
-  route("PUT", "/routing", ({ desk, body }) => {
-    if (body.version !== routingOf(desk).version)
+  route("GET", "/routing", ({ db }) => ok(routingOf(db))),
+  route("PUT", "/routing", ({ db, body }) => {
+    if (body.version !== routingOf(db).version)
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
-    routingOf(desk).routing = body.routing as Schemas["Routing"];
-    orgOf(desk).settings.version += 1;
-    return ok(routingOf(desk));
+    routingOf(db).routing = body.routing as Schemas["Routing"];
+    orgOf(db).settings.version += 1;
+    return ok(routingOf(db));
   }),
-  route("POST", "/routing/rehearse", ({ desk, body }) => {
-    previewOf(desk).lastRequest = body;
-    return ok({ ...previewOf(desk), lastRequest: undefined });
+  route("POST", "/routing/rehearse", ({ db, body }) => {
+    previewOf(db).lastRequest = body;
+    return ok({ ...previewOf(db), lastRequest: undefined });
   }),
-  route("POST", "/notifications/recipients/{id}/call", ({ desk, params }) => {
-    const notices = noticesOf(desk);
+  route("POST", "/notifications/recipients/{id}/call", ({ db, params }) => {
+    const notices = noticesOf(db);
     const recipient = notices.recipients.find(({ id }) => id === params.id);
     if (!recipient) return problem(404, "not_found", "there is no such recipient");
     const event_id = randomUUID();

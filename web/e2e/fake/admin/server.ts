@@ -7,7 +7,7 @@ import { extname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { WebSocketServer } from "ws";
 import { clockScript } from "../clock.ts";
-import { Desk } from "./chat-state.ts";
+import { FakeDb } from "./db.ts";
 import { type FakeResponse, problem } from "./route-helpers.ts";
 import { ROUTES } from "./routes.ts";
 
@@ -62,7 +62,7 @@ const isAdminOnly = (method: string, pathname: string) =>
   ADMIN_ONLY_ROUTES.some((route) => route.method === method && route.path.test(pathname));
 
 export class FakeAdmin {
-  desk = new Desk();
+  db = new FakeDb();
   /** When true, connections are dropped without a response. */
   down = false;
   /** API responses wait for this promise. */
@@ -80,7 +80,7 @@ export class FakeAdmin {
   static async listen(): Promise<FakeAdmin> {
     const fake = new FakeAdmin();
     await new Promise<void>((resolve) => fake.#server.listen(0, "127.0.0.1", resolve));
-    fake.desk.files.origin = fake.url.replace("127.0.0.1", "localhost");
+    fake.db.files.origin = fake.url.replace("127.0.0.1", "localhost");
     return fake;
   }
 
@@ -93,7 +93,7 @@ export class FakeAdmin {
     this.#server.on("upgrade", (request, socket, head) => {
       if (this.down || request.url !== "/api/v1/live") return socket.destroy();
       sockets.handleUpgrade(request, socket, head, (live) => {
-        if (this.desk.loggedIn) this.desk.live.connect(live);
+        if (this.db.loggedIn) this.db.live.connect(live);
         else live.close(4401);
       });
     });
@@ -105,9 +105,9 @@ export class FakeAdmin {
 
   /** Discards all data and faults, and keeps the port. */
   reset(): void {
-    const { origin } = this.desk.files;
-    this.desk = new Desk();
-    this.desk.files.origin = origin;
+    const { origin } = this.db.files;
+    this.db = new FakeDb();
+    this.db.files.origin = origin;
     this.down = false;
     this.gate = Promise.resolve();
     this.rejections = [];
@@ -128,7 +128,7 @@ export class FakeAdmin {
   /** Simulates `kill -9`: drops sockets without a close frame and stops responding. */
   crash(): void {
     this.down = true;
-    this.desk.live.terminateAll();
+    this.db.live.terminateAll();
   }
 
   async close(): Promise<void> {
@@ -140,7 +140,7 @@ export class FakeAdmin {
     const url = new URL(request.url ?? "/", this.url);
     this.requests.push(`${request.method} ${url.pathname}${url.search}`);
     if (this.down) return void request.socket.destroy();
-    if (url.pathname.startsWith("/files/")) return this.desk.files.serve(url, request, response);
+    if (url.pathname.startsWith("/files/")) return this.db.files.serve(url, request, response);
     if (!url.pathname.startsWith("/api/")) return this.#serveFile(response, url.pathname);
     await this.gate;
     const bytes = await buffer(request).catch(() => Buffer.of());
@@ -165,10 +165,10 @@ export class FakeAdmin {
     for (const { method: routeMethod, path, handle, isPublic } of ROUTES) {
       const match = routeMethod === method ? path.exec(pathname) : null;
       if (!match) continue;
-      if (!isPublic && !this.desk.loggedIn) return problem(401, "unauthorized", "log in first");
-      if (this.desk.me.role !== "admin" && isAdminOnly(method, pathname))
+      if (!isPublic && !this.db.loggedIn) return problem(401, "unauthorized", "log in first");
+      if (this.db.me.role !== "admin" && isAdminOnly(method, pathname))
         return problem(403, "forbidden", "only an administrator may do this");
-      return handle({ desk: this.desk, origin: this.url, params: match.groups ?? {}, query, body });
+      return handle({ db: this.db, origin: this.url, params: match.groups ?? {}, query, body });
     }
     return problem(404, "not_found", `the fake has no ${method} ${pathname}`);
   }
@@ -178,7 +178,7 @@ export class FakeAdmin {
     const name = extname(path) === "" ? "/index.html" : path;
     const read = (suffix: string) => readFile(join(DIST, name + suffix));
     const type = CONTENT_TYPES[extname(name)] ?? "text/plain";
-    const csp = name === "/sw.js" ? WORKER_CSP : buildCsp(this.desk.files.origin);
+    const csp = name === "/sw.js" ? WORKER_CSP : buildCsp(this.db.files.origin);
     const headers = { "Content-Type": type, "Content-Security-Policy": csp };
     try {
       const override = this.files.get(name);

@@ -5,33 +5,33 @@ export const SESSION_ROUTES = [
   route(
     "POST",
     "/session",
-    ({ desk, body }) => {
-      if (body.email !== desk.me.email || body.password !== desk.password)
+    ({ db, body }) => {
+      if (body.email !== db.me.email || body.password !== db.password)
         return problem(401, "wrong_credentials", "incorrect email or password");
-      if (desk.code !== null && body.code === undefined)
+      if (db.code !== null && body.code === undefined)
         return problem(401, "code_required", "this account needs a code");
-      if (desk.code !== null && body.code !== desk.code)
+      if (db.code !== null && body.code !== db.code)
         return problem(401, "wrong_code", "the code is wrong, or was used before");
-      desk.loggedIn = true;
+      db.loggedIn = true;
       return noContent;
     },
     true,
   ),
-  route("DELETE", "/session", ({ desk }) => {
-    desk.loggedIn = false;
-    desk.live.closeAll(4401);
+  route("DELETE", "/session", ({ db }) => {
+    db.loggedIn = false;
+    db.live.closeAll(4401);
     return noContent;
   }),
-  route("POST", "/session/confirm", ({ desk, body }) => {
-    if (body.password !== desk.password)
+  route("POST", "/session/confirm", ({ db, body }) => {
+    if (body.password !== db.password)
       return problem(422, "invalid_body", "is not your password", "/password");
-    desk.recentlyAuthenticated = true;
+    db.recentlyAuthenticated = true;
     return noContent;
   }),
-  route("GET", "/me", ({ desk }) => ok(desk.me)),
-  route("PUT", "/me/availability", ({ desk, body }) => {
-    desk.me = { ...desk.me, away_until: (body.away_until as string | null) ?? null };
-    desk.live.broadcastPresence();
-    return ok(desk.me);
+  route("GET", "/me", ({ db }) => ok(db.me)),
+  route("PUT", "/me/availability", ({ db, body }) => {
+    db.me = { ...db.me, away_until: (body.away_until as string | null) ?? null };
+    db.live.broadcastPresence();
+    return ok(db.me);
   }),
 ];

@@ -1,5 +1,5 @@
 /** Fake first-run setup endpoints. */
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 import { orgOf } from "./organization-state.ts";
 import { noContent, ok, problem, route } from "./route-helpers.ts";
 
@@ -7,27 +7,27 @@ interface PendingSetup {
   code: string;
 }
 
-const pendingSetups = new WeakMap<Desk, PendingSetup>();
+const pendingSetups = new WeakMap<FakeDb, PendingSetup>();
 
 /** Simulates a new installation with no accounts and the given setup code. */
-export function requireSetup(desk: Desk, code: string): void {
-  desk.loggedIn = false;
-  pendingSetups.set(desk, { code });
-  orgOf(desk).settings.business_name = "Deskbell";
+export function requireSetup(db: FakeDb, code: string): void {
+  db.loggedIn = false;
+  pendingSetups.set(db, { code });
+  orgOf(db).settings.business_name = "Deskbell";
 }
 
 export const SETUP_ROUTES = [
   route(
     "GET",
     "/setup",
-    ({ desk }) => ok({ needed: pendingSetups.has(desk), business_name: orgOf(desk).settings.business_name }),
+    ({ db }) => ok({ needed: pendingSetups.has(db), business_name: orgOf(db).settings.business_name }),
     true,
   ),
   route(
     "POST",
     "/setup",
-    ({ desk, body }) => {
-      const pending = pendingSetups.get(desk);
+    ({ db, body }) => {
+      const pending = pendingSetups.get(db);
       if (!pending) return problem(409, "setup_done", "there is a user already: log in");
       if (body.code !== pending.code) return problem(403, "wrong_setup_code", "the setup code is wrong");
       if (String(body.password).includes("password"))
@@ -37,11 +37,11 @@ export const SETUP_ROUTES = [
           "is one of the first that are guessed, a few words in a row are better",
           "/password",
         );
-      desk.me = { ...desk.me, name: String(body.name), email: String(body.email) };
-      desk.loggedIn = true;
+      db.me = { ...db.me, name: String(body.name), email: String(body.email) };
+      db.loggedIn = true;
       const { business_name, time_zone, country } = body;
-      Object.assign(orgOf(desk).settings, { business_name, time_zone, country });
-      pendingSetups.delete(desk);
+      Object.assign(orgOf(db).settings, { business_name, time_zone, country });
+      pendingSetups.delete(db);
       return noContent;
     },
     true,

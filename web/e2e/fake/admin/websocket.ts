@@ -1,7 +1,7 @@
 /** Fake admin-api WebSocket. */
 import type { Schemas } from "@deskbell/api-client/admin";
 import type { WebSocket } from "ws";
-import type { Desk } from "./chat-state.ts";
+import type { FakeDb } from "./db.ts";
 
 type ClientFrame = Schemas["ClientFrame"];
 type ServerFrame = Schemas["ServerFrame"];
@@ -17,7 +17,7 @@ export class FakeLive {
   #sockets = new Map<WebSocket, Set<string>>();
   #viewing: string | null = null;
 
-  constructor(readonly desk: Desk) {}
+  constructor(readonly db: FakeDb) {}
 
   get connections(): number {
     return this.#sockets.size;
@@ -55,7 +55,7 @@ export class FakeLive {
   }
 
   broadcastPresence(): void {
-    const { id, name, away_until = null } = this.desk.me;
+    const { id, name, away_until = null } = this.db.me;
     const me: Agent = { id, name, away_until, looking_at: this.#viewing };
     this.broadcast({ type: "presence", agents: [me, ...this.teammates] });
   }
@@ -64,13 +64,13 @@ export class FakeLive {
     switch (frame.type) {
       case "hello": {
         this.#sockets.set(socket, new Set());
-        const { id, name } = this.desk.me;
+        const { id, name } = this.db.me;
         send(socket, { type: "welcome", me: { id, name }, epoch: "first" });
         return this.broadcastPresence();
       }
       case "follow":
         this.#sockets.get(socket)?.add(frame.conversation_id);
-        for (const message of this.desk.messagesOf(frame.conversation_id).slice(frame.after_seq))
+        for (const message of this.db.messagesOf(frame.conversation_id).slice(frame.after_seq))
           send(socket, { type: "message", conversation_id: frame.conversation_id, message });
         return;
       case "unfollow":
@@ -79,7 +79,7 @@ export class FakeLive {
         this.#viewing = frame.conversation_id;
         return this.broadcastPresence();
       case "seen":
-        return this.desk.markSeenByAgent(frame.conversation_id, frame.seq);
+        return this.db.markSeenByAgent(frame.conversation_id, frame.seq);
     }
   }
 }

@@ -13,9 +13,9 @@ const QUERY_ONLY_ERROR =
   "a page with a path of its own, such as /checkout: with only ? or # it cannot be told from the home page";
 
 export const WIDGET_SETTINGS_ROUTES = [
-  route("GET", "/site", ({ desk }) => ok(orgOf(desk).site)),
-  route("PUT", "/site", ({ desk, body }) => {
-    const org = orgOf(desk);
+  route("GET", "/site", ({ db }) => ok(orgOf(db).site)),
+  route("PUT", "/site", ({ db, body }) => {
+    const org = orgOf(db);
     if (body.version !== org.site.version)
       return problem(409, "settings_changed", "somebody has changed the settings meanwhile");
     const site = body as typeof org.site;
@@ -30,9 +30,9 @@ export const WIDGET_SETTINGS_ROUTES = [
     org.site = { ...site, widget: { ...site.widget, hidden_on }, version: org.site.version + 1 };
     return ok(org.site);
   }),
-  route("GET", "/site/installations", ({ desk }) => ok({ installations: orgOf(desk).installations })),
-  route("GET", "/site/snippet", ({ desk }) => {
-    const { chatUrl } = orgOf(desk);
+  route("GET", "/site/installations", ({ db }) => ok({ installations: orgOf(db).installations })),
+  route("GET", "/site/snippet", ({ db }) => {
+    const { chatUrl } = orgOf(db);
     const attributes = `src="${chatUrl}/widget.js"`;
     return ok({
       html: `<script ${attributes} async></script>`,

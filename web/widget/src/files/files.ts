@@ -5,7 +5,7 @@ import { Context } from "./context.ts";
 import type { FilesModule } from "./contract.ts";
 import css from "./files.css?inline";
 import { renderAttachments } from "./message-attachments.tsx";
-import { POLL_INTERVAL_MS, StoredFiles } from "./metadata-cache.ts";
+import { MetadataCache, POLL_INTERVAL_MS } from "./metadata-cache.ts";
 import { OutgoingFiles } from "./outgoing-files.ts";
 import { Thumbnails } from "./thumbnails.tsx";
 import { renderTray } from "./tray.tsx";
@@ -23,7 +23,7 @@ export const start: FilesModule["start"] = (host) => {
   };
   const context = new Context(host);
   const outgoing = new OutgoingFiles(context);
-  const stored = new StoredFiles(context);
+  const stored = new MetadataCache(context);
   const pictures = new Thumbnails(context, stored);
   const player = new VoicePlayer(context, stored);
   const recorder = new VoiceRecorder(context, outgoing, focus);
@@ -58,7 +58,7 @@ export const start: FilesModule["start"] = (host) => {
       void recorder.start();
     },
     tray: () => renderTray(services),
-    hint: () => (outgoing.preparing || outgoing.drafts.length ? context.strings.addWords : undefined),
+    hint: () => (outgoing.preparing || outgoing.drafts.length ? context.strings.captionHint : undefined),
     defer() {
       deferred = outgoing.preparing > 0;
       return deferred;

@@ -7,7 +7,7 @@ export const POLL_INTERVAL_MS = 15_000;
 const STALE_AFTER_MS = 30 * 60_000;
 const TIMEOUT_MS = 10_000;
 
-export class StoredFiles {
+export class MetadataCache {
   /** Incremented on each successful refresh. */
   refreshCount = 0;
   #latest = new Map<string, StoredFile>();

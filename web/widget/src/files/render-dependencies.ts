@@ -1,5 +1,5 @@
 import type { Context } from "./context.ts";
-import type { StoredFiles } from "./metadata-cache.ts";
+import type { MetadataCache } from "./metadata-cache.ts";
 import type { OutgoingFiles } from "./outgoing-files.ts";
 import type { Thumbnails } from "./thumbnails.tsx";
 import type { VoicePlayer } from "./voice-player.tsx";
@@ -9,7 +9,7 @@ import type { VoiceRecorder } from "./voice-recorder.ts";
 export interface FileServices {
   context: Context;
   outgoing: OutgoingFiles;
-  stored: StoredFiles;
+  stored: MetadataCache;
   pictures: Thumbnails;
   player: VoicePlayer;
   recorder: VoiceRecorder;

@@ -1,6 +1,6 @@
 /** Draws thumbnails on a canvas, so the host page's CSP only needs to allow `connect-src`. */
 import type { Context } from "./context.ts";
-import type { StoredFiles } from "./metadata-cache.ts";
+import type { MetadataCache } from "./metadata-cache.ts";
 
 const WIDTH_PX = 400;
 
@@ -16,7 +16,7 @@ export class Thumbnails {
 
   constructor(
     readonly context: Context,
-    readonly stored: StoredFiles,
+    readonly stored: MetadataCache,
   ) {}
 
   /** Shows "Photo" as a placeholder until the image loads. */

@@ -4,7 +4,7 @@ import type { TargetedEvent, VNode } from "preact";
 import { minutes } from "../../../files/record.js";
 import type { Context } from "./context.ts";
 import { icon } from "./icon.tsx";
-import type { StoredFiles } from "./metadata-cache.ts";
+import type { MetadataCache } from "./metadata-cache.ts";
 
 export class VoicePlayer {
   #audio = new Audio();
@@ -18,7 +18,7 @@ export class VoicePlayer {
 
   constructor(
     readonly context: Context,
-    readonly stored: StoredFiles,
+    readonly stored: MetadataCache,
   ) {
     const audio = this.#audio;
     audio.onplay = audio.onpause = audio.ontimeupdate = context.host.redraw;

@@ -2,7 +2,7 @@
 import type { LinkOpened } from "@deskbell/api-client";
 import type { ConversationKey, PageApi } from "../contract.ts";
 import { applyAccent } from "../loader/color.ts";
-import { STRINGS as LOADER_WORDS, resolveLocale } from "../loader/strings.ts";
+import { STRINGS as LOADER_STRINGS, resolveLocale } from "../loader/strings.ts";
 import { createBrowserStorage } from "../ports/storage.ts";
 import { showLinkLanding } from "./link-landing.ts";
 import { showScreen } from "./prompt-screen.ts";
@@ -22,7 +22,7 @@ function setLocale(tag: string): void {
 
 function enter(key?: ConversationKey): void {
   // The loader may be blocked, or cached from an older release.
-  if (!deskbell?.enter) return showScreen(LOADER_WORDS[resolveLocale(root.lang)][1], []);
+  if (!deskbell?.enter) return showScreen(LOADER_STRINGS[resolveLocale(root.lang)][1], []);
   for (const id of ["step", "call"]) document.getElementById(id)?.remove();
   deskbell.enter(key);
 }

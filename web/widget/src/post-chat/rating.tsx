@@ -58,8 +58,8 @@ export function renderRating(props: PostChatProps, session: PostChatSession) {
       )}
       <p role="status">
         {ratingError && <span class="problem">{strings[ratingError]}</span>}
-        {!ratingError && offers.rating && (offers.has_words ? strings.thanksForWords : strings.thanks)}
-        {!ratingError && offers.rating === "bad" && ` ${strings.forAnswer}`}
+        {!ratingError && offers.rating && (offers.has_words ? strings.thanksForComment : strings.thanks)}
+        {!ratingError && offers.rating === "bad" && ` ${strings.replyHint}`}
       </p>
       {/^https?:\/\//i.test(reviewUrl) && (
         <a class="link" href={reviewUrl} target="_blank" rel="noopener noreferrer">

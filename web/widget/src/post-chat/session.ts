@@ -28,7 +28,7 @@ export class PostChatSession {
   address: string | undefined;
   isEmailing = false;
   emailedTo: string | undefined;
-  emailError: "notSent" | "notMailed" | "tooOften" | "emailProblem" | undefined;
+  emailError: "notSent" | "emailFailed" | "tooOften" | "emailProblem" | undefined;
   #host: ChunkHost;
   /** Serializes requests, so the last rating wins and responses arrive in order. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -119,5 +119,5 @@ function toEmailError(response: HttpResponse | null): PostChatSession["emailErro
   if (!response || isUnreachable(response)) return "notSent";
   const { code, errors } = response.body as Partial<Problem>;
   if (code === "too_many_transcripts") return "tooOften";
-  return errors?.length ? "emailProblem" : "notMailed";
+  return errors?.length ? "emailProblem" : "emailFailed";
 }

@@ -1,10 +1,10 @@
 import type { Locale } from "../contract.ts";
-import { words as ar } from "./strings/ar.ts";
-import { words as de } from "./strings/de.ts";
-import { words as en } from "./strings/en.ts";
-import { words as es } from "./strings/es.ts";
-import { words as fr } from "./strings/fr.ts";
-import { words as pt } from "./strings/pt.ts";
+import { strings as ar } from "./strings/ar.ts";
+import { strings as de } from "./strings/de.ts";
+import { strings as en } from "./strings/en.ts";
+import { strings as es } from "./strings/es.ts";
+import { strings as fr } from "./strings/fr.ts";
+import { strings as pt } from "./strings/pt.ts";
 
 export type Strings = Record<keyof typeof en, string>;
 

@@ -47,7 +47,7 @@ export function renderTranscriptForm(props: PostChatProps, session: PostChatSess
       )}
       <p id="mailed" role="status">
         {emailError && <span class="problem">{strings[emailError]}</span>}
-        {emailedTo && interpolateLtr(strings.onItsWay, emailedTo)}
+        {emailedTo && interpolateLtr(strings.emailQueued, emailedTo)}
       </p>
     </div>
   );

@@ -6,7 +6,7 @@ import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
 import { charsOverLimit, type ViewProps } from "./view-props.ts";
 
 export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElement | null> }) {
-  const { words, draft, act, field, files } = view;
+  const { strings, draft, act, field, files } = view;
   const hint = files?.part?.hint();
   const [text, setText] = useState(draft);
   const [urgent, setUrgent] = useState(false);
@@ -32,7 +32,7 @@ export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElemen
   return (
     <form class="composer" onSubmit={send}>
       <span class="problem" id="over" role="status">
-        {excessChars > 0 && interpolate(words.tooLong, `${excessChars}`)}
+        {excessChars > 0 && interpolate(strings.tooLong, `${excessChars}`)}
       </span>
       <MessageBox {...{ ...view, urgent, setUrgent, idle }}>
         <textarea
@@ -40,10 +40,10 @@ export function Composer(view: ViewProps & { field: RefObject<HTMLTextAreaElemen
           rows={1}
           value={text}
           dir={text ? "auto" : undefined}
-          aria-label={words.message}
+          aria-label={strings.message}
           aria-describedby="over"
           aria-invalid={excessChars > 0}
-          placeholder={hint ?? words.write}
+          placeholder={hint ?? strings.write}
           onInput={(event) => change(event.currentTarget.value)}
           onKeyDown={onEnter(send)}
         />

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { ChatState, ContactInput } from "../chat/state.ts";
 import { interpolateLtr } from "./bidi.tsx";
 import { isEmailOnly } from "./reply-channels.ts";
-import { useFields } from "./use-contact-fields.tsx";
+import { useContactFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
 
 /** Requires nine or more digits, since a date has eight. */
@@ -33,34 +33,34 @@ function findPhoneInMessages({ timeline }: ChatState): string {
 }
 
 export function ContactPrompt(props: ViewProps & { autoFocus: boolean; onDone: () => void }) {
-  const { state, words, act, autoFocus, onDone } = props;
+  const { state, strings, act, autoFocus, onDone } = props;
   const submit = (given?: ContactInput) => {
     act.give(given);
     onDone();
   };
-  const { form, contact, otherWay } = useFields(props, false, submit, findPhoneInMessages(state));
+  const { form, contact, switchChannel } = useContactFields(props, false, submit, findPhoneInMessages(state));
   useLayoutEffect(() => {
     if (autoFocus) form.ref.current?.querySelector<HTMLElement>("#phone,#email")?.focus();
   }, [autoFocus]);
   return (
-    <form {...form} class="question" aria-label={words.contactPrompt}>
-      <h3>{words.contactPrompt}</h3>
+    <form {...form} class="question" aria-label={strings.contactPrompt}>
+      <h3>{strings.contactPrompt}</h3>
       {contact(
         <button type="submit" class="primary">
-          {words.save}
+          {strings.save}
         </button>,
       )}
       <div class="row">
-        {otherWay}
+        {switchChannel}
         <button type="button" class="link" onClick={() => submit()}>
-          {getContactAddress(state) ? words.cancel : words.waitHere}
+          {getContactAddress(state) ? strings.cancel : strings.waitHere}
         </button>
       </div>
     </form>
   );
 }
 
-export function ContactStatus({ state, words, act, onEdit }: ViewProps & { onEdit: () => void }) {
+export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onEdit: () => void }) {
   const { identity, contact, contactRefused, info } = state;
   const isEditable = canUpdateContact(state);
   const address = getContactAddress(state);
@@ -74,24 +74,24 @@ export function ContactStatus({ state, words, act, onEdit }: ViewProps & { onEdi
 
   if (state.presence?.closed && !identity?.given && !contactRefused) return null;
   const statusText = contact?.answers_to
-    ? interpolateLtr(words.replyByText, contact.answers_to)
+    ? interpolateLtr(strings.replyByText, contact.answers_to)
     : contact?.mails_to
-      ? interpolateLtr(words.replyByEmail, contact.mails_to)
+      ? interpolateLtr(strings.replyByEmail, contact.mails_to)
       : contact && address
-        ? interpolateLtr(`${words.replyHere} ${words.mayContact}`, address)
-        : words.replyHere;
+        ? interpolateLtr(`${strings.replyHere} ${strings.mayContact}`, address)
+        : strings.replyHere;
   return (
     <div class="reach row">
       <p>
-        {identity?.given && interpolateLtr(`% · ${words.sending}`, address)}
+        {identity?.given && interpolateLtr(`% · ${strings.sending}`, address)}
         <span role="status" aria-live={shouldAnnounce.current ? "polite" : "off"}>
-          {contactRefused && <span class="problem">{words.contactNotSaved} </span>}
+          {contactRefused && <span class="problem">{strings.contactNotSaved} </span>}
           {!identity?.given && (isEditable ? contact : info) && statusText}
         </span>
       </p>
       {isEditable && (
         <button type="button" class="link" onClick={onEdit}>
-          {address ? words.change : isEmailOnly(info) ? words.leaveEmail : words.leavePhone}
+          {address ? strings.change : isEmailOnly(info) ? strings.leaveEmail : strings.leavePhone}
         </button>
       )}
     </div>

@@ -10,14 +10,14 @@ import { Icon } from "./icons.tsx";
 import { linkify } from "./linkify.tsx";
 import { MessageBubble } from "./message-bubble.tsx";
 import { buildMessageItems, pinnedAdvice } from "./message-items.ts";
-import { Notices } from "./status-notices.tsx";
+import { StatusNotices } from "./status-notices.tsx";
 import type { ViewProps } from "./view-props.ts";
 
 /** Within this distance, the list counts as scrolled to the bottom. */
 const NEAR_END_PX = 48;
 
 export function Conversation(view: ViewProps) {
-  const { state, options, words, act, postChat } = view;
+  const { state, options, strings, act, postChat } = view;
   const scroller = useRef<HTMLDivElement>(null);
   const composer = useRef<HTMLTextAreaElement>(null);
   const historyLoaded = useRef(false);
@@ -27,7 +27,7 @@ export function Conversation(view: ViewProps) {
   const visitorItems = items.filter((item) => item.author === "visitor");
   const newest = visitorItems[visitorItems.length - 1];
   const { presence, timeline, historyUpTo, agentTyping } = state;
-  const agent = presence?.agent ?? state.info?.business_name ?? words.team;
+  const agent = presence?.agent ?? state.info?.business_name ?? strings.team;
   const unreadTotal = unreadCount(state);
   const [confirmingEnd, setConfirmingEnd] = useState(false);
   const [editingContact, setEditingContact] = useState(false);
@@ -87,7 +87,7 @@ export function Conversation(view: ViewProps) {
           onScroll={handleScroll}
           tabIndex={0}
           role="group"
-          aria-label={words.history}
+          aria-label={strings.history}
         >
           <button
             type="button"
@@ -96,18 +96,18 @@ export function Conversation(view: ViewProps) {
             aria-expanded={confirmingEnd}
             onClick={() => setConfirmingEnd(!confirmingEnd && state.outbox.length === 0)}
           >
-            {words.end}
+            {strings.end}
           </button>
           {/* Placed away from "End chat" so a double tap can't confirm. */}
           {confirmingEnd && (
             <button type="button" class="link sure" onClick={act.end}>
-              {words.endSure}
+              {strings.endSure}
             </button>
           )}
           <Greeting {...view} />
           <div
             role="log"
-            aria-label={words.history}
+            aria-label={strings.history}
             aria-live={historyLoaded.current ? "polite" : "off"}
             aria-relevant="additions"
           >
@@ -123,21 +123,21 @@ export function Conversation(view: ViewProps) {
             ))}
           </div>
           <p class="typing" role="status">
-            {agentTyping && interpolate(words.typing, agent)}
+            {agentTyping && interpolate(strings.typing, agent)}
           </p>
           {showContactPrompt && (
             <ContactPrompt {...view} autoFocus={editingContact} onDone={closeContactPrompt} />
           )}
-          {hasAgentReply && postChat.part && <postChat.part.After {...view} />}
+          {hasAgentReply && postChat.part && <postChat.part.After {...view} words={strings} />}
         </div>
         {!atEnd && (
           <button type="button" class="latest" onClick={scrollToEnd}>
             <Icon name="down" />
-            {unreadTotal ? interpolate(words.unread, `${unreadTotal}`) : words.latest}
+            {unreadTotal ? interpolate(strings.unread, `${unreadTotal}`) : strings.latest}
           </button>
         )}
       </div>
-      <Notices {...view} />
+      <StatusNotices {...view} />
       <ContactStatus {...view} onEdit={() => setEditingContact(true)} />
       <Composer {...view} field={composer} />
     </>

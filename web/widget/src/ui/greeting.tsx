@@ -2,10 +2,10 @@
 import { linkify } from "./linkify.tsx";
 import type { ViewProps } from "./view-props.ts";
 
-export function Greeting({ state, words }: ViewProps) {
+export function Greeting({ state, strings }: ViewProps) {
   return (
     <h3 class="hello" dir="auto">
-      {linkify(state.info?.greeting ?? words.hello, true)}
+      {linkify(state.info?.greeting ?? strings.hello, true)}
     </h3>
   );
 }

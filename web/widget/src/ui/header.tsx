@@ -5,9 +5,9 @@ import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.t
 
 export const TITLE_ID = "title";
 
-export function Header({ state, options, words, sound, act }: ViewProps) {
+export function Header({ state, options, strings, sound, act }: ViewProps) {
   const { info, presence } = state;
-  const name = info?.business_name ?? words.team;
+  const name = info?.business_name ?? strings.team;
   const open = presence?.alerted || (presence ?? info)?.open;
   return (
     <div class="head">
@@ -18,18 +18,18 @@ export function Header({ state, options, words, sound, act }: ViewProps) {
         <h2 id={TITLE_ID}>
           <bdi>{name}</bdi>
         </h2>
-        <p>{statusLine({ state, options, words }, open)}</p>
+        <p>{statusLine({ state, options, strings }, open)}</p>
       </div>
       <button
         type="button"
         class="icon"
-        aria-label={sound ? words.soundOff : words.soundOn}
+        aria-label={sound ? strings.soundOff : strings.soundOn}
         onClick={act.toggleSound}
       >
         <Icon name={sound ? "sound" : "mute"} />
       </button>
       {!options.page && (
-        <button type="button" class="icon" aria-label={words.close} onClick={act.close}>
+        <button type="button" class="icon" aria-label={strings.close} onClick={act.close}>
           <Icon name="down" />
         </button>
       )}
@@ -38,20 +38,22 @@ export function Header({ state, options, words, sound, act }: ViewProps) {
 }
 
 function statusLine(
-  { state, options, words }: Pick<ViewProps, "state" | "options" | "words">,
+  { state, options, strings }: Pick<ViewProps, "state" | "options" | "strings">,
   open?: boolean,
 ) {
   const { info, presence } = state;
-  if (open === undefined || getConnectionError(state)) return words.connecting;
-  if (presence?.alerted && !presence.agent) return urgentStatus(state, words);
+  if (open === undefined || getConnectionError(state)) return strings.connecting;
+  if (presence?.alerted && !presence.agent) return urgentStatus(state, strings);
   const reopensAt = (presence ?? info)?.open_again_at;
   const replyTimeS = info?.answers_within_s;
   const text = open
     ? (presence?.agent ??
-      (replyTimeS ? interpolate(words.answers, formatDuration(replyTimeS, options.locale)) : words.online))
+      (replyTimeS
+        ? interpolate(strings.answers, formatDuration(replyTimeS, options.locale))
+        : strings.online))
     : reopensAt
-      ? formatBackAt(reopensAt, words, options.locale)
-      : words.away;
+      ? formatBackAt(reopensAt, strings, options.locale)
+      : strings.away;
   return (
     <>
       <i class={open ? "dot on" : "dot"} />

@@ -47,7 +47,7 @@ export function start(launcher: Launcher): ChatWidget {
   let infoRequestedAt = 0;
   let frameId = 0;
   let lastUnread = 0;
-  let words = getBuiltInStrings(options.locale);
+  let strings = getBuiltInStrings(options.locale);
   let takesFocus = true;
   let previousToken: string | undefined;
 
@@ -167,7 +167,7 @@ export function start(launcher: Launcher): ChatWidget {
   function renderNow(): void {
     cancelAnimationFrame(frameId);
     frameId = 0;
-    if (!words) return;
+    if (!strings) return;
     if (isChatHidden) reconcileVisitor();
     const { state } = engine;
     const { rejected, timeline, historyUpTo, info } = state;
@@ -182,7 +182,12 @@ export function start(launcher: Launcher): ChatWidget {
     const count = isChatHidden ? 0 : unreadCount(state);
     if (sound && count > lastUnread && historyUpTo !== null && timeline.upTo > historyUpTo) chime();
     lastUnread = count;
-    updateButton(open, open ? 0 : count, interpolate(words.unread, `${count}`), state.presence?.agent ?? "");
+    updateButton(
+      open,
+      open ? 0 : count,
+      interpolate(strings.unread, `${count}`),
+      state.presence?.agent ?? "",
+    );
     void verifyIdentity(state);
     const visible = isChatHidden
       ? {
@@ -192,7 +197,7 @@ export function start(launcher: Launcher): ChatWidget {
       : { state, draft, typed, files };
     render(
       open ? (
-        <App {...{ ...visible, options, words, sound, takesFocus, act, postChat }} key={appKey} />
+        <App {...{ ...visible, options, strings, sound, takesFocus, act, postChat }} key={appKey} />
       ) : null,
       mount,
     );
@@ -305,8 +310,8 @@ export function start(launcher: Launcher): ChatWidget {
     const { locale } = options;
     const loaded = await loadStrings(locale);
     if (locale !== options.locale) return;
-    if (words !== loaded) appKey = {};
-    words = loaded;
+    if (strings !== loaded) appKey = {};
+    strings = loaded;
     renderNow();
   }
 

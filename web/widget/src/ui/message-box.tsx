@@ -29,7 +29,7 @@ interface Props extends ViewProps {
   children: ComponentChildren;
 }
 
-export function MessageBox({ state: { info }, words, files, urgent, setUrgent, idle, children }: Props) {
+export function MessageBox({ state: { info }, strings, files, urgent, setUrgent, idle, children }: Props) {
   const toggleUrgent = ({ currentTarget }: TargetedEvent<HTMLInputElement>) => {
     setUrgent(!urgent);
     // After a tap, refocus the field so the phone's keyboard stays open.
@@ -38,20 +38,20 @@ export function MessageBox({ state: { info }, words, files, urgent, setUrgent, i
   return (
     <>
       <p class="hint" role="status">
-        {urgent && urgentStatus({ info, presence: null }, words)}{" "}
-        {urgent && <EmergencyLink {...{ info, words }} />}{" "}
-        {files?.loadFailed && files.requested && words.filesWait}
+        {urgent && urgentStatus({ info, presence: null }, strings)}{" "}
+        {urgent && <EmergencyLink {...{ info, strings }} />}{" "}
+        {files?.loadFailed && files.requested && strings.filesWait}
       </p>
       <div class="box">
         {files?.part?.tray()}
         {children}
         {info?.files_allowed && files && (
           <>
-            <button type="button" class="icon" aria-label={words.attach} onClick={files.choose}>
+            <button type="button" class="icon" aria-label={strings.attach} onClick={files.choose}>
               <Icon name="camera" />
             </button>
             {canRecord() && (
-              <button type="button" class="icon" aria-label={words.voice} onClick={files.record}>
+              <button type="button" class="icon" aria-label={strings.voice} onClick={files.record}>
                 <Icon name="microphone" />
               </button>
             )}
@@ -60,11 +60,11 @@ export function MessageBox({ state: { info }, words, files, urgent, setUrgent, i
         {info?.urgent_allowed && (
           <label>
             <input type="checkbox" name="urgent" checked={urgent} onChange={toggleUrgent} />
-            {words.urgent}
+            {strings.urgent}
           </label>
         )}
         <button type="submit" class="primary" aria-disabled={idle}>
-          {words.send}
+          {strings.send}
         </button>
       </div>
     </>

@@ -13,7 +13,7 @@ interface Props extends ViewProps {
   focusComposer: () => void;
 }
 
-export function MessageBubble({ item, newest, words, options, act, files, agent, focusComposer }: Props) {
+export function MessageBubble({ item, newest, strings, options, act, files, agent, focusComposer }: Props) {
   const { author, body, at, phase, seen } = item;
   const showRetry = useRef(false);
   const retryClicked = useRef(false);
@@ -34,20 +34,21 @@ export function MessageBubble({ item, newest, words, options, act, files, agent,
     retryClicked.current = true;
     if (failed) act.retry(item.key);
   };
-  const state = phase === "stored" ? (seen ? words.seen : words.sent) : failed ? undefined : words.sending;
+  const state =
+    phase === "stored" ? (seen ? strings.seen : strings.sent) : failed ? undefined : strings.sending;
   return (
     <div class={`item ${author}${failed ? " failed" : ""}`}>
       {author === "auto" ? (
-        <p class="meta">{words.automatic}</p>
+        <p class="meta">{strings.automatic}</p>
       ) : (
-        <span class="hidden">{author === "visitor" ? words.you : agent}: </span>
+        <span class="hidden">{author === "visitor" ? strings.you : agent}: </span>
       )}
       {(body || !item.files) && (
         <p class="bubble" dir="auto">
           {body ? (
             linkify(body, author === "visitor")
           ) : (
-            <i>{author === "visitor" ? words.byText : words.textOnly}</i>
+            <i>{author === "visitor" ? strings.byText : strings.textOnly}</i>
           )}
         </p>
       )}
@@ -55,16 +56,16 @@ export function MessageBubble({ item, newest, words, options, act, files, agent,
         (files?.part?.show(item.files, at, author === "agent" && agent) ?? (
           <p class="bubble">
             <i>
-              {item.files[0]?.kind === "voice" ? words.voice : words.attach} ·{" "}
-              {files?.loadFailed ? words.offline : words.connecting}
+              {item.files[0]?.kind === "voice" ? strings.voice : strings.attach} ·{" "}
+              {files?.loadFailed ? strings.offline : strings.connecting}
             </i>
           </p>
         ))}
       {showRetry.current && (
         <p class="meta trouble row">
-          {phase === "refused" ? words.refused : words.failed}
+          {phase === "refused" ? strings.refused : strings.failed}
           <button type="button" class="link" aria-disabled={!failed} onClick={retry}>
-            {failed ? words.retry : words.sending}
+            {failed ? strings.retry : strings.sending}
           </button>
         </p>
       )}

@@ -2,20 +2,24 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Greeting } from "./greeting.tsx";
 import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
-import { Notices } from "./status-notices.tsx";
-import { useFields } from "./use-contact-fields.tsx";
+import { StatusNotices } from "./status-notices.tsx";
+import { useContactFields } from "./use-contact-fields.tsx";
 import type { ViewProps } from "./view-props.ts";
 import { pickContactFields } from "./visitor-change.ts";
 
 export function PreChatForm(view: ViewProps) {
-  const { state, words, draft, act, files } = view;
+  const { state, strings, draft, act, files } = view;
   const { info } = state;
   const [urgent, setUrgent] = useState(false);
   // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
   const contactFirst = info ? info.contact_first !== false : state.unreachable;
-  const { form, field, problem, contact, otherWay, known } = useFields(view, true, (details, body) => {
-    if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? details : pickContactFields(known));
-  });
+  const { form, field, problem, contact, switchChannel, known } = useContactFields(
+    view,
+    true,
+    (details, body) => {
+      if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? details : pickContactFields(known));
+    },
+  );
 
   useLayoutEffect(() => {
     autoResize(form.ref.current?.querySelector("textarea") as HTMLTextAreaElement);
@@ -25,17 +29,17 @@ export function PreChatForm(view: ViewProps) {
     <form {...form} class="stranger">
       <div class={info || contactFirst ? "scroll" : "scroll early"}>
         <Greeting {...view} />
-        <Notices {...view} />
+        <StatusNotices {...view} />
         {contactFirst && contact()}
-        {contactFirst && otherWay}
+        {contactFirst && switchChannel}
       </div>
       {problem("body")}
       <MessageBox {...{ ...view, urgent, setUrgent }}>
         <textarea
           {...field("body")}
           rows={1}
-          aria-label={words.message}
-          placeholder={files?.part?.hint() ?? words.write}
+          aria-label={strings.message}
+          placeholder={files?.part?.hint() ?? strings.write}
           defaultValue={draft}
           onKeyDown={onEnter(form.onSubmit)}
         />

@@ -5,11 +5,11 @@ import { interpolate } from "./format.ts";
 import { externalLink } from "./linkify.tsx";
 import type { Strings } from "./strings.ts";
 
-export function smsConsent(business: string, terms: NonNullable<WidgetInfo["text_terms"]>, words: Strings) {
+export function smsConsent(business: string, terms: NonNullable<WidgetInfo["text_terms"]>, strings: Strings) {
   return (
     <>
-      {interpolate(words.smsConsent, business)} {externalLink(terms.terms_url, words.terms)},{" "}
-      {externalLink(terms.privacy_url, words.privacy)}.
+      {interpolate(strings.smsConsent, business)} {externalLink(terms.terms_url, strings.terms)},{" "}
+      {externalLink(terms.privacy_url, strings.privacy)}.
     </>
   );
 }

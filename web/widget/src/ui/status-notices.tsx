@@ -4,7 +4,7 @@ import { interpolateLtr } from "./bidi.tsx";
 import { interpolate } from "./format.ts";
 import { getConnectionError, urgentStatus, type ViewProps } from "./view-props.ts";
 
-export function Notices({ state, options, words }: ViewProps) {
+export function StatusNotices({ state, options, strings }: ViewProps) {
   const { info, presence, gone, timeline, identity } = state;
   const connectionError = getConnectionError(state);
   const alerted = presence?.alerted;
@@ -15,26 +15,26 @@ export function Notices({ state, options, words }: ViewProps) {
     messages.length > 0 && !presence?.closed && !messages.some(({ author }) => author === "agent");
   return (
     <div ref={announceInitialContent} class="notices" role="status">
-      {gone && <p class="notice">{words.gone}</p>}
-      {!connectionError && presence?.closed && <p class="notice">{words.ended}</p>}
+      {gone && <p class="notice">{strings.gone}</p>}
+      {!connectionError && presence?.closed && <p class="notice">{strings.ended}</p>}
       {!connectionError && (unanswered || !open) && (
         <p class={open ? "notice" : "notice alert"}>
-          {unanswered && <strong>{name ? interpolate(words.got, name) : words.gotIt} </strong>}
-          {!open && `${words.away}. `}
-          {alerted && `${urgentStatus(state, words)} `}
-          <EmergencyLink {...{ info, words }} />
+          {unanswered && <strong>{name ? interpolate(strings.got, name) : strings.gotIt} </strong>}
+          {!open && `${strings.away}. `}
+          {alerted && `${urgentStatus(state, strings)} `}
+          <EmergencyLink {...{ info, strings }} />
         </p>
       )}
       {connectionError && (
         <p class="notice alert">
-          {words[connectionError]} <EmergencyLink {...{ info, words }} />
+          {strings[connectionError]} <EmergencyLink {...{ info, strings }} />
           {options.fallbackUrl && (
             <a
               href={options.fallbackUrl}
               target={options.fallbackUrl.startsWith("http") ? "_blank" : undefined}
               rel="noopener"
             >
-              {words.contact}
+              {strings.contact}
             </a>
           )}
         </p>
@@ -49,7 +49,10 @@ const announceInitialContent = (region: HTMLElement | null) => {
 };
 
 /** Links to the emergency phone number, if one is set. */
-export function EmergencyLink({ info, words }: Pick<ViewProps["state"], "info"> & Pick<ViewProps, "words">) {
+export function EmergencyLink({
+  info,
+  strings,
+}: Pick<ViewProps["state"], "info"> & Pick<ViewProps, "strings">) {
   const phone = info?.emergency_phone;
-  return phone ? <a href={phone.uri}>{interpolateLtr(words.call, phone.text)}</a> : null;
+  return phone ? <a href={phone.uri}>{interpolateLtr(strings.call, phone.text)}</a> : null;
 }

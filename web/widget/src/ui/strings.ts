@@ -6,7 +6,7 @@ export type Strings = Record<keyof typeof en, string>;
 
 /** Filled in by the build: this bundle's locale and strings, and the hash in locale file names. */
 declare const BUILT_IN: [Locale, Strings];
-declare const WORDS_HASH: string;
+declare const STRINGS_HASH: string;
 
 const [builtInLocale, builtInStrings] = BUILT_IN;
 
@@ -18,7 +18,7 @@ export function getBuiltInStrings(locale: Locale): Strings | null {
 export async function loadStrings(locale: Locale): Promise<Strings> {
   if (locale === builtInLocale) return builtInStrings;
   // A separate variable keeps the bundler from resolving the import.
-  const file = `./words-${locale}-${WORDS_HASH}.js`;
+  const file = `./words-${locale}-${STRINGS_HASH}.js`;
   try {
     const { words }: { words: Partial<Strings> } = await import(file);
     return Object.assign(words, { ...builtInStrings, ...words });

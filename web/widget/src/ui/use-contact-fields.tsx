@@ -16,13 +16,13 @@ const EMAIL = /[^\s@]@[^\s@]+\.[^\s@]/;
 const PHONE_DIGITS_MIN = 5;
 
 /** Only rendered fields are validated. */
-export function useFields(
+export function useContactFields(
   view: ViewProps,
   needsName: boolean,
   submit: (details: ContactInput, body: string) => void,
   suggestedPhone = "",
 ) {
-  const { state, options, words, draft, typed, act, files } = view;
+  const { state, options, strings, draft, typed, act, files } = view;
   const hasFiles = files?.part?.hint();
   const { rejected, info } = state;
   const saved = state.contact ? pickContactFields(state.contact) : state.identity?.visitor;
@@ -106,16 +106,16 @@ export function useFields(
     <span class="problem" id={`${name}-problem`}>
       {isInvalid(name) &&
         (name === "body" && charsOverLimit(draft)
-          ? interpolate(words.tooLong, `${charsOverLimit(draft)}`)
-          : words[`${name}Problem`])}
+          ? interpolate(strings.tooLong, `${charsOverLimit(draft)}`)
+          : strings[`${name}Problem`])}
     </span>
   );
   const contact = (besideAddress?: ComponentChildren) => (
     <>
       <input
         {...field("name")}
-        aria-label={words.name}
-        placeholder={words.name}
+        aria-label={strings.name}
+        placeholder={strings.name}
         autocomplete="name"
         maxLength={100}
         defaultValue={known.name}
@@ -125,8 +125,8 @@ export function useFields(
         <input
           key={contactField}
           {...field(contactField)}
-          aria-label={words[contactField]}
-          placeholder={words[contactField]}
+          aria-label={strings[contactField]}
+          placeholder={strings[contactField]}
           inputMode={byEmail ? "email" : "tel"}
           autocomplete={byEmail ? "email" : "tel"}
           maxLength={byEmail ? 254 : 100}
@@ -139,18 +139,25 @@ export function useFields(
       {receivesReplies && (
         <p class="terms" id="terms">
           {byEmail
-            ? words.mails
+            ? strings.mails
             : info?.text_terms
-              ? smsConsent(info.business_name, info.text_terms, words)
-              : words.texts}
+              ? smsConsent(info.business_name, info.text_terms, strings)
+              : strings.texts}
         </p>
       )}
     </>
   );
-  const otherWay = (
+  const switchChannel = (
     <button type="button" class="link" onClick={() => setByEmail(!byEmail)}>
-      {byEmail ? words.usePhone : words.useEmail}
+      {byEmail ? strings.usePhone : strings.useEmail}
     </button>
   );
-  return { form: { ref, noValidate: true, onSubmit, onInput }, field, problem, contact, otherWay, known };
+  return {
+    form: { ref, noValidate: true, onSubmit, onInput },
+    field,
+    problem,
+    contact,
+    switchChannel,
+    known,
+  };
 }

@@ -9,7 +9,7 @@ import type { Strings } from "./strings.ts";
 export interface ViewProps {
   state: ChatState;
   options: Options;
-  words: Strings;
+  strings: Strings;
   draft: string;
   /** Unsubmitted form input, kept across closing and reopening the widget. */
   typed: Contact;
@@ -63,8 +63,8 @@ export function charsOverLimit(text: string): number {
 /** Returns the status text for an urgent chat. */
 export function urgentStatus(
   { info, presence }: Pick<ViewProps["state"], "info" | "presence">,
-  words: ViewProps["words"],
+  strings: ViewProps["strings"],
 ): string {
-  if (presence?.alerted && presence.claimed) return words.claimed;
-  return (presence ?? info)?.can_notify === false ? words.notNotified : words.urgentHint;
+  if (presence?.alerted && presence.claimed) return strings.claimed;
+  return (presence ?? info)?.can_notify === false ? strings.notNotified : strings.urgentHint;
 }

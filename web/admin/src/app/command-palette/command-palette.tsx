@@ -80,7 +80,7 @@ export function CommandPalette() {
         <IconButton icon="close" label="Back" onClick={close} />
       </div>
       <ResultList hits={hits} selectedIndex={selectedIndex} query={query.trim()} onSelect={select} />
-      <p className={styles.trouble} role="status">
+      <p className={styles.error} role="status">
         {error}
       </p>
       <p className={styles.keys} aria-hidden="true">
@@ -129,7 +129,7 @@ function ResultList({ hits, selectedIndex, query, onSelect }: ResultListProps) {
     );
   };
   return (
-    <div id={`${ID}-hits`} className={styles.hits} role="listbox" aria-label="Results">
+    <div id={`${ID}-hits`} className={styles.results} role="listbox" aria-label="Results">
       {[...new Set(hits.map(({ group }) => group))].map((group) => (
         <div key={group} role="group" aria-label={group}>
           <small aria-hidden="true">{group}</small>

@@ -40,7 +40,7 @@ function RowContent({
         {formatTime(at)}
       </time>
       <p>
-        <bdi className={styles.who}>{actor}</bdi>{" "}
+        <bdi className={styles.actor}>{actor}</bdi>{" "}
         {description.map(({ text, isInterpolated }, index) =>
           // biome-ignore lint/suspicious/noArrayIndexKey: sentence parts are never reordered
           isInterpolated ? <bdi key={index}>{text}</bdi> : text,

@@ -39,7 +39,7 @@ export function AutoRepliesSection({ settings, canWrite }: Props) {
       text="Chats that get an auto-reply still need a reply from your team."
     >
       {error && !replies && <Notice kind="bad">{error.message}</Notice>}
-      <div className={styles.answers}>
+      <div className={styles.autoReplies}>
         <MissingPhoneNotice />
         {replies &&
           (["closed", "urgent", "late", "safety"] as const).map((kind) => (
@@ -76,12 +76,12 @@ function AutoReplyRow({ kind, hint, replies, canWrite, needsBusinessHours }: Aut
       onError: (error) => toastError("Couldn't save", error),
     });
   return (
-    <div className={styles.answer}>
+    <div className={styles.autoReply}>
       <Switch label={TITLES[kind]} hint={hint} checked={on} disabled={!canWrite} onChange={toggle} />
       {needsBusinessHours ? (
         <p className={styles.note}>This won't be sent until you set business hours.</p>
       ) : (
-        <p className={styles.reads} dir="auto">
+        <p className={styles.preview} dir="auto">
           {reads_now?.[language]}
         </p>
       )}

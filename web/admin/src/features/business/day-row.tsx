@@ -76,7 +76,7 @@ function DayMenu({ day, slots, onChange }: Props) {
   const existing = isFullDay ? [] : slots;
   return (
     <MenuButton
-      className={`${buttonClass("icon")} ${pageStyles.shy} ${styles.more}`}
+      className={`${buttonClass("icon")} ${pageStyles.subtle} ${styles.more}`}
       label={`More actions for ${dayName(day)}`}
       entries={[
         [

@@ -36,14 +36,14 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
         <ul className="lines">
           {groupIntoRanges(upcoming).map((range) => (
             <li key={range.first} className="flush">
-              <span className={styles.words}>
+              <span className={styles.text}>
                 {formatDateRange(range)}
                 <small>{formatWeekdayRange(range)}</small>
               </span>
               {canWrite && (
                 <IconButton
                   icon="close"
-                  className={styles.shy}
+                  className={styles.subtle}
                   label={`Remove ${formatDateRange(range)}`}
                   onClick={() => removeDates((date) => range.first <= date && date <= range.last)}
                 />
@@ -52,7 +52,7 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
           ))}
           {pastCount > 0 && (
             <li className="flush">
-              <small className={styles.words}>
+              <small className={styles.text}>
                 {pastCount === 1 ? "1 past date" : `${pastCount} past dates`}
               </small>
               {canWrite && (

@@ -48,8 +48,8 @@ export function DeadLetters({ expected }: { expected: number }) {
 function DeadLetterRow({ letter }: { letter: DeadLetter }) {
   const { name, reason, size_bytes, received_at } = letter;
   return (
-    <li className={styles.letter}>
-      <div className={styles.words}>
+    <li className={styles.deadLetter}>
+      <div className={styles.text}>
         <p>
           {eventTitle(name)}{" "}
           <small>
@@ -60,7 +60,7 @@ function DeadLetterRow({ letter }: { letter: DeadLetter }) {
           {name}, {formatBytes(size_bytes)}: {reason}
         </OperatorDetails>
       </div>
-      <div className={`${styles.ways} flush`}>
+      <div className={`${styles.actions} flush`}>
         <ReplayButton letter={letter} />
         <DismissButton letter={letter} />
       </div>

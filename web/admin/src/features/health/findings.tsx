@@ -20,7 +20,7 @@ export function Findings({ findings }: { findings: readonly Finding[] }) {
 
 function PassedFinding({ name, title, technical }: Finding) {
   return (
-    <div className={styles.words}>
+    <div className={styles.text}>
       <p>{name}</p>
       <small>{title}</small>
       {technical && <OperatorDetails>{technical}</OperatorDetails>}
@@ -31,7 +31,7 @@ function PassedFinding({ name, title, technical }: Finding) {
 function IssueFinding({ name, severity, title, remedy, technical, page }: Finding) {
   const isAdmin = useMe().role === "admin";
   return (
-    <div className={`${styles.words} ${styles.trouble}`}>
+    <div className={`${styles.text} ${styles.error}`}>
       <small>
         {severity === "bad" ? <Badge tone="bad">Error</Badge> : <Badge tone="notice">Warning</Badge>} · {name}
       </small>

@@ -31,7 +31,7 @@ export function HealthPage() {
         }
       />
       {error && <Notice kind="bad">{error.message} The status below may be out of date.</Notice>}
-      <p className={styles.verdict} data-standing={severity} role="status">
+      <p className={styles.overallStatus} data-standing={severity} role="status">
         {severity === "good" && <span className="dot" />}
         {text}
       </p>

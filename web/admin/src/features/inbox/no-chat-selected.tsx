@@ -4,7 +4,7 @@ import { EmptyState } from "../../ui/empty-state.tsx";
 
 export function NoChatSelected() {
   return (
-    <div className="centred">
+    <div className="centered">
       <EmptyState title="No chat selected">
         {areShortcutsEnabled() ? (
           <p>

@@ -19,7 +19,7 @@ const ShortcutHelp = lazy(
   lazyImport(() => import("./shortcut-help.tsx").then((module) => ({ default: module.ShortcutHelp }))),
 );
 const SetupWarnings = lazy(lazyImport(() => import("./list/setup-warnings.tsx")));
-const AppCard = lazy(lazyImport(() => import("../push-notifications/install-app-card.tsx")));
+const InstallAppCard = lazy(lazyImport(() => import("../push-notifications/install-app-card.tsx")));
 
 export function InboxPage() {
   const { id = null } = useParams({ strict: false });
@@ -52,7 +52,7 @@ export function InboxPage() {
         </LazyBoundary>
         {!HAS_KEYBOARD.matches && (
           <LazyBoundary>
-            <AppCard />
+            <InstallAppCard />
           </LazyBoundary>
         )}
         <ChatList inbox={inbox} openId={id} />

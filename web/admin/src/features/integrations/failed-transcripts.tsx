@@ -7,7 +7,7 @@ import styles from "./page.module.css";
 import { failedEmailsQuery } from "./queries.ts";
 import { ResendButton } from "./resend-button.tsx";
 
-export function FailedEmails() {
+export function FailedTranscripts() {
   const { data: emails = [] } = useQuery(failedEmailsQuery);
   const now = useNow();
   if (emails.length === 0) return null;
@@ -17,7 +17,7 @@ export function FailedEmails() {
       <ul className="lines" aria-label="Failed transcript emails">
         {emails.map(({ id, created_at, conversation_id, customer_name, address, last_error }) => (
           <li key={id} className="flush">
-            <span className={styles.what}>
+            <span className={styles.summary}>
               <span>
                 {formatDueTime(created_at, now)}{" "}
                 {conversation_id && (

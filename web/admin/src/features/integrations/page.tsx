@@ -18,7 +18,7 @@ import { WebhooksSection } from "./webhooks.tsx";
 export function IntegrationsPage() {
   if (useMe().role !== "admin")
     return (
-      <main className="centred">
+      <main className="centered">
         <EmptyState title="Administrator access required" level={1}>
           <p>Ask an administrator to change these settings.</p>
           <Link to="/team">View team</Link>

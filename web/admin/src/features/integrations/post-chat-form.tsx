@@ -10,7 +10,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
-import { FailedEmails } from "./failed-transcripts.tsx";
+import { FailedTranscripts } from "./failed-transcripts.tsx";
 import styles from "./page.module.css";
 import { type PostChatSettings, postChatQuery } from "./post-chat-query.ts";
 
@@ -89,7 +89,7 @@ export function RatingsTab() {
             error={errorOf("copies_to")}
             onChange={({ target }) => set({ copies_to: target.value || null })}
           />
-          <FailedEmails />
+          <FailedTranscripts />
         </div>
       </Section>
 

@@ -52,9 +52,9 @@ export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {
   });
   return (
     <li>
-      <div className={styles.hook} role="group" aria-label={host}>
+      <div className={styles.webhook} role="group" aria-label={host}>
         <div className={`${styles.head} flush`}>
-          <span className={styles.what}>
+          <span className={styles.summary}>
             <span className={styles.name}>
               {host}
               {off_reason && <Badge tone={off_reason === "by_hand" ? "plain" : "bad"}>Off</Badge>}

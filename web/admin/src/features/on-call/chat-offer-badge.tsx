@@ -4,7 +4,7 @@ import { useMe } from "../../app/session.ts";
 import { useNowEverySecond } from "../../time/use-now.ts";
 import { Badge } from "../../ui/badge.tsx";
 
-export function OfferBadge({ offer: { to, until } }: { offer: NonNullable<Conversation["offer"]> }) {
+export function ChatOfferBadge({ offer: { to, until } }: { offer: NonNullable<Conversation["offer"]> }) {
   const me = useMe();
   const secondsLeft = Math.floor((Date.parse(until) - useNowEverySecond()) / 1_000);
   if (to.id !== me.id) return <Badge>Offered to {to.name.split(" ")[0]}</Badge>;

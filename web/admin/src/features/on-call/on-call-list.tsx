@@ -14,13 +14,13 @@ export default function OnCallList() {
   const { schedule, error } = useSchedule();
   // Holds a snapshot of the shift to cover, in case shifts change while the dialog is open.
   const [dialog, setDialog] = useState<"weeks" | "away" | OnCall | null>(null);
-  if (!schedule) return error && <small className={styles.now}>Couldn't load the on-call schedule.</small>;
+  if (!schedule) return error && <small className={styles.onCall}>Couldn't load the on-call schedule.</small>;
   const { groups, shifts, ownRecipient, now } = schedule;
   const isMember = ({ members }: Group) => Number(members.includes(ownRecipient?.id ?? ""));
   const close = () => setDialog(null);
   return (
     <>
-      <ul className={styles.nows} aria-label="On call">
+      <ul className={styles.onCallList} aria-label="On call">
         {groups
           .toSorted((a, b) => isMember(b) - isMember(a))
           .map((group) => {
@@ -28,10 +28,10 @@ export default function OnCallList() {
             if (!onCall) return null;
             const isMine = ownRecipient !== undefined && onCall.shift.recipient?.id === ownRecipient.id;
             return (
-              <li key={group.id} className={`${styles.now} flush`}>
+              <li key={group.id} className={`${styles.onCall} flush`}>
                 <button
                   type="button"
-                  className={styles.who}
+                  className={styles.person}
                   title="On-call schedule"
                   aria-haspopup="dialog"
                   onClick={() => setDialog("weeks")}

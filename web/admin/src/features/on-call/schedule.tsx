@@ -109,7 +109,7 @@ function TimeOffSection({ schedule, onAddTimeOff }: { schedule: OnCallSchedule; 
             const span = `${isNow ? "Until" : `${clock.formatDateTime(from)} –`} ${clock.formatDateTime(until)}`;
             return (
               <li key={id} className="flush">
-                <span className={styles.words}>
+                <span className={styles.text}>
                   <bdi className={styles.name}>{recipient.name}</bdi>
                   {instead && <small> (covered by {instead.name})</small>}
                   <small className={styles.below}>{span}</small>

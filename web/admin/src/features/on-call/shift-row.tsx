@@ -20,7 +20,7 @@ export function ShiftRow({ shift, schedule, showGroup = false }: Props) {
   return (
     <li>
       <span className={styles.span}>{formatShiftRange(shift, schedule)}</span>{" "}
-      <span className={styles.words}>
+      <span className={styles.text}>
         {showGroup && <bdi>{group?.name}: </bdi>}
         <bdi className={styles.name}>{recipient?.name ?? "No one"}</bdi>
         {notes.length > 0 && <small> ({notes.join("; ")})</small>}

@@ -50,7 +50,7 @@ export function BrowserPreferences() {
             setShortcutsEnabled(next);
           }}
         />
-        <div className={styles.colours}>
+        <div className={styles.themes}>
           <RadioGroup
             label="Theme"
             options={THEMES}

@@ -14,11 +14,11 @@ import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import styles from "./page.module.css";
 
-export function Password({ me }: { me: Me }) {
+export function ChangePassword({ me }: { me: Me }) {
   const [open, setOpen] = useState(false);
   return (
     <div className="flush">
-      <span className={styles.what}>Password</span>
+      <span className={styles.summary}>Password</span>
       <Button variant="quiet" aria-label="Change password" onClick={() => setOpen(true)}>
         Change…
       </Button>

@@ -11,7 +11,7 @@ import { SaveBar } from "../../ui/save-bar.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError, toastSaved } from "../../ui/toast.tsx";
 import { BrowserPreferences } from "./browser-preferences.tsx";
-import { Password } from "./change-password.tsx";
+import { ChangePassword } from "./change-password.tsx";
 import styles from "./page.module.css";
 import { Passkeys } from "./passkeys.tsx";
 import { refetchAccount } from "./refetch-account.ts";
@@ -31,7 +31,7 @@ export function ProfilePage() {
   return (
     <main className="page">
       <PageHeader title="Profile" text={`Logged in as ${me.email}.`} />
-      <form className={styles.whole} {...form}>
+      <form className={styles.fullWidth} {...form}>
         <div className="columns">
           <div>
             <Section title="About you" anchor="name">
@@ -50,7 +50,7 @@ export function ProfilePage() {
             </Section>
             <Section title="Security" anchor="logging-in">
               <div className="lines">
-                <Password me={me} />
+                <ChangePassword me={me} />
                 <TwoFactor me={me} />
               </div>
             </Section>

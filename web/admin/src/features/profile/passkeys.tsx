@@ -54,7 +54,7 @@ function PasskeyRow({ passkey: { id, name, created_at, last_used_at } }: { passk
   });
   return (
     <li className="flush">
-      <span className={styles.what}>
+      <span className={styles.summary}>
         <bdi>{name}</bdi>
         <small>
           Added <TimeAgo at={created_at} />

@@ -20,7 +20,7 @@ export function RecoveryCodes({ me, codes, onDone }: Props) {
         Save them in a password manager or print them.
       </p>
       <div data-print>
-        <p className={styles.onPaper}>Deskbell recovery codes for {me.email}. Each code works once.</p>
+        <p className={styles.printOnly}>Deskbell recovery codes for {me.email}. Each code works once.</p>
         <ul className={styles.codes}>
           {codes.map((code) => (
             <li key={code}>{code}</li>

@@ -43,7 +43,7 @@ export function Sessions() {
         <ul className="lines">
           {query.data.sessions.map(({ id, created_at, last_seen_at, current }) => (
             <li key={id} className="flush">
-              <span className={styles.what}>
+              <span className={styles.summary}>
                 {current ? "This browser" : "Another browser"}
                 <small>
                   Logged in <TimeAgo at={created_at} />

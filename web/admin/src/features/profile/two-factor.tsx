@@ -19,7 +19,7 @@ export function TwoFactor({ me }: { me: Me }) {
   const [dialog, setDialog] = useState<"on" | "off" | null>(null);
   return (
     <div className="flush">
-      <span className={styles.what}>
+      <span className={styles.summary}>
         <span className={styles.title}>
           Two-factor authentication {me.totp ? <Badge tone="good">On</Badge> : <Badge>Off</Badge>}
         </span>

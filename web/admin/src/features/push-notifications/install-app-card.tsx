@@ -22,7 +22,7 @@ const dismissedUntil = new LocalStore<number>("deskbell:app-card:", (value) =>
   typeof value === "number" ? value : null,
 );
 
-export default function AppCard() {
+export default function InstallAppCard() {
   const displayMode = isInstalled() ? "app" : "browser";
   const [isDismissed, setDismissed] = useState(
     () => (dismissedUntil.all().get(displayMode) ?? 0) > Date.now(),
@@ -51,7 +51,7 @@ export default function AppCard() {
   const isApp = !isTooOld && (displayMode === "app" || install.isAccepted);
   return (
     <section className={styles.card} aria-label="Deskbell app">
-      <div className={styles.words}>
+      <div className={styles.text}>
         {!isTooOld && (
           <b>
             {isApp
@@ -76,7 +76,7 @@ export default function AppCard() {
 function PushFailingCard() {
   return (
     <section className={styles.card} aria-label="Deskbell app">
-      <div className={styles.words}>
+      <div className={styles.text}>
         <b>Push notifications aren't reaching this phone.</b>
         <Link to="/phone" className={buttonClass("plain")}>
           Troubleshoot

@@ -77,7 +77,7 @@ function SafariSteps() {
 
 function IosIcon({ path }: { path: string }) {
   return (
-    <svg className={styles.sign} viewBox="0 0 20 20" aria-hidden="true">
+    <svg className={styles.icon} viewBox="0 0 20 20" aria-hidden="true">
       <path d={path} />
     </svg>
   );

@@ -24,7 +24,7 @@ import { platform } from "./platform.ts";
 import { PushWarning } from "./push-warning.tsx";
 import { type PushSettings, pushSettingsQuery, useAreTextsOff, useEditPushSettings } from "./queries.ts";
 import { SetupSteps } from "./setup-steps.tsx";
-import { SilentMode } from "./silent-mode-help.tsx";
+import { SilentModeHelp } from "./silent-mode-help.tsx";
 
 const POLL_INTERVAL_MS = 3_000;
 
@@ -60,7 +60,7 @@ function Settings({ pushSettings }: { pushSettings: PushSettings }) {
   );
   const areTextsOff = useAreTextsOff();
   return (
-    <form className={styles.whole} {...form}>
+    <form className={styles.fullWidth} {...form}>
       <PushWarning pushSettings={pushSettings} />
       <div className="columns">
         <div>
@@ -72,7 +72,7 @@ function Settings({ pushSettings }: { pushSettings: PushSettings }) {
             submitted={errorOf("hours") !== undefined}
           />
         </div>
-        {!areTextsOff && <SilentMode number={pushSettings.company_number} />}
+        {!areTextsOff && <SilentModeHelp number={pushSettings.company_number} />}
       </div>
       <SaveBar
         changed={isChanged ? ["Quiet hours"] : []}

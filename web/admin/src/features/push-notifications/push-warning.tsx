@@ -98,7 +98,7 @@ function UnlinkedNumbers() {
     <ul className="lines" aria-label="Unlinked numbers">
       {unlinked.map(({ id, name, phone }) => (
         <li key={id} className="flush">
-          <span className={styles.what}>
+          <span className={styles.summary}>
             <bdi>{name}</bdi>
             <small>{formatInternationalPhone(phone)}</small>
           </span>

@@ -25,7 +25,7 @@ export function SetupStep({ title, state, action, children }: Props) {
           </>
         )}
       </span>
-      <div className={styles.within}>
+      <div className={styles.content}>
         <div className={`${styles.title} flush`}>
           <h2 aria-live="polite">{title}</h2>
           {action}

@@ -30,7 +30,7 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
   const isOn = status === "on" && (device !== undefined || !public_key);
   const container = useRestoreFocus([isPastInstall, isOn, preference?.heard].join());
   return (
-    <div ref={container} id="alerts" className={styles.whole} tabIndex={-1}>
+    <div ref={container} id="alerts" className={styles.container} tabIndex={-1}>
       <FooterContext value={footer}>
         <ol className={styles.steps} aria-label="Setup steps">
           {!isComputer && (

@@ -32,7 +32,7 @@ const LIMITATIONS = [
   ],
 ] as const;
 
-export function SilentMode({ number }: { number: string | null | undefined }) {
+export function SilentModeHelp({ number }: { number: string | null | undefined }) {
   return (
     <Section
       title="Silent mode"

@@ -190,7 +190,7 @@ function SampleNotification() {
   return (
     <div className={styles.sample}>
       <span>
-        <Icon name="desk" />
+        <Icon name="logo" />
       </span>
       <b>Test notification</b>
       <small>now</small>

@@ -82,7 +82,7 @@ export function QuickRepliesTab() {
           >
             {(reply, index) => (
               <div ref={reply.id === addedId ? scrollRowIntoView : undefined} className={styles.reply}>
-                <div className={styles.words}>
+                <div className={styles.text}>
                   <h3 className={styles.title}>
                     <bdi>{reply.title}</bdi>
                   </h3>

@@ -112,7 +112,7 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
 function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string }) {
   const { id, created_at, first_reply_at, preview, rating } = chat;
   return (
-    <Link to="/inbox/$id" params={{ id }} state={{ isFromNumbers: true }} className={styles.row}>
+    <Link to="/inbox/$id" params={{ id }} state={{ isFromReports: true }} className={styles.row}>
       <span className={styles.first}>
         <b>
           <bdi>{customerName(chat)}</bdi>

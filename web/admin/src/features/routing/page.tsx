@@ -24,7 +24,7 @@ export function RoutingTab() {
         <RotationSection {...sectionProps} />
         <Schedule />
         <EscalationSection {...sectionProps} />
-        <div className={styles.rare}>
+        <div className={styles.advanced}>
           <GroupsSection {...sectionProps} />
           <AutoAssignmentSection {...sectionProps} />
         </div>

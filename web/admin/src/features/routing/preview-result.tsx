@@ -41,8 +41,8 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
   );
   const canPress = stored.hears_keys && notices.some(({ by }) => by === "call");
   return (
-    <div className={styles.answer}>
-      <div className={styles.answer} aria-live="polite" aria-busy={isStale}>
+    <div className={styles.result}>
+      <div className={styles.result} aria-live="polite" aria-busy={isStale}>
         <p>
           <b>{kind === "urgent_chat" ? "Urgent" : "Not urgent"}</b>
           {kind === "urgent_chat" && word && (
@@ -106,7 +106,7 @@ function TimelineStep({
       <time dateTime={at}>{formatWhen(at)}</time>
       <div>
         {notified.map(({ by, waitsUntil, warning, names }) => (
-          <p key={`${by} ${waitsUntil} ${warning}`} className={styles.told}>
+          <p key={`${by} ${waitsUntil} ${warning}`} className={styles.notified}>
             <Icon name={by === "call" ? "phone" : "sms"} size={18} />
             <span>
               {by === "call" ? "Call" : "Text"} to <Names names={names} />

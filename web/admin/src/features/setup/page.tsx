@@ -45,7 +45,7 @@ export function SetupPage() {
 
   if (loggedIn && !recipients)
     return (
-      <main className="centred">
+      <main className="centered">
         <Spinner label="Loading" />
       </main>
     );

@@ -24,7 +24,7 @@ export function Stepper({ step, hasPhone, onStep }: Props) {
           return (
             <li
               key={item}
-              className={item === step ? styles.now : ""}
+              className={item === step ? styles.current : ""}
               aria-current={item === step ? "step" : undefined}
             >
               {isClickable ? (

@@ -13,7 +13,7 @@ interface Props {
 export function ColorField({ value, error, onChange }: Props) {
   const id = useId();
   return (
-    <div className={styles.colour}>
+    <div className={styles.color}>
       <fieldset className={styles.swatches}>
         <legend className={styles.legend}>Color</legend>
         {PRESETS.map(({ colour: color, name }) => (
@@ -28,7 +28,7 @@ export function ColorField({ value, error, onChange }: Props) {
           </label>
         ))}
       </fieldset>
-      <div className={styles.own}>
+      <div className={styles.custom}>
         <TextField
           label="Hex code"
           autoComplete="off"

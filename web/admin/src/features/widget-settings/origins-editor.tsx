@@ -42,7 +42,7 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
         <ul className="lines">
           {origins.map((origin, index) => (
             <li key={origin} className="flush">
-              <span className={styles.words}>
+              <span className={styles.text}>
                 {origin}
                 {errors[`allowed_origins/${index}`] && (
                   <span className={fieldStyles.error}>{errors[`allowed_origins/${index}`]}</span>

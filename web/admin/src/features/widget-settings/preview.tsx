@@ -22,7 +22,7 @@ export function WidgetPreview({ site: { business_name, widget } }: { site: Site 
         role="img"
         aria-label={`Chat widget for ${business_name} in the color ${widget.colour}`}
       >
-        <div className={styles.window} aria-hidden="true">
+        <div className={styles.widget} aria-hidden="true">
           <div className={styles.head}>
             <span className={styles.mark}>{[...business_name][0]}</span>
             <bdi>{business_name}</bdi>
@@ -31,7 +31,7 @@ export function WidgetPreview({ site: { business_name, widget } }: { site: Site 
           <p className={styles.greeting} dir="auto">
             {widget.greeting || words.hello}
           </p>
-          <div className={styles.write}>
+          <div className={styles.composer}>
             {words.write}
             <span>{words.send}</span>
           </div>

@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "صورة",
   voice: "رسالة صوتية",
   chosen: "المرفقات",
   preparing: "لحظة…",
-  addWords: "أضف رسالة (اختياري)",
+  captionHint: "أضف رسالة (اختياري)",
   remove: "إزالة",
   retry: "إعادة المحاولة",
   photoOwn: "صورتك",

@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "Foto",
   voice: "Sprachnachricht",
   chosen: "Anhänge",
   preparing: "Einen Moment…",
-  addWords: "Nachricht (optional)",
+  captionHint: "Nachricht (optional)",
   remove: "Entfernen",
   retry: "Erneut versuchen",
   photoOwn: "Ihr Foto",

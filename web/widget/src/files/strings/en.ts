@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "Photo",
   voice: "Voice message",
   chosen: "Attachments",
   preparing: "One moment…",
-  addWords: "Add a message (optional)",
+  captionHint: "Add a message (optional)",
   remove: "Remove",
   retry: "Try again",
   photoOwn: "Your photo",

@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "Foto",
   voice: "Mensaje de voz",
   chosen: "Archivos adjuntos",
   preparing: "Un momento…",
-  addWords: "Añade un mensaje (opcional)",
+  captionHint: "Añade un mensaje (opcional)",
   remove: "Quitar",
   retry: "Reintentar",
   photoOwn: "Tu foto",

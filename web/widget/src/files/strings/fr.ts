@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "Photo",
   voice: "Message vocal",
   chosen: "Pièces jointes",
   preparing: "Un instant…",
-  addWords: "Message (facultatif)",
+  captionHint: "Message (facultatif)",
   remove: "Retirer",
   retry: "Réessayer",
   photoOwn: "Votre photo",

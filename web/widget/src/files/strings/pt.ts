@@ -1,9 +1,9 @@
-export const words = {
+export const strings = {
   photo: "Foto",
   voice: "Mensagem de voz",
   chosen: "Anexos",
   preparing: "Um momento…",
-  addWords: "Mensagem (opcional)",
+  captionHint: "Mensagem (opcional)",
   remove: "Remover",
   retry: "Tentar de novo",
   photoOwn: "Sua foto",

@@ -1,19 +1,19 @@
 import type { Strings } from "../strings.ts";
 
-export const words: Strings = {
+export const strings: Strings = {
   question: "War dieser Chat hilfreich?",
   good: "Ja",
   bad: "Nein",
   more: "Möchten Sie etwas ergänzen?",
   thanks: "Vielen Dank.",
-  thanksForWords: "Vielen Dank für Ihr Feedback.",
-  forAnswer: "Wenn Sie eine Antwort wünschen, schreiben Sie uns bitte unten.",
+  thanksForComment: "Vielen Dank für Ihr Feedback.",
+  replyHint: "Wenn Sie eine Antwort wünschen, schreiben Sie uns bitte unten.",
   review: "Bewertung schreiben",
   transcript: "Chat per E-Mail erhalten",
-  onItsWay: "Wir senden den Chat an %",
+  emailQueued: "Wir senden den Chat an %",
   notSent: "Nicht gesendet. Bitte prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.",
   notSaved: "Ihr Feedback konnte nicht gespeichert werden. Bitte senden Sie es im Chat.",
-  notMailed: "Die E-Mail konnte nicht gesendet werden. Bitte fragen Sie im Chat nach einer Kopie.",
+  emailFailed: "Die E-Mail konnte nicht gesendet werden. Bitte fragen Sie im Chat nach einer Kopie.",
   tooOften:
     "Wir können noch keine weitere Kopie senden. Bitte versuchen Sie es später oder fragen Sie im Chat.",
 };

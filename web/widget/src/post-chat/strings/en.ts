@@ -1,16 +1,16 @@
-export const words = {
+export const strings = {
   question: "Was this chat helpful?",
   good: "Yes",
   bad: "No",
   more: "Anything to add?",
   thanks: "Thank you.",
-  thanksForWords: "Thanks for your feedback.",
-  forAnswer: "If you'd like a reply, send us a message below.",
+  thanksForComment: "Thanks for your feedback.",
+  replyHint: "If you'd like a reply, send us a message below.",
   review: "Leave a review",
   transcript: "Email transcript",
-  onItsWay: "We'll email the transcript to %",
+  emailQueued: "We'll email the transcript to %",
   notSent: "Couldn't send. Check your connection and try again.",
   notSaved: "Couldn't save your feedback. Please send it in the chat.",
-  notMailed: "Couldn't email the transcript. Please ask us for a copy in the chat.",
+  emailFailed: "Couldn't email the transcript. Please ask us for a copy in the chat.",
   tooOften: "We can't send another copy yet. Try again later, or ask us in the chat.",
 };

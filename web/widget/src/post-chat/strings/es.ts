@@ -1,18 +1,18 @@
 import type { Strings } from "../strings.ts";
 
-export const words: Strings = {
+export const strings: Strings = {
   question: "¿Te resultó útil este chat?",
   good: "Sí",
   bad: "No",
   more: "¿Quieres añadir algo?",
   thanks: "Gracias.",
-  thanksForWords: "Gracias por tu comentario.",
-  forAnswer: "Si necesitas una respuesta, escríbenos abajo.",
+  thanksForComment: "Gracias por tu comentario.",
+  replyHint: "Si necesitas una respuesta, escríbenos abajo.",
   review: "Dejar una reseña",
   transcript: "Recibir el chat por correo",
-  onItsWay: "Enviaremos el chat a %",
+  emailQueued: "Enviaremos el chat a %",
   notSent: "No se envió. Revisa tu conexión e inténtalo de nuevo.",
   notSaved: "No pudimos guardar tu opinión. Envíala por el chat.",
-  notMailed: "No pudimos enviar el correo. Pídenos una copia en el chat.",
+  emailFailed: "No pudimos enviar el correo. Pídenos una copia en el chat.",
   tooOften: "Aún no podemos enviar otra copia. Inténtalo más tarde o pídela en el chat.",
 };

@@ -36,7 +36,7 @@ export function ChatPage() {
   if (!error) return <Loading key={id} id={id} />;
   const isNotFound = Problem.is(error) && (error.status === 404 || error.status === 400);
   return (
-    <div className="centred">
+    <div className="centered">
       <EmptyState title={isNotFound ? "Chat not found" : "Couldn't load this chat"} level={1}>
         <p>{isNotFound ? "It may have been deleted, or the link may be incomplete." : error.message}</p>
         {!isNotFound && <Button onClick={() => void refetch()}>Try again</Button>}
@@ -53,7 +53,7 @@ function Loading({ id }: { id: string }) {
   const { draft, write } = useDraft(id, useDraftKind(id)[0]);
   useReplyField(id, (typed) => typed && write(draft.text + typed));
   return (
-    <div className="centred">
+    <div className="centered">
       <Spinner label="Loading chat…" />
       {draft.text && <p dir="auto">Unsent draft: {draft.text}</p>}
     </div>

@@ -22,12 +22,12 @@ import { useChatActions } from "../use-chat-actions.ts";
 import styles from "./composer.module.css";
 import { ComposerTools } from "./composer-tools.tsx";
 import { QuickReplyList, QuickReplyRow } from "./quick-replies.tsx";
-import { ReplyHint } from "./reachability-warning.tsx";
-import { SaveNumber } from "./save-number-prompt.tsx";
+import { ReachabilityWarning } from "./reachability-warning.tsx";
+import { SaveNumberPrompt } from "./save-number-prompt.tsx";
 import { StatusBanners } from "./status-banners.tsx";
 import { useQuickReplies } from "./use-quick-replies.ts";
 
-const Recorder = lazy(lazyImport(() => import("../files/voice-recorder.tsx")));
+const VoiceRecorder = lazy(lazyImport(() => import("../files/voice-recorder.tsx")));
 
 const MAX_LENGTH = 4_000;
 const WARN_LENGTH = 3_600;
@@ -114,8 +114,8 @@ export function Composer({ conversation, kind, onKind }: Props) {
   return (
     <footer className={styles.composer} data-kind={kind}>
       <StatusBanners conversation={conversation} />
-      {!conversation.phone_uri && <SaveNumber conversation={conversation} />}
-      {isReply && <ReplyHint conversation={conversation} text={text} />}
+      {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} />}
+      {isReply && <ReachabilityWarning conversation={conversation} text={text} />}
       {isReply &&
         text === "" &&
         attachments.all.length === 0 &&
@@ -130,7 +130,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
             toastChunkLoadError();
           }}
         >
-          <Recorder attachments={attachments} onEnd={endRecording} />
+          <VoiceRecorder attachments={attachments} onEnd={endRecording} />
         </LazyBoundary>
       )}
       <div className={styles.box}>

@@ -16,7 +16,7 @@ import { usePhoneFormatter } from "../../notifications/use-phone-formatter.ts";
 import { assigneeName, pageName, safeHttpUrl } from "../strings.ts";
 import styles from "./customer-details.module.css";
 import type { ChatProps } from "./lazy-dialogs.tsx";
-import { OnlineButton } from "./online-only-button.tsx";
+import { OnlineOnlyButton } from "./online-only-button.tsx";
 
 const VerifiedCustomer = lazy(lazyImport(() => import("./verified-customer.tsx")));
 
@@ -51,14 +51,14 @@ export function CustomerDetails(chat: ChatProps) {
         {locale && !locale.startsWith("en") && (
           <DetailRow icon="chat" text={languageName(locale)} hint="Chat language" />
         )}
-        <OnlineButton
+        <OnlineOnlyButton
           variant="gray"
           className={styles.first}
           aria-label="Edit customer details"
           onClick={() => openDialog("contact")}
         >
           {phone ? "Edit" : "Add a number"}
-        </OnlineButton>
+        </OnlineOnlyButton>
       </section>
       <OtherChats conversation={conversation} />
       <AssigneeSection {...chat} />
@@ -156,18 +156,18 @@ function AssigneeSection({ conversation, actions, openDialog }: ChatProps) {
   return (
     <section>
       <h3>Assigned to</h3>
-      <div className={`${styles.keeper} flush`}>
+      <div className={`${styles.assignee} flush`}>
         {assignee && <Avatar name={assignee} />}
         <bdi>{conversation.assignee?.id === me.id ? "You" : (assignee ?? "No one")}</bdi>
         {isOpen && !assignee && (
-          <OnlineButton variant="quiet" small busy={actions.busy} onClick={claim}>
+          <OnlineOnlyButton variant="quiet" small busy={actions.busy} onClick={claim}>
             Claim chat
-          </OnlineButton>
+          </OnlineOnlyButton>
         )}
         {isOpen && (
-          <OnlineButton variant="quiet" onClick={() => openDialog("give")}>
+          <OnlineOnlyButton variant="quiet" onClick={() => openDialog("give")}>
             Assign…
-          </OnlineButton>
+          </OnlineOnlyButton>
         )}
       </div>
     </section>

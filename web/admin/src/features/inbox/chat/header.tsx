@@ -13,14 +13,14 @@ import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { OfferBadge } from "../../on-call/chat-offer-badge.tsx";
+import { ChatOfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { routingQuery } from "../../on-call/queries.ts";
 import { isFocusLost } from "../is-focus-lost.ts";
 import { assigneeName } from "../strings.ts";
 import styles from "./header.module.css";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { MoreMenu } from "./more-menu.tsx";
-import { OnlineButton } from "./online-only-button.tsx";
+import { OnlineOnlyButton } from "./online-only-button.tsx";
 
 export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   const { conversation, openDialog, closeOrReopen } = props;
@@ -35,7 +35,7 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
   return (
     <header className={styles.header}>
       {isPhone && <BackButton />}
-      <div className={styles.who}>
+      <div className={styles.customer}>
         <h1 ref={heading} tabIndex={-1}>
           {useIsWide() ? (
             name
@@ -60,9 +60,9 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
         </a>
       )}
       {!isPhone && (
-        <OnlineButton variant="gray" onClick={closeOrReopen}>
+        <OnlineOnlyButton variant="gray" onClick={closeOrReopen}>
           {status !== "closed" ? "Close" : blocked ? "Unblock" : "Reopen"}
-        </OnlineButton>
+        </OnlineOnlyButton>
       )}
       <MoreMenu {...props} />
     </header>
@@ -71,12 +71,12 @@ export function ChatHeader(props: ChatProps & { closeOrReopen: () => void }) {
 
 declare module "@tanstack/react-router" {
   interface HistoryState {
-    isFromNumbers?: boolean;
+    isFromReports?: boolean;
   }
 }
 
 function BackButton() {
-  if (useLocation({ select: ({ state }) => state.isFromNumbers }))
+  if (useLocation({ select: ({ state }) => state.isFromReports }))
     return <IconButton icon="back" label="Back to list" onClick={() => history.back()} />;
   return (
     <Link to="/inbox" search={true} className={buttonClass("icon")} aria-label="Back to all chats">
@@ -111,7 +111,7 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
     <small>
       {urgent_since && <Badge tone="urgent">Urgent</Badge>}
       {urgent_since && offer && " · "}
-      {offer && <OfferBadge offer={offer} />}
+      {offer && <ChatOfferBadge offer={offer} />}
       {(urgent_since || offer ? " · " : "") + labels.filter(Boolean).join(" · ")}
     </small>
   );

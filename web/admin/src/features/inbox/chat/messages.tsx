@@ -30,7 +30,7 @@ export function Messages({ conversation }: { conversation: Conversation }) {
   const isOffline = useLive((state) => state.asOf !== null);
   if (thread?.phase === "ready") return <MessageList conversation={conversation} thread={thread} />;
   return (
-    <div className={styles.instead}>
+    <div className={styles.placeholder}>
       {thread?.phase === "failed" ? (
         <>
           <p>Couldn't load messages.{isOffline && " You're offline."}</p>

@@ -6,7 +6,7 @@ import { deliveryHeading, describeDeliveryOutcome } from "./delivery-outcome.ts"
 import { summarizeNotices } from "./notice-summary.ts";
 import styles from "./timeline-row.module.css";
 
-export function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
+export function NotifiedTeammates({ deliveries }: { deliveries: readonly Delivery[] }) {
   const [first] = deliveries;
   if (!first) return null;
   const { summary, others, hasFailed } = isForCustomer(first)
@@ -14,7 +14,7 @@ export function Notices({ deliveries }: { deliveries: readonly Delivery[] }) {
     : summarizeNotices(deliveries);
   const events = [...new Set(deliveries.map(({ event_id }) => event_id))].reverse();
   return (
-    <details className={styles.told} onToggle={({ currentTarget }) => keepSummaryInView(currentTarget)}>
+    <details className={styles.notified} onToggle={({ currentTarget }) => keepSummaryInView(currentTarget)}>
       <summary>
         <span>
           {summary}

@@ -3,6 +3,6 @@ import type { ComponentProps } from "react";
 import { useIsOffline } from "../../../app/offline-status.ts";
 import { Button } from "../../../ui/button.tsx";
 
-export function OnlineButton(props: ComponentProps<typeof Button>) {
+export function OnlineOnlyButton(props: ComponentProps<typeof Button>) {
   return <Button {...props} {...(useIsOffline() && { busy: true, title: "You're offline" })} />;
 }

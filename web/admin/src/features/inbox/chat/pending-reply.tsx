@@ -14,7 +14,7 @@ const NO_NETWORK = "Waiting for connection";
 export function PendingReplyRow({ pending }: { pending: PendingReply }) {
   const { body, files, phase, meanwhile } = pending;
   return (
-    <div className={`${styles.message} ${styles.ours}`} data-phase={phase}>
+    <div className={`${styles.message} ${styles.fromTeam}`} data-phase={phase}>
       {body && (
         <div className={styles.bubble} dir="auto">
           {body}

@@ -12,7 +12,7 @@ interface Props {
   conversation: Conversation;
 }
 
-export default function PostChatEntry({ item, conversation }: Props) {
+export default function PostChatTimelineEntry({ item, conversation }: Props) {
   if (item.kind === "transcript") return <Transcript job={item.transcript} />;
   const { rating, words, at } = item.rating;
   return (

@@ -10,7 +10,7 @@ interface Props {
   text: string;
 }
 
-export function ReplyHint({ conversation, text }: Props) {
+export function ReachabilityWarning({ conversation, text }: Props) {
   const { status, blocked, reach, visitor_left_at, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   if (status === "closed")
     return (

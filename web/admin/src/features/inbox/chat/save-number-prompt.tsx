@@ -6,12 +6,12 @@ import { useLive } from "../../../live/provider.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { useChatActions } from "../use-chat-actions.ts";
 import { linkify } from "./linkify.ts";
-import { OnlineButton } from "./online-only-button.tsx";
+import { OnlineOnlyButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";
 
 const MESSAGES_MAX = 30;
 
-export function SaveNumber({ conversation }: { conversation: Conversation }) {
+export function SaveNumberPrompt({ conversation }: { conversation: Conversation }) {
   const messages = useLive((state) => state.threads[conversation.id]?.messages);
   const number = useMemo(
     () =>
@@ -29,11 +29,11 @@ export function SaveNumber({ conversation }: { conversation: Conversation }) {
   if (!number || number === conversation.phone) return null;
   return (
     <div className={styles.line}>
-      <OnlineButton
+      <OnlineOnlyButton
         variant="quiet"
         busy={save.isPending}
         onClick={() => save.mutate(number)}
-      >{`Save ${number} as their number`}</OnlineButton>
+      >{`Save ${number} as their number`}</OnlineOnlyButton>
     </div>
   );
 }

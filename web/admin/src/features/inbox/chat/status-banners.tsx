@@ -13,7 +13,7 @@ import { recipientsQuery } from "../../notifications/queries.ts";
 import { undeliveredLabel } from "../strings.ts";
 import { useChatActions } from "../use-chat-actions.ts";
 import { useFollowUp } from "../use-follow-up.ts";
-import { OnlineButton } from "./online-only-button.tsx";
+import { OnlineOnlyButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";
 
 export function StatusBanners({ conversation }: { conversation: Conversation }) {
@@ -30,14 +30,14 @@ export function StatusBanners({ conversation }: { conversation: Conversation }) 
             It's nighttime for this customer. We'll send the text{" "}
             {reach.at ? `at ${formatTime(reach.at)}` : "in the morning"}.
           </small>
-          <OnlineButton variant="quiet" busy={actions.busy} onClick={() => actions.sendNow(conversation)}>
+          <OnlineOnlyButton variant="quiet" busy={actions.busy} onClick={() => actions.sendNow(conversation)}>
             Send now
-          </OnlineButton>
+          </OnlineOnlyButton>
         </div>
       )}
       {deliveryError && (
         <div
-          className={styles.notReached}
+          className={styles.undelivered}
           role="alert"
           data-online={conversation.visitor_online || undefined}
         >
@@ -50,9 +50,9 @@ export function StatusBanners({ conversation }: { conversation: Conversation }) 
               {phoneUri ? "Call" : "Email"}
             </a>
           )}
-          <OnlineButton variant="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
+          <OnlineOnlyButton variant="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
             Done
-          </OnlineButton>
+          </OnlineOnlyButton>
         </div>
       )}
     </>
@@ -94,9 +94,9 @@ function Reminder({ id }: { id: string }) {
           isTextedToo === false &&
           " You'll only see it here, because you don't have a linked phone that receives texts."}
       </small>
-      <OnlineButton variant="quiet" onClick={() => set(null)}>
+      <OnlineOnlyButton variant="quiet" onClick={() => set(null)}>
         {isDue ? "Dismiss" : "Cancel"}
-      </OnlineButton>
+      </OnlineOnlyButton>
     </div>
   );
 }

@@ -14,12 +14,12 @@ import { Attachments } from "../files/attachments.tsx";
 import { replyStatusLabel } from "../strings.ts";
 import { describeChange } from "./describe-change.ts";
 import { LinkifiedText } from "./linkified-text.tsx";
-import { Notices } from "./notified-teammates.tsx";
+import { NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
 
-const PostChatEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
+const PostChatTimelineEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
 
 interface Props {
   item: TimelineItem | undefined;
@@ -48,14 +48,14 @@ export const TimelineRow = memo(function TimelineRow({ item, isContinued, conver
     case "note":
       return <NoteEntry note={item.note} />;
     case "notices":
-      return <Notices deliveries={item.deliveries} />;
+      return <NotifiedTeammates deliveries={item.deliveries} />;
     case "change":
       return <ChangeEntry item={item} />;
     case "rating":
     case "transcript":
       return (
         <LazyBoundary>
-          <PostChatEntry item={item} conversation={conversation} />
+          <PostChatTimelineEntry item={item} conversation={conversation} />
         </LazyBoundary>
       );
     default:
@@ -97,7 +97,7 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
   // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
   const progress = conversation.last_seq >= seq ? replyStatusLabel(conversation) : "Sent";
   return (
-    <div className={`${styles.message} ${isOutgoing ? styles.ours : ""}`}>
+    <div className={`${styles.message} ${isOutgoing ? styles.fromTeam : ""}`}>
       <p className="unseen">
         <bdi>{senderName}</bdi>
       </p>

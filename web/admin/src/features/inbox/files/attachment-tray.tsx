@@ -59,7 +59,7 @@ export function AttachmentTray({
         </p>
       )}
       {warnings.length > 0 && (
-        <p role="alert" className={styles.said}>
+        <p role="alert" className={styles.warnings}>
           {[...new Set(warnings)].join("\n")}
         </p>
       )}

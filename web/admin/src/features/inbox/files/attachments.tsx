@@ -13,10 +13,10 @@ import { MenuButton } from "../../../ui/menu-button.tsx";
 import { FILE_NOUNS } from "../strings.ts";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
-import { Picture } from "./refreshing-image.tsx";
+import { RefreshingImage } from "./refreshing-image.tsx";
 import { fileKindTitle, formatFileSize, uploadErrorMessage } from "./strings.ts";
 import { useFileStore } from "./use-file-store.ts";
-import { downloadFile, type MessageRef, useRefreshFile } from "./use-refresh-file-url.ts";
+import { downloadFile, type MessageRef, useRefreshFileUrl } from "./use-refresh-file-url.ts";
 import { VoicePlayer } from "./voice-player.tsx";
 
 interface AttachmentSource {
@@ -70,7 +70,7 @@ export function Attachments({
 function AttachmentContent({ file, from, stored }: AttachmentSource & { file: ChatFile }) {
   const fileStore = useFileStore();
   const open = use(OpenOverlayContext);
-  const refresh = useRefreshFile(stored, file.id);
+  const refresh = useRefreshFileUrl(stored, file.id);
   const isUploaded = file.state === "here";
   const localUrl = isUploaded ? undefined : fileStore.objectUrl(file.id);
   if (file.kind === "voice")
@@ -94,7 +94,7 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
         {localUrl ? (
           <img src={localUrl} alt={alt} draggable={false} />
         ) : (
-          <Picture url={file.small_url} alt={alt} refresh={refresh} />
+          <RefreshingImage url={file.small_url} alt={alt} refresh={refresh} />
         )}
       </button>
     );
@@ -124,11 +124,12 @@ function AttachmentPlaceholder({
   const isAbandoned = useFileStore().entries.get(id)?.stage === "given_up";
   const isLate =
     useNowEverySecond((now) => Number(stored !== undefined && !isWithinUploadWindow(stored.at, now))) > 0;
-  if (state === "removed") return <p className={styles.absent}>{fileKindTitle(kind)} removed</p>;
+  if (state === "removed") return <p className={styles.placeholder}>{fileKindTitle(kind)} removed</p>;
   const noun = FILE_NOUNS[kind];
-  if (!(isLate || isAbandoned || refused)) return <p className={styles.absent}>A {noun} is uploading…</p>;
+  if (!(isLate || isAbandoned || refused))
+    return <p className={styles.placeholder}>A {noun} is uploading…</p>;
   return (
-    <p className={styles.absent}>
+    <p className={styles.placeholder}>
       The {noun} didn't upload. {ours ? "Send" : "Ask for"} it again.
     </p>
   );

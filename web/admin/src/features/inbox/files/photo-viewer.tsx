@@ -10,8 +10,8 @@ import { Button, IconButton } from "../../../ui/button.tsx";
 import dialog from "../../../ui/dialog.module.css";
 import type { OverlayState } from "./file-overlays.tsx";
 import styles from "./photo-viewer.module.css";
-import { Picture } from "./refreshing-image.tsx";
-import { downloadFile, useRefreshFile } from "./use-refresh-file-url.ts";
+import { RefreshingImage } from "./refreshing-image.tsx";
+import { downloadFile, useRefreshFileUrl } from "./use-refresh-file-url.ts";
 
 interface Props {
   chat: string;
@@ -28,7 +28,7 @@ export default function PhotoViewer({ chat, id, open }: Props) {
   );
   const index = photos.findIndex(({ file }) => file.id === id);
   const photo = photos[index];
-  const refresh = useRefreshFile(photo?.stored, id);
+  const refresh = useRefreshFileUrl(photo?.stored, id);
   const isAdmin = useMe().role === "admin";
   const isOffline = useIsOffline();
   const popup = useRef<HTMLDivElement>(null);
@@ -54,7 +54,7 @@ export default function PhotoViewer({ chat, id, open }: Props) {
             <Dialog.Close render={<IconButton icon="close" label="Back to chat" />} />
           </header>
           <div className={styles.stage}>
-            <Picture
+            <RefreshingImage
               key={id}
               url={photo.file.url}
               alt={`Sent at ${formatTime(photo.stored.at)}`}

@@ -9,7 +9,7 @@ interface Props {
   refresh: RefreshFile;
 }
 
-export function Picture({ url, alt, refresh }: Props) {
+export function RefreshingImage({ url, alt, refresh }: Props) {
   const [failed, setFailed] = useState<string>();
   const [loaded, setLoaded] = useState<string>();
   useEffect(() => {

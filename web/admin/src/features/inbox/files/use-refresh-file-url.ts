@@ -13,7 +13,7 @@ export interface MessageRef {
 /** Returns the file with a fresh URL. Rejects when offline. */
 export type RefreshFile = () => Promise<ChatFile | undefined>;
 
-export function useRefreshFile(stored: MessageRef | undefined, id: string): RefreshFile {
+export function useRefreshFileUrl(stored: MessageRef | undefined, id: string): RefreshFile {
   const engine = useEngine();
   return async () => {
     if (!stored) return undefined;

@@ -17,7 +17,7 @@ const MIC_DENIED = "Microphone access is blocked. Allow it in your browser setti
 const MIC_UNAVAILABLE =
   "No microphone is available. Connect one, close other apps using it, or type your message.";
 
-export default function Recorder({
+export default function VoiceRecorder({
   attachments,
   onEnd,
 }: {

@@ -14,7 +14,7 @@ import type { Inbox, InboxSection } from "./use-inbox.ts";
 import { useRestoreFocus } from "./use-restore-focus.ts";
 import { useStableOrder } from "./use-stable-order.ts";
 
-const NotInstalled = lazy(lazyImport(() => import("./widget-not-installed.tsx")));
+const WidgetNotInstalled = lazy(lazyImport(() => import("./widget-not-installed.tsx")));
 
 type ListItem =
   | { kind: "title"; key: string; title: string }
@@ -127,7 +127,7 @@ function NoChats() {
     );
   return (
     <LazyBoundary>
-      <NotInstalled html={snippet.html} isLocal={snippet.local_only} />
+      <WidgetNotInstalled html={snippet.html} isLocal={snippet.local_only} />
     </LazyBoundary>
   );
 }

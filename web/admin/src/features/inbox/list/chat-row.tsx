@@ -11,7 +11,7 @@ import { formatDueTime, formatRelativeTime, formatWaitTime } from "../../../time
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/queries.ts";
-import { OfferBadge } from "../../on-call/chat-offer-badge.tsx";
+import { ChatOfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { useHasDraft } from "../drafts.ts";
 import { useHasDraftAttachments } from "../files/use-file-store.ts";
 import { assigneeName, previewWarning, undeliveredLabel, unseenAssignment } from "../strings.ts";
@@ -43,7 +43,7 @@ export const ChatRow = memo(function ChatRow({ conversation, open }: Props) {
     >
       <span className={styles.line}>
         <bdi className={styles.name}>{customerName(conversation)}</bdi>
-        {conversation.offer && <OfferBadge offer={conversation.offer} />}
+        {conversation.offer && <ChatOfferBadge offer={conversation.offer} />}
         <Timestamp conversation={conversation} followUp={dueAt} />
       </span>
       <span className={styles.line}>
@@ -70,7 +70,7 @@ function Preview({ conversation }: { conversation: Conversation }) {
     );
   if (isTyping) return <span className={styles.preview}>Typing…</span>;
   const warning = previewWarning(conversation);
-  if (warning) return <span className={styles.notReached}>{warning}</span>;
+  if (warning) return <span className={styles.undelivered}>{warning}</span>;
   return (
     <span className={styles.preview} dir="auto">
       {preview?.by && (

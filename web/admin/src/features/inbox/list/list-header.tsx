@@ -62,7 +62,7 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
         ))}
       </div>
       {activeFilters.length > 0 && (
-        <p className={styles.narrowed}>
+        <p className={styles.activeFilters}>
           <bdi>{activeFilters.join(" · ")}</bdi>
           <IconButton
             icon="close"

@@ -3,7 +3,7 @@ import { CopyBox } from "../../../ui/clipboard.tsx";
 import { EmptyState } from "../../../ui/empty-state.tsx";
 import { LocalSnippetWarning } from "../../widget-settings/localhost-warnings.tsx";
 
-export default function NotInstalled({ html, isLocal }: { html: string; isLocal: boolean }) {
+export default function WidgetNotInstalled({ html, isLocal }: { html: string; isLocal: boolean }) {
   return (
     <EmptyState title="Chat widget not installed">
       <p>To start receiving chats, paste this code into your website just before the closing body tag.</p>

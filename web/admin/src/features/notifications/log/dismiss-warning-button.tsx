@@ -12,7 +12,7 @@ import type { Delivery } from "../types.ts";
 /** Any other reason means the text is no longer needed. */
 const RESOLVABLE_REASONS = ["never_found", "provider_silent"];
 
-export function ResolveButton({ delivery }: { delivery: Delivery }) {
+export function DismissWarningButton({ delivery }: { delivery: Delivery }) {
   const { id, state, reason, acknowledged_at } = delivery;
   const acknowledge = useMutation({
     mutationFn: () =>

@@ -10,7 +10,7 @@ import { recipientLabel, stepTitle } from "../strings.ts";
 import type { Delivery } from "../types.ts";
 import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { DeliveryDetails } from "./delivery-details.tsx";
-import { ResolveButton } from "./dismiss-warning-button.tsx";
+import { DismissWarningButton } from "./dismiss-warning-button.tsx";
 import styles from "./event-row.module.css";
 import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./group-by-event.ts";
 
@@ -24,7 +24,7 @@ export function EventRow({ event }: { event: LogEvent }) {
         <time dateTime={created_at} title={formatTimestamp(created_at)}>
           {formatLogTime(created_at, Date.now())}
         </time>
-        <span className={styles.words}>
+        <span className={styles.text}>
           <bdi>{formatNumber(eventTitle(event))}</bdi>
           <span className={missedDeliveries(event).length > 0 ? styles.missed : undefined}>
             {summarizeEvent(event, Date.now())}
@@ -58,12 +58,12 @@ function EventDeliveries({ event }: { event: LogEvent }) {
             </dt>
             <dd>
               <DeliveryStatus delivery={delivery} isMissed={missed.includes(delivery)} />
-              <ResolveButton delivery={delivery} />
+              <DismissWarningButton delivery={delivery} />
             </dd>
           </Fragment>
         ))}
       </dl>
-      <div className={styles.ways}>
+      <div className={styles.actions}>
         {chat && (
           <Link to="/inbox/$id" params={{ id: chat }}>
             Open chat

@@ -98,7 +98,7 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
       }
     >
       {recipients.length === 0 ? (
-        <div className={styles.nobody}>
+        <div className={styles.empty}>
           <p>When a customer starts a chat, we'll text you a link to reply.</p>
           {!readOnly && (
             <Button variant="primary" onClick={add}>

@@ -14,7 +14,7 @@ export function CallResult({ delivery }: { delivery: Delivery }) {
   const lacksKeypressSupport = useQuery(routingQuery).data?.hears_keys === false;
   return (
     <section className={styles.result} aria-label={recipientLabel(delivery)}>
-      <p className={styles.who}>
+      <p className={styles.recipient}>
         <bdi>{recipientLabel(delivery)}</bdi>
         {recipient && <span dir="ltr">{formatNumber(recipient.phone)}</span>}
       </p>

@@ -26,7 +26,7 @@ export function ArrivalPrompt({ recipientId }: { recipientId: string | null }) {
       </p>
     );
   return (
-    <div className={styles.asked} role="group" aria-label="Did it arrive?">
+    <div className={styles.prompt} role="group" aria-label="Did it arrive?">
       <p>Sent. Did it arrive?</p>
       <Button small onClick={() => respond(true)}>
         Yes
@@ -45,7 +45,7 @@ export function ConfirmNumberPrompt({ recipientId }: { recipientId: string | nul
   if (!recipient || recipient.verified) return null;
   const onError = (error: Error) => toastError("Couldn't confirm the number", error);
   return (
-    <div className={styles.asked}>
+    <div className={styles.prompt}>
       <p>Confirm this is the right number to start texting it about customer chats.</p>
       <Button
         small

@@ -29,7 +29,7 @@ export function DeliveryResult({ delivery, late }: { delivery: Delivery; late: b
   const stages = isEmail(delivery) ? null : deliveryStages(delivery);
   return (
     <section className={styles.result} aria-label={recipientLabel(delivery)}>
-      <p className={styles.who}>
+      <p className={styles.recipient}>
         <bdi>{recipientLabel(delivery)}</bdi>
         {recipient && !isPush(delivery) && <span dir="ltr">{formatNumber(recipient.phone)}</span>}
       </p>

@@ -10,7 +10,7 @@ import { EMAIL_NOT_CONFIGURED } from "../strings.ts";
 import type { CustomerTexts } from "../types.ts";
 import styles from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
-import { OtherCountries } from "./textable-countries.tsx";
+import { TextableCountries } from "./textable-countries.tsx";
 import { findFieldError } from "./validation.ts";
 
 const POLICY_FIELDS = [
@@ -101,7 +101,7 @@ function TermsAndCountries({
           onChange={({ target }) => change({ [field]: target.value.trim() || null })}
         />
       ))}
-      <OtherCountries
+      <TextableCountries
         homeCountry={stored.country}
         selected={texts.countries}
         readOnly={readOnly}

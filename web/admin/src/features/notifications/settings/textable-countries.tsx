@@ -16,7 +16,7 @@ interface Props {
   onChange: (countries: string[]) => void;
 }
 
-export function OtherCountries({ homeCountry, selected, readOnly, error, onChange }: Props) {
+export function TextableCountries({ homeCountry, selected, readOnly, error, onChange }: Props) {
   const available = useMemo(listCountries, []).filter(
     ({ id }) => id !== homeCountry && !selected.includes(id),
   );

@@ -46,7 +46,7 @@ export function UrgentKeywords({ value, set, errors, readOnly }: SettingsSection
           >
             <summary>
               <span className={styles.name}>{languageName(language)}</span>
-              <span className={styles.some} lang={language}>
+              <span className={styles.keywordPreview} lang={language}>
                 <bdi>{previewKeywords(lists[language] ?? [])}</bdi>
               </span>
               <Icon name="next" size={16} />

@@ -93,7 +93,7 @@ function IdleLine({ children }: { children: ReactNode }) {
 function ErrorLine({ title, children }: { title: string; children: ReactNode }) {
   return (
     <>
-      <span className={styles.wrong}>
+      <span className={styles.problem}>
         <span className="dot" />
         {title}
       </span>{" "}

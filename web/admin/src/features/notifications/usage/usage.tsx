@@ -17,7 +17,7 @@ export function Usage() {
   return (
     <div className={styles.spend}>
       <TodayUsage today={today} />
-      <div className={styles.sums}>
+      <div className={styles.totals}>
         <p>
           Today: {formatUsage(today)}. This month: {formatUsage(month)}.
         </p>

@@ -20,7 +20,7 @@ type ActivityEvent = Exclude<Schemas["TimelineEvent"], { type: "message" }>;
 
 const PREVIEW_CHARS = 120;
 
-export class Desk {
+export class FakeDb {
   me: Me = {
     id: randomUUID(),
     name: "Dana Whitfield",
