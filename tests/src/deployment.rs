@@ -15,7 +15,7 @@ use tempfile::TempDir;
 
 use crate::database::{Backlog, Database};
 use crate::deployment_settings::{ACCOUNT_SID, ADMIN_EMAIL, ADMIN_PASSWORD, AUTH_TOKEN};
-use crate::invariant_checker::{self, Facts};
+use crate::invariant_checker::{self, DatabaseSnapshot};
 use crate::message_ledger::Ledger;
 use crate::{Admin, EVENTUALLY, Mode, SOON, Setup, TestResponse, Website, eventually, http_client};
 use addresses::Addresses;
@@ -297,13 +297,13 @@ impl Deployment {
 
     /// Compares what customers wrote with what is stored and with what Twilio was asked to send.
     pub async fn check_invariants(&self) {
-        let facts = self.facts().await;
-        let violations = invariant_checker::violations(&facts);
+        let snapshot = self.snapshot().await;
+        let violations = invariant_checker::violations(&snapshot);
         let lines: Vec<String> = violations.iter().map(ToString::to_string).collect();
         assert!(lines.is_empty(), "{} invariant violations:\n{}", lines.len(), lines.join("\n"));
     }
 
-    pub async fn facts(&self) -> Facts {
+    pub async fn snapshot(&self) -> DatabaseSnapshot {
         let (sent, mut texts, emails) =
             (self.ledger.sent(), invariant_checker::texts(&self.twilio.messages()), self.smtp.emails());
         let stored = self.database().snapshot().await;
@@ -311,7 +311,7 @@ impl Deployment {
         let notices = emails.into_iter().map(|email| invariant_checker::Text::from_email(email, &stored));
         texts.extend(notices.filter(|email| !transcripts.iter().any(|id| email.sid.contains(id))));
         texts.extend(self.twilio.calls().into_iter().map(invariant_checker::Text::from_call));
-        Facts { sent, stored, texts }
+        DatabaseSnapshot { sent, stored, texts }
     }
 
     fn program(&self, service: Service) -> &'static str {

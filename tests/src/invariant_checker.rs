@@ -8,11 +8,13 @@ mod messages;
 mod notices;
 mod violation;
 
-pub use database_snapshot::{Attempt, Delivery, Event, Facts, Message, RecordedEvent, Stored, Text, texts};
+pub use database_snapshot::{
+    Attempt, DatabaseSnapshot, Delivery, Event, Message, RecordedEvent, Stored, Text, texts,
+};
 pub use violation::Violation;
 
 /// Only meaningful once the deployment has settled.
-pub fn violations(facts: &Facts) -> Vec<Violation> {
+pub fn violations(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let rules = [
         messages::check_stored_once,
         messages::check_sequence,
@@ -21,7 +23,7 @@ pub fn violations(facts: &Facts) -> Vec<Violation> {
         notices::check_settled,
         notices::check_texts,
     ];
-    rules.iter().flat_map(|rule| rule(facts)).collect()
+    rules.iter().flat_map(|rule| rule(snapshot)).collect()
 }
 
 #[cfg(test)]

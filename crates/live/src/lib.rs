@@ -17,6 +17,6 @@ pub use connection::{Connection, Disconnect, Event, reject_connection};
 pub use frame::{CloseCode, Frame};
 pub use handshake::{accept, verify};
 pub use mailbox::{MAILBOX_CAPACITY, Mailbox, QueuedFrame};
-pub use message_cursor::{Interrupted, Transcript};
+pub use message_cursor::{Interrupted, MessageCursor};
 pub use registry::{ConnectionGuard, ConnectionLimits, ConnectionRegistry};
 pub use rooms::{ConversationState, FrameEncoder, RoomEvent, RoomUpdater, Rooms, RoomsOptions, Subscription};

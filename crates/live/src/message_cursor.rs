@@ -17,7 +17,7 @@ const PAGE_SIZE: u16 = 50;
 /// The client is disconnected if a catch-up read takes longer.
 const READ_TIMEOUT: Duration = Duration::from_secs(4);
 
-pub struct Transcript {
+pub struct MessageCursor {
     subscription: Subscription,
     sent_seq: i64,
     /// Lets this connection read text-only replies, which the room's shared frames leave out.
@@ -30,7 +30,7 @@ pub enum Interrupted {
     Store(StoreError),
 }
 
-impl Transcript {
+impl MessageCursor {
     /// `sent_seq` is the last message that the client already has.
     pub fn new(subscription: Subscription, sent_seq: i64) -> Self {
         Self { subscription, sent_seq, proven_after: None }

@@ -22,7 +22,7 @@ use deskbell_live::{ConnectionLimits, ConnectionRegistry, RoomUpdater, Rooms, Ro
 use deskbell_runtime::{CancellationToken, Tasks};
 use deskbell_store::{Store, StoreResult};
 
-use broadcaster::PanelNotifier;
+use broadcaster::Broadcaster;
 use connected_panels::Panels;
 use name_cache::NameCache;
 
@@ -43,7 +43,7 @@ pub(crate) struct Live {
 
 pub(crate) struct BackgroundTasks {
     updater: RoomUpdater,
-    panel_notifier: PanelNotifier,
+    panel_notifier: Broadcaster,
     registry: Arc<ConnectionRegistry>,
 }
 
@@ -65,7 +65,7 @@ impl Live {
         let encoder = frame_encoder::agent_encoder(name_cache.clone(), addresses.clone());
         let (rooms, updater) =
             Rooms::open(store.clone(), bus, Arc::clone(&registry), encoder, options).await?;
-        let panel_notifier = PanelNotifier::new(
+        let panel_notifier = Broadcaster::new(
             store.clone(),
             bus.clone(),
             Arc::clone(clock),

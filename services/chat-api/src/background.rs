@@ -16,7 +16,7 @@ use crate::customer_texts;
 use crate::live::{Live, VisitorPresence};
 use crate::settings_watch::{SettingsRefresher, SettingsWatch};
 use crate::state::AppState;
-use crate::wait_reminders::{self, WaitMonitor};
+use crate::wait_reminders::{self, WaitReminders};
 use crate::widget_installations::InstallationRecorder;
 
 /// Time allowed for draining after the last request. Unpublished events stay in the outbox.
@@ -51,7 +51,7 @@ impl Background {
         let lease = settings.outbox.lease();
         let limits = IngestLimits { publish_lease: lease, ..IngestLimits::default() };
         let (ingest, writer) = IngestWriter::spawn(store.clone(), limits, events.clone());
-        let waits = WaitMonitor {
+        let waits = WaitReminders {
             store: store.clone(),
             clock: Arc::clone(clock),
             settings: watch.clone(),
@@ -62,7 +62,7 @@ impl Background {
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
         start_heartbeat(&mut tasks, store, clock, "chat-api");
-        tasks.every("reminders", wait_reminders::SCHEDULE, &Arc::new(waits), WaitMonitor::poll);
+        tasks.every("reminders", wait_reminders::SCHEDULE, &Arc::new(waits), WaitReminders::poll);
         let mut relay_tasks = Tasks::new(shutdown.clone());
         relay_tasks.watch("publishing events", relay);
         (Self { tasks, relay: relay_tasks, relay_stop }, ingest)

@@ -24,7 +24,7 @@ pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).st
 /// Maximum conversations per transaction.
 const BATCH_SIZE: u8 = 100;
 
-pub(crate) struct WaitMonitor {
+pub(crate) struct WaitReminders {
     pub(crate) store: Store,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) settings: SettingsWatch,
@@ -33,7 +33,7 @@ pub(crate) struct WaitMonitor {
     pub(crate) publish_lease: Duration,
 }
 
-impl WaitMonitor {
+impl WaitReminders {
     /// Processes batches until one is not full.
     pub(crate) async fn poll(&self) -> StoreResult<()> {
         loop {

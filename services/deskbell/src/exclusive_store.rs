@@ -15,7 +15,7 @@ use tokio_util::sync::CancellationToken;
 
 /// The store, plus the lock that keeps a second process off its SQLite file.
 #[derive(Debug)]
-pub struct OwnedStore {
+pub struct ExclusiveStore {
     store: Store,
     pub(crate) lock: Option<Arc<Lock>>,
     pub(crate) backups: Option<NightlyBackups>,
@@ -25,7 +25,7 @@ pub struct OwnedStore {
     pub(crate) last_scrubbed: AtomicI64,
 }
 
-impl Deref for OwnedStore {
+impl Deref for ExclusiveStore {
     type Target = Store;
 
     fn deref(&self) -> &Store {
@@ -37,13 +37,13 @@ impl Deref for OwnedStore {
 /// reclaimed. PostgreSQL is shared, so its migrations are left to `deskbell migrate`.
 ///
 /// Fails if the database is unavailable, its schema is incompatible, or another process holds the lock.
-pub async fn open_owned_store(
+pub async fn open_exclusive_store(
     settings: &Settings,
     clock: &dyn Clock,
     shutdown: &CancellationToken,
-) -> anyhow::Result<OwnedStore> {
+) -> anyhow::Result<ExclusiveStore> {
     let Some(file) = settings.database.file().map(SqliteFile::new) else {
-        return Ok(OwnedStore {
+        return Ok(ExclusiveStore {
             store: open_store(settings, shutdown).await?,
             lock: None,
             backups: None,
@@ -79,7 +79,7 @@ pub async fn open_owned_store(
     if settings.bus.is_memory() {
         store.reclaim(clock.now()).await?;
     }
-    Ok(OwnedStore {
+    Ok(ExclusiveStore {
         store,
         lock: Some(Arc::new(lock)),
         backups,

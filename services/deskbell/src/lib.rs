@@ -3,7 +3,7 @@
 mod exclusive_store;
 mod sqlite_maintenance;
 
-pub use exclusive_store::{OwnedStore, open_owned_store};
+pub use exclusive_store::{ExclusiveStore, open_exclusive_store};
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ use tokio_util::sync::CancellationToken;
 /// Runs all three services until `shutdown`. If one fails, the others are stopped.
 pub async fn run_services(
     settings: &Settings,
-    store: OwnedStore,
+    store: ExclusiveStore,
     clock: Arc<dyn Clock>,
     shutdown: CancellationToken,
 ) -> anyhow::Result<()> {

@@ -9,12 +9,12 @@ use deskbell_runtime::{Schedule, Tasks};
 use deskbell_store::model::conversation::ConversationFilter;
 use tokio::task::spawn_blocking;
 
-use crate::OwnedStore;
+use crate::ExclusiveStore;
 
 const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(15)).interruptible();
 const BACKUP_RETRY_DELAY: Duration = Duration::from_secs(15 * 60);
 
-pub(crate) fn start(tasks: &mut Tasks, store: &Arc<OwnedStore>) {
+pub(crate) fn start(tasks: &mut Tasks, store: &Arc<ExclusiveStore>) {
     if store.lock.is_some() {
         tasks.every("database checkpoint", SCHEDULE, store, checkpoint);
         tasks.every(
@@ -27,7 +27,7 @@ pub(crate) fn start(tasks: &mut Tasks, store: &Arc<OwnedStore>) {
 }
 
 /// Scrubs deleted chats and truncates the WAL.
-pub(crate) async fn checkpoint(store: &OwnedStore) -> anyhow::Result<()> {
+pub(crate) async fn checkpoint(store: &ExclusiveStore) -> anyhow::Result<()> {
     let Some(lock) = store.lock.as_ref().map(Arc::clone) else { return Ok(()) };
     let scrubbed = store.last_scrubbed.load(Ordering::Relaxed);
     // If the database can't be read, the checkpoint reports it.
@@ -37,7 +37,7 @@ pub(crate) async fn checkpoint(store: &OwnedStore) -> anyhow::Result<()> {
     result
 }
 
-async fn back_up_if_due(store: &OwnedStore) -> anyhow::Result<()> {
+async fn back_up_if_due(store: &ExclusiveStore) -> anyhow::Result<()> {
     let Some(backups) = store.backups.clone() else { return Ok(()) };
     // Skip an empty database, or it would be the first day's only backup.
     if store.users(1).await?.is_empty()

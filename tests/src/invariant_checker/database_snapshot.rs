@@ -7,7 +7,7 @@ use uuid::Uuid;
 use crate::SentMessage;
 
 #[derive(Debug, Clone, Default)]
-pub struct Facts {
+pub struct DatabaseSnapshot {
     pub sent: Vec<SentMessage>,
     pub stored: Stored,
     pub texts: Vec<Text>,

@@ -4,17 +4,17 @@ use std::collections::{BTreeMap, HashMap};
 
 use uuid::Uuid;
 
-use super::{Facts, Message, Violation};
+use super::{DatabaseSnapshot, Message, Violation};
 use crate::SentMessage;
 
-pub(super) fn check_stored_once(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_stored_once(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let mut stored: HashMap<Uuid, Vec<&Message>> = HashMap::new();
-    for message in facts.stored.messages.iter().filter(|message| message.author == "visitor") {
+    for message in snapshot.stored.messages.iter().filter(|message| message.author == "visitor") {
         stored.entry(message.client_message_id).or_default().push(message);
     }
     // A retried message has several entries; prefer the acknowledged one.
     let mut sent: HashMap<Uuid, &SentMessage> = HashMap::new();
-    for entry in &facts.sent {
+    for entry in &snapshot.sent {
         let known = sent.entry(entry.client_message_id).or_insert(entry);
         if entry.acknowledged.is_some() {
             *known = entry;
@@ -41,9 +41,9 @@ fn check_message(sent: &SentMessage, stored: Option<&Vec<&Message>>) -> Option<V
     }
 }
 
-pub(super) fn check_sequence(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_sequence(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let mut numbers: BTreeMap<Uuid, Vec<i64>> = BTreeMap::new();
-    for message in &facts.stored.messages {
+    for message in &snapshot.stored.messages {
         numbers.entry(message.conversation_id).or_default().push(message.seq);
     }
     let is_contiguous = |numbers: &mut Vec<i64>| {

@@ -4,16 +4,16 @@ use std::collections::{BTreeSet, HashMap, HashSet};
 
 use uuid::Uuid;
 
-use super::{Delivery, Facts, Violation};
+use super::{DatabaseSnapshot, Delivery, Violation};
 
 /// The kinds that announce a new conversation.
 const ANNOUNCEMENTS: [&str; 2] = ["new_chat", "offline_hours"];
 /// The kind that announces a conversation whose first message is urgent.
 const URGENT: &str = "urgent_chat";
 
-pub(super) fn check_published(facts: &Facts) -> Vec<Violation> {
-    let recorded: HashSet<Uuid> = facts.stored.recorded.iter().map(|recorded| recorded.id).collect();
-    let events = facts.stored.events.iter();
+pub(super) fn check_published(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
+    let recorded: HashSet<Uuid> = snapshot.stored.recorded.iter().map(|recorded| recorded.id).collect();
+    let events = snapshot.stored.events.iter();
     events
         .filter_map(|event| match &event.published_at {
             None => Some(Violation::Unpublished(event.id)),
@@ -23,8 +23,8 @@ pub(super) fn check_published(facts: &Facts) -> Vec<Violation> {
         .collect()
 }
 
-pub(super) fn check_planned(facts: &Facts) -> Vec<Violation> {
-    let deliveries = &facts.stored.deliveries;
+pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
+    let deliveries = &snapshot.stored.deliveries;
     let mut announced: HashMap<Uuid, BTreeSet<Uuid>> = HashMap::new();
     let mut urgent: HashSet<Uuid> = HashSet::new();
     for delivery in deliveries {
@@ -36,10 +36,10 @@ pub(super) fn check_planned(facts: &Facts) -> Vec<Violation> {
         }
     }
     let started: BTreeSet<Uuid> =
-        facts.stored.messages.iter().map(|message| message.conversation_id).collect();
+        snapshot.stored.messages.iter().map(|message| message.conversation_id).collect();
     let unannounced = started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));
     let transfers = |id: &Uuid| {
-        facts
+        snapshot
             .stored
             .transfers
             .iter()
@@ -79,8 +79,8 @@ fn check_duplicates(deliveries: &[Delivery]) -> Vec<Violation> {
     duplicates.map(|delivery| Violation::PlannedTwice(delivery.event_id)).collect()
 }
 
-pub(super) fn check_settled(facts: &Facts) -> Vec<Violation> {
-    let deliveries = facts.stored.deliveries.iter();
+pub(super) fn check_settled(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
+    let deliveries = snapshot.stored.deliveries.iter();
     deliveries
         .filter_map(|delivery| match delivery.state.as_str() {
             "accepted" | "sent" | "delivered" | "simulated" => None,
@@ -93,19 +93,19 @@ pub(super) fn check_settled(facts: &Facts) -> Vec<Violation> {
         .collect()
 }
 
-pub(super) fn check_texts(facts: &Facts) -> Vec<Violation> {
+pub(super) fn check_texts(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let notice_of: HashMap<Uuid, Uuid> =
-        facts.stored.attempts.iter().map(|attempt| (attempt.id, attempt.delivery_id)).collect();
+        snapshot.stored.attempts.iter().map(|attempt| (attempt.id, attempt.delivery_id)).collect();
     let mut texts: HashMap<Uuid, usize> = HashMap::new();
     let mut violations = Vec::new();
-    for text in &facts.texts {
+    for text in &snapshot.texts {
         match text.attempt_id.and_then(|attempt_id| notice_of.get(&attempt_id)) {
             Some(notice) => *texts.entry(*notice).or_default() += 1,
             None => violations.push(Violation::Unaccounted(text.sid.clone())),
         }
     }
     let mismatches =
-        facts.stored.deliveries.iter().filter(|delivery| !is_push(delivery)).filter_map(|delivery| {
+        snapshot.stored.deliveries.iter().filter(|delivery| !is_push(delivery)).filter_map(|delivery| {
             let (id, texts) = (delivery.id, texts.get(&delivery.id).copied().unwrap_or(0));
             // A text that failed at the carrier can be canceled before its retry.
             let failed = usize::from(delivery.resend.as_deref() == Some("after_carrier_failure"));

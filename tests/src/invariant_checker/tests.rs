@@ -26,8 +26,8 @@ fn message(client_message_id: Uuid, body: &str, seq: i64) -> Message {
 }
 
 /// A two-message chat that notified the owner.
-fn valid_facts() -> Facts {
-    Facts {
+fn valid_facts() -> DatabaseSnapshot {
+    DatabaseSnapshot {
         sent: vec![sent(FIRST, "a", 1), sent(SECOND, "b", 2)],
         stored: Stored {
             messages: vec![message(FIRST, "a", 1), message(SECOND, "b", 2)],
@@ -55,14 +55,14 @@ fn text(sid: &str, attempt_id: Option<Uuid>) -> Text {
     Text { sid: sid.to_owned(), attempt_id, to: "+14155552671".to_owned() }
 }
 
-fn violations_after(change: impl FnOnce(&mut Facts)) -> Vec<Violation> {
-    let mut facts = valid_facts();
-    change(&mut facts);
-    violations(&facts)
+fn violations_after(change: impl FnOnce(&mut DatabaseSnapshot)) -> Vec<Violation> {
+    let mut snapshot = valid_facts();
+    change(&mut snapshot);
+    violations(&snapshot)
 }
 
 fn violations_in_state(state: &str) -> Vec<Violation> {
-    violations_after(|facts| facts.stored.deliveries[0].state = state.to_owned())
+    violations_after(|snapshot| snapshot.stored.deliveries[0].state = state.to_owned())
 }
 
 #[test]
@@ -73,82 +73,85 @@ fn accepts_valid_chat() {
 #[test]
 fn accepts_retried_message_acknowledged_once() {
     let again = SentMessage { acknowledged: None, ..sent(FIRST, "a", 1) };
-    assert_eq!(violations_after(|facts| facts.sent.insert(0, again.clone())), []);
-    assert_eq!(violations_after(|facts| facts.sent.push(again)), []);
+    assert_eq!(violations_after(|snapshot| snapshot.sent.insert(0, again.clone())), []);
+    assert_eq!(violations_after(|snapshot| snapshot.sent.push(again)), []);
 }
 
 #[test]
 fn unacknowledged_message_may_be_missing() {
-    assert_eq!(violations_after(|facts| facts.sent[1].acknowledged = None), []);
-    let unstored = violations_after(|facts| {
-        facts.sent[1].acknowledged = None;
-        facts.stored.messages.pop();
+    assert_eq!(violations_after(|snapshot| snapshot.sent[1].acknowledged = None), []);
+    let unstored = violations_after(|snapshot| {
+        snapshot.sent[1].acknowledged = None;
+        snapshot.stored.messages.pop();
     });
     assert_eq!(unstored, []);
 }
 
 #[test]
 fn detects_lost_message() {
-    assert_eq!(violations_after(|facts| drop(facts.stored.messages.pop())), [Violation::Lost(SECOND)]);
+    assert_eq!(violations_after(|snapshot| drop(snapshot.stored.messages.pop())), [Violation::Lost(SECOND)]);
 }
 
 #[test]
 fn detects_duplicate_message() {
-    let doubled = violations_after(|facts| facts.stored.messages.push(message(SECOND, "b", 3)));
+    let doubled = violations_after(|snapshot| snapshot.stored.messages.push(message(SECOND, "b", 3)));
     assert_eq!(doubled, [Violation::Duplicated(SECOND)]);
 }
 
 #[test]
 fn detects_altered_body() {
-    let altered = violations_after(|facts| facts.stored.messages[0].body.push(' '));
+    let altered = violations_after(|snapshot| snapshot.stored.messages[0].body.push(' '));
     assert_eq!(altered, [Violation::Altered(FIRST)]);
 }
 
 #[test]
 fn detects_sequence_gap_and_wrong_position() {
-    let misplaced = violations_after(|facts| facts.stored.messages[1].seq = 3);
+    let misplaced = violations_after(|snapshot| snapshot.stored.messages[1].seq = 3);
     assert_eq!(misplaced, [Violation::Misplaced(SECOND), Violation::Gap(CONVERSATION)]);
-    let same = violations_after(|facts| {
-        facts.stored.messages[1].seq = 1;
-        facts.sent[1].acknowledged = None;
+    let same = violations_after(|snapshot| {
+        snapshot.stored.messages[1].seq = 1;
+        snapshot.sent[1].acknowledged = None;
     });
     assert_eq!(same, [Violation::Gap(CONVERSATION)]);
 }
 
 #[test]
 fn detects_message_that_was_never_sent() {
-    assert_eq!(violations_after(|facts| drop(facts.sent.pop())), [Violation::NeverSent(SECOND)]);
+    assert_eq!(violations_after(|snapshot| drop(snapshot.sent.pop())), [Violation::NeverSent(SECOND)]);
 }
 
 #[test]
 fn detects_unpublished_and_unrecorded_events() {
-    let unpublished = violations_after(|facts| facts.stored.events[0].published_at = None);
+    let unpublished = violations_after(|snapshot| snapshot.stored.events[0].published_at = None);
     assert_eq!(unpublished, [Violation::Unpublished(EVENT)]);
-    assert_eq!(violations_after(|facts| facts.stored.recorded.clear()), [Violation::Unrecorded(EVENT)]);
+    assert_eq!(violations_after(|snapshot| snapshot.stored.recorded.clear()), [Violation::Unrecorded(EVENT)]);
 }
 
 #[test]
 fn detects_unannounced_chat() {
-    let silent = violations_after(|facts| {
-        facts.stored.deliveries.clear();
-        facts.texts.clear();
+    let silent = violations_after(|snapshot| {
+        snapshot.stored.deliveries.clear();
+        snapshot.texts.clear();
     });
     assert_eq!(silent, [Violation::Unannounced(CONVERSATION)]);
 }
 
 #[test]
 fn urgent_notice_counts_as_announcement() {
-    assert_eq!(violations_after(|facts| facts.stored.deliveries[0].kind = "urgent_chat".to_owned()), []);
+    assert_eq!(
+        violations_after(|snapshot| snapshot.stored.deliveries[0].kind = "urgent_chat".to_owned()),
+        []
+    );
 }
 
 #[test]
 fn detects_chat_announced_twice() {
-    let twice = violations_after(|facts| {
-        let first = facts.stored.deliveries[0].clone();
+    let twice = violations_after(|snapshot| {
+        let first = snapshot.stored.deliveries[0].clone();
         let second = Delivery { id: id(50), event_id: id(40), ..first };
-        facts.stored.deliveries.push(second);
-        facts.stored.attempts.push(Attempt { id: id(60), delivery_id: id(50) });
-        facts.texts.push(text("SM2", Some(id(60))));
+        snapshot.stored.deliveries.push(second);
+        snapshot.stored.attempts.push(Attempt { id: id(60), delivery_id: id(50) });
+        snapshot.texts.push(text("SM2", Some(id(60))));
     });
     assert_eq!(twice, [Violation::AnnouncedTwice(CONVERSATION)]);
 }
@@ -158,10 +161,10 @@ fn detects_duplicate_notice_for_one_number() {
     let second =
         Delivery { id: id(50), state: "failed".to_owned(), ..valid_facts().stored.deliveries[0].clone() };
     let second = Delivery { reason: Some("refused".to_owned()), ..second };
-    let twice = violations_after(|facts| facts.stored.deliveries.push(second.clone()));
+    let twice = violations_after(|snapshot| snapshot.stored.deliveries.push(second.clone()));
     assert_eq!(twice, [Violation::PlannedTwice(EVENT)]);
     let suppressed = Delivery { state: "suppressed".to_owned(), ..second };
-    assert_eq!(violations_after(|facts| facts.stored.deliveries.push(suppressed)), []);
+    assert_eq!(violations_after(|snapshot| snapshot.stored.deliveries.push(suppressed)), []);
 }
 
 #[test]
@@ -175,9 +178,9 @@ fn detects_unsettled_notice() {
 fn detects_failure_without_reason() {
     for state in ["failed", "undelivered", "unknown"] {
         assert_eq!(violations_in_state(state), [Violation::Unexplained(NOTICE, state.to_owned())]);
-        let explained = violations_after(|facts| {
-            facts.stored.deliveries[0].state = state.to_owned();
-            facts.stored.deliveries[0].reason = Some("carrier".to_owned());
+        let explained = violations_after(|snapshot| {
+            snapshot.stored.deliveries[0].state = state.to_owned();
+            snapshot.stored.deliveries[0].reason = Some("carrier".to_owned());
         });
         assert_eq!(explained, []);
     }
@@ -185,44 +188,45 @@ fn detects_failure_without_reason() {
 
 #[test]
 fn detects_duplicate_sms_unless_flagged() {
-    let again = |facts: &mut Facts| facts.texts.push(text("SM2", Some(ATTEMPT)));
+    let again = |snapshot: &mut DatabaseSnapshot| snapshot.texts.push(text("SM2", Some(ATTEMPT)));
     assert_eq!(violations_after(again), [Violation::TextedTwice(NOTICE, 2)]);
-    let flagged = violations_after(|facts| {
-        again(facts);
-        facts.stored.deliveries[0].resend = Some("possible_duplicate".to_owned());
+    let flagged = violations_after(|snapshot| {
+        again(snapshot);
+        snapshot.stored.deliveries[0].resend = Some("possible_duplicate".to_owned());
     });
     assert_eq!(flagged, []);
 }
 
 #[test]
 fn detects_duplicate_sms_across_attempts() {
-    let again = violations_after(|facts| {
-        facts.stored.attempts.push(Attempt { id: id(60), delivery_id: NOTICE });
-        facts.texts.push(text("SM2", Some(id(60))));
+    let again = violations_after(|snapshot| {
+        snapshot.stored.attempts.push(Attempt { id: id(60), delivery_id: NOTICE });
+        snapshot.texts.push(text("SM2", Some(id(60))));
     });
     assert_eq!(again, [Violation::TextedTwice(NOTICE, 2)]);
 }
 
 #[test]
 fn detects_sms_for_suppressed_notice() {
-    let reason = |facts: &mut Facts| facts.stored.deliveries[0].reason = Some("type_off".to_owned());
-    let denied = violations_after(|facts| {
-        facts.stored.deliveries[0].state = "suppressed".to_owned();
-        reason(facts);
+    let reason =
+        |snapshot: &mut DatabaseSnapshot| snapshot.stored.deliveries[0].reason = Some("type_off".to_owned());
+    let denied = violations_after(|snapshot| {
+        snapshot.stored.deliveries[0].state = "suppressed".to_owned();
+        reason(snapshot);
     });
     assert_eq!(denied, [Violation::TextedWhileSuppressed(NOTICE, "suppressed".to_owned())]);
 }
 
 #[test]
 fn detects_delivered_notice_without_sms() {
-    let claimed = violations_after(|facts| facts.texts.clear());
+    let claimed = violations_after(|snapshot| snapshot.texts.clear());
     assert_eq!(claimed, [Violation::NeverTexted(NOTICE, "delivered".to_owned())]);
 }
 
 #[test]
 fn detects_unplanned_sms() {
     for attempt in [None, Some(id(99))] {
-        let stray = violations_after(|facts| facts.texts.push(text("SM2", attempt)));
+        let stray = violations_after(|snapshot| snapshot.texts.push(text("SM2", attempt)));
         assert_eq!(stray, [Violation::Unaccounted("SM2".to_owned())]);
     }
 }

@@ -56,7 +56,7 @@ async fn stop_and_verify(deskbell: &Deployment, load: Load, label: &str) {
     load.stop().await;
     deskbell.wait_until_settled().await;
     deskbell.check_invariants().await;
-    let facts = deskbell.facts().await;
+    let facts = deskbell.snapshot().await;
     let (notices, texts) = (&facts.stored.deliveries, facts.texts.len());
     let flagged = notices.iter().filter(|notice| notice.resend.is_some()).count();
     let unsent =

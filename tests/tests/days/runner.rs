@@ -11,7 +11,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use deskbell::{open_owned_store, run_services};
+use deskbell::{open_exclusive_store, run_services};
 use deskbell_domain::conversations::PRESENCE_TTL;
 use deskbell_domain::{Clock, ManualClock, Timestamp};
 use deskbell_e2e::{
@@ -361,7 +361,7 @@ fn spawn_services(
     thread::spawn(move || {
         let runtime = tokio::runtime::Builder::new_multi_thread().worker_threads(2).enable_all().build()?;
         runtime.block_on(async {
-            let store = open_owned_store(&settings, &*clock, &shutdown).await?;
+            let store = open_exclusive_store(&settings, &*clock, &shutdown).await?;
             run_services(&settings, store, clock, shutdown).await
         })
     })

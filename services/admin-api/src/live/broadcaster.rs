@@ -34,7 +34,7 @@ const BATCH_MAX: usize = 100;
 /// Maximum queued updates of each kind. The rest are dropped; panels catch up when they reload their lists.
 const PENDING_MAX: usize = 2_000;
 
-pub(super) struct PanelNotifier {
+pub(super) struct Broadcaster {
     store: Store,
     bus: Bus,
     clock: Arc<dyn Clock>,
@@ -55,7 +55,7 @@ pub(super) struct PanelNotifier {
     is_failing: bool,
 }
 
-impl PanelNotifier {
+impl Broadcaster {
     pub(super) fn new(
         store: Store,
         bus: Bus,

@@ -1,7 +1,7 @@
 //! The `hello` handshake: authenticates the client and sends the messages it missed.
 
 use deskbell_domain::team::bearer_token::{TokenHash, VisitorToken};
-use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, Transcript};
+use deskbell_live::{CloseCode, Connection, Disconnect, Event, Frame, MessageCursor};
 use deskbell_store::model::widget_state::LiveView;
 use tokio::net::TcpStream;
 
@@ -67,10 +67,10 @@ pub(super) async fn perform_handshake(
     let sent_seq = send_welcome(&context, &mut connection, &hello, &view);
     connection.send(state_frame(&state, &hours));
     let token_hash = hello.token_hash;
-    let mut transcript = Transcript::new(subscription, sent_seq);
-    transcript.proven_after = view.proven_after;
+    let mut cursor = MessageCursor::new(subscription, sent_seq);
+    cursor.proven_after = view.proven_after;
     let mut session =
-        Box::new(Session { context, connection, token_hash, is_revocable, typed_at: None, transcript });
+        Box::new(Session { context, connection, token_hash, is_revocable, typed_at: None, cursor });
     match session.send_up_to(view.last_seq).await {
         Ok(()) => Ok(session),
         Err(end) => Err((session.connection, end)),

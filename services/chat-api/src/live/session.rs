@@ -11,7 +11,7 @@ use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{NetworkKey, Problem, RequestTrace};
 use deskbell_live::hint::ConversationActivity;
 use deskbell_live::{
-    CloseCode, Connection, Disconnect, Event, Frame, Interrupted, QueuedFrame, Transcript, hint,
+    CloseCode, Connection, Disconnect, Event, Frame, Interrupted, MessageCursor, QueuedFrame, hint,
     reject_connection,
 };
 use tokio::net::TcpStream;
@@ -43,7 +43,7 @@ pub(super) struct Session {
     pub(super) is_revocable: bool,
     pub(super) typed_at: Option<Instant>,
     /// Holds the room subscription.
-    pub(super) transcript: Transcript,
+    pub(super) cursor: MessageCursor,
 }
 
 pub(crate) async fn serve_connection(context: SessionContext, stream: TcpStream, received: Bytes) {
@@ -78,8 +78,8 @@ impl Session {
             }
         };
         self.record_visit();
-        let Self { connection, transcript, .. } = *self;
-        drop(transcript);
+        let Self { connection, cursor, .. } = *self;
+        drop(cursor);
         (connection, end)
     }
 
@@ -96,7 +96,7 @@ impl Session {
             .await
         {
             Ok(Some(view)) => {
-                self.transcript.proven_after = view.proven_after;
+                self.cursor.proven_after = view.proven_after;
                 Ok(())
             }
             Ok(None) => Err(Disconnect::Close(CloseCode::UNAUTHORIZED)),
@@ -112,7 +112,7 @@ impl Session {
 
         for update in updates {
             let store = &self.context.state.store;
-            let result = self.transcript.deliver(update, &mut self.connection, store).await;
+            let result = self.cursor.deliver(update, &mut self.connection, store).await;
             self.handle_send_result(result)?;
         }
         Ok(())
@@ -120,7 +120,7 @@ impl Session {
 
     pub(super) async fn send_up_to(&mut self, seq: i64) -> Result<(), Disconnect> {
         let store = &self.context.state.store;
-        let result = self.transcript.send_up_to(seq, &mut self.connection, store).await;
+        let result = self.cursor.send_up_to(seq, &mut self.connection, store).await;
         self.handle_send_result(result)
     }
 
@@ -185,7 +185,7 @@ impl Session {
         if !state.live.rooms.is_new_read_receipt(*conversation_id, Author::Visitor, seq) {
             return;
         }
-        match run_query(state.store.mark_seen_by_visitor(*conversation_id, seq, self.transcript.proven_after))
+        match run_query(state.store.mark_seen_by_visitor(*conversation_id, seq, self.cursor.proven_after))
             .await
         {
             Ok(None) => {}

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use anyhow::{Context as _, ensure};
 use client::DemoClient;
 use clock::DemoClock;
-use deskbell::{open_owned_store, run_services};
+use deskbell::{open_exclusive_store, run_services};
 use deskbell_domain::SystemClock;
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
@@ -28,7 +28,7 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
         "the demo can't use a real Twilio account; set TWILIO_API_BASE_URL to the simulator's URL"
     );
     let clock = Arc::new(DemoClock::starting_behind(seed::START_OFFSET, SystemClock));
-    let store = open_owned_store(settings, &*clock, &shutdown).await?;
+    let store = open_exclusive_store(settings, &*clock, &shutdown).await?;
     ensure!(is_empty(&store).await?, "the demo needs an empty database: set DATABASE_URL to a new one");
     let services = run_services(settings, store, clock.clone(), shutdown.clone());
     let seeding = async {

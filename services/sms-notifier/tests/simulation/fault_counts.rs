@@ -5,7 +5,7 @@ use std::ops::AddAssign;
 use deskbell_sms_notifier::fault_injection::FaultPoint;
 
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Totals {
+pub struct FaultCounts {
     pub notices: usize,
     pub texts: usize,
     pub ambiguous: usize,
@@ -26,7 +26,7 @@ pub struct Totals {
     pub canceled: usize,
 }
 
-impl Totals {
+impl FaultCounts {
     pub fn all_faults_happened(&self) -> bool {
         let counts = [
             self.ambiguous,
@@ -48,7 +48,7 @@ impl Totals {
     }
 }
 
-impl AddAssign for Totals {
+impl AddAssign for FaultCounts {
     fn add_assign(&mut self, other: Self) {
         self.notices += other.notices;
         self.texts += other.texts;

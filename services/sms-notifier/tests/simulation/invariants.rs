@@ -63,10 +63,10 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
         if let Some(push) = pushes.iter().find(|push| push.state.is_unsettled()) {
             return Err(format!("push notification never settled: {push:?}"));
         }
-        world.totals.failed_pushes +=
+        world.fault_counts.failed_pushes +=
             pushes.iter().filter(|push| push.state == DeliveryState::Failed).count();
         check_one_per_recipient(&deliveries, event_id, world)?;
-        world.totals.customer_texts += check_replies_sent_once(&messages, &deliveries)?;
+        world.fault_counts.customer_texts += check_replies_sent_once(&messages, &deliveries)?;
         let attempts = world.store.delivery_attempts(&deliveries).await.unwrap();
         for delivery in &deliveries {
             let own: Vec<&Attempt> =
@@ -84,35 +84,35 @@ pub async fn check_final_state(world: &mut World) -> Result<(), String> {
                 reminders::check_quiet_hours(world, delivery, attempt.started_at)?;
             }
             if push_fallback::is_canceled(world, delivery)? {
-                world.totals.canceled += 1;
+                world.fault_counts.canceled += 1;
             } else {
                 known.insert(delivery.id, (delivery.state, delivery.told_with));
             }
-            world.totals.emailed += usize::from(delivery.is_email() && !sent.is_empty());
-            world.totals.flagged += usize::from(delivery.resend.is_some());
+            world.fault_counts.emailed += usize::from(delivery.is_email() && !sent.is_empty());
+            world.fault_counts.flagged += usize::from(delivery.resend.is_some());
         }
-        world.totals.notices += deliveries.len();
+        world.fault_counts.notices += deliveries.len();
     }
     let waits = world.histories.values().flat_map(|history| &history.waits);
-    world.totals.day_long_waits +=
+    world.fault_counts.day_long_waits +=
         waits.filter(|wait| wait.1.is_some_and(|end| end.since(wait.0) >= IDLE_PERIOD)).count();
     for (id, history) in &world.histories {
         let deliveries = world.store.conversation_deliveries(*id, PAGE_SIZE).await.unwrap();
         reminders::check_wait_notices(world, history, &deliveries, &texts)?;
     }
     if world.histories.is_empty() {
-        world.totals.bundled += check_all_notified(&known)?;
+        world.fault_counts.bundled += check_all_notified(&known)?;
     }
     if counted != accepted.len() {
         return Err(format!("{} messages were sent, but {counted} are accounted for", accepted.len()));
     }
     check_daily_cap(world, &accepted)?;
     let records = world.provider.records.lock().unwrap();
-    world.totals.texts += accepted.len();
-    world.totals.ambiguous += records.ambiguous;
-    world.totals.rate_limited += records.rate_limited;
-    world.totals.early_receipts += records.early_receipts;
-    world.totals.failed_lookups += records.failed_lookups;
+    world.fault_counts.texts += accepted.len();
+    world.fault_counts.ambiguous += records.ambiguous;
+    world.fault_counts.rate_limited += records.rate_limited;
+    world.fault_counts.early_receipts += records.early_receipts;
+    world.fault_counts.failed_lookups += records.failed_lookups;
     Ok(())
 }
 

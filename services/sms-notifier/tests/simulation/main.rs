@@ -34,7 +34,7 @@ mod reply_routing;
 mod routing_preview;
 mod world;
 
-use fault_counts::Totals;
+use fault_counts::FaultCounts;
 use world::World;
 
 /// Seeds in each of the ten parallel shards; `DESKBELL_SIM_SEEDS` overrides it.
@@ -56,38 +56,41 @@ fn run_shard(shard: u64) {
         Some(seed) => vec![seed],
         None => (first..first + count).collect(),
     };
-    let totals = run_in_parallel(&seeds);
-    println!("{} seeds from {}: {totals:?}", seeds.len(), seeds[0]);
-    assert!(seeds.len() == 1 || totals.all_faults_happened(), "some faults never occurred: {totals:?}");
+    let fault_counts = run_in_parallel(&seeds);
+    println!("{} seeds from {}: {fault_counts:?}", seeds.len(), seeds[0]);
+    assert!(
+        seeds.len() == 1 || fault_counts.all_faults_happened(),
+        "some faults never occurred: {fault_counts:?}"
+    );
 }
 
-fn run_in_parallel(seeds: &[u64]) -> Totals {
-    let mut totals = Totals::default();
+fn run_in_parallel(seeds: &[u64]) -> FaultCounts {
+    let mut fault_counts = FaultCounts::default();
     std::thread::scope(|scope| {
         let parts = seeds.chunks(seeds.len().div_ceil(THREADS_PER_SHARD).max(1));
         let running: Vec<_> = parts.map(|part| scope.spawn(|| run_blocking(part))).collect();
         for part in running {
-            totals += part.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+            fault_counts += part.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
         }
     });
-    totals
+    fault_counts
 }
 
-fn run_blocking(seeds: &[u64]) -> Totals {
+fn run_blocking(seeds: &[u64]) -> FaultCounts {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
     runtime.block_on(run(seeds))
 }
 
-async fn run(seeds: &[u64]) -> Totals {
-    let mut totals = Totals::default();
+async fn run(seeds: &[u64]) -> FaultCounts {
+    let mut fault_counts = FaultCounts::default();
     for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
         let mut database = world::Database::create().await;
         for seed in seeds {
             let world = World::new(*seed, &mut database).await;
-            totals += world.run().await.unwrap_or_else(|violation| panic!("seed {seed}: {violation}"));
+            fault_counts += world.run().await.unwrap_or_else(|violation| panic!("seed {seed}: {violation}"));
         }
     }
-    totals
+    fault_counts
 }
 
 shards!(run_shard);

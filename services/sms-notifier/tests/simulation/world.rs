@@ -26,7 +26,7 @@ use rand::seq::SliceRandom as _;
 use rand::{RngExt as _, SeedableRng as _};
 
 use self::setup::{engine_options, replace_recipients, save_settings};
-use crate::fault_counts::Totals;
+use crate::fault_counts::FaultCounts;
 use crate::flaky_broker::Broker;
 use crate::flaky_provider::{FlakyEmailServer, FlakyProvider};
 use crate::flaky_push_service::FlakyPushService;
@@ -79,7 +79,7 @@ pub struct World {
     has_push_devices: bool,
     /// Who viewed which chat, and when.
     pub views: Vec<(ConversationId, RecipientId, Timestamp)>,
-    pub totals: Totals,
+    pub fault_counts: FaultCounts,
     states: invariants::StateTracker,
     rng: Arc<Mutex<StdRng>>,
     engine: Engine,
@@ -134,7 +134,7 @@ impl World {
             histories: ChatHistories::new(),
             recipients,
             is_multi_day,
-            totals: Totals::default(),
+            fault_counts: FaultCounts::default(),
             states: invariants::StateTracker::default(),
             broker: Broker::new(Arc::clone(&rng)),
             sweeper: Sweeper::new(relay_settings()),
@@ -149,7 +149,7 @@ impl World {
     }
 
     /// Runs with faults, then without until everything settles, then checks.
-    pub async fn run(mut self) -> Result<Totals, String> {
+    pub async fn run(mut self) -> Result<FaultCounts, String> {
         self.engine.register_sender().await.unwrap();
         if self.has_push_devices {
             self.register_push_devices().await;
@@ -188,14 +188,14 @@ impl World {
                 ));
             }
         }
-        self.totals.crashes = *self.crashes.lock().unwrap();
+        self.fault_counts.crashes = *self.crashes.lock().unwrap();
         invariants::check_final_state(&mut self).await?;
-        Ok(self.totals)
+        Ok(self.fault_counts)
     }
 
     /// Notices held back by the daily cap go out the next day.
     fn sleep_until_midnight(&mut self, held_back: i64) {
-        self.totals.capped += usize::try_from(held_back).unwrap();
+        self.fault_counts.capped += usize::try_from(held_back).unwrap();
         self.clock.set(Timestamp::from_utc_day(self.clock.now().utc_day() + 1));
     }
 

@@ -108,13 +108,13 @@ impl World {
         let name = NoticeType::NewChat.as_str().to_owned();
         self.broker.bus.publish(&Event { id: event_id.as_uuid(), name, body }).await.unwrap();
         self.started.push(Chat { event_id, conversation_id, is_external: true });
-        self.totals.external_events += 1;
+        self.fault_counts.external_events += 1;
     }
 
     /// Empties the queue. Events that only the broker had are permanently lost.
     pub(super) async fn lose_disk(&mut self) {
         self.broker.lose_disk();
-        self.totals.lost_disks += 1;
+        self.fault_counts.lost_disks += 1;
         for chat in std::mem::take(&mut self.started) {
             if !chat.is_external || self.is_planned(&chat).await {
                 self.started.push(chat);

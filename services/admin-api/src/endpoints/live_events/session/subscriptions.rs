@@ -3,7 +3,7 @@ use std::time::Duration;
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Author;
 use deskbell_live::hint::ConversationActivity;
-use deskbell_live::{CloseCode, Disconnect, Interrupted, QueuedFrame, Transcript, hint};
+use deskbell_live::{CloseCode, Disconnect, Interrupted, MessageCursor, QueuedFrame, hint};
 use deskbell_store::model::conversation::Assignee;
 use tokio::time::Instant;
 
@@ -16,7 +16,7 @@ const FOLLOWED_MAX: usize = 20;
 const TYPING_INTERVAL: Duration = Duration::from_secs(3);
 
 pub(super) struct FollowedConversation {
-    transcript: Transcript,
+    cursor: MessageCursor,
     typed_at: Option<Instant>,
 }
 
@@ -29,7 +29,7 @@ impl Session {
     ) -> Result<(), Disconnect> {
         let Some(followed) = self.followed.get_mut(&id) else { return Ok(()) };
         let store = &self.context.state.store;
-        let sent = followed.transcript.deliver(update, &mut self.connection, store).await;
+        let sent = followed.cursor.deliver(update, &mut self.connection, store).await;
         self.check_sent(id, sent)
     }
 
@@ -62,10 +62,10 @@ impl Session {
         let (view, _state) = subscription.settle(view);
         // A panel ahead of the database means that a backup was restored: resend everything.
         let sent_seq = if after_seq <= view.last_seq { after_seq } else { 0 };
-        let mut transcript = Transcript::new(subscription, sent_seq);
+        let mut cursor = MessageCursor::new(subscription, sent_seq);
         let store = &self.context.state.store;
-        let sent = transcript.send_up_to(view.last_seq, &mut self.connection, store).await;
-        self.followed.insert(id, FollowedConversation { transcript, typed_at: None });
+        let sent = cursor.send_up_to(view.last_seq, &mut self.connection, store).await;
+        self.followed.insert(id, FollowedConversation { cursor, typed_at: None });
         self.check_sent(id, sent)?;
         self.connection.send(seen_frame(id, Author::Visitor, view.seen_by_visitor));
         self.connection.send(seen_frame(id, Author::Agent, view.seen_by_agent));
