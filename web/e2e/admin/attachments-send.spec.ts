@@ -143,6 +143,7 @@ test("files added to a note are sent only after “Attach to reply”", async ({
   ).toBeVisible();
   await note.fill("What we paid for the part");
   await note.press("Enter");
+  await noteButton(page).click();
   await replyBox(page).press("Enter");
   await replyBox(page).fill("One moment");
   await send(page);

@@ -180,7 +180,6 @@ test("internal note isn't sent to the customer", { tag: "@quick" }, async ({ pag
   await page.keyboard.type("Pays late");
   await page.keyboard.press("Control+Enter");
   await expect(page.getByRole("log")).toContainText("internal note");
-  await noteButton(page).click();
   await expect(noteBox(page)).toHaveValue("");
   expect(db.messagesOf(id)).toHaveLength(1);
 });
@@ -199,15 +198,14 @@ test("text typed while a note is saving is preserved", async ({ page, server, db
   await noteButton(page).click();
   await noteBox(page).fill("Pays late");
   await page.keyboard.press("Control+Enter");
-  await noteButton(page).click();
-  await noteBox(page).fill("Pays late, calls often");
+  await page.keyboard.type("Calls often");
   await noteButton(page).click();
   await replyBox(page).fill("Half an ans");
   save();
   await expect(page.getByRole("log")).toContainText("Pays late");
   await expect(replyBox(page)).toHaveValue("Half an ans");
   await noteButton(page).click();
-  await expect(noteBox(page)).toHaveValue("Pays late, calls often");
+  await expect(noteBox(page)).toHaveValue("Calls often");
 });
 
 test("note is saved once despite a lost response and stays editable", async ({ page, server, db }) => {
@@ -225,9 +223,8 @@ test("note is saved once despite a lost response and stays editable", async ({ p
   await page.goto(`${server.url}/inbox/${id}`);
   // This button loads late and shifts the note button.
   await expect(page.getByRole("button", { name: "Photo or PDF" })).toBeVisible();
-  const writeNote = noteButton(page);
   const save = page.getByRole("button", { name: "Save note" });
-  await writeNote.click();
+  await noteButton(page).click();
   await noteBox(page).fill("Pays late");
   await save.click();
   await expect(page.getByText("Couldn't save the note").first()).toBeVisible();
@@ -237,7 +234,6 @@ test("note is saved once despite a lost response and stays editable", async ({ p
   expect(notes()).toEqual(["Pays late"]);
   await noteBox(page).fill("Pays late, but pays");
   await save.click();
-  await writeNote.click();
   await expect(noteBox(page)).toHaveValue("");
   expect(notes()).toEqual(["Pays late", "Pays late, but pays"]);
 });

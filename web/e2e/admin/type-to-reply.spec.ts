@@ -121,20 +121,18 @@ test("closing a chat with a waiting customer requires confirmation", async ({ pa
   await expect.poll(() => db.find(maria).status).toBe("closed");
 });
 
-test("composer switches back to replies after a note is saved", async ({ page, server, db }) => {
+test("second note in a row isn't sent to the customer", { tag: "@quick" }, async ({ page, server, db }) => {
   const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   await noteButton(page).click();
-  await page.keyboard.type("Third time this year\nWe are on our way\n");
-  await expect
-    .poll(() =>
-      db
-        .messagesOf(maria)
-        .map(({ body }) => body)
-        .slice(1),
-    )
-    .toEqual(["We are on our way"]);
-  await expect(page.getByRole("log")).toContainText(/internal note.*Third time this year/);
+  for (const note of ["Third time this year", "Get a deposit first"]) {
+    await page.keyboard.type(`${note}\n`);
+    await expect(page.getByRole("log")).toContainText(note);
+  }
+  await noteButton(page).click();
+  await page.keyboard.type("We are on our way\n");
+  const replies = () => db.messagesOf(maria).filter(({ author }) => author === "agent");
+  await expect.poll(replies).toMatchObject([{ body: "We are on our way" }]);
 });
 
 test("Enter and Escape are ignored during IME composition", async ({ page, server, db }) => {

@@ -64,8 +64,8 @@ function useStore(): DraftStore {
 interface DraftHandle {
   draft: Draft;
   write: (text: string) => void;
-  /** Clears the draft unless it has been edited since. */
-  clearIfUnchanged: (draft: Draft) => void;
+  /** Removes the saved text from the start of the draft, and keeps anything typed since. */
+  removeSaved: (saved: Draft) => void;
 }
 
 export function useDraft(conversationId: string, kind: DraftKind): DraftHandle {
@@ -75,8 +75,9 @@ export function useDraft(conversationId: string, kind: DraftKind): DraftHandle {
   return {
     draft,
     write: (text) => store.write(name, text),
-    clearIfUnchanged: ({ id }) => {
-      if (store.get(name).id === id) store.write(name, "");
+    removeSaved: (saved) => {
+      const { text } = store.get(name);
+      if (text.startsWith(saved.text)) store.write(name, text.slice(saved.text.length));
     },
   };
 }

@@ -46,7 +46,7 @@ export function Composer({ conversation, kind, onKind }: Props) {
   const textarea = useRef<HTMLTextAreaElement>(null);
   const [isSuspended, setSuspended] = useState(isTypingSuspended);
   const isReply = kind === "reply";
-  const note = useSaveNote(id, onKind);
+  const note = useSaveNote(id);
   const attachments = useDraftAttachments(id, isReply);
   const picker = useRef<HTMLInputElement>(null);
   const [isRecording, setRecording] = useState(false);
@@ -67,14 +67,14 @@ export function Composer({ conversation, kind, onKind }: Props) {
     remaining >= 0 &&
     !replies.isSearching &&
     !isRecording &&
-    (isReply ? attachments.isReady : !note.busy && !isOffline);
+    (isReply ? attachments.isReady : !note.isPending && !isOffline);
   const send = () => {
     textarea.current?.focus();
     if (!canSend || (text.trim() === "" && !hasFiles)) return;
     if (!isReply) {
-      // Set attachments aside so an extra Enter doesn't send them to the customer.
+      // Stay in note mode and set attachments aside, so nothing meant for the team reaches the customer.
       attachments.setAside();
-      return note.save(draft);
+      return note.mutate(draft);
     }
     const files = attachments.prepareToSend();
     engine.queueReply({
@@ -197,32 +197,20 @@ function useAcceptOffer(conversation: Conversation): () => void {
   };
 }
 
-/** Saves a note immediately and switches back to reply mode. The draft is kept if saving fails. */
-function useSaveNote(conversationId: string, onKind: Props["onKind"]) {
+/** Saves a note immediately. The draft is kept if saving fails. */
+function useSaveNote(conversationId: string) {
   const queries = useQueryClient();
-  const { clearIfUnchanged } = useDraft(conversationId, "note");
-  const reply = useDraft(conversationId, "reply").draft;
-  const replyAtSave = useRef(reply);
-  const { mutate, isPending } = useMutation({
+  const { removeSaved } = useDraft(conversationId, "note");
+  return useMutation({
     mutationFn: ({ id, text }: Draft) =>
       api.POST("/api/v1/conversations/{id}/notes", {
         params: { path: { id: conversationId } },
         body: { client_note_id: id, body: text.trim() },
       }),
     onSuccess: (_, draft) => {
-      clearIfUnchanged(draft);
+      removeSaved(draft);
       void queries.invalidateQueries({ queryKey: ["timeline", conversationId] });
     },
-    onError: (error) => {
-      toastError("Couldn't save the note. Your draft is still here.", error);
-      // Don't switch back if the user has started a reply.
-      if (reply === replyAtSave.current) onKind("note");
-    },
+    onError: (error) => toastError("Couldn't save the note. Your draft is still here.", error),
   });
-  const save = (note: Draft) => {
-    replyAtSave.current = reply;
-    mutate(note);
-    onKind("reply");
-  };
-  return { save, busy: isPending };
 }
