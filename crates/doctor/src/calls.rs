@@ -1,6 +1,6 @@
 //! Checks whether phones can be called about urgent chats.
 
-use deskbell_runtime::settings::TwilioAccount;
+use deskbell_runtime::settings::sms_provider::TwilioAccount;
 use deskbell_twilio::Capabilities;
 
 use crate::{Check, twilio_account};

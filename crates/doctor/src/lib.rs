@@ -30,8 +30,9 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock as _, SystemClock, Timestamp};
 use deskbell_runtime::Settings;
+use deskbell_runtime::settings::sms_provider::SmsProviderSettings;
 use deskbell_runtime::settings::{
-    BackupSettings, FileLocation, PublicSettings, SettingsWarning, SmsProviderSettings, WarningTopic,
+    BackupSettings, FileLocation, PublicSettings, SettingsWarning, WarningTopic,
 };
 use deskbell_store::{Store, StoreError};
 

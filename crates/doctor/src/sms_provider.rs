@@ -1,7 +1,7 @@
 //! Selects the checks for the configured SMS provider.
 
-use deskbell_runtime::SmsProviderSettings;
 use deskbell_runtime::settings::WarningTopic;
+use deskbell_runtime::settings::sms_provider::SmsProviderSettings;
 use deskbell_store::Store;
 
 use crate::calls::{self, CALLS};

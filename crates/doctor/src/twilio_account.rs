@@ -1,6 +1,6 @@
 //! Checks the Twilio account, its numbers and its callbacks.
 
-use deskbell_runtime::settings::{SmsSender, TwilioAccount};
+use deskbell_runtime::settings::sms_provider::{SmsSender, TwilioAccount};
 use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, ReadError, http_client};
 use url::Url;
 

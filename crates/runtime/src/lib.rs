@@ -13,6 +13,6 @@ pub mod tls;
 
 pub use periodic::{Job, Schedule};
 pub use process::{main, reject_arguments};
-pub use settings::{Settings, SettingsError, SmsProviderSettings};
+pub use settings::{Settings, SettingsError};
 pub use tasks::Tasks;
 pub use tokio_util::sync::CancellationToken;

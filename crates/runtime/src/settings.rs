@@ -17,7 +17,7 @@ mod listeners;
 mod notifier;
 mod process;
 mod push;
-mod sms_provider;
+pub mod sms_provider;
 mod storage;
 mod twilio;
 mod url_reachability;
@@ -44,7 +44,6 @@ pub use listeners::{
 pub use notifier::NotifierSettings;
 pub use process::{LogFormat, ProcessSettings, TelemetrySettings};
 pub use push::PushSettings;
-pub use sms_provider::{DryRunReason, SmsProviderSettings, SmsSender, TwilioAccount, TwilioApiKey};
 pub use storage::{BackupSettings, BusSettings, DatabaseSettings, OutboxSettings, RetentionSettings};
 pub use twilio::TwilioSettings;
 pub use url_reachability::Reachability;
@@ -53,6 +52,7 @@ pub use webhooks::OutgoingSettings;
 
 use env_names::FILE_VARIABLE;
 use layers::{Layers, Misspelling};
+use sms_provider::{SmsProviderSettings, SmsSections};
 use validation::{Section, Validator};
 
 const DEFAULT_FILE: &str = "deskbell.toml";
@@ -74,7 +74,7 @@ pub struct Settings {
     pub admin: AdminSettings,
     pub sms_notifier: SmsNotifierSettings,
     pub monitoring: MonitoringSettings,
-    pub twilio: TwilioSettings,
+    pub sms: SmsSections,
     pub email: EmailSettings,
     pub push: PushSettings,
     pub outgoing: OutgoingSettings,
@@ -143,7 +143,7 @@ impl Settings {
         let admin = section(layers, "admin");
         let sms_notifier = section(layers, "sms_notifier");
         let monitoring = section(layers, "monitoring");
-        let twilio = section(layers, "twilio");
+        let sms = SmsSections::read(layers);
         let email = section(layers, "mail");
         let push = section(layers, "push");
         let outgoing = section(layers, "outgoing");
@@ -165,7 +165,7 @@ impl Settings {
             admin: admin?,
             sms_notifier: sms_notifier?,
             monitoring: monitoring?,
-            twilio: twilio?,
+            sms: sms?,
             email: email?,
             push: push?,
             outgoing: outgoing?,
@@ -207,7 +207,7 @@ impl Settings {
         Ok(())
     }
 
-    /// Twilio, or a dry run if there is no account or notifications are off. Fails on incomplete credentials.
+    /// The configured provider, or a dry run if there is no account or notifications are off. Fails on incomplete credentials.
     pub fn sms_provider(&self) -> Result<SmsProviderSettings, SettingsError> {
         sms_provider::choose(self).map_err(|missing| SettingsError::missing(missing.key, missing.detail))
     }

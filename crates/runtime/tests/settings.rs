@@ -1,6 +1,6 @@
+use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings, SmsSender};
 use deskbell_runtime::settings::{
-    DryRunReason, ForwardedHeader, LogFormat, Settings, SettingsError, SettingsFile, SettingsFormat,
-    SmsProviderSettings, SmsSender,
+    ForwardedHeader, LogFormat, Settings, SettingsError, SettingsFile, SettingsFormat,
 };
 use secrecy::ExposeSecret;
 
@@ -144,7 +144,7 @@ fn ambiguous_dotenv_value_is_rejected_without_leaking() {
 fn empty_value_is_treated_as_unset() {
     let settings =
         load(&[("TWILIO_ACCOUNT_SID", "\"\""), ("DATABASE_URL", ""), ("PUBLIC_NOTIFIER_URL", " ")]).unwrap();
-    assert_eq!(settings.twilio.account_sid, None);
+    assert_eq!(settings.sms.twilio.account_sid, None);
     assert!(settings.database.is_sqlite());
     assert_eq!(settings.public.notifier_url, None);
 }

@@ -23,3 +23,5 @@ pub use errors::{
 };
 pub use message::{Account, Message, MessageStatus};
 pub use number::{Capabilities, IncomingNumber};
+/// What [`http_client`] returns.
+pub use reqwest::Client as HttpClient;

@@ -161,7 +161,7 @@ impl Application {
 fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushService>>> {
     let Ok(contact) = settings.push_contact() else { return Ok(None) };
     let services = deskbell_push::ServiceAllowlist::new(&settings.push.services);
-    Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.twilio.request_timeout())?)))
+    Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.sms.twilio.request_timeout())?)))
 }
 
 /// Readiness checks. Late notices are reported but do not make the service unready.

@@ -17,7 +17,7 @@ use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
 use deskbell_runtime::Settings;
-use deskbell_runtime::settings::{DryRunReason, SmsProviderSettings};
+use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use secrecy::SecretString;
 

@@ -10,7 +10,7 @@ use secrecy::SecretString;
 use url::Url;
 
 use super::layers::Layers;
-use super::{Reachability, Settings};
+use super::{Reachability, Settings, TwilioSettings, section};
 
 const SHORT_CODE_LENGTH: RangeInclusive<usize> = 3..=8;
 /// A sender ID with more digits is treated as a mistyped number.
@@ -20,6 +20,19 @@ const SENDER_EXPECTED: &str = "expected a Twilio number with + and country code 
 /// In characters.
 const SENDER_ID_MAX: usize = 11;
 
+/// Each provider's section of the settings, as written.
+#[derive(Debug, Clone)]
+pub struct SmsSections {
+    pub twilio: TwilioSettings,
+}
+
+impl SmsSections {
+    pub(super) fn read(layers: &mut Layers) -> Option<Self> {
+        Some(Self { twilio: section(layers, "twilio")? })
+    }
+}
+
+/// The chosen provider, with complete credentials.
 #[derive(Debug, Clone)]
 pub enum SmsProviderSettings {
     Twilio(Box<TwilioAccount>),
@@ -147,12 +160,13 @@ pub(super) struct MissingSetting {
 /// Reports an incomplete or contradictory set of credentials.
 pub(super) fn check(settings: &Settings, layers: &mut Layers) {
     let country = settings.notifications.configured_country();
-    if settings.twilio.phone_number.as_ref().is_some_and(|text| SmsSender::parse(text, country).is_none()) {
+    if settings.sms.twilio.phone_number.as_ref().is_some_and(|text| SmsSender::parse(text, country).is_none())
+    {
         layers.report("twilio.phone_number", SENDER_EXPECTED);
     } else if let Err(missing) = choose(settings) {
         layers.report(missing.key, missing.detail);
     }
-    if settings.twilio.request_timeout_ms >= settings.notifier.lease_ms {
+    if settings.sms.twilio.request_timeout_ms >= settings.notifier.lease_ms {
         let detail = format!(
             "must be less than notifier.lease_ms ({}) so requests finish before another process \
              can take over",
@@ -166,7 +180,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
     if !settings.notifications.enabled {
         return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::Disabled });
     }
-    let twilio = &settings.twilio;
+    let twilio = &settings.sms.twilio;
     let (account_sid, auth_token) = match (&twilio.account_sid, &twilio.auth_token) {
         (Some(account_sid), Some(auth_token)) => (account_sid.clone(), auth_token.clone()),
         (Some(_), None) => {
@@ -220,7 +234,7 @@ pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Missing
 fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, MissingSetting> {
     const KEY: &str = "twilio.chat_numbers";
     let mut numbers = Vec::new();
-    for raw in settings.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
+    for raw in settings.sms.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
         let SmsSender::PhoneNumber(main) = sender else {
             return missing(
                 KEY,
@@ -238,7 +252,7 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
 }
 
 fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>, MissingSetting> {
-    let Some(raw) = &settings.twilio.call_number else { return Ok(sender.e164_number()) };
+    let Some(raw) = &settings.sms.twilio.call_number else { return Ok(sender.e164_number()) };
     let parsed = SmsSender::parse(raw, settings.notifications.configured_country());
     match parsed.as_ref().and_then(SmsSender::e164_number) {
         Some(number) => Ok(Some(number)),

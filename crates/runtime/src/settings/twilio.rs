@@ -18,7 +18,7 @@ pub struct TwilioSettings {
     pub account_sid: Option<String>,
     /// Callbacks are signed with this token, so it is needed even with an API key.
     pub auth_token: Option<SecretString>,
-    /// The SMS sender: a number, a short code, or the business's name. See [`SmsSender`](super::SmsSender).
+    /// The SMS sender: a number, a short code, or the business's name. See [`SmsSender`](super::sms_provider::SmsSender).
     pub phone_number: Option<String>,
     /// Additional numbers, so that each chat gets its own thread on a recipient's phone.
     #[serde(deserialize_with = "deserializers::list")]

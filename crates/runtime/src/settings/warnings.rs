@@ -2,9 +2,10 @@
 
 use std::fmt;
 
+use super::Settings;
 use super::layers::Misspelling;
+use super::sms_provider::{SmsProviderSettings, SmsSender};
 use super::url_reachability::Reachability;
-use super::{Settings, SmsProviderSettings, SmsSender};
 
 /// Displays as two sentences for the log.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -51,7 +51,7 @@ async fn seed_demo(settings: &Settings, clock: &DemoClock) -> anyhow::Result<()>
         mail = client.email(),
         "the demo is ready: admin panel {}, simulated phones {}",
         settings.public.admin_url,
-        settings.twilio.api_base_url,
+        settings.sms.twilio.api_base_url,
     );
     Ok(())
 }

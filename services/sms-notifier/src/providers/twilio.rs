@@ -8,7 +8,7 @@ use async_trait::async_trait;
 use deskbell_domain::delivery::{Lookup, ProviderStatus, Rejection, SendOutcome, StatusReport, TWILIO};
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_domain::{AttemptId, Clock, Timestamp};
-use deskbell_runtime::settings::{SmsSender, TwilioAccount};
+use deskbell_runtime::settings::sms_provider::{SmsSender, TwilioAccount};
 use deskbell_twilio::{
     Auth, Client, ClientSettings, Credentials, ErrorClass, ListFilter, Message, MessageStatus, NewMessage,
     SendError, Sender, explain, http_client, resend_delay,

@@ -41,7 +41,7 @@ impl DemoClient {
             http: Client::builder().no_proxy().timeout(REQUEST_TIMEOUT).build()?,
             chat_api: format!("http://127.0.0.1:{}", settings.chat_api.bind.port()),
             admin_api: format!("http://127.0.0.1:{}", settings.admin_api.bind.port()),
-            twilio: settings.twilio.api_base_url.as_str().trim_end_matches('/').to_owned(),
+            twilio: settings.sms.twilio.api_base_url.as_str().trim_end_matches('/').to_owned(),
             email: email.clone(),
             password: password.expose_secret().to_owned(),
             owner_cookie: String::new(),
