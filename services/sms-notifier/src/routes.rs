@@ -2,7 +2,7 @@ mod call_keypress;
 mod call_status;
 mod inbound;
 mod message_status;
-mod verify_signature;
+mod signed_form;
 
 use std::error::Error;
 use std::sync::Arc;

@@ -1,12 +1,13 @@
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::AttemptId;
-use deskbell_http::{BoundedBody, Problem};
+use deskbell_http::Problem;
 use deskbell_twilio::callback::CallCallback;
 use deskbell_twilio::twiml::say;
 use uuid::Uuid;
 
-use super::{AppState, storage_unavailable, verify_signature};
+use super::signed_form::SignedForm;
+use super::{AppState, storage_unavailable};
 use crate::providers::call_twiml;
 
 /// Handle a call keypress
@@ -29,11 +30,9 @@ pub(crate) async fn handle(
     state: Data<AppState>,
     request: HttpRequest,
     path: Path<Uuid>,
-    body: BoundedBody,
+    form: SignedForm,
 ) -> Result<HttpResponse, Problem> {
-    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
-    let callback = CallCallback::parse(&params)
-        .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
+    let callback = form.parse(CallCallback::parse)?;
     let attempt_id = AttemptId::from_uuid(*path);
     let twiml = match state.engine.store().call(attempt_id).await.map_err(storage_unavailable)? {
         None => say("This chat is no longer available."),

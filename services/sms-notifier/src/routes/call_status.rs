@@ -1,11 +1,12 @@
+use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::AttemptId;
-use deskbell_http::{BoundedBody, Problem};
+use deskbell_http::Problem;
 use deskbell_twilio::callback::CallCallback;
 use uuid::Uuid;
 
-use super::{AppState, storage_unavailable, verify_signature};
+use super::signed_form::SignedForm;
+use super::{AppState, storage_unavailable};
 use crate::engine::AttemptReport;
 use crate::providers::call_status_report;
 
@@ -24,13 +25,10 @@ use crate::providers::call_status_report;
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
-    request: HttpRequest,
     path: Path<Uuid>,
-    body: BoundedBody,
+    form: SignedForm,
 ) -> Result<HttpResponse, Problem> {
-    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
-    let callback = CallCallback::parse(&params)
-        .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
+    let callback = form.parse(CallCallback::parse)?;
     let attempt_id = AttemptId::from_uuid(*path);
     let (report, status_text) = (call_status_report(&callback.status), callback.status.as_str().to_owned());
     let report = AttemptReport { attempt_id, sid: callback.call_sid, status_text, report };

@@ -3,12 +3,13 @@
 
 mod opt_out_reply;
 
+use actix_web::HttpResponse;
 use actix_web::web::Data;
-use actix_web::{HttpRequest, HttpResponse};
-use deskbell_http::{BoundedBody, Problem};
+use deskbell_http::Problem;
 use deskbell_twilio::callback::InboundMessage;
 
-use super::{AppState, verify_signature};
+use super::AppState;
+use super::signed_form::SignedForm;
 use crate::engine::StepError;
 use crate::providers::{ReceivedSms, sms_from_webhook};
 
@@ -26,15 +27,9 @@ use crate::providers::{ReceivedSms, sms_from_webhook};
         (status = 503, description = "The database didn't respond within Twilio's timeout")
     )
 )]
-pub(crate) async fn handle(
-    state: Data<AppState>,
-    request: HttpRequest,
-    body: BoundedBody,
-) -> Result<HttpResponse, Problem> {
+pub(crate) async fn handle(state: Data<AppState>, form: SignedForm) -> Result<HttpResponse, Problem> {
     let received_at = state.engine.clock().now();
-    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
-    let message = InboundMessage::parse(&params)
-        .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
+    let message = form.parse(InboundMessage::parse)?;
     let should_reply = opt_out_reply::is_required(&message);
     let sms = sms_from_webhook(message, received_at);
     let reply = state.inbound_sms.persist(async || process(&state, &sms, should_reply).await).await;

@@ -1,13 +1,14 @@
 //! `POST /twilio/status/{attempt_id}`: Twilio's status callback.
 
+use actix_web::HttpResponse;
 use actix_web::web::{Data, Path};
-use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::AttemptId;
-use deskbell_http::{BoundedBody, Problem};
+use deskbell_http::Problem;
 use deskbell_twilio::callback::StatusCallback;
 use uuid::Uuid;
 
-use super::{AppState, verify_signature};
+use super::AppState;
+use super::signed_form::SignedForm;
 use crate::engine::AttemptReport;
 use crate::providers::message_status_report;
 
@@ -28,13 +29,10 @@ use crate::providers::message_status_report;
 )]
 pub(crate) async fn handle(
     state: Data<AppState>,
-    request: HttpRequest,
     path: Path<Uuid>,
-    body: BoundedBody,
+    form: SignedForm,
 ) -> Result<HttpResponse, Problem> {
-    let params = verify_signature::verify_signature(&state, &request, &body.0)?;
-    let callback = StatusCallback::parse(&params)
-        .map_err(|error| Problem::bad_request("invalid_callback", error.to_string()))?;
+    let callback = form.parse(StatusCallback::parse)?;
     let known = state
         .engine
         .apply_report(AttemptReport {
