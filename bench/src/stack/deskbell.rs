@@ -9,8 +9,8 @@ use anyhow::Result;
 use deskbell_domain::conversations::auto_replies::AutoReplySettings;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::settings::{DAILY_CAP_SEGMENTS_MAX, NotificationSettings};
-use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
-use deskbell_domain::{Clock as _, RecipientId, SystemClock};
+use deskbell_domain::team::recipient::{Recipient, RecipientRole};
+use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_store::{Store, StoreOptions};
 use deskbell_testkit::workspace_binary;
 use serde::Deserialize;
@@ -116,24 +116,10 @@ pub(super) async fn prepare(sandbox: &Sandbox) -> Result<()> {
         daily_cap_segments: DAILY_CAP_SEGMENTS_MAX,
         ..NotificationSettings::default()
     };
+    let phone = PhoneNumber::from_e164_stored(OWNER_PHONE)?;
     let owner = Recipient {
-        id: RecipientId::mint(&SystemClock),
-        name: "Owner".to_owned(),
-        phone: PhoneNumber::from_e164_stored(OWNER_PHONE)?,
-        role: RecipientRole::Owner,
-        types: None,
-        quiet_hours: None,
-        position: 0,
         verified_at: Some(now),
-        disabled_reason: None,
-        email: None,
-        email_when: EmailPolicy::Never,
-        texts_fail: false,
-        has_device: false,
-        text_after_s: 0,
-        time_off: Vec::new(),
-        user_id: None,
-        created_at: now,
+        ..Recipient::new(&SystemClock, "Owner", phone, RecipientRole::Owner)
     };
     store.seed_settings(&settings, &[owner], now).await?;
     Ok(())

@@ -10,9 +10,9 @@ use deskbell_domain::conversations::quick_reply::QuickReplies;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::SetupCode;
-use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
+use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{Clock, RecipientId, UserId};
+use deskbell_domain::{Clock, UserId};
 use deskbell_runtime::Settings;
 use deskbell_runtime::settings::{FirstStartSettings, SeedRecipients};
 use deskbell_store::model::user::User;
@@ -220,23 +220,9 @@ fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipie
             (RecipientRole::Manager, before) => format!("Manager {}", before + 1),
         };
         recipients.push(Recipient {
-            id: RecipientId::mint(clock),
-            name,
-            phone,
-            role,
-            types: None,
-            quiet_hours: None,
             position: i32::try_from(recipients.len()).unwrap_or(i32::MAX),
             verified_at: Some(clock.now()),
-            disabled_reason: None,
-            user_id: None,
-            email: None,
-            email_when: EmailPolicy::Never,
-            texts_fail: false,
-            has_device: false,
-            text_after_s: 0,
-            time_off: Vec::new(),
-            created_at: clock.now(),
+            ..Recipient::new(clock, name, phone, role)
         });
     }
     recipients

@@ -8,7 +8,7 @@ use crate::business::business_hours::QuietHours;
 use crate::ids::{RecipientId, UserId};
 use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::phone::PhoneNumber;
-use crate::time::Timestamp;
+use crate::time::{Clock, Timestamp};
 
 /// A recipient's role in the business. The owner is texted first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -103,6 +103,29 @@ pub struct Recipient {
 }
 
 impl Recipient {
+    /// An unverified recipient with default preferences.
+    pub fn new(clock: &dyn Clock, name: impl Into<String>, phone: PhoneNumber, role: RecipientRole) -> Self {
+        Self {
+            id: RecipientId::mint(clock),
+            name: name.into(),
+            user_id: None,
+            phone,
+            email: None,
+            email_when: EmailPolicy::Never,
+            role,
+            types: None,
+            quiet_hours: None,
+            position: 0,
+            verified_at: None,
+            disabled_reason: None,
+            texts_fail: false,
+            has_device: false,
+            text_after_s: 0,
+            time_off: Vec::new(),
+            created_at: clock.now(),
+        }
+    }
+
     pub const fn is_textable(&self) -> bool {
         self.verified_at.is_some() && self.disabled_reason.is_none()
     }

@@ -7,11 +7,9 @@ use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
+use deskbell_domain::team::recipient::{Recipient, RecipientRole};
 use deskbell_domain::team::user::UserRole;
-use deskbell_domain::{
-    ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, RecipientId, UserId,
-};
+use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, EventId, MessageId, UserId};
 use deskbell_store::model::conversation::{Message, NewReply};
 use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::model::user::User;
@@ -131,24 +129,11 @@ pub fn event(db: &Db, name: &str) -> OutboxEvent {
 
 /// The phone number ends in `number`.
 pub fn recipient(db: &Db, role: RecipientRole, number: u32) -> Recipient {
+    let phone = PhoneNumber::from_e164_stored(&format!("+1415555{number:04}")).unwrap();
     Recipient {
-        id: RecipientId::mint(&db.clock),
-        name: format!("Person {number}"),
-        phone: PhoneNumber::from_e164_stored(&format!("+1415555{number:04}")).unwrap(),
-        role,
-        types: None,
-        quiet_hours: None,
         position: i32::try_from(number).unwrap(),
         verified_at: Some(db.now()),
-        disabled_reason: None,
-        email: None,
-        email_when: EmailPolicy::Never,
-        texts_fail: false,
-        has_device: false,
-        text_after_s: 0,
-        time_off: Vec::new(),
-        user_id: None,
-        created_at: db.now(),
+        ..Recipient::new(&db.clock, format!("Person {number}"), phone, role)
     }
 }
 

@@ -1,33 +1,15 @@
 use super::*;
 use crate::business::business_hours::QuietHours;
-use crate::ids::RecipientId;
 use crate::phone::{Country, PhoneNumber};
-use crate::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
+use crate::team::recipient::{DisabledReason, RecipientRole};
 use crate::time::{Clock, ManualClock};
 
 pub(crate) const NOW: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 
 pub(crate) fn recipient(phone: &str, role: RecipientRole) -> Recipient {
     let clock = ManualClock::new(NOW);
-    Recipient {
-        id: RecipientId::mint(&clock),
-        name: "Someone".into(),
-        phone: PhoneNumber::parse(phone, Country::default()).unwrap(),
-        role,
-        types: None,
-        quiet_hours: None,
-        position: 0,
-        verified_at: Some(clock.now()),
-        disabled_reason: None,
-        email: None,
-        email_when: EmailPolicy::Never,
-        texts_fail: false,
-        has_device: false,
-        text_after_s: 0,
-        time_off: Vec::new(),
-        user_id: None,
-        created_at: clock.now(),
-    }
+    let phone = PhoneNumber::parse(phone, Country::default()).unwrap();
+    Recipient { verified_at: Some(clock.now()), ..Recipient::new(&clock, "Someone", phone, role) }
 }
 
 pub(crate) fn hours(from: &str, to: &str) -> QuietHours {

@@ -50,24 +50,14 @@ pub async fn replace_recipients(store: &Store, clock: &ManualClock, rng: &Mutex<
 }
 
 pub fn recipient(clock: &ManualClock, number: i32) -> Recipient {
+    let phone = PhoneNumber::from_e164_stored(&format!("+1415555267{number}")).unwrap();
+    let role = if number == 0 { RecipientRole::Owner } else { RecipientRole::Manager };
     Recipient {
-        id: RecipientId::mint(clock),
-        name: format!("Person {number}"),
-        phone: PhoneNumber::from_e164_stored(&format!("+1415555267{number}")).unwrap(),
-        role: if number == 0 { RecipientRole::Owner } else { RecipientRole::Manager },
-        types: None,
-        quiet_hours: None,
         position: number,
         verified_at: Some(clock.now()),
-        disabled_reason: None,
         email: Some(format!("person{number}@acme.example")),
         email_when: [EmailPolicy::IfTextFails, EmailPolicy::AtOnce, EmailPolicy::Never]
             [usize::try_from(number).unwrap()],
-        texts_fail: false,
-        has_device: false,
-        text_after_s: 0,
-        time_off: Vec::new(),
-        user_id: None,
-        created_at: clock.now(),
+        ..Recipient::new(clock, format!("Person {number}"), phone, role)
     }
 }
