@@ -8,8 +8,11 @@ use deskbell_files::Files;
 use deskbell_http::Problem;
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
+use deskbell_store::model::settings_and_audit::AuditEntry;
+use serde_json::Value;
 use tokio::sync::{mpsc, watch};
 
+use crate::audit::{self, Actor};
 use crate::credentials::Credentials;
 use crate::live::Live;
 use crate::outbound_clients::OutboundClients;
@@ -34,6 +37,17 @@ pub(crate) struct AppState {
 impl AppState {
     pub(crate) fn now(&self) -> Timestamp {
         self.clock.now()
+    }
+
+    /// Write the entry in the same transaction as the change it records.
+    pub(crate) fn audit_entry(
+        &self,
+        actor: &Actor,
+        action: &'static str,
+        target: impl Into<String>,
+        detail: Value,
+    ) -> AuditEntry {
+        audit::entry(&*self.clock, actor, action, target, detail)
     }
 
     /// The country assumed for phone numbers without a country code.

@@ -64,13 +64,7 @@ pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[M
 
 /// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.
 pub(crate) async fn send_now(state: &AppState, actor: &Actor, id: ConversationId) -> StoreResult<()> {
-    let entry = audit::entry(
-        &*state.clock,
-        actor,
-        "conversation.send_now",
-        audit::conversation_target(id),
-        json!({}),
-    );
+    let entry = state.audit_entry(actor, "conversation.send_now", audit::conversation_target(id), json!({}));
     state.store.check_unseen_replies(id, &*state.clock, state.site.default_country, Some(&entry)).await?;
     hint::publish_activity(&state.bus, id, ConversationActivity::Changed);
     Ok(())

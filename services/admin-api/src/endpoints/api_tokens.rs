@@ -8,10 +8,10 @@ use deskbell_store::model::integration::ApiToken;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde_json::json;
 
-use crate::audit::{self, Actor};
+use crate::audit::Actor;
 use crate::state::AppState;
 
 fn audit_entry(state: &AppState, actor: &Actor, action: &'static str, token: &ApiToken) -> AuditEntry {
     let detail = json!({ "name": token.name, "role": token.role, "expires_at": token.expires_at });
-    audit::entry(&*state.clock, actor, action, format!("token:{}", token.id), detail)
+    state.audit_entry(actor, action, format!("token:{}", token.id), detail)
 }

@@ -31,11 +31,5 @@ fn device_audit_entry(
     action: &'static str,
     device: &Device,
 ) -> AuditEntry {
-    audit::entry(
-        &*state.clock,
-        &user.actor(),
-        action,
-        audit::user_target(user.id),
-        json!({ "name": device.name }),
-    )
+    state.audit_entry(&user.actor(), action, audit::user_target(user.id), json!({ "name": device.name }))
 }

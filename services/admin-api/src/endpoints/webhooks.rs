@@ -16,7 +16,7 @@ use deskbell_http::Problem;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use serde_json::json;
 
-use crate::audit::{self, Actor};
+use crate::audit::Actor;
 use crate::problems::no_such_webhook;
 use crate::state::AppState;
 
@@ -35,5 +35,5 @@ async fn validate_url(state: &AppState, input: &str) -> Result<String, Problem> 
 fn audit_entry(state: &AppState, actor: &Actor, action: &'static str, webhook: &Webhook) -> AuditEntry {
     let detail =
         json!({ "host": webhook.host(), "events": webhook.events, "on": webhook.off_reason.is_none() });
-    audit::entry(&*state.clock, actor, action, format!("hook:{}", webhook.id), detail)
+    state.audit_entry(actor, action, format!("hook:{}", webhook.id), detail)
 }

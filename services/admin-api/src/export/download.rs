@@ -15,7 +15,6 @@ use deskbell_store::model::export::{ChatSelection, FullConversation};
 use serde_json::json;
 use tokio::sync::mpsc;
 
-use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -84,7 +83,7 @@ pub(crate) async fn start(
     })?;
     let days = filter.as_ref().map(|filter| (filter.period.from, filter.period.to));
     let detail = json!({ "file": file, "from": days.map(|days| days.0), "to": days.map(|days| days.1) });
-    let entry = audit::entry(&*state.clock, &admin.actor(), "export.download", "export", detail);
+    let entry = state.audit_entry(&admin.actor(), "export.download", "export", detail);
     state.store.write_audit(&entry).await?;
     let (stem, extension) = file.split_once('.').expect("the file name has an extension");
     let days =

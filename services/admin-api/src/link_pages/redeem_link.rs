@@ -53,7 +53,7 @@ async fn respond(
     let entry = |link: &Link, recipient: &Recipient| {
         let actor = Actor::link_recipient(&recipient.name);
         let target = audit::conversation_target(link.conversation_id);
-        audit::entry(&*state.clock, &actor, "link.open", target, json!({ "recipient_id": link.recipient_id }))
+        state.audit_entry(&actor, "link.open", target, json!({ "recipient_id": link.recipient_id }))
     };
     let used = state.store.open_link(token.hash(), browser.hash(), now, &entry).await;
     Ok(match used? {

@@ -62,7 +62,7 @@ async fn respond(
     let event = outbox_events::link_requested(&*state.clock, request_id, recipient.id, &conversation, trace);
     let actor = Actor::link_recipient(&recipient.name);
     let target = audit::conversation_target(conversation.id);
-    let entry = audit::entry(&*state.clock, &actor, "link.renew", target, json!({}));
+    let entry = state.audit_entry(&actor, "link.renew", target, json!({}));
     if state.store.write_event_once(&event, &entry, state.lease_until()).await? {
         state.publish(event);
     }

@@ -55,7 +55,7 @@ pub(crate) async fn begin(
     };
     let detail = json!({ "with": method.as_str(), "address": client.0 });
     let actor = Actor::user(user.id, &user.email);
-    let entry = audit::entry(&*state.clock, &actor, "user.log_in", audit::user_target(user.id), detail);
+    let entry = state.audit_entry(&actor, "user.log_in", audit::user_target(user.id), detail);
     state.store.add_session(token.hash(), &session, &entry).await?;
     Ok(HttpResponse::NoContent()
         .cookie(SessionCookie::Panel.with_token(&state.site, &token, None))
@@ -72,8 +72,7 @@ pub(crate) fn record_failed_login(
 ) {
     let detail = json!({ "wrong": failed_factor, "address": client.0 });
     let actor = Actor::system(&user.email);
-    let entry =
-        audit::entry(&*state.clock, &actor, "user.log_in_refused", audit::user_target(user.id), detail);
+    let entry = state.audit_entry(&actor, "user.log_in_refused", audit::user_target(user.id), detail);
     let store = state.store.clone();
     tokio::spawn(async move {
         if let Err(error) = store.write_audit(&entry).await {

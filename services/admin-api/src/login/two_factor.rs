@@ -74,8 +74,7 @@ pub(crate) async fn check(
 async fn use_recovery_code(state: &AppState, user: &User, code: &str) -> Result<bool, Problem> {
     let Ok(code) = RecoveryCode::parse(code) else { return Ok(false) };
     let actor = Actor::user(user.id, &user.email);
-    let entry =
-        audit::entry(&*state.clock, &actor, "user.recovery_code", audit::user_target(user.id), json!({}));
+    let entry = state.audit_entry(&actor, "user.recovery_code", audit::user_target(user.id), json!({}));
     Ok(state.store.use_recovery_code(user.id, code.hash(), &entry).await?)
 }
 

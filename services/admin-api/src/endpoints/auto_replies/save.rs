@@ -3,7 +3,6 @@ use deskbell_http::{JsonBody, Problem};
 use serde_json::json;
 
 use super::body::AutoRepliesBody;
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -21,13 +20,8 @@ pub(crate) async fn handle(
     let version = body.version;
     let (stored, _) = state.store.auto_reply_rules(state.site.default_country).await?;
     let replies = body.apply_to(stored.replies)?;
-    let entry = audit::entry(
-        &*state.clock,
-        &admin.actor(),
-        "auto_answers.update",
-        "settings:auto_answers",
-        json!(replies),
-    );
+    let entry =
+        state.audit_entry(&admin.actor(), "auto_answers.update", "settings:auto_answers", json!(replies));
     if state.store.update_auto_replies(&replies, version, &entry).await?.is_none() {
         return Err(Problem::conflict(
             "auto_answers_changed",

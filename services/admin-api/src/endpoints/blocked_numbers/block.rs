@@ -4,7 +4,6 @@ use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use serde_json::json;
 
-use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -29,8 +28,7 @@ pub(crate) async fn handle(
             "This number belongs to a recipient. Remove the recipient before blocking it.",
         ));
     }
-    let entry = audit::entry(
-        &*state.clock,
+    let entry = state.audit_entry(
         &user.actor(),
         "number.block",
         "settings:blocked_numbers",

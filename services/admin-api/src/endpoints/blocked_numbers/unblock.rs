@@ -4,7 +4,6 @@ use deskbell_http::Problem;
 use deskbell_live::hint::{self, ConversationActivity};
 use serde_json::json;
 
-use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -22,8 +21,7 @@ pub(crate) async fn handle(
     input: Path<String>,
 ) -> Result<HttpResponse, Problem> {
     let phone = super::parse_number(&state, &input).await?;
-    let entry = audit::entry(
-        &*state.clock,
+    let entry = state.audit_entry(
         &user.actor(),
         "number.unblock",
         "settings:blocked_numbers",

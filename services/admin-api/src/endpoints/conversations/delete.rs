@@ -43,8 +43,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let conversation = state.store.conversation(*id).await?.ok_or_else(no_such_conversation)?;
     if !query.same_customer {
-        let entry = audit::entry(
-            &*state.clock,
+        let entry = state.audit_entry(
             &admin.actor(),
             "conversation.delete",
             audit::conversation_target(*id),
@@ -60,13 +59,8 @@ pub(crate) async fn handle(
         let is_last = ids.len() < CONVERSATIONS_MAX;
         ids.extend(is_last.then_some(*id));
         let detail = json!({ "conversations": ids.len() });
-        let entry = audit::entry(
-            &*state.clock,
-            &admin.actor(),
-            "customer.delete",
-            audit::conversation_target(*id),
-            detail,
-        );
+        let entry =
+            state.audit_entry(&admin.actor(), "customer.delete", audit::conversation_target(*id), detail);
         erase(&state, &ids, &entry).await?;
         if is_last {
             return Ok(HttpResponse::NoContent().finish());

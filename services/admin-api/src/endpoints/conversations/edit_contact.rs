@@ -51,8 +51,7 @@ pub(crate) async fn handle(
         country: state.country().await?,
     };
     // No contact details: the audit log is kept after a customer's data is erased.
-    let entry = audit::entry(
-        &*state.clock,
+    let entry = state.audit_entry(
         &user.actor(),
         "conversation.edit_contact",
         audit::conversation_target(*id),

@@ -46,7 +46,7 @@ pub(crate) async fn handle(
     }
     state.limits.transcripts.check(&user.id)?;
     let (target, detail) = (audit::conversation_target(*id), json!({ "to": mask_email(&address) }));
-    let entry = audit::entry(&*state.clock, &user.actor(), "conversation.mail", target, detail);
+    let entry = state.audit_entry(&user.actor(), "conversation.mail", target, detail);
     state.store.enqueue_transcript(*id, &address, &entry).await?;
     hint::publish_activity(&state.bus, *id, ConversationActivity::Changed);
     Ok(HttpResponse::Accepted().finish())

@@ -36,8 +36,7 @@ pub(crate) async fn handle(
     }
     for location in locations.iter().filter(|location| location.file.content != UploadState::Removed) {
         let detail = json!({ "kind": location.file.kind });
-        let entry = audit::entry(
-            &*state.clock,
+        let entry = state.audit_entry(
             &admin.actor(),
             "conversation.remove_file",
             audit::conversation_target(id),

@@ -33,7 +33,7 @@ pub(crate) async fn handle(
         return Err(no_such_conversation());
     }
     let target = audit::conversation_target(*id);
-    let entry = audit::entry(&*state.clock, &user.actor(), "conversation.revoke_links", target, json!({}));
+    let entry = state.audit_entry(&user.actor(), "conversation.revoke_links", target, json!({}));
     let revoked = state.store.revoke_links(*id, &entry).await?;
     Ok(Json(RevokedLinks { revoked }))
 }

@@ -37,8 +37,7 @@ pub(crate) async fn handle(
         admin.require_recent_auth(state.now())?;
     }
     let detail = audit::diff(&json!(old), &json!(new));
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "after_chat.update", "settings:after_chat", detail);
+    let entry = state.audit_entry(&admin.actor(), "after_chat.update", "settings:after_chat", detail);
     if !state.store.update_post_chat_settings(&new, version, &entry).await? {
         return Err(Problem::conflict(
             "settings_changed",

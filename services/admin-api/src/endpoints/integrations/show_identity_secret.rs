@@ -6,7 +6,6 @@ use serde::Serialize;
 use serde_json::json;
 use utoipa::ToSchema;
 
-use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -35,7 +34,7 @@ pub(super) async fn update_secrets(
     change: impl FnOnce(Secrets) -> Secrets,
 ) -> Result<Json<Identity>, Problem> {
     let (secrets, version) = state.store.identity_secrets().await?;
-    let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:identity", json!({}));
+    let entry = state.audit_entry(&admin.actor(), action, "settings:identity", json!({}));
     if !state.store.update_identity_secrets(&change(secrets), version, &entry).await? {
         return Err(Problem::conflict(
             "settings_changed",

@@ -79,5 +79,5 @@ fn describe(state: &AppState, invitation: &Invitation, user: &User) -> AuditEntr
     } else {
         ("user.create", audit::user_detail(user))
     };
-    audit::entry(&*state.clock, &actor, action, audit::user_target(user.id), detail)
+    state.audit_entry(&actor, action, audit::user_target(user.id), detail)
 }

@@ -60,7 +60,7 @@ pub(crate) async fn handle(
     let detail =
         json!({ "email": invitation.email, "name": invitation.name, "role": invitation.role.as_str() });
     let target = audit::invitation_target(invitation.id);
-    let entry = audit::entry(&*state.clock, &admin.actor(), "user.invite", target, detail);
+    let entry = state.audit_entry(&admin.actor(), "user.invite", target, detail);
     match state.store.add_invitation(&invitation, token.hash(), &entry).await? {
         InviteOutcome::Done => {
             Ok(HttpResponse::Created().json(InvitationLink::new(&state.site, &token, &invitation)))

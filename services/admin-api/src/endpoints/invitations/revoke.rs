@@ -19,7 +19,7 @@ pub(crate) async fn handle(
     id: Path<InvitationId>,
 ) -> Result<HttpResponse, Problem> {
     let target = audit::invitation_target(*id);
-    let entry = audit::entry(&*state.clock, &admin.actor(), "invitation.withdraw", target, json!({}));
+    let entry = state.audit_entry(&admin.actor(), "invitation.withdraw", target, json!({}));
     if !state.store.revoke_invitation(*id, &entry).await? {
         return Err(invitation_not_found());
     }

@@ -51,8 +51,7 @@ pub(crate) async fn handle(
         last_used_at: None,
     };
     let detail = json!({ "passkey": passkey.id, "name": passkey.name });
-    let entry =
-        audit::entry(&*state.clock, &user.actor(), "passkey.add", audit::user_target(user.id), detail);
+    let entry = state.audit_entry(&user.actor(), "passkey.add", audit::user_target(user.id), detail);
     match state.store.add_passkey(&passkey, &entry).await? {
         AddPasskeyOutcome::Done => Ok(HttpResponse::Created().json(PasskeyView::from(passkey))),
         AddPasskeyOutcome::AlreadyRegistered => {

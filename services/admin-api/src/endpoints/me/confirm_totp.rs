@@ -54,13 +54,8 @@ pub(crate) async fn handle(
     let hashes: Vec<TokenHash> = codes.iter().map(RecoveryCode::hash).collect();
     let confirmation =
         TotpConfirmation { user: user.id, secret: &pending.secret, step, recovery_codes: &hashes };
-    let entry = audit::entry(
-        &*state.clock,
-        &user.actor(),
-        "user.totp",
-        audit::user_target(user.id),
-        json!({ "on": true }),
-    );
+    let entry =
+        state.audit_entry(&user.actor(), "user.totp", audit::user_target(user.id), json!({ "on": true }));
     if !state.store.confirm_totp(&confirmation, &entry).await? {
         return Err(nothing_to_confirm());
     }

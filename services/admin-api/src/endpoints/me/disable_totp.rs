@@ -35,7 +35,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     confirm_password(&state, &user, body.password, "/password").await?;
     let detail = json!({ "on": false });
-    let entry = audit::entry(&*state.clock, &user.actor(), "user.totp", audit::user_target(user.id), detail);
+    let entry = state.audit_entry(&user.actor(), "user.totp", audit::user_target(user.id), detail);
     state.store.disable_totp(user.id, &entry).await?;
     Ok(HttpResponse::NoContent().finish())
 }

@@ -37,7 +37,7 @@ pub(crate) async fn handle(
         let before = audit::user_detail(edited);
         edited.name = body.name.as_str().to_owned();
         let detail = audit::diff(&before, &audit::user_detail(edited));
-        audit::entry(&*state.clock, &actor, "user.update", audit::user_target(edited.id), detail)
+        state.audit_entry(&actor, "user.update", audit::user_target(edited.id), detail)
     };
     match state.store.edit_user(user.id, &edit).await? {
         UserEditOutcome::Done(edited) => user.name = edited.name,

@@ -23,7 +23,7 @@ pub(crate) async fn handle(
     let open = state.store.user_sessions(user.id, state.now(), SESSIONS_MAX).await?;
     let session = open.iter().find(|session| public_id(session) == *id).ok_or_else(no_such_session)?;
     let target = audit::user_target(user.id);
-    let entry = audit::entry(&*state.clock, &user.actor(), "user.log_out_browser", target, json!({}));
+    let entry = state.audit_entry(&user.actor(), "user.log_out_browser", target, json!({}));
     if !state.store.revoke_session(user.id, session.token, &entry).await? {
         return Err(no_such_session());
     }

@@ -14,8 +14,7 @@ use crate::state::AppState;
     (status = 204, description = "All of your sessions were logged out, including this one.")
 ))]
 pub(crate) async fn handle(state: Data<AppState>, user: CurrentUser) -> Result<HttpResponse, Problem> {
-    let entry =
-        audit::entry(&*state.clock, &user.actor(), "user.log_out", audit::user_target(user.id), json!({}));
+    let entry = state.audit_entry(&user.actor(), "user.log_out", audit::user_target(user.id), json!({}));
     state.store.revoke_all_sessions(user.id, &entry).await?;
     hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())

@@ -20,8 +20,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     user.require_recent_auth(state.now())?;
     let detail = json!({ "passkey": *id });
-    let entry =
-        audit::entry(&*state.clock, &user.actor(), "passkey.remove", audit::user_target(user.id), detail);
+    let entry = state.audit_entry(&user.actor(), "passkey.remove", audit::user_target(user.id), detail);
     if !state.store.remove_passkey(user.id, *id, &entry).await? {
         return Err(Problem::new(StatusCode::NOT_FOUND, "passkey_not_found", "Passkey not found"));
     }

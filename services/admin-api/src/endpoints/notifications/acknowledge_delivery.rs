@@ -5,7 +5,6 @@ use deskbell_domain::DeliveryId;
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::audit;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -22,7 +21,7 @@ pub(crate) async fn handle(
     id: Path<DeliveryId>,
 ) -> Result<HttpResponse, Problem> {
     let target = format!("delivery:{id}");
-    let entry = audit::entry(&*state.clock, &user.actor(), "delivery.acknowledge", target, json!({}));
+    let entry = state.audit_entry(&user.actor(), "delivery.acknowledge", target, json!({}));
     if !state.store.acknowledge_delivery(*id, state.now(), &entry).await? {
         let title = "This text wasn't found or doesn't need to be resolved";
         return Err(Problem::new(StatusCode::NOT_FOUND, "delivery_not_found", title));

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 
 use actix_web::HttpResponse;
 use actix_web::web::Data;
+use deskbell_domain::UserId;
 use deskbell_domain::business::business_hours::QuietHours;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
 use deskbell_domain::team::recipient::{EmailPolicy, Recipient, RecipientRole};
-use deskbell_domain::{RecipientId, UserId};
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -77,32 +77,18 @@ pub(crate) async fn handle(
     }
     let last = existing.iter().map(|recipient| recipient.position).max();
     let recipient = Recipient {
-        id: RecipientId::mint(&*state.clock),
-        name: body.name.trim().to_owned(),
         user_id: require_user(&state, body.user_id).await?,
-        phone,
         email: parse_email(body.email.as_deref(), body.email_when)?,
         email_when: body.email_when,
-        role: body.role,
         types: body.types,
         quiet_hours: body.quiet_hours,
         position: last.map_or(0, |last| last.saturating_add(1)),
         verified_at: body.verified.then(|| state.now()),
-        disabled_reason: None,
-        texts_fail: false,
-        has_device: false,
-        text_after_s: 0,
-        time_off: Vec::new(),
-        created_at: state.now(),
+        ..Recipient::new(&*state.clock, body.name.trim(), phone, body.role)
     };
     let target = format!("recipient:{}", recipient.id);
-    let entry = audit::entry(
-        &*state.clock,
-        &admin.actor(),
-        "recipient.create",
-        target,
-        audit::recipient_detail(&recipient),
-    );
+    let entry =
+        state.audit_entry(&admin.actor(), "recipient.create", target, audit::recipient_detail(&recipient));
     if !state.store.add_recipient(&recipient, &entry).await? {
         return Err(number_taken());
     }

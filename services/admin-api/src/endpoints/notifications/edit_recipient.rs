@@ -98,7 +98,7 @@ pub(crate) async fn handle(
         body.apply(recipient, phone.as_ref(), now);
         let detail = audit::diff(&before, &audit::recipient_detail(recipient));
         let target = format!("recipient:{}", recipient.id);
-        audit::entry(&*state.clock, &admin.actor(), "recipient.update", target, detail)
+        state.audit_entry(&admin.actor(), "recipient.update", target, detail)
     };
     match state.store.edit_recipient(*id, &edit, now).await? {
         RecipientEditOutcome::Done(recipient) => Ok(Json(RecipientView::from(*recipient))),

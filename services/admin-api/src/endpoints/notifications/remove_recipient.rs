@@ -23,13 +23,8 @@ pub(crate) async fn handle(
     let recipients = state.store.recipients().await?;
     let recipient = recipients.iter().find(|recipient| recipient.id == *id).ok_or_else(no_such_recipient)?;
     let target = format!("recipient:{id}");
-    let entry = audit::entry(
-        &*state.clock,
-        &admin.actor(),
-        "recipient.delete",
-        target,
-        audit::recipient_detail(recipient),
-    );
+    let entry =
+        state.audit_entry(&admin.actor(), "recipient.delete", target, audit::recipient_detail(recipient));
     if !state.store.remove_recipient(*id, &entry).await? {
         return Err(no_such_recipient());
     }

@@ -9,7 +9,6 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::list_recipients::Recipients;
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -32,7 +31,7 @@ pub(crate) async fn handle(
     JsonBody(body): JsonBody<OrderRecipients>,
 ) -> Result<Json<Recipients>, Problem> {
     let detail = json!({ "ids": body.ids });
-    let entry = audit::entry(&*state.clock, &admin.actor(), "recipients.order", "recipients", detail);
+    let entry = state.audit_entry(&admin.actor(), "recipients.order", "recipients", detail);
     let ordered = state.store.reorder_recipients(&body.ids, &entry).await?;
     let ordered = ordered.ok_or_else(|| {
         Problem::conflict(

@@ -45,7 +45,7 @@ pub(crate) async fn change_settings(
         return Err(version_conflict(before.version));
     }
     let detail = audit::diff(&as_json(&before.settings), &as_json(settings));
-    let entry = audit::entry(&*state.clock, &admin.actor(), action, "settings:notifications", detail);
+    let entry = state.audit_entry(&admin.actor(), action, "settings:notifications", detail);
     let event = outbox_events::settings_changed(&*state.clock, trace);
     let (now, lease_until) = (state.now(), state.lease_until());
     let change = SettingsChange { settings, version, entry: &entry, event: &event, now, lease_until };

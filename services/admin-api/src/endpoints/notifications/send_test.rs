@@ -9,9 +9,9 @@ use serde_json::json;
 use utoipa::ToSchema;
 use validator::Validate;
 
+use crate::outbox_events;
 use crate::principal::AdminUser;
 use crate::state::AppState;
-use crate::{audit, outbox_events};
 
 /// The recipient of the test notification.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -48,13 +48,7 @@ pub(crate) async fn handle(
     let event = outbox_events::test_notification(&*state.clock, body.recipient_id, admin.id, trace);
     let event_id = event.id;
     let detail = json!({ "event_id": event_id, "recipient_id": body.recipient_id });
-    let entry = audit::entry(
-        &*state.clock,
-        &admin.actor(),
-        "notifications.test",
-        format!("event:{event_id}"),
-        detail,
-    );
+    let entry = state.audit_entry(&admin.actor(), "notifications.test", format!("event:{event_id}"), detail);
     state.store.write_event(&event, &entry, state.lease_until()).await?;
     state.publish(event);
     Ok(HttpResponse::Accepted().json(TestSent { event_id }))

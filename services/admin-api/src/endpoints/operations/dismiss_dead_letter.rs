@@ -5,7 +5,6 @@ use deskbell_http::Problem;
 use serde_json::json;
 
 use super::replay_dead_letter::{audit_target, no_such_dead_letter};
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -21,7 +20,7 @@ pub(crate) async fn handle(
     let letter = state.store.dead_letter(*id).await?.ok_or_else(no_such_dead_letter)?;
     let detail = json!({ "event_id": letter.event_id, "name": letter.name, "reason": letter.reason });
     let (actor, target) = (admin.actor(), audit_target(*id));
-    let entry = audit::entry(&*state.clock, &actor, "dead_letter.dismiss", target, detail);
+    let entry = state.audit_entry(&actor, "dead_letter.dismiss", target, detail);
     if !state.store.dismiss_dead_letter(*id, &entry).await? {
         return Err(no_such_dead_letter());
     }

@@ -6,7 +6,6 @@ use deskbell_http::Problem;
 use deskbell_store::model::event::OutboxEvent;
 use serde_json::json;
 
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -31,7 +30,7 @@ pub(crate) async fn handle(
         payload: letter.payload.clone(),
     };
     let detail = json!({ "event_id": event.id, "name": event.name });
-    let entry = audit::entry(&*state.clock, &admin.actor(), "dead_letter.replay", audit_target(*id), detail);
+    let entry = state.audit_entry(&admin.actor(), "dead_letter.replay", audit_target(*id), detail);
     if !state.store.replay_dead_letter(&letter, &event, &entry).await? {
         return Err(Problem::conflict("already_replayed", "this event has already been retried"));
     }

@@ -47,7 +47,7 @@ pub(crate) async fn handle(
             recipient.quiet_hours.clone_from(quiet_hours);
         }
         let detail = audit::diff(&before, &audit::recipient_detail(recipient));
-        audit::entry(&*state.clock, &user.actor(), "recipient.update", format!("recipient:{id}"), detail)
+        state.audit_entry(&user.actor(), "recipient.update", format!("recipient:{id}"), detail)
     };
     state.store.edit_recipient(id, &edit, state.now()).await?;
     Ok(Json(PushSettings::read(&state, &user).await?))

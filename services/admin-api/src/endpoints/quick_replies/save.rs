@@ -5,7 +5,6 @@ use deskbell_store::model::settings_and_audit::VersionedReplies;
 use serde_json::json;
 
 use super::body::RepliesBody;
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -23,8 +22,7 @@ pub(crate) async fn handle(
     let version = body.version;
     let replies = QuickReplies::try_from(body)?;
     let titles: Vec<&str> = replies.as_slice().iter().map(|reply| reply.title.as_str()).collect();
-    let entry = audit::entry(
-        &*state.clock,
+    let entry = state.audit_entry(
         &admin.actor(),
         "quick_replies.update",
         "settings:quick_replies",

@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::audit;
 use crate::background::shift_notifications;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
@@ -68,8 +67,7 @@ pub(crate) async fn handle(
     };
     let before = store.recipients().await?;
     let view = TimeOffView::new(body.check(&before, from, now)?, &absence, &before);
-    let entry = audit::entry(
-        &*state.clock,
+    let entry = state.audit_entry(
         &user.actor(),
         "absence.add",
         format!("recipient:{}", body.recipient_id),

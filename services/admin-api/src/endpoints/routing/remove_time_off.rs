@@ -4,7 +4,6 @@ use deskbell_domain::TimeOffId;
 use deskbell_http::Problem;
 use deskbell_live::hint;
 
-use crate::audit;
 use crate::background::shift_notifications;
 use crate::principal::CurrentUser;
 use crate::state::AppState;
@@ -27,13 +26,8 @@ pub(crate) async fn handle(
     });
     if let Some((recipient, time_off)) = found {
         let detail = TimeOffView::new(recipient, time_off, &recipients).audit_detail();
-        let entry = audit::entry(
-            &*state.clock,
-            &user.actor(),
-            "absence.remove",
-            format!("recipient:{}", recipient.id),
-            detail,
-        );
+        let entry =
+            state.audit_entry(&user.actor(), "absence.remove", format!("recipient:{}", recipient.id), detail);
         state.store.remove_time_off(*id, &entry).await?;
         hint::publish_team_changed(&state.bus);
         shift_notifications::notify_time_off_change(&state, &recipients, user.id).await;

@@ -39,8 +39,7 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let account = confirm_password(&state, &user, body.current, "/current").await?;
     let hash = state.credentials.passwords.hash(body.new, "/new").await?;
-    let entry =
-        audit::entry(&*state.clock, &user.actor(), "user.password", audit::user_target(user.id), json!({}));
+    let entry = state.audit_entry(&user.actor(), "user.password", audit::user_target(user.id), json!({}));
     state.store.change_password(&account, &hash, &entry).await?;
     hint::publish_team_changed(&state.bus);
     Ok(HttpResponse::NoContent().cookie(SessionCookie::Panel.cleared(&state.site)).finish())

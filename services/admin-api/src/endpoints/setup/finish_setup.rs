@@ -85,17 +85,11 @@ pub(crate) async fn handle(
     let user = first_user(&state, body.email, body.name, body.password).await?;
 
     let actor = Actor::user(user.id, &user.email);
-    let entry = audit::entry(
-        &*state.clock,
-        &actor,
-        "user.create",
-        audit::user_target(user.id),
-        audit::user_detail(&user),
-    );
+    let entry =
+        state.audit_entry(&actor, "user.create", audit::user_target(user.id), audit::user_detail(&user));
     let renamed =
         json!({ "business_name": { "from": before.settings.business_name, "to": settings.business_name } });
-    let settings_entry =
-        audit::entry(&*state.clock, &actor, "settings.update", "settings:notifications", renamed);
+    let settings_entry = state.audit_entry(&actor, "settings.update", "settings:notifications", renamed);
     let event = outbox_events::settings_changed(&*state.clock, trace);
     let change = SettingsChange {
         settings: &settings,

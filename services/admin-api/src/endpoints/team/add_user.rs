@@ -50,7 +50,7 @@ pub(crate) async fn handle(
         disabled_at: None,
     };
     let (target, detail) = (audit::user_target(user.id), audit::user_detail(&user));
-    let entry = audit::entry(&*state.clock, &admin.actor(), "user.create", target, detail);
+    let entry = state.audit_entry(&admin.actor(), "user.create", target, detail);
     if !state.store.add_user(&user, &entry).await? {
         return Err(email_taken());
     }

@@ -63,14 +63,14 @@ pub(crate) async fn handle(
             Some(false) => user.disabled_at.or(Some(now)),
         };
         let detail = audit::diff(&before, &audit::user_detail(user));
-        audit::entry(&*state.clock, &admin.actor(), "user.update", audit::user_target(user.id), detail)
+        state.audit_entry(&admin.actor(), "user.update", audit::user_target(user.id), detail)
     };
     let stop = |recipient: &mut Recipient| {
         let before = audit::recipient_detail(recipient);
         recipient.verified_at = None;
         let detail = audit::diff(&before, &audit::recipient_detail(recipient));
         let target = format!("recipient:{}", recipient.id);
-        audit::entry(&*state.clock, &admin.actor(), "recipient.update", target, detail)
+        state.audit_entry(&admin.actor(), "recipient.update", target, detail)
     };
     let edited = if body.stop_texts.unwrap_or(body.active == Some(false)) {
         state.store.edit_user_and_recipient(*id, &edit, &stop).await

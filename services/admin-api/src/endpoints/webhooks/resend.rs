@@ -4,7 +4,6 @@ use deskbell_domain::OutboundJobId;
 use deskbell_http::Problem;
 use serde_json::json;
 
-use crate::audit;
 use crate::principal::AdminUser;
 use crate::state::AppState;
 
@@ -19,8 +18,7 @@ pub(crate) async fn handle(
     AdminUser(admin): AdminUser,
     id: Path<OutboundJobId>,
 ) -> Result<HttpResponse, Problem> {
-    let entry =
-        audit::entry(&*state.clock, &admin.actor(), "outgoing.again", format!("outgoing:{id}"), json!({}));
+    let entry = state.audit_entry(&admin.actor(), "outgoing.again", format!("outgoing:{id}"), json!({}));
     if !state.store.retry_outbound_job(*id, &entry).await? {
         return Err(Problem::not_found(
             "this delivery is more than 30 days old, or its chat or webhook was deleted",

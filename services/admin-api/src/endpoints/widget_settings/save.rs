@@ -30,7 +30,7 @@ pub(crate) async fn handle(
         check_phone(&state, requested.settings.emergency_phone.as_deref()).await?;
     }
     let detail = audit::diff(&as_json(&before), &as_json(&requested));
-    let entry = audit::entry(&*state.clock, &admin.actor(), "site.update", "settings:site", detail);
+    let entry = state.audit_entry(&admin.actor(), "site.update", "settings:site", detail);
     let event = outbox_events::settings_changed(&*state.clock, trace);
     let change = WidgetSettingsChange {
         business_name: &requested.business_name,
