@@ -66,7 +66,7 @@ pub(crate) fn sync_files(
     to: &Path,
     on_created: impl Fn(&File),
 ) -> anyhow::Result<FileCounts> {
-    let sync_files = || -> io::Result<FileCounts> {
+    let sync = || -> io::Result<FileCounts> {
         for name in list_files(to).difference(names) {
             fs::remove_file(to.join(name))?;
         }
@@ -87,7 +87,7 @@ pub(crate) fn sync_files(
         let _best_effort = folder.sync_all();
         Ok(counts)
     };
-    sync_files().with_context(|| format!("couldn't copy attachments to {}", to.display()))
+    sync().with_context(|| format!("couldn't copy attachments to {}", to.display()))
 }
 
 /// Returns false if no source folder has the file, which may have just been deleted.

@@ -46,10 +46,10 @@ impl NetworkLimiter {
 
     pub fn check_many(&self, network: NetworkKey, uses: u32) -> Result<(), Problem> {
         // All prefixes have the same quota; a narrow one pays more per use. Check the widest first, or its many
-        // subnets would exhaust the cells shared with other clients.
+        // subnets would exhaust the hash buckets shared with other clients.
         let prefixes = network.prefixes();
-        for (index, (bits, times)) in prefixes.iter().enumerate().rev() {
-            let cost = uses.saturating_mul(self.multiplier_max.div_ceil(*times));
+        for (index, (bits, multiplier)) in prefixes.iter().enumerate().rev() {
+            let cost = self.cost(uses, *multiplier);
             if let Err(rejection) = self.limiter.check_many(&(*bits, network.supernet(*bits)), cost) {
                 self.refund_prefixes(network, &prefixes[index + 1..], uses);
                 return Err(rejection);
@@ -67,12 +67,13 @@ impl NetworkLimiter {
     }
 
     fn refund_prefixes(&self, network: NetworkKey, prefixes: &[(u32, u32)], uses: u32) {
-        for (bits, times) in prefixes {
-            self.limiter.refund(
-                &(*bits, network.supernet(*bits)),
-                uses.saturating_mul(self.multiplier_max.div_ceil(*times)),
-            );
+        for (bits, multiplier) in prefixes {
+            self.limiter.refund(&(*bits, network.supernet(*bits)), self.cost(uses, *multiplier));
         }
+    }
+
+    const fn cost(&self, uses: u32, multiplier: u32) -> u32 {
+        uses.saturating_mul(self.multiplier_max.div_ceil(multiplier))
     }
 }
 

@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use crate::settings::SettingsError;
 use crate::startup_retry::StartError;
 
-/// `EX_UNAVAILABLE`: the database or the broker could not be reached.
+/// `EX_UNAVAILABLE`: the database or the broker could not be reached, or a port is in use.
 pub const UNAVAILABLE: u8 = 69;
 /// `EX_SOFTWARE`: anything unexpected.
 pub const SOFTWARE: u8 = 70;

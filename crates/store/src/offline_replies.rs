@@ -28,7 +28,7 @@ methods! {
     /// for opt-outs.
     pub read visitor_reachability(id: ConversationId) -> VisitorChannels => reachability;
     /// Replies that are hidden from this visitor don't count as seen. Returns the new position, if it advanced.
-    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => unverified_numbers;
+    pub change mark_seen_by_visitor(id: ConversationId, seq: i64, verified_after: Option<i64>) -> Option<i64> => reply_visibility;
 
     /// Failed texts to customers that have not been followed up yet.
     pub read undelivered_replies(limit: i64) -> Vec<Delivery> => undelivered;

@@ -26,7 +26,7 @@ methods! {
     ) -> () => shift_notices;
 
     /// Returns the skipped texts to send because a waiting chat's notice failed for everyone on call.
-    pub read fail_over(now: Timestamp) -> Vec<DeliveryId> => failover;
+    pub read failover_texts(now: Timestamp) -> Vec<DeliveryId> => failover;
     pub change schedule_failover(ids: &[DeliveryId], now: Timestamp) -> usize => failover;
 
     /// Unassigns the conversation and writes the event that notifies the group. Returns `None` if it's closed

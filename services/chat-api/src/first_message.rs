@@ -9,11 +9,11 @@ use deskbell_events::v1::ChatEvent;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::{StartConversation, Visitor};
 
-use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
+use crate::outbox_events::{EventContext, PREVIEW_MAX_CHARS};
 use crate::state::AppState;
 use crate::store_message::{StoredMessage, finish_write};
 use crate::urgent_chat_limits::Source;
-use crate::{chat_events, urgent_chat_limits};
+use crate::{outbox_events, urgent_chat_limits};
 
 pub(crate) struct FirstMessage {
     pub(crate) client_message_id: ClientMessageId,
@@ -50,15 +50,15 @@ async fn build_command(
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;
     let network = urgent_chat_limits::event_network_hash(source, &shares);
     let urgency = detect_urgency(body.as_str(), urgent, &settings);
-    let share = match urgency {
+    let usage = match urgency {
         Some(urgency) => state.emergency_limiter.admit(urgency, message_id, shares, now).await?,
         None => None,
     };
-    let notice = notice_for_first_message(urgency.filter(|_| share.is_some()), &settings, now);
+    let notice = notice_for_first_message(urgency.filter(|_| usage.is_some()), &settings, now);
     let chat = ChatEvent {
         network,
-        emergency_share: chat_events::encode_share(share.unwrap_or_default()),
-        ..chat_events::new_chat_event(
+        emergency_share: outbox_events::encode_quota_usage(usage.unwrap_or_default()),
+        ..outbox_events::chat_event_for_visitor(
             conversation_id,
             message_id,
             &visitor,
@@ -76,6 +76,6 @@ async fn build_command(
         now,
         unassigned_due_at: settings.new_chat_reminder_at(notice.urgency.is_some(), now),
         urgent: notice.urgency.is_some(),
-        event: chat_events::first_message_event(EventContext { clock, now, trace }, notice, chat),
+        event: outbox_events::first_message_event(EventContext { clock, now, trace }, notice, chat),
     })
 }

@@ -6,7 +6,6 @@
 mod application;
 mod background;
 mod business_hours;
-mod chat_events;
 mod customer_texts;
 mod endpoints;
 mod field_errors;
@@ -14,6 +13,7 @@ mod first_message;
 mod landing_page;
 mod live;
 mod openapi;
+mod outbox_events;
 mod problems;
 mod rate_limits;
 mod readiness;

@@ -19,8 +19,8 @@ use deskbell_store::model::conversation::Message;
 use deskbell_store::{AppendMessage, IngestError, IngestedMessage, PendingEvent};
 use tokio::time::timeout;
 
-use crate::chat_events;
-use crate::chat_events::{EventContext, PREVIEW_MAX_CHARS};
+use crate::outbox_events;
+use crate::outbox_events::{EventContext, PREVIEW_MAX_CHARS};
 use crate::problems::{STORAGE_TIMEOUT, conversation_not_found, ingest_problem, run_query, storage_timeout};
 use crate::state::AppState;
 use crate::urgent_chat_limits::Source;
@@ -149,7 +149,7 @@ async fn build_urgent_event(
         return Ok(None);
     }
     let is_closed = conversation.status == ConversationStatus::Closed;
-    let share = if is_closed || should_raise_urgent(conversation.urgent_since, context.now) {
+    let usage = if is_closed || should_raise_urgent(conversation.urgent_since, context.now) {
         let networks =
             state.emergency_limiter.shares_for(source, &state.settings.current(), context.now).await?;
         state.emergency_limiter.admit(urgency, message_id, networks, context.now).await?
@@ -158,10 +158,10 @@ async fn build_urgent_event(
         Some(UrgentQuotaUsage::Begun)
     };
     let preview_text = preview(&message.files.with_label(message.body.as_str()), PREVIEW_MAX_CHARS);
-    let chat = chat_events::chat_event(&conversation, message_id, preview_text);
-    Ok(share.map(|share| {
-        let chat = ChatEvent { emergency_share: chat_events::encode_share(share), ..chat };
-        chat_events::urgent_message_event(context, urgency, chat)
+    let chat = outbox_events::chat_event(&conversation, message_id, preview_text);
+    Ok(usage.map(|usage| {
+        let chat = ChatEvent { emergency_share: outbox_events::encode_quota_usage(usage), ..chat };
+        outbox_events::urgent_message_event(context, urgency, chat)
     }))
 }
 

@@ -72,12 +72,12 @@ impl EmergencyLimiter {
         now: Timestamp,
     ) -> Result<Option<UrgentQuotaUsage>, Problem> {
         let emergency = NewUrgentMark { message_id, shares, per_hour: self.emergencies_per_hour, now };
-        let share = run_query(self.store.record_urgent_mark(&emergency)).await?;
-        let is_admitted = urgency == Urgency::Keyword || share != UrgentQuotaUsage::UsedUp;
+        let usage = run_query(self.store.record_urgent_mark(&emergency)).await?;
+        let is_admitted = urgency == Urgency::Keyword || usage != UrgentQuotaUsage::UsedUp;
         if !is_admitted {
             tracing::info!("too many urgent messages from one network; treating message as non-urgent");
         }
-        Ok(is_admitted.then_some(share))
+        Ok(is_admitted.then_some(usage))
     }
 
     /// Returns the daily secret shared by all processes. Concurrent callers share one query.

@@ -17,7 +17,7 @@ use deskbell_store::model::event::OutboxEvent;
 use deskbell_store::{Store, StoreResult};
 use tokio::sync::mpsc;
 
-use crate::chat_events;
+use crate::outbox_events;
 use crate::settings_watch::SettingsWatch;
 
 pub(crate) const SCHEDULE: Schedule = Schedule::every(Duration::from_secs(1)).starting_now();
@@ -67,7 +67,8 @@ pub fn check_wait(
     let Some(first) = waiting.unanswered.first() else { return (None, None) };
     let Some(wait) = current_wait(waiting, first) else { return (None, None) };
     let WaitCheck { notice, next_check_at } = wait.check(settings, now);
-    let event = |notice| chat_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
+    let event =
+        |notice| outbox_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
     (notice.map(event), next_check_at)
 }
 
@@ -86,7 +87,8 @@ pub fn check_added_messages(
         is_reminder_due: *is_reminder_due,
     };
     let check = wait.check_extra_messages(added, settings, now);
-    let event = |notice| chat_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
+    let event =
+        |notice| outbox_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
     (check.notice.map(event), check)
 }
 

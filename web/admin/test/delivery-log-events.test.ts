@@ -6,7 +6,7 @@ import {
   type LogEvent,
   missedDeliveries,
   summarizeEvent,
-} from "../src/features/notifications/log/group-by-event.ts";
+} from "../src/features/notifications/log/event-summary.ts";
 import type { Delivery } from "../src/features/notifications/types.ts";
 
 const AT = "2026-11-23T14:02:00Z";

@@ -4,7 +4,7 @@ import { blockedReplies } from "../src/live/outbox.ts";
 import { reduce } from "../src/live/reducer.ts";
 import { INITIAL_STATE, isLate, type LiveEvent, type StoredReply } from "../src/live/state.ts";
 import { mergeConversations, selectMessagesToCache } from "../src/offline/cache-policy.ts";
-import { cachedList, formatCacheTime } from "../src/offline/cached-lists.ts";
+import { cachedList, formatCacheTime } from "../src/offline/lists-from-cache.ts";
 
 const NOW = 1_000_000;
 const SAM = { by: "Sam", said: "We come at 3.", upTo: 3 };

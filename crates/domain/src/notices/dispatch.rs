@@ -4,14 +4,14 @@
 //! lock.
 
 mod bundle;
+mod first_urgent_chats;
 mod recent_texts;
 mod recheck;
-mod urgent_reserve;
 
 pub use bundle::{Bundle, can_be_bundled};
+pub use first_urgent_chats::FirstUrgentChats;
 pub use recent_texts::RecentTexts;
 pub use recheck::{LatestNotices, RecheckContext, is_fresh};
-pub use urgent_reserve::FirstUrgentChats;
 
 use std::collections::HashSet;
 use std::time::Duration;
@@ -114,10 +114,10 @@ pub fn merge_due(
         delivery.next_at.is_some_and(|at| at <= request.now)
             && request.providers.contains(&&*delivery.provider)
     };
-    let (now, mut later): (Vec<_>, Vec<_>) = planned.into_iter().partition(is_due);
+    let (due_now, mut later): (Vec<_>, Vec<_>) = planned.into_iter().partition(is_due);
     let stored_count = due.len();
     let mut candidates: Vec<(bool, Delivery)> = due.drain(..).map(|delivery| (false, delivery)).collect();
-    candidates.extend(now.into_iter().map(|delivery| (true, delivery)));
+    candidates.extend(due_now.into_iter().map(|delivery| (true, delivery)));
     if candidates.len() > stored_count {
         candidates.sort_by_key(|(_, delivery)| (delivery.priority(), delivery.next_at));
     }
@@ -136,7 +136,7 @@ pub struct Dispatch<'a> {
     request: &'a ClaimRequest<'a>,
     business: &'a BusinessSnapshot,
     /// Candidates that are not stored yet.
-    new: &'a HashSet<DeliveryId>,
+    unsaved: &'a HashSet<DeliveryId>,
     pub budget: SenderBudget,
     pub granted: Vec<(Bundle, NewAttempt)>,
     pub unsent: Vec<(Delivery, UnsentOutcome)>,
@@ -151,12 +151,12 @@ impl<'a> Dispatch<'a> {
         request: &'a ClaimRequest<'a>,
         business: &'a BusinessSnapshot,
         budget: SenderBudget,
-        new: &'a HashSet<DeliveryId>,
+        unsaved: &'a HashSet<DeliveryId>,
     ) -> Self {
         Self {
             request,
             business,
-            new,
+            unsaved,
             budget,
             granted: Vec::new(),
             unsent: Vec::new(),
@@ -170,15 +170,15 @@ impl<'a> Dispatch<'a> {
     pub fn dispatch_to_staff(
         &mut self,
         due: Vec<Delivery>,
-        conversations: &RecheckContext,
+        context: &RecheckContext,
         mut recent: RecentTexts,
     ) {
         let mut texts = Vec::new();
-        let mut calls = conversations.calls.clone();
+        let mut calls = context.calls.clone();
         for mut delivery in due {
-            conversations.first_urgent.restore_quota(&mut delivery);
-            let blocker = self.blocker(&mut delivery, conversations, &recent);
-            match blocker.or_else(|| self.call_blocker(&delivery, &conversations.first_urgent, &mut calls)) {
+            context.first_urgent.restore_quota(&mut delivery);
+            let blocker = self.blocker(&mut delivery, context, &recent);
+            match blocker.or_else(|| self.call_blocker(&delivery, &context.first_urgent, &mut calls)) {
                 Some((transition, outcome)) => self.record_unsent(delivery, &transition, outcome),
                 None => Bundle::add(&mut texts, delivery),
             }
@@ -252,14 +252,14 @@ impl<'a> Dispatch<'a> {
     fn blocker(
         &self,
         delivery: &mut Delivery,
-        conversations: &RecheckContext,
+        context: &RecheckContext,
         recent: &RecentTexts,
     ) -> Option<(Transition, UnsentOutcome)> {
         let now = self.request.now;
         if let Some(end) = fail_if_expired(&delivery.progress(), self.request.policy, now) {
             return Some((end, UnsentOutcome::Dropped));
         }
-        let wait = match conversations.recheck(delivery, self.business, now) {
+        let wait = match context.recheck(delivery, self.business, now) {
             Err(reason) => {
                 return Some((cancel_obsolete(&delivery.progress(), reason), UnsentOutcome::Canceled));
             }
@@ -339,7 +339,7 @@ impl<'a> Dispatch<'a> {
     /// New notices, and those in a bundle being resent, must be saved so a later claim can find them.
     fn leave_for_next_claim(&mut self, text: Bundle, until: Timestamp) {
         for mut delivery in text.into_deliveries() {
-            if delivery.next_at.is_none() || self.new.contains(&delivery.id) {
+            if delivery.next_at.is_none() || self.unsaved.contains(&delivery.id) {
                 delivery.next_at.get_or_insert(until);
                 self.unsent.push((delivery, UnsentOutcome::StillDue));
             }

@@ -7,7 +7,7 @@
 //! | Additional messages during a wait | the business's | notices to someone active in that chat |
 //! | Reminders | the business's, plus closed hours | nothing |
 //!
-//! Texts to customers have separate quiet hours; see `offline_replies`.
+//! Texts to customers wait overnight instead; see `offline_replies/timing.rs`.
 
 use super::kind::{NoticeKind, NoticeType};
 use super::template_facts::NoticeFacts;

@@ -20,7 +20,7 @@ struct Track {
 
 /// Returns the file and its duration in milliseconds.
 pub(super) fn write(config: &[u8], packets: &[Packet]) -> Option<(Vec<u8>, u32)> {
-    // Five bits for the profile, four for the rate, four for the channels.
+    // Five bits for the profile, four for the rate, four for the channels. The last three are cleared.
     let config = u16::from_be_bytes(*config.first_chunk()?) & !7;
     let (rate, channels) = (*RATES.get(usize::from(config >> 7 & 15))?, u32::from(config >> 3 & 15));
     if config >> 11 != LOW_COMPLEXITY || !(1..=2).contains(&channels) {

@@ -46,6 +46,7 @@ mod heartbeat;
 mod inbound_sms;
 mod ingest;
 mod network_quotas;
+mod offline_replies;
 mod open_database;
 mod outage;
 mod outbox;

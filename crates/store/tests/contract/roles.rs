@@ -11,8 +11,6 @@ use crate::delivery_transitions::accepted;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, recipient};
 use crate::test_database::Db;
 
-mod offline_replies;
-
 async fn database() -> Db {
     let db = Db::postgres().await;
     apply_roles(&db.url());
@@ -211,7 +209,7 @@ async fn admin_api_cannot_read_visitor_tokens_or_send_texts() {
     assert_denied(&database().await, "admin_api", &statements).await;
 }
 
-fn store_as(role: &str, db: &Db) -> Store {
+pub fn store_as(role: &str, db: &Db) -> Store {
     Store::open(&StoreOptions::new(url_as(role, &db.url()))).unwrap()
 }
 

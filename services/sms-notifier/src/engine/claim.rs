@@ -77,7 +77,7 @@ impl Engine {
     /// count.
     pub async fn reschedule(&self) -> Result<usize, StepError> {
         let now = self.clock().now();
-        let (postponed, next) = (self.store.reschedule(now).await?, self.store.fail_over(now).await?);
+        let (postponed, next) = (self.store.reschedule(now).await?, self.store.failover_texts(now).await?);
         Ok(postponed + if next.is_empty() { 0 } else { self.store.schedule_failover(&next, now).await? })
     }
 

@@ -1,5 +1,5 @@
 /**
- * Holds unsent data in localStorage. Each entry has its own key, so tabs don't overwrite each other. Errors from full
+ * A typed map kept in localStorage. Each entry has its own key, so tabs don't overwrite each other. Errors from full
  * or blocked storage are ignored.
  */
 export class LocalStore<T> {

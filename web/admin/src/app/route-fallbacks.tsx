@@ -42,11 +42,7 @@ const RELOADED_AT_KEY = "deskbell:reloaded-at";
 export function RouteError({ error, reset }: ErrorComponentProps) {
   if (Problem.is(error)) return <RequestError problem={error} reset={reset} />;
   if (error instanceof ChunkLoadError) return <ChunkError />;
-  return (
-    <ErrorMessage title="Something went wrong" text="Reload the page. Your chat drafts are saved.">
-      <Button onClick={() => location.reload()}>Reload</Button>
-    </ErrorMessage>
-  );
+  return <ReloadPrompt title="Something went wrong" />;
 }
 
 /** Shows a failed request, and retries automatically if the error is transient. */
@@ -84,8 +80,12 @@ function ChunkError() {
     return () => clearInterval(timer);
   }, []);
   if (networkError) return <ErrorMessage title={errorTitle(networkError)} text={networkError.message} />;
+  return <ReloadPrompt title="Couldn't load this page" />;
+}
+
+function ReloadPrompt({ title }: { title: string }) {
   return (
-    <ErrorMessage title="Couldn't load this page" text="Reload the page. Your chat drafts are saved.">
+    <ErrorMessage title={title} text="Reload the page. Your chat drafts are saved.">
       <Button onClick={() => location.reload()}>Reload</Button>
     </ErrorMessage>
   );

@@ -7,8 +7,8 @@ import type { Filter } from "../conversations/filter-and-sort.ts";
 import type { LiveEngine } from "../live/engine.ts";
 import { setCountry } from "../ui/locale.ts";
 import { currentCache, loadCache } from "./cache.ts";
-import { cachedList, formatCacheTime } from "./cached-lists.ts";
 import { connectivity } from "./connectivity.ts";
+import { cachedList, formatCacheTime } from "./lists-from-cache.ts";
 
 /** Runs before the first render. Uses the cached user if the server is slow to respond. */
 export async function restoreOfflineSession(): Promise<void> {

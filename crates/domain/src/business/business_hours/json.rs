@@ -47,7 +47,7 @@ pub(crate) struct BusinessHoursJson {
     holidays: Vec<String>,
 }
 
-/// Quiet hours, as time ranges in local time. Only urgent notifications are sent during these hours.
+/// Quiet hours, as time ranges in local time. Routine notifications wait until they end.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = QuietHours))]

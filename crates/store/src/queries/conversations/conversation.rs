@@ -7,7 +7,7 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::{customer_links, reachability, unverified_numbers};
+use super::offline_replies::{customer_links, reachability, reply_visibility};
 use super::{Conn, blocking, files, lifecycle};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
 use crate::schema::{conversations, messages};
@@ -188,7 +188,7 @@ impl From<diesel::result::Error> for ReplyAbort {
 
 async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     let rows = reachability::rows(conn, vec![reply.conversation_id]).await?;
-    let is_text_only = !unverified_numbers::text_only_chats(conn, &rows).await?.is_empty();
+    let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     diesel::insert_into(messages::table)
         .values((
             messages::conversation_id.eq(reply.conversation_id),

@@ -52,8 +52,8 @@ pub(crate) async fn record_urgent_mark(
         let limit =
             i64::from(limit.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
         let raised = [latest(conn, &networks, limit).await?, latest(conn, &reserves, limit).await?].concat();
-        let share = UrgentQuotaUsage::from_history(&raised, shares, *per_hour, *now);
-        let counted = match share {
+        let usage = UrgentQuotaUsage::from_history(&raised, shares, *per_hour, *now);
+        let counted = match usage {
             UrgentQuotaUsage::Untouched => [networks, reserves].concat(),
             UrgentQuotaUsage::Begun => networks,
             UrgentQuotaUsage::UsedUp => Vec::new(),
@@ -68,7 +68,7 @@ pub(crate) async fn record_urgent_mark(
                 .execute(conn)
                 .await?;
         }
-        Ok(share)
+        Ok(usage)
     })
     .await
 }

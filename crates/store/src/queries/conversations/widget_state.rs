@@ -10,7 +10,7 @@ use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
-use super::offline_replies::{customer_links, unverified_numbers};
+use super::offline_replies::{customer_links, reply_visibility};
 use crate::model::widget_state::{FirstReply, LiveView};
 use crate::schema::{conversation_extras, conversations, settings, users};
 use crate::sql::SqlJson;
@@ -90,7 +90,7 @@ pub(crate) async fn live_view(
     let is_original_token =
         <[u8; 32]>::try_from(hash.as_slice()).is_ok_and(|hash| TokenHash::from_bytes(hash).matches(&token));
     let proven_after =
-        if is_original_token { None } else { unverified_numbers::verified_after(conn, id, token).await? };
+        if is_original_token { None } else { reply_visibility::verified_after(conn, id, token).await? };
     Ok((is_original_token || customer_links::grants_access(conn, id, token).await?).then(|| LiveView {
         is_opened_by_link: !is_original_token,
         proven_after,

@@ -13,7 +13,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::planning_context;
-use super::{Conn, events, send_checks, suppressions, unverified_numbers};
+use super::{Conn, events, reply_visibility, send_checks, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{
@@ -146,7 +146,7 @@ pub(crate) async fn customer_reachability(
     let texts: Vec<Delivery> =
         deliveries::table.filter(deliveries::id.eq_any(ids)).select(delivery_columns()).load(conn).await?;
 
-    let text_only = unverified_numbers::text_only_chats(conn, &rows).await?;
+    let text_only = reply_visibility::text_only_chats(conn, &rows).await?;
     let reach = chats.iter().map(|chat| {
         let (phone, email, is_text_only) =
             (chat.phone.as_deref(), chat.email.as_deref(), text_only.contains(&chat.id));
@@ -182,7 +182,7 @@ pub(crate) async fn visitor_reachability(
         && row.confirmed_at.is_none()
         && row.unreached_reason == Some(DeliveryReason::BadNumber);
     let text = is_opted_out(&row.phone) || is_landline;
-    let is_text_only = !unverified_numbers::text_only_chats(conn, &rows).await?.is_empty();
+    let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     let email = is_opted_out(&row.email) || is_text_only;
     let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
     Ok(VisitorChannels { ruled_out, is_text_only })

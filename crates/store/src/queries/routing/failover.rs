@@ -34,7 +34,7 @@ const UNAVAILABLE_REASONS: [&str; 5] = [
     DeliveryReason::TypeOff.as_str(),
 ];
 
-pub(crate) async fn fail_over(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
+pub(crate) async fn failover_texts(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<DeliveryId>> {
     let settings = settings::settings(conn).await?.settings;
     if settings.routing.groups.is_empty() {
         return Ok(Vec::new());

@@ -63,11 +63,11 @@ struct AppearanceBody {
     #[schema(example = json!(["/checkout"]))]
     hidden_on: Vec<String>,
     /// Whether customers can send photos, PDFs, and voice messages. Defaults to `true`.
-    #[serde(default = "allowed")]
+    #[serde(default = "default_files_allowed")]
     files_allowed: bool,
 }
 
-const fn allowed() -> bool {
+const fn default_files_allowed() -> bool {
     true
 }
 

@@ -12,7 +12,7 @@ import { usePhoneFormatter } from "../use-phone-formatter.ts";
 import { DeliveryDetails } from "./delivery-details.tsx";
 import { DismissWarningButton } from "./dismiss-warning-button.tsx";
 import styles from "./event-row.module.css";
-import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./group-by-event.ts";
+import { eventTitle, type LogEvent, missedDeliveries, summarizeEvent } from "./event-summary.ts";
 
 export function EventRow({ event }: { event: LogEvent }) {
   const [open, setOpen] = useState(false);

@@ -5,7 +5,7 @@ import { useNow } from "../../../time/use-now.ts";
 import { deliveriesQuery } from "../queries.ts";
 import type { NotificationsSearch } from "../search-params.ts";
 import { resolveDateRange } from "./date-ranges.ts";
-import { groupByEvent, missedDeliveries } from "./group-by-event.ts";
+import { groupByEvent, missedDeliveries } from "./event-summary.ts";
 
 const INITIAL_ROWS = 6;
 const ROWS_PER_LOAD = 20;

@@ -13,7 +13,7 @@ import { formatQuietHours } from "../settings/quiet-schedule.ts";
 import { formatDuration } from "../strings.ts";
 import type { Recipient } from "../types.ts";
 import { usePhoneFormatter } from "../use-phone-formatter.ts";
-import { describeEmailStatus } from "./email-status.ts";
+import { describeEmailStatus } from "./email-policy.ts";
 import { formatNoticeTypes } from "./format-notice-types.ts";
 import styles from "./recipient-row.module.css";
 import { RecipientWarning, warningBadge } from "./recipient-warning.tsx";

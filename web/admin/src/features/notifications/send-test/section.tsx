@@ -6,7 +6,7 @@ import { Notice } from "../../../ui/notice.tsx";
 import { scrollBehavior } from "../../../ui/reduced-motion.ts";
 import { Section } from "../../../ui/section.tsx";
 import { sendersQuery } from "../queries.ts";
-import { receivesEmail } from "../recipients/email-status.ts";
+import { receivesEmail } from "../recipients/email-policy.ts";
 import type { Recipient } from "../types.ts";
 import styles from "./progress.module.css";
 import { TestProgress } from "./progress.tsx";

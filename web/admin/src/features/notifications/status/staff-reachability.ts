@@ -1,7 +1,7 @@
 /** Determines from the settings and recipients whether anyone would be notified. */
 
 import { receivesTexts } from "../channel.ts";
-import { receivesEmail } from "../recipients/email-status.ts";
+import { receivesEmail } from "../recipients/email-policy.ts";
 import { pluralize } from "../strings.ts";
 import type { NoticeType, Recipient, Senders, Settings } from "../types.ts";
 

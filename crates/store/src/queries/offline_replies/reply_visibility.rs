@@ -1,4 +1,4 @@
-//! Hides replies to a phone's texts from a visitor who entered its number but hasn't verified it.
+//! A visitor who only typed a phone number can't see the replies to that number's texts.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::{Author, TextPrivacy};
@@ -35,13 +35,13 @@ pub(crate) async fn text_only_chats(
     if last_texts.is_empty() {
         return Ok(chats);
     }
-    let silenced =
+    let opted_out =
         suppressions::find_suppressed(conn, rows.iter().filter_map(|row| row.phone.clone()).collect())
             .await?;
     for (id, seq) in last_texts {
         let row = rows.iter().find(|row| row.conversation_id == id && seq > Some(row.phone_since_seq));
         let Some((row, seq)) = row.zip(seq) else { continue };
-        let is_opted_out = silenced.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
+        let is_opted_out = opted_out.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
         let has_visitor_returned = is_opted_out && has_visitor_returned(conn, id, seq).await?;
         chats.extend(SharedThread { is_opted_out, has_visitor_returned }.is_text_only().then_some(id));
     }
@@ -78,6 +78,7 @@ pub(crate) async fn verified_after(
         .optional()
 }
 
+/// Marks replies as seen, but only up to the last one that this visitor may read.
 pub(crate) async fn mark_seen_by_visitor(
     conn: &mut Conn,
     id: ConversationId,

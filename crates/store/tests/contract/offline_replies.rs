@@ -19,11 +19,12 @@ use deskbell_store::model::offline_reply::{
 };
 use deskbell_store::model::sms_reply::InboundSms;
 use deskbell_store::{ClaimedAttempt, StartConversation, Store};
+use deskbell_testkit::postgres_roles::{ROLES, apply_roles};
 
-use super::{ROLES, apply_roles, store_as};
 use crate::delivery_claims::{ClaimOptions, SENDER, link_hash};
 use crate::delivery_transitions::rejected;
 use crate::fixtures::{NEW_CHAT, create_chat, plan_notices, random_hash, recipient, reply};
+use crate::roles::store_as;
 use crate::test_database::Db;
 
 on_both_databases![

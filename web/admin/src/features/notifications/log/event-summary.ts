@@ -52,12 +52,10 @@ const countsAsNotified = (delivery: Delivery) =>
 
 /** Ignores an undelivered push notification if the recipient also has a text or email. */
 function relevantDeliveries(event: LogEvent): Delivery[] {
-  const hasOtherChannel = ({ recipient }: Delivery) =>
-    event.some(
-      (delivery) => !isPush(delivery) && !isCall(delivery) && delivery.recipient?.id === recipient?.id,
-    );
+  const hasTextOrEmail = (push: Delivery) =>
+    event.some((delivery) => !isPush(delivery) && !isCall(delivery) && isSameRecipient(delivery, push));
   return event.filter(
-    (delivery) => !isPush(delivery) || countsAsNotified(delivery) || !hasOtherChannel(delivery),
+    (delivery) => !isPush(delivery) || countsAsNotified(delivery) || !hasTextOrEmail(delivery),
   );
 }
 

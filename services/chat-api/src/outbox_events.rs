@@ -106,7 +106,7 @@ pub(crate) fn wait_event(
             let is_only_marked = first.seq.unsigned_abs() == FIRST_SEQ
                 && !bodies.iter().any(|body| urgent_keywords.matches(body).is_some());
             let reason = if is_only_marked { UrgentReason::Visitor } else { UrgentReason::Unspecified };
-            let emergency_share = encode_share(UrgentQuotaUsage::Begun);
+            let emergency_share = encode_quota_usage(UrgentQuotaUsage::Begun);
             let urgent_seconds =
                 conversation.urgent_since.map_or(0, |since| now.since(since).as_secs().max(1));
             let urgent_seconds = urgent_seconds.min(chat.waiting_seconds);
@@ -149,7 +149,7 @@ fn combined_preview(bodies: &[&str]) -> String {
     first + &tail
 }
 
-pub(crate) fn new_chat_event(
+pub(crate) fn chat_event_for_visitor(
     id: ConversationId,
     message_id: MessageId,
     visitor: &Visitor,
@@ -187,8 +187,8 @@ pub(crate) fn chat_event(conversation: &Conversation, message_id: MessageId, pre
     }
 }
 
-pub(crate) fn encode_share(share: UrgentQuotaUsage) -> i32 {
-    let encoded = match share {
+pub(crate) fn encode_quota_usage(usage: UrgentQuotaUsage) -> i32 {
+    let encoded = match usage {
         UrgentQuotaUsage::Untouched => v1::EmergencyShare::Unspecified,
         UrgentQuotaUsage::Begun => v1::EmergencyShare::Begun,
         UrgentQuotaUsage::UsedUp => v1::EmergencyShare::UsedUp,

@@ -1,4 +1,5 @@
-//! Lets an escalation use the reserve that its chat was entitled to. Reminders don't know the customer's network.
+//! Reminders don't carry the customer's network, so this looks up whether their chat qualified for the urgent
+//! reserve.
 
 use std::collections::HashSet;
 
