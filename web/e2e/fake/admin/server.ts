@@ -1,4 +1,4 @@
-/** Fake admin-api on a free port. Serves the built admin panel with the real CSP, and simulates delays and outages. */
+/** Fake admin-api on a free port. Serves the built admin panel with a copy of its CSP, and simulates outages. */
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -50,7 +50,7 @@ function readAdminOnlyRoutes(): { method: string; path: RegExp }[] {
   };
   return Object.entries(paths).flatMap(([path, operations]) =>
     Object.entries(operations)
-      .filter(([, { description }]) => description?.endsWith("For admins."))
+      .filter(([, { description }]) => description?.includes("For admins."))
       .map(([method]) => ({
         method: method.toUpperCase(),
         path: new RegExp(`^${path.replace(/\{\w+\}/g, "[^/]+")}$`),
