@@ -3,12 +3,9 @@
 use std::time::Duration;
 
 use crate::conversations::sms_replies::quote_excerpt;
-use crate::delivery::DeliveryReason;
 use crate::notices::kind::NoticeKind;
-use crate::notices::recipients::{ChatChanges, recheck};
 use crate::notices::template_facts::NoticeFacts;
 use crate::settings::NotificationSettings;
-use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
 
 /// Time to open the chat before being texted. An open admin panel doesn't prove that anyone is watching it.
@@ -30,17 +27,8 @@ impl AssignmentNotice<'_> {
         }
     }
 
-    /// When the text is due, or why this recipient gets none.
-    pub fn due_at(
-        self,
-        to: &Recipient,
-        is_online: bool,
-        settings: &NotificationSettings,
-        now: Timestamp,
-    ) -> Result<Timestamp, DeliveryReason> {
-        let at = if is_online { now.plus(ONLINE_GRACE_PERIOD) } else { now };
-        let notice = (self.kind(), &NoticeFacts::default());
-        recheck(notice, settings, (Some(to), &[]), ChatChanges::default(), at).map(|(_, due_at)| due_at)
+    pub fn not_before(is_online: bool, now: Timestamp) -> Timestamp {
+        if is_online { now.plus(ONLINE_GRACE_PERIOD) } else { now }
     }
 
     /// The customer's first message provides the topic and replaces a missing name.

@@ -5,10 +5,10 @@ mod system_notices;
 use std::time::Duration;
 
 use super::channel_plan::plan_all_channels;
-use super::recipients::{Disposition, Notice, RecipientPlan, plan};
+use super::recipients::{ChatChanges, Disposition, Notice, RecipientPlan, plan, recheck};
 use crate::conversations::Via;
 use crate::delivery::{CALL, DRY_RUN, Delivery, DeliveryReason, EMAIL, NewDelivery};
-use crate::ids::{ConversationId, EventId};
+use crate::ids::{ConversationId, EventId, RecipientId};
 use crate::notices::bundling::BATCH_DELAY;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::NoticeFacts;
@@ -70,17 +70,22 @@ impl Planner<'_> {
         deliveries
     }
 
-    /// Plans a notice about a chat, bypassing routing. `due_at` gives each recipient's send time or the reason
-    /// to log for skipping them, or `None` to leave them out.
+    /// Plans a notice about a chat for one recipient, bypassing routing. Opt-outs, verification, and quiet hours
+    /// still apply.
     pub fn direct(
         &self,
-        event_id: EventId,
-        chat: ConversationId,
-        (kind, facts): (NoticeKind, &NoticeFacts),
-        due_at: impl Fn(&Recipient) -> Option<Result<Timestamp, DeliveryReason>>,
+        ids: (EventId, ConversationId),
+        notice: (NoticeKind, &NoticeFacts),
+        recipient: RecipientId,
+        not_before: Timestamp,
     ) -> Vec<NewDelivery> {
-        let text = |to: &Recipient| Some(self.text_to(to, (event_id, chat), (kind, facts), due_at(to)?));
-        plan_all_channels(self.recipients, self.has_email, &|people| people.iter().filter_map(text).collect())
+        let text = |to: &Recipient| {
+            let checked = recheck(notice, self.settings, (Some(to), &[]), ChatChanges::default(), not_before);
+            self.text_to(to, ids, notice, checked.map(|(_, due_at)| due_at))
+        };
+        plan_all_channels(self.recipients, self.has_email, &|people| {
+            people.iter().filter(|to| to.id == recipient).map(text).collect()
+        })
     }
 
     /// Notifies staff that a reply didn't reach the customer.

@@ -73,8 +73,8 @@ pub(super) async fn notify(
     let preview = &first.map(|first| first.body_with_file_labels()).unwrap_or_default();
     let now = clock.now();
     let facts = occasion.facts(chat.name.as_deref(), preview, &setup.settings);
-    let planned = setup.planner(clock).direct(event_id, chat.id, (occasion.kind(), &facts), |to| {
-        (to.id == person.id).then(|| occasion.due_at(to, is_online, &setup.settings, now))
-    });
+    let not_before = AssignmentNotice::not_before(is_online, now);
+    let planned =
+        setup.planner(clock).direct((event_id, chat.id), (occasion.kind(), &facts), person.id, not_before);
     enqueue(conn, planned, now).await
 }
