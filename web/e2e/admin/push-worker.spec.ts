@@ -89,7 +89,7 @@ test("tap opens the chat without a reload, Reply focuses the field, and drafts s
   db,
 }) => {
   const [ada, ben] = [db.startChat("Ada", "My sink leaks").id, db.startChat("Ben", "Hello").id];
-  const loaded = page.waitForResponse(/\/notify-.*js/);
+  const loaded = page.waitForResponse(/\/local-notification-.*js/);
   await page.goto(`${server.url}/inbox/${ben}`);
   await replyBox(page).fill("Half a thou");
   await loaded;
