@@ -44,6 +44,12 @@ async function queueRepliesAndClose(page: Page, server: FakeAdmin) {
   server.requests.length = 0;
   const [worker] = page.context().serviceWorkers();
   if (!worker) throw new Error("no service worker is running");
+  // The worker leaves sending to a visible page, and learns only later that this one is gone.
+  const countPages = async () => {
+    const { clients } = self as unknown as { clients: { matchAll(options: object): Promise<unknown[]> } };
+    return (await clients.matchAll({ type: "window", includeUncontrolled: true })).length;
+  };
+  await expect.poll(() => worker.evaluate(countPages)).toBe(0);
   return {
     id,
     worker,
@@ -103,18 +109,18 @@ test("replies aren't sent under another user's session", async ({ page, server, 
 
 test("worker waits for the next sync while a page holds the send lock", async ({ page, server, db }) => {
   const { id, sync, worker } = await queueRepliesAndClose(page, server);
-  await worker.evaluate(() => {
+  await worker.evaluate(async () => {
     const request = navigator.locks.request.bind(navigator.locks) as (...args: unknown[]) => Promise<void>;
     // Hold the lock until the worker's attempt ends.
-    void request(
-      "deskbell:send",
-      { mode: "shared" },
-      () =>
-        new Promise((release) => {
-          const watched = (...args: unknown[]) => request(...args).finally(() => release(undefined));
-          Object.assign(navigator.locks, { request: watched });
-        }),
-    );
+    const attempted = new Promise<void>((release) => {
+      Object.assign(navigator.locks, { request: (...args: unknown[]) => request(...args).finally(release) });
+    });
+    await new Promise<void>((granted) => {
+      void request("deskbell:send", { mode: "shared" }, () => {
+        granted();
+        return attempted;
+      });
+    });
   });
   await sync();
   await expect.poll(() => worker.evaluate(async () => (await navigator.locks.query()).held)).toEqual([]);
