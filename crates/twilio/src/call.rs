@@ -21,6 +21,10 @@ pub enum CallStatus {
 }
 
 impl CallStatus {
+    pub const fn has_ended(&self) -> bool {
+        matches!(self, Self::Completed | Self::Busy | Self::NoAnswer | Self::Failed | Self::Canceled)
+    }
+
     pub fn as_str(&self) -> &str {
         match self {
             Self::Queued => "queued",

@@ -1,4 +1,4 @@
-//! Parses Twilio's webhooks: status callbacks, keys pressed in calls, and inbound SMS.
+//! Parses Twilio's webhooks: status callbacks, keys pressed in calls, incoming calls, and inbound SMS.
 //!
 //! The caller must first check the [signature](crate::signature) over the same parameters. Unknown fields are
 //! ignored, because Twilio adds fields without notice.
@@ -86,6 +86,50 @@ impl CallCallback {
             status: required("CallStatus")?.into(),
             digits: fields.owned("Digits"),
         })
+    }
+}
+
+/// Any webhook about a call to one of our numbers.
+#[derive(Clone, PartialEq, Eq)]
+pub struct IncomingCall {
+    pub call_sid: String,
+    pub status: CallStatus,
+    /// E.164, or text such as `anonymous`. May be empty.
+    pub from: String,
+    /// Our number.
+    pub to: String,
+    /// The number that forwarded the call, if its carrier says so.
+    pub forwarded_from: Option<String>,
+    pub digits: Option<String>,
+    pub speech: Option<String>,
+    /// In a request to a `<Dial>` action URL: whether the two phones were connected.
+    pub was_bridged: bool,
+}
+
+impl IncomingCall {
+    /// Fails if the call's id, status, or recipient is missing.
+    pub fn parse(params: &[(String, String)]) -> Result<Self, CallbackError> {
+        let CallCallback { call_sid, status, digits } = CallCallback::parse(params)?;
+        let fields = Fields::new(params);
+        Ok(Self {
+            call_sid,
+            status,
+            from: fields.owned("From").unwrap_or_default(),
+            to: fields.owned("To").ok_or(CallbackError { field: "To" })?,
+            forwarded_from: fields.owned("ForwardedFrom"),
+            digits,
+            speech: fields.owned("SpeechResult"),
+            was_bridged: fields.get("DialBridged").is_some_and(|text| text.eq_ignore_ascii_case("true")),
+        })
+    }
+}
+
+impl fmt::Debug for IncomingCall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("IncomingCall")
+            .field("call_sid", &self.call_sid)
+            .field("status", &self.status)
+            .finish_non_exhaustive()
     }
 }
 

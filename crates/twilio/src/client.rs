@@ -3,6 +3,8 @@
 mod calls;
 mod credentials;
 mod media;
+mod messaging;
+mod numbers;
 mod outcome;
 mod read_response;
 mod request;
@@ -11,6 +13,7 @@ mod transport;
 pub use calls::NewCall;
 pub use credentials::{Auth, Credentials};
 pub use media::Media;
+pub use messaging::{MessagingService, Page};
 pub use outcome::{ReadError, SendError};
 pub use request::{ListFilter, NewMessage, Sender};
 pub use transport::{BuildError, http_client};
@@ -19,7 +22,6 @@ use secrecy::ExposeSecret as _;
 use url::Url;
 
 use crate::message::{Account, Message};
-use crate::number::IncomingNumber;
 
 #[derive(Clone, Debug)]
 pub struct ClientSettings {
@@ -71,26 +73,22 @@ impl Client {
 
     /// Returns [`ReadError::Api`] with status 404 for an unknown SID.
     pub async fn fetch_message(&self, sid: &str) -> Result<Message, ReadError> {
-        let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
-        self.read(self.account_url(&format!("/Messages/{segment}.json"))).await
+        self.read(self.account_url(&format!("/Messages/{}.json", path_segment(sid)))).await
     }
 
-    /// Checks the credentials without sending a message. Returns [`ReadError::Api`] with status 401 if
-    /// they're invalid.
+    /// Requires the auth token or a Main API key. Standard and Restricted keys are refused.
     pub async fn fetch_account(&self) -> Result<Account, ReadError> {
         self.read(self.account_url(".json")).await
     }
 
-    /// Looks up an E.164 number; `None` if the account does not have it.
-    pub async fn find_number(&self, number: &str) -> Result<Option<IncomingNumber>, ReadError> {
-        let mut url = self.account_url("/IncomingPhoneNumbers.json");
-        url.query_pairs_mut().append_pair("PhoneNumber", number);
-        let numbers: read_response::NumberPage = self.read(url).await?;
-        Ok(numbers.incoming_phone_numbers.into_iter().next())
-    }
-
     async fn read<T: serde::de::DeserializeOwned>(&self, url: Url) -> Result<T, ReadError> {
         read_response::parse_read_response(self.authorized(self.http.get(url)).send().await).await
+    }
+
+    /// Only for idempotent updates, which are as safe to retry as reads.
+    async fn update(&self, url: Url, form: &[(&str, &str)]) -> Result<(), ReadError> {
+        let sent = self.authorized(self.http.post(url).form(form)).send().await;
+        read_response::parse_read_response::<serde::de::IgnoredAny>(sent).await.map(drop)
     }
 
     fn authorized(&self, request: reqwest::RequestBuilder) -> reqwest::RequestBuilder {
@@ -101,11 +99,14 @@ impl Client {
     fn account_url(&self, rest: &str) -> Url {
         let mut url = self.settings.base_url.clone();
         let prefix = url.path().trim_end_matches('/');
-        let account: String =
-            form_urlencoded::byte_serialize(self.settings.credentials.account_sid.as_bytes()).collect();
+        let account = path_segment(&self.settings.credentials.account_sid);
         let path = format!("{prefix}/2010-04-01/Accounts/{account}{rest}");
         url.set_path(&path);
         url.set_query(None);
         url
     }
+}
+
+fn path_segment(sid: &str) -> String {
+    form_urlencoded::byte_serialize(sid.as_bytes()).collect()
 }

@@ -10,18 +10,20 @@ mod client;
 mod errors;
 mod message;
 mod number;
+mod registration;
 pub mod signature;
 pub mod twiml;
 
 pub use call::{Call, CallStatus};
 pub use client::{
-    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, NewCall, NewMessage, ReadError,
-    SendError, Sender, http_client,
+    Auth, BuildError, Client, ClientSettings, Credentials, ListFilter, Media, MessagingService, NewCall,
+    NewMessage, Page, ReadError, SendError, Sender, http_client,
 };
 pub use errors::{
     ErrorClass, Explanation, Phase, UNKNOWN_CODE_REMEDY, explain, explain_in, lookup_code, resend_delay,
 };
 pub use message::{Account, Message, MessageStatus};
-pub use number::{Capabilities, IncomingNumber};
+pub use number::{Capabilities, IncomingNumber, NumberWebhook};
+pub use registration::Registration;
 /// What [`http_client`] returns.
 pub use reqwest::Client as HttpClient;

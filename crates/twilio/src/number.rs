@@ -1,13 +1,37 @@
-use serde::Deserialize;
+//! Twilio's phone number resource.
 
-/// A phone number on the account.
-#[derive(Clone, Debug, Deserialize)]
+use serde::{Deserialize, Deserializer};
+
+use crate::message::lenient;
+
+/// A phone number on the account. A setting that Twilio reports as empty is `None`.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
 pub struct IncomingNumber {
-    /// The webhook for inbound SMS; empty if there is none.
-    #[serde(default)]
-    pub sms_url: Option<String>,
-    #[serde(default)]
+    /// `PN…`.
+    pub sid: String,
     pub capabilities: Capabilities,
+    #[serde(deserialize_with = "unless_empty")]
+    pub sms_url: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub sms_method: Option<String>,
+    /// Overrides `sms_url`.
+    #[serde(deserialize_with = "unless_empty")]
+    pub sms_application_sid: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub voice_url: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub voice_method: Option<String>,
+    /// Overrides `voice_url` and `status_callback`.
+    #[serde(deserialize_with = "unless_empty")]
+    pub voice_application_sid: Option<String>,
+    /// Overrides all voice settings.
+    #[serde(deserialize_with = "unless_empty")]
+    pub trunk_sid: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub status_callback: Option<String>,
+    #[serde(deserialize_with = "unless_empty")]
+    pub status_callback_method: Option<String>,
 }
 
 /// A capability that Twilio omits is `false`.
@@ -17,4 +41,38 @@ pub struct Capabilities {
     pub sms: bool,
     #[serde(default)]
     pub voice: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NumberWebhook {
+    IncomingText,
+    IncomingCall,
+    /// Requested when an incoming call has ended.
+    CallStatus,
+}
+
+impl IncomingNumber {
+    /// The webhook's URL and HTTP method.
+    pub fn webhook(&self, webhook: NumberWebhook) -> (Option<&str>, &str) {
+        let (url, method) = match webhook {
+            NumberWebhook::IncomingText => (&self.sms_url, &self.sms_method),
+            NumberWebhook::IncomingCall => (&self.voice_url, &self.voice_method),
+            NumberWebhook::CallStatus => (&self.status_callback, &self.status_callback_method),
+        };
+        (url.as_deref(), method.as_deref().unwrap_or("POST"))
+    }
+
+    /// The SID of the TwiML App or SIP trunk that Twilio uses instead of the webhook.
+    pub fn overridden_by(&self, webhook: NumberWebhook) -> Option<&str> {
+        match webhook {
+            NumberWebhook::IncomingText => self.sms_application_sid.as_deref(),
+            NumberWebhook::IncomingCall | NumberWebhook::CallStatus => {
+                self.trunk_sid.as_deref().or(self.voice_application_sid.as_deref())
+            }
+        }
+    }
+}
+
+pub(crate) fn unless_empty<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<String>, D::Error> {
+    Ok(lenient::<D, String>(deserializer)?.filter(|text| !text.is_empty()))
 }

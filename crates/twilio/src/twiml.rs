@@ -1,8 +1,11 @@
 //! Builds TwiML for voice calls.
 
+mod incoming;
 mod voices;
 
 use url::Url;
+
+pub use self::incoming::{CONNECT, Forward, REJECT, ask_for_key, ask_for_speech, forward, say_all};
 
 /// Twilio limits the `Twiml` parameter to 4,000 characters. Counting bytes is safe however it counts
 /// characters.
@@ -34,14 +37,14 @@ pub fn announce(parts: &[Speech<'_>], action: Option<&Url>) -> String {
 
 /// Speaks `text` once in English, then hangs up.
 pub fn say(text: &str) -> String {
-    response(&say_verb(Speech { text, locale: None }, PART_CHARS_MAX))
+    say_all(&[Speech { text, locale: None }])
 }
 
 fn announcement(parts: &[Speech<'_>], action: Option<&Url>, chars_max: usize) -> String {
     let round: String = parts.iter().map(|part| say_verb(*part, chars_max)).collect();
     let rounds = format!(r#"{round}<Pause length="1"/>{round}"#);
     let Some(action) = action else { return response(&rounds) };
-    let action = escape(action.as_str()).replace('"', "&quot;");
+    let action = attribute(action.as_str());
     response(&format!(
         r#"<Gather numDigits="1" actionOnEmptyResult="false" action="{action}">{rounds}</Gather>"#
     ))
@@ -71,6 +74,10 @@ fn is_allowed_in_xml(c: char) -> bool {
 
 fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+fn attribute(text: &str) -> String {
+    escape(text).replace('"', "&quot;")
 }
 
 #[cfg(test)]

@@ -5,8 +5,8 @@ use std::fmt;
 use serde::Deserialize;
 use url::Url;
 
-use super::Client;
 use super::outcome::{self, ReadError, SendError};
+use super::{Client, path_segment};
 use crate::call::Call;
 
 /// Short enough to hang up before most voicemail picks up.
@@ -62,8 +62,7 @@ impl Client {
 
     /// Returns [`ReadError::Api`] with status 404 for an unknown SID.
     pub async fn fetch_call(&self, sid: &str) -> Result<Call, ReadError> {
-        let segment: String = form_urlencoded::byte_serialize(sid.as_bytes()).collect();
-        self.read(self.account_url(&format!("/Calls/{segment}.json"))).await
+        self.read(self.account_url(&format!("/Calls/{}.json", path_segment(sid)))).await
     }
 
     /// The first page, which has at most 50 calls.

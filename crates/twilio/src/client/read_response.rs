@@ -5,7 +5,6 @@ use url::Url;
 
 use super::outcome::{ReadError, api_error, describe_error, read_body, retry_after};
 use crate::message::Message;
-use crate::number::IncomingNumber;
 
 /// Fits a thousand messages of 1,600 characters, with room to spare.
 const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
@@ -15,11 +14,6 @@ pub(super) struct MessagePage {
     pub(super) messages: Vec<Message>,
     #[serde(default)]
     pub(super) next_page_uri: Option<String>,
-}
-
-#[derive(Deserialize)]
-pub(super) struct NumberPage {
-    pub(super) incoming_phone_numbers: Vec<IncomingNumber>,
 }
 
 pub(super) async fn parse_read_response<T: DeserializeOwned>(
