@@ -52,7 +52,7 @@ cat <<TEXT
 
 A day of sample chats for Bright Homes will arrive over the next minute or so.
 Admin panel:       http://localhost:8081    $ADMIN_EMAIL, $ADMIN_PASSWORD
-Simulated phones:  http://127.0.0.1:8090    (reply to a text to message the customer)
+Simulated phones:  http://127.0.0.1:8090    (reply to a text, or call the business as a customer)
 Chat widget:       http://localhost:8080/demo
 Press Ctrl+C to stop.
 TEXT

@@ -10,7 +10,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_testkit::{Process, SmtpSecurity, SmtpServer, wait_until, workspace_binary};
-use deskbell_twilio_sim::{AcceptedMessage, Behavior, RequestRecord, SimHandle, SimSettings, TwilioSim};
+use deskbell_twilio_sim::{
+    AcceptedMessage, Account, Behavior, NumberWebhooks, RequestRecord, SimHandle, SimSettings, TwilioSim,
+};
 use tempfile::TempDir;
 
 use crate::database::{Backlog, Database};
@@ -310,7 +312,8 @@ impl Deployment {
         let transcripts = self.database().outbound_job_ids().await;
         let notices = emails.into_iter().map(|email| invariant_checker::Text::from_email(email, &stored));
         texts.extend(notices.filter(|email| !transcripts.iter().any(|id| email.sid.contains(id))));
-        texts.extend(self.twilio.calls().into_iter().map(invariant_checker::Text::from_call));
+        let placed = self.twilio.calls().into_iter().filter(|call| call.direction == "outbound-api");
+        texts.extend(placed.map(invariant_checker::Text::from_call));
         DatabaseSnapshot { sent, stored, texts }
     }
 
@@ -351,14 +354,12 @@ pub(crate) fn combined_output(output: &Output) -> String {
 }
 
 async fn start_twilio(addresses: &Addresses) -> SimHandle {
-    let behavior = Behavior {
-        step_ms: STATUS_STEP_MS,
-        inbound_url: Some(format!("{}/twilio/inbound", addresses.url(Service::SmsNotifier))),
-        ..Behavior::default()
-    };
+    let behavior = Behavior { step_ms: STATUS_STEP_MS, ..Behavior::default() };
+    let default_webhooks = NumberWebhooks::for_deskbell(&addresses.url(Service::SmsNotifier));
     let settings = SimSettings {
         account_sid: Some(ACCOUNT_SID.to_owned()),
         auth_token: AUTH_TOKEN.into(),
+        account: Account { default_webhooks, ..Account::default() },
         behavior,
         ..SimSettings::default()
     };

@@ -2,6 +2,7 @@
 
 mod calls;
 mod create_message;
+mod management;
 mod read;
 
 use std::collections::HashMap;
@@ -17,14 +18,20 @@ use hyper::{Request, StatusCode};
 use secrecy::ExposeSecret as _;
 use serde_json::json;
 
+use crate::account::ManagementApi;
 use crate::faults::Operation;
 use crate::server::{Reply, WireResponse, full_response, has_content_type, json_reply};
 use crate::state::{RequestRecord, Sim};
 
 pub(crate) const VERSION: &str = "2010-04-01";
 pub(crate) const ROOT: &str = "/2010-04-01/Accounts/";
+/// Twilio serves these paths from messaging.twilio.com.
+pub(crate) const MESSAGING_ROOT: &str = "/v1";
 
-/// The secret of every API key.
+/// The number that the Messaging Service sends from.
+const SERVICE_NUMBER: &str = "+15005550006";
+
+/// The secret of every API key. All keys are Standard keys.
 const API_KEY_SECRET: &str = "sim-api-key-secret";
 
 /// Twilio's magic test number that the account doesn't own. It owns every other number.
@@ -38,6 +45,7 @@ pub(crate) struct ApiError {
 
 impl ApiError {
     pub const UNAUTHORIZED: Self = Self::new(StatusCode::UNAUTHORIZED, 20003, "Authenticate");
+    const FORBIDDEN: Self = Self::new(StatusCode::FORBIDDEN, 20403, "Forbidden");
     const NOT_FOUND: Self = Self::new(StatusCode::NOT_FOUND, 20404, "The requested resource was not found");
 
     pub const fn new(status: StatusCode, code: u32, message: &'static str) -> Self {
@@ -60,6 +68,7 @@ impl ApiError {
 }
 
 struct ApiRequest<'a> {
+    /// Empty for the Messaging API, whose paths don't name the account.
     account: &'a str,
     /// The path after the account SID.
     resource: &'a str,
@@ -86,6 +95,9 @@ impl<'a> ApiRequest<'a> {
 
 pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> WireResponse {
     let (api_request, method) = (ApiRequest::new(path, request), request.method().as_str());
+    if api_request.account.is_empty() || api_request.resource.starts_with("/IncomingPhoneNumbers") {
+        return full_response(manage(sim, &api_request, request).await.unwrap_or_else(ApiError::into_reply));
+    }
     let (index, fault) = {
         let mut state = sim.state();
         let index = state.requests.len();
@@ -124,12 +136,29 @@ pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>)
     answer
 }
 
+/// These requests aren't recorded, because they don't send or read messages or calls.
+async fn manage(
+    sim: &Sim,
+    api_request: &ApiRequest<'_>,
+    request: &Request<Bytes>,
+) -> Result<Reply, ApiError> {
+    authenticate(sim, api_request.account, request)?;
+    let availability = sim.state().account.management_api;
+    match availability {
+        ManagementApi::Available => {}
+        ManagementApi::Forbidden => return Err(ApiError::FORBIDDEN),
+        ManagementApi::Hanging => std::future::pending().await,
+    }
+    let content = management::route(&mut sim.state().account, request.method().as_str(), api_request)?;
+    Ok(json_reply(StatusCode::OK, &content))
+}
+
 async fn route(
     sim: &Arc<Sim>,
     api_request: &ApiRequest<'_>,
     request: &Request<Bytes>,
 ) -> Result<Reply, ApiError> {
-    authenticate(sim, api_request.account, request)?;
+    let user = authenticate(sim, api_request.account, request)?;
     let content = match (request.method().as_str(), api_request.resource) {
         ("POST", "/Messages.json") => return create_message::create(sim, api_request).await,
         ("POST", "/Calls.json") => return calls::create(sim, api_request),
@@ -141,7 +170,7 @@ async fn route(
         ("GET", resource) if resource.starts_with("/Calls/") => {
             calls::fetch(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?
         }
-        ("GET", "/IncomingPhoneNumbers.json") => read::numbers(&sim.state(), api_request),
+        ("GET", ".json") if is_sid(&user, "SK") => return Err(ApiError::UNAUTHORIZED),
         ("GET", ".json") => read::account(api_request),
         ("GET", _) => read::message(&sim.state(), api_request).ok_or(ApiError::NOT_FOUND)?,
         _ => return Err(ApiError::NOT_FOUND),
@@ -149,7 +178,8 @@ async fn route(
     Ok(json_reply(StatusCode::OK, &content))
 }
 
-fn authenticate(sim: &Sim, account: &str, request: &Request<Bytes>) -> Result<(), ApiError> {
+/// Returns the SID of the account or API key.
+fn authenticate(sim: &Sim, account: &str, request: &Request<Bytes>) -> Result<String, ApiError> {
     let exists = |sid: &str| is_sid(sid, "AC") && sim.account_sid.as_deref().is_none_or(|only| only == sid);
     let (user, password) = basic_credentials(request).ok_or(ApiError::UNAUTHORIZED)?;
     let is_own_account = if exists(&user) && password == sim.auth_token.expose_secret() {
@@ -159,7 +189,7 @@ fn authenticate(sim: &Sim, account: &str, request: &Request<Bytes>) -> Result<()
     } else {
         return Err(ApiError::UNAUTHORIZED);
     };
-    if is_own_account { Ok(()) } else { Err(ApiError::NOT_FOUND) }
+    if is_own_account || account.is_empty() { Ok(user) } else { Err(ApiError::NOT_FOUND) }
 }
 
 fn basic_credentials(request: &Request<Bytes>) -> Option<(String, String)> {

@@ -1,48 +1,88 @@
-//! Simulated phone calls: ringing, keypresses, and hangups.
+//! Simulated phone calls, and what the people on them can do.
+
+mod flow;
 
 use std::sync::Arc;
-use std::time::Duration;
 
-use deskbell_domain::Timestamp;
-use deskbell_twilio::CallStatus::{self, Busy, Completed, InProgress, NoAnswer, Ringing};
+use deskbell_domain::{Clock as _, SystemClock, Timestamp};
+use deskbell_twilio::CallStatus::{self, Busy, Completed, NoAnswer, Ringing};
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
-use url::Url;
 
-use crate::settings::CallbackMode;
-use crate::state::{CallbackRecord, Sim};
-use crate::twiml::Script;
+pub(crate) use self::flow::enforce_timeouts;
+use crate::account::DEMO_VOICE_URL;
+use crate::api::is_phone_number;
+use crate::state::{Sim, State};
+use crate::twiml::{Dial, Script};
 use crate::webhooks::Form;
 
-/// Spoken before hanging up if the action URL fails or returns invalid TwiML.
-const APPLICATION_ERROR: &str = "An application error has occurred.";
+const DEMO_GREETING: &str = "This is Twilio's demo greeting. Configure this number's webhook to change it.";
+
+#[derive(Clone)]
+pub(crate) enum Leg {
+    /// Created through the API.
+    Outbound,
+    /// From a phone to one of the account's numbers.
+    Inbound { forwarded_from: Option<String> },
+    /// Started by the `<Dial>` of the call at index `parent`.
+    Dialed { parent: usize, dial: Box<Dial>, is_bridged: bool },
+}
 
 #[derive(Clone)]
 pub(crate) struct PhoneCall {
     pub sid: String,
     pub account_sid: String,
+    pub leg: Leg,
     pub from: String,
     pub to: String,
     pub status: CallStatus,
-    pub said: String,
-    pub replies: Vec<String>,
-    /// The URL that receives the next keypress.
-    pub action: Option<Url>,
+    /// The text of each script that the phone has heard.
+    pub heard: Vec<String>,
+    /// The script that's waiting for input.
+    pub script: Script,
     pub status_callback: Option<String>,
     pub created_at: Timestamp,
     pub listed_from: Instant,
 }
 
 impl PhoneCall {
+    /// A call that has just started ringing.
+    pub fn new(state: &mut State, account_sid: &str, leg: Leg, from: &str, to: &str) -> Self {
+        Self {
+            sid: state.new_sid().replace("SM", "CA"),
+            account_sid: account_sid.to_owned(),
+            leg,
+            from: from.to_owned(),
+            to: to.to_owned(),
+            status: Ringing,
+            heard: Vec::new(),
+            script: Script::default(),
+            status_callback: None,
+            created_at: SystemClock.now(),
+            listed_from: Instant::now(),
+        }
+    }
+
     pub fn has_ended(&self) -> bool {
-        !matches!(self.status, Ringing | InProgress)
+        self.status.has_ended()
+    }
+
+    pub const fn direction(&self) -> &'static str {
+        match self.leg {
+            Leg::Outbound => "outbound-api",
+            Leg::Inbound { .. } => "inbound",
+            Leg::Dialed { .. } => "outbound-dial",
+        }
     }
 
     fn form(&self) -> Form {
         let mut form = Form::new(&self.account_sid, &self.from, &self.to);
         form.add("CallSid", &self.sid);
         form.add("CallStatus", self.status.as_str());
-        form.add("Direction", "outbound-api");
+        form.add("Direction", self.direction());
+        if let Leg::Inbound { forwarded_from: Some(number) } = &self.leg {
+            form.add("ForwardedFrom", number);
+        }
         form
     }
 }
@@ -51,13 +91,17 @@ impl PhoneCall {
 #[derive(Clone, Debug, Serialize)]
 pub struct SimCall {
     pub sid: String,
+    /// `outbound-api`, `inbound`, or `outbound-dial`.
+    pub direction: &'static str,
     pub to: String,
     pub from: String,
     pub status: String,
-    /// One repetition of the spoken text, joined by spaces.
+    /// One repetition of the first spoken text, joined by spaces.
     pub said: String,
-    /// The text spoken after each keypress.
+    /// The text spoken after each input.
     pub replies: Vec<String>,
+    /// Whether this dialed phone was connected to the caller.
+    pub is_bridged: bool,
     pub status_callback: Option<String>,
 }
 
@@ -65,113 +109,82 @@ impl From<&PhoneCall> for SimCall {
     fn from(call: &PhoneCall) -> Self {
         Self {
             sid: call.sid.clone(),
+            direction: call.direction(),
             to: call.to.clone(),
             from: call.from.clone(),
             status: call.status.as_str().to_owned(),
-            said: call.said.clone(),
-            replies: call.replies.clone(),
+            said: call.heard.first().cloned().unwrap_or_default(),
+            replies: call.heard.iter().skip(1).cloned().collect(),
+            is_bridged: matches!(call.leg, Leg::Dialed { is_bridged: true, .. }),
             status_callback: call.status_callback.clone(),
         }
     }
 }
 
-/// Once a call is in progress, every action except `Press` hangs up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct NewIncomingCall {
+    /// A phone number, or `anonymous`.
+    pub from: String,
+    pub to: String,
+    /// The number that the caller dialed, if it forwarded the call.
+    pub forwarded_from: Option<String>,
+}
+
+/// Once a call is in progress, `RingOut` and `Busy` hang up.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum CalleeAction {
+pub enum CallAction {
     Press(char),
+    Say(String),
+    /// Stays silent until the current prompt times out.
+    Wait,
+    /// Picks up, but gives no input.
     Voicemail,
     RingOut,
     Busy,
+    HangUp,
 }
 
-/// Ends the call if it's still ringing after `timeout`, or still in progress `time_limit` after that.
-pub(crate) fn enforce_timeouts(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
-    let shared = Arc::clone(sim);
-    sim.spawn(async move {
-        tokio::time::sleep(timeout).await;
-        end(&shared, index, Ringing, NoAnswer).await;
-        tokio::time::sleep(time_limit).await;
-        end(&shared, index, InProgress, Completed).await;
-    });
-}
-
-pub(crate) async fn respond_to_call(
-    sim: &Sim,
-    sid: &str,
-    action: CalleeAction,
-) -> Result<SimCall, &'static str> {
-    let (index, status) = {
-        let state = sim.state();
-        let index = state.calls.iter().position(|call| call.sid == sid && !call.has_ended());
-        let index = index.ok_or("call not found or already ended")?;
-        (index, state.calls[index].status.clone())
+pub(crate) async fn place(sim: &Arc<Sim>, new: NewIncomingCall) -> Result<SimCall, &'static str> {
+    if !is_phone_number(&new.to) || !(is_phone_number(&new.from) || new.from == "anonymous") {
+        return Err("from and to must be phone numbers in international format");
+    }
+    let (index, voice_url) = {
+        let mut state = sim.state();
+        let (account_sid, webhooks) = (sim.owner_sid(&state), state.account.webhooks(&new.to).clone());
+        let leg = Leg::Inbound { forwarded_from: new.forwarded_from };
+        let call = PhoneCall::new(&mut state, &account_sid, leg, &new.from, &new.to);
+        state.calls.push(PhoneCall { status_callback: webhooks.status_callback, ..call });
+        (state.calls.len() - 1, webhooks.voice_url)
     };
-    match action {
-        CalleeAction::Press(key @ ('0'..='9' | '*' | '#')) => press(sim, index, key).await,
-        CalleeAction::Press(_) => return Err("key must be 0-9, *, or #"),
-        CalleeAction::RingOut if status == Ringing => end(sim, index, status, NoAnswer).await,
-        CalleeAction::Busy if status == Ringing => end(sim, index, status, Busy).await,
-        CalleeAction::Voicemail | CalleeAction::RingOut | CalleeAction::Busy => {
-            end(sim, index, status, Completed).await;
+    match voice_url.as_deref() {
+        None => flow::run(sim, index, Script { rejects: true, ..Script::default() }).await,
+        Some(DEMO_VOICE_URL) => {
+            flow::run(sim, index, Script { speech: DEMO_GREETING.to_owned(), ..Script::default() }).await;
         }
+        Some(url) => flow::request(sim, index, url, &[]).await,
     }
     Ok(SimCall::from(&sim.state().calls[index]))
 }
 
-async fn press(sim: &Sim, index: usize, key: char) {
-    let (action, mut form) = {
-        let mut state = sim.state();
-        let call = &mut state.calls[index];
-        if call.has_ended() {
-            return;
-        }
-        call.status = InProgress;
-        (call.action.take(), call.form())
+pub(crate) async fn respond(sim: &Arc<Sim>, sid: &str, action: CallAction) -> Result<SimCall, &'static str> {
+    let (index, is_ringing) = {
+        let state = sim.state();
+        let index = state.calls.iter().position(|call| call.sid == sid && !call.has_ended());
+        let index = index.ok_or("call not found or already ended")?;
+        (index, state.calls[index].status == Ringing)
     };
-    if let Some(action) = action {
-        form.add("Digits", key);
-        let Script { speech, action } = fetch_script(sim, &action, &form).await;
-        let mut state = sim.state();
-        let call = &mut state.calls[index];
-        call.replies.push(speech);
-        call.action = action;
-        if call.action.is_some() {
-            return;
+    match action {
+        CallAction::Press(key @ ('0'..='9' | '*' | '#')) => {
+            flow::give_input(sim, index, Some(("Digits", &key.to_string()))).await;
         }
+        CallAction::Press(_) => return Err("key must be 0-9, *, or #"),
+        CallAction::Say(words) => flow::give_input(sim, index, Some(("SpeechResult", &words))).await,
+        CallAction::Wait | CallAction::Voicemail => flow::give_input(sim, index, None).await,
+        CallAction::RingOut | CallAction::HangUp if is_ringing => flow::end(sim, index, NoAnswer).await,
+        CallAction::Busy if is_ringing => flow::end(sim, index, Busy).await,
+        CallAction::RingOut | CallAction::Busy | CallAction::HangUp => flow::end(sim, index, Completed).await,
     }
-    end(sim, index, InProgress, Completed).await;
-}
-
-async fn fetch_script(sim: &Sim, action: &Url, form: &Form) -> Script {
-    let script = match sim.webhooks.post(action.as_str(), form, false).await {
-        Some((200..=299, twiml)) => Script::parse(&twiml, Some(action)),
-        _ => None,
-    };
-    script.unwrap_or_else(|| Script { speech: APPLICATION_ERROR.to_owned(), action: None })
-}
-
-/// Does nothing unless the call still has the status `from`.
-async fn end(sim: &Sim, index: usize, from: CallStatus, to: CallStatus) {
-    let (call, mode) = {
-        let mut state = sim.state();
-        if state.calls[index].status != from {
-            return;
-        }
-        state.calls[index].status = to;
-        let call = state.calls[index].clone();
-        let mode = state.rules.get(&call.to).and_then(|rule| rule.callbacks);
-        (call, mode.unwrap_or(state.behavior.callbacks))
-    };
-    let Some(url) = &call.status_callback else { return };
-    let times = match mode {
-        CallbackMode::Lost => 0,
-        CallbackMode::Duplicated => 2,
-        _ => 1,
-    };
-    let form = call.form();
-    for _ in 0..times {
-        let response_status = sim.webhooks.post(url, &form, false).await.map(|(status, _)| status);
-        sim.state().callbacks.push(CallbackRecord { forged: false, response_status });
-    }
+    Ok(SimCall::from(&sim.state().calls[index]))
 }

@@ -1,5 +1,7 @@
 //! `/control/…`: exposes part of `SimHandle` over HTTP for the web page, the demo, and browser tests.
 
+use std::sync::Arc;
+
 use base64::Engine as _;
 use bytes::Bytes;
 use hyper::{Request, StatusCode};
@@ -14,12 +16,12 @@ use crate::{inbound, web_push_service};
 
 type Rejection = (StatusCode, String);
 
-pub(crate) async fn handle(sim: &Sim, path: &str, request: &Request<Bytes>) -> Reply {
+pub(crate) async fn handle(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Reply {
     let reject = |(status, error): Rejection| json_reply(status, &json!({ "error": error }));
     route(sim, path, request).await.unwrap_or_else(reject)
 }
 
-async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply, Rejection> {
+async fn route(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Result<Reply, Rejection> {
     let segments: Vec<&str> = path.split('/').collect();
     let unknown = || (StatusCode::NOT_FOUND, "unknown path or method".to_owned());
     let content: Value = match (request.method().as_str(), &segments[..]) {
@@ -31,8 +33,16 @@ async fn route(sim: &Sim, path: &str, request: &Request<Bytes>) -> Result<Reply,
             let calls: Vec<_> = sim.state().calls.iter().map(SimCall::from).collect();
             json!({ "calls": calls })
         }
+        ("POST", ["calls"]) => {
+            let call = call::place(sim, parse(request)?).await;
+            json!(call.map_err(|error| (StatusCode::BAD_REQUEST, error.to_owned()))?)
+        }
+        ("PUT", ["registration"]) => {
+            sim.state().account.registration = parse(request)?;
+            return Ok(reply(StatusCode::NO_CONTENT, "text/plain", ""));
+        }
         ("POST", ["calls", sid]) => {
-            let call = call::respond_to_call(sim, sid, parse(request)?).await;
+            let call = call::respond(sim, sid, parse(request)?).await;
             json!(call.map_err(|error| (StatusCode::BAD_REQUEST, error.to_owned()))?)
         }
         ("POST", ["inbound"]) => {

@@ -6,6 +6,7 @@ use deskbell_twilio::MessageStatus::Queued;
 use deskbell_twilio::callback::{OptOutType, opt_out_keyword};
 use serde::{Deserialize, Serialize};
 
+use crate::account::DEMO_SMS_URL;
 use crate::api::{ROOT, is_phone_number};
 use crate::media::{Media, NewMedia};
 use crate::message::{Direction, Message, plan_steps};
@@ -13,8 +14,7 @@ use crate::settings::Outcome;
 use crate::state::{Sim, State};
 use crate::webhooks::Form;
 
-/// Used when neither the settings nor an earlier message name an account.
-const DEFAULT_ACCOUNT: &str = "AC00000000000000000000000000000000";
+const DEMO_REPLY: &str = "This is Twilio's demo reply. Configure this number's webhook to change it.";
 
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -39,23 +39,32 @@ pub struct InboundReceipt {
 }
 
 pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt, &'static str> {
-    let (message, behavior) = {
+    let mut receipt = InboundReceipt::default();
+    let (message, behavior, url) = {
         let mut state = sim.state();
-        let message = build_message(&sms, sim.account_sid.as_deref(), &mut state)?;
+        let message = build_message(&sms, &sim.owner_sid(&state), &mut state)?;
+        if state.account.discards_texts {
+            return Ok(receipt);
+        }
         if !sms.forged {
             apply_opt_out(&mut state, &message);
             state.messages.push(message.clone());
         }
-        (message, state.behavior.clone())
+        let url = state.account.webhooks(&message.to).sms_url.clone();
+        (message, state.behavior.clone(), url)
     };
-    let mut receipt = InboundReceipt::default();
-    let Some(url) = &behavior.inbound_url else { return Ok(receipt) };
-    let form = webhook_form(&message, behavior.advanced_opt_out);
-    for _ in 0..sms.times.unwrap_or(1) {
-        let response = sim.webhooks.post(url, &form, sms.forged).await;
-        receipt.answers.push(response.as_ref().map(|(status, _)| *status));
-        if let Some((200..=299, twiml)) = response {
-            receipt.replies.extend(parse_reply(&twiml));
+    match url.as_deref() {
+        None => {}
+        Some(DEMO_SMS_URL) => receipt.replies.push(DEMO_REPLY.to_owned()),
+        Some(url) => {
+            let form = webhook_form(&message, behavior.advanced_opt_out);
+            for _ in 0..sms.times.unwrap_or(1) {
+                let response = sim.webhooks.post(url, &form, sms.forged).await;
+                receipt.answers.push(response.as_ref().map(|(status, _)| *status));
+                if let Some((200..=299, twiml)) = response {
+                    receipt.replies.extend(parse_reply(&twiml));
+                }
+            }
         }
     }
     let mut state = sim.state();
@@ -71,11 +80,7 @@ pub(crate) async fn receive(sim: &Sim, sms: NewInbound) -> Result<InboundReceipt
     Ok(receipt)
 }
 
-fn build_message(
-    sms: &NewInbound,
-    account: Option<&str>,
-    state: &mut State,
-) -> Result<Message, &'static str> {
+fn build_message(sms: &NewInbound, account: &str, state: &mut State) -> Result<Message, &'static str> {
     if !is_phone_number(&sms.from) {
         return Err("from must be a phone number in international format");
     }
@@ -84,7 +89,6 @@ fn build_message(
     let last = state.messages.iter().rfind(|message| message.to == sms.from);
     let to = sms.to.as_ref().or(last.map(|last| &last.from));
     let to = to.ok_or("to is required because this phone hasn't received any texts yet")?;
-    let account = account.or(last.map(|last| last.account_sid.as_str())).unwrap_or(DEFAULT_ACCOUNT);
     Ok(Message {
         service_sid: last.and_then(|last| last.service_sid.clone()),
         media,

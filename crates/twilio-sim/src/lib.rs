@@ -4,6 +4,7 @@
 //! faults, and shows simulated phones on a web page. It never sends real texts or calls, and uses only
 //! loopback by default. All state is in memory. It also simulates a Web Push service.
 
+mod account;
 mod api;
 mod call;
 mod control_api;
@@ -19,7 +20,8 @@ mod twiml;
 mod web_push_service;
 mod webhooks;
 
-pub use call::{CalleeAction, SimCall};
+pub use account::{Account, ManagementApi, NumberWebhooks, Registration};
+pub use call::{CallAction, NewIncomingCall, SimCall};
 pub use faults::{FaultKind, FaultSpec, Operation};
 pub use inbound::{InboundReceipt, NewInbound};
 pub use media::NewMedia;

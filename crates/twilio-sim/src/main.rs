@@ -15,7 +15,8 @@ Environment:
   TWILIO_SIM_BIND                Address to listen on (default 127.0.0.1:8090)
   TWILIO_SIM_ALLOW_NON_LOOPBACK  Set to true to listen on and call other addresses
   TWILIO_SIM_AUTH_TOKEN          Token that clients must send; also signs webhooks
-  TWILIO_SIM_INBOUND_URL         Webhook for incoming texts
+  TWILIO_SIM_INBOUND_URL         Webhook for incoming texts; if it's Deskbell's, calls go there too
+  TWILIO_SIM_NEW_ACCOUNT         Set to true to start with demo webhooks and a campaign in review
   TWILIO_SIM_CALLBACK_TARGET     Send webhooks to this host instead, as a reverse proxy would";
 
 #[tokio::main]

@@ -60,6 +60,7 @@ fn render_phones(sim: &Sim) -> String {
         .messages
         .iter()
         .map(|message| participants(message).1)
+        .chain(state.account.numbers.keys().map(String::as_str))
         .find(|business| business.starts_with('+'));
     let first = escape(first.unwrap_or_default());
     let mut html = format!("<main id=\"phones\" aria-live=\"polite\" data-first-company=\"{first}\">");

@@ -7,6 +7,8 @@ use secrecy::SecretString;
 use serde::Deserialize;
 use url::Url;
 
+use crate::account::{Account, NumberWebhooks};
+
 #[derive(Clone, Debug)]
 pub struct SimSettings {
     pub bind: SocketAddr,
@@ -17,6 +19,7 @@ pub struct SimSettings {
     pub auth_token: SecretString,
     /// Webhooks go to this scheme, host and port but are signed for their original URL, as behind a reverse proxy.
     pub callback_target: Option<Url>,
+    pub account: Account,
     pub behavior: Behavior,
 }
 
@@ -28,6 +31,7 @@ impl Default for SimSettings {
             account_sid: None,
             auth_token: "sim-auth-token".into(),
             callback_target: None,
+            account: Account::default(),
             behavior: Behavior::default(),
         }
     }
@@ -52,7 +56,15 @@ impl SimSettings {
             "ALLOW_NON_LOOPBACK" => self.allow_non_loopback = value.parse()?,
             "AUTH_TOKEN" => self.auth_token = value.into(),
             "CALLBACK_TARGET" => self.callback_target = Some(value.parse()?),
-            "INBOUND_URL" => self.behavior.inbound_url = Some(value.parse::<Url>()?.into()),
+            "INBOUND_URL" => {
+                let url = String::from(value.parse::<Url>()?);
+                self.account.default_webhooks = match url.strip_suffix("/twilio/inbound") {
+                    Some(base_url) => NumberWebhooks::for_deskbell(base_url),
+                    None => NumberWebhooks { sms_url: Some(url), ..NumberWebhooks::default() },
+                };
+            }
+            "NEW_ACCOUNT" if value.parse()? => self.account = Account::unconfigured(),
+            "NEW_ACCOUNT" => {}
             _ => bail!("unknown setting"),
         }
         Ok(())
@@ -70,8 +82,6 @@ pub struct Behavior {
     pub late_ms: u64,
     /// How long a new outbound message or call is missing from lists.
     pub list_visibility_delay_ms: u64,
-    /// The webhook for inbound messages.
-    pub inbound_url: Option<String>,
     /// Simulates Twilio's Advanced Opt-Out: keywords such as STOP arrive with `OptOutType`.
     pub advanced_opt_out: bool,
 }
@@ -84,13 +94,12 @@ impl Default for Behavior {
             callbacks: CallbackMode::Normal,
             late_ms: 5_000,
             list_visibility_delay_ms: 0,
-            inbound_url: None,
             advanced_opt_out: false,
         }
     }
 }
 
-/// How status callbacks are delivered. Only `Lost` and `Duplicated` affect calls.
+/// How status callbacks are delivered. `Lost`, `Duplicated`, and `Forged` also affect calls' webhooks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum CallbackMode {

@@ -12,7 +12,8 @@ use secrecy::SecretString;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
-use crate::call::{self, CalleeAction, PhoneCall, SimCall};
+use crate::account::Account;
+use crate::call::{self, CallAction, NewIncomingCall, PhoneCall, SimCall};
 use crate::faults::{FaultSpec, Faults};
 use crate::inbound::{self, InboundReceipt, NewInbound};
 use crate::message::{AcceptedMessage, Direction, Message};
@@ -20,6 +21,9 @@ use crate::server;
 use crate::settings::{Behavior, RecipientRule, SimSettings};
 use crate::web_push_service::{self, Device, Push};
 use crate::webhooks::Webhooks;
+
+/// Used when neither the settings nor an earlier message name an account.
+const DEFAULT_ACCOUNT: &str = "AC00000000000000000000000000000000";
 
 pub(crate) struct Sim {
     pub url: String,
@@ -31,6 +35,12 @@ pub(crate) struct Sim {
 }
 
 impl Sim {
+    /// The account that owns the numbers that phones text and call.
+    pub fn owner_sid(&self, state: &State) -> String {
+        let last_used = state.messages.last().map(|message| &message.account_sid);
+        self.account_sid.as_ref().or(last_used).map_or(DEFAULT_ACCOUNT, String::as_str).to_owned()
+    }
+
     pub fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().expect("state lock is not poisoned")
     }
@@ -42,6 +52,7 @@ impl Sim {
 }
 
 pub(crate) struct State {
+    pub account: Account,
     pub behavior: Behavior,
     pub faults: Faults,
     pub rules: HashMap<String, RecipientRule>,
@@ -56,8 +67,9 @@ pub(crate) struct State {
 }
 
 impl State {
-    fn new(behavior: Behavior) -> Self {
+    fn new(account: Account, behavior: Behavior) -> Self {
         Self {
+            account,
             behavior,
             faults: Faults::default(),
             rules: HashMap::new(),
@@ -124,7 +136,7 @@ impl TwilioSim {
             account_sid: settings.account_sid,
             auth_token: settings.auth_token,
             stop: CancellationToken::new(),
-            state: Mutex::new(State::new(settings.behavior)),
+            state: Mutex::new(State::new(settings.account, settings.behavior)),
         });
         sim.spawn(server::accept(listener, Arc::clone(&sim)));
         Ok(SimHandle { url, sim })
@@ -148,9 +160,22 @@ impl SimHandle {
         self.sim.state().calls.iter().map(SimCall::from).collect()
     }
 
+    /// Calls one of the account's numbers, and waits for its webhook to respond or fail.
+    pub async fn place_call(&self, call: NewIncomingCall) -> SimCall {
+        call::place(&self.sim, call).await.expect("the numbers should be valid")
+    }
+
     /// Waits for the webhooks to respond or fail. Panics if the call doesn't exist or has ended.
-    pub async fn respond_to_call(&self, sid: &str, action: CalleeAction) {
-        call::respond_to_call(&self.sim, sid, action).await.expect("the call should be active");
+    pub async fn respond_to_call(&self, sid: &str, action: CallAction) -> SimCall {
+        call::respond(&self.sim, sid, action).await.expect("the call should be active")
+    }
+
+    pub fn account(&self) -> Account {
+        self.sim.state().account.clone()
+    }
+
+    pub fn update_account(&self, change: impl FnOnce(&mut Account)) {
+        change(&mut self.sim.state().account);
     }
 
     pub fn requests(&self) -> Vec<RequestRecord> {

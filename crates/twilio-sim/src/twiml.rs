@@ -1,5 +1,7 @@
 //! Parses a call's TwiML. Unsupported verbs are rejected rather than silently ignored.
 
+use std::time::Duration;
+
 use url::Url;
 
 const ENTITIES: [(&str, char); 5] =
@@ -9,8 +11,29 @@ const ENTITIES: [(&str, char); 5] =
 pub(crate) struct Script {
     /// The spoken text, up to the first pause that follows speech.
     pub speech: String,
-    /// The URL that receives keypresses.
-    pub action: Option<Url>,
+    pub gather: Option<Gather>,
+    pub dial: Option<Dial>,
+    /// Without `<Hangup>`, the end of a dialed number's script connects the call.
+    pub hangs_up: bool,
+    pub rejects: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Gather {
+    pub action: Url,
+    /// Otherwise it takes keys.
+    pub takes_speech: bool,
+    pub posts_empty_result: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Dial {
+    pub number: String,
+    pub caller_id: Option<String>,
+    pub timeout: Duration,
+    pub action: Url,
+    /// Returns the script that the dialed phone hears before it's connected.
+    pub screening_url: Option<Url>,
 }
 
 impl Script {
@@ -29,7 +52,7 @@ impl Script {
             rest = after;
         }
         (parser.has_root && parser.open.is_empty())
-            .then(|| Self { speech: parser.speech.join(" "), action: parser.action })
+            .then(|| Self { speech: parser.speech.join(" "), ..parser.script })
     }
 }
 
@@ -40,11 +63,15 @@ struct Parser<'a> {
     has_root: bool,
     is_round_over: bool,
     speech: Vec<String>,
-    action: Option<Url>,
+    script: Script,
 }
 
 impl<'a> Parser<'a> {
     fn text(&mut self, text: &str) -> Option<()> {
+        if let (Some(&"Number"), Some(dial)) = (self.open.last(), &mut self.script.dial) {
+            dial.number = unescape(text)?;
+            return Some(());
+        }
         if self.open.last() != Some(&"Say") {
             return text.trim().is_empty().then_some(());
         }
@@ -62,15 +89,34 @@ impl<'a> Parser<'a> {
         let inside = tag.trim_end_matches('/');
         let (name, attributes) = inside.split_once(' ').unwrap_or((inside, ""));
         let attributes = parse_attributes(attributes)?;
+        let attribute =
+            |wanted: &str| attributes.iter().find(|(name, _)| *name == wanted).map(|(_, value)| &**value);
+        let url = |name| Url::options().base_url(self.source).parse(attribute(name).unwrap_or_default()).ok();
         match (self.open.last().copied(), name) {
             (None, "Response") if !self.has_root => self.has_root = true,
             (Some("Response"), "Gather") => {
-                let action = attributes.iter().find(|(name, _)| *name == "action");
-                let action = action.map_or("", |(_, value)| value.as_str());
-                self.action = Some(Url::options().base_url(self.source).parse(action).ok()?);
+                self.script.gather = Some(Gather {
+                    action: url("action")?,
+                    takes_speech: attribute("input") == Some("speech"),
+                    posts_empty_result: attribute("actionOnEmptyResult") == Some("true"),
+                });
             }
+            (Some("Response"), "Dial") => {
+                self.script.dial = Some(Dial {
+                    number: String::new(),
+                    caller_id: attribute("callerId").map(str::to_owned),
+                    timeout: Duration::from_secs(attribute("timeout").unwrap_or("30").parse().ok()?),
+                    action: url("action")?,
+                    screening_url: None,
+                });
+            }
+            (Some("Dial"), "Number") => {
+                self.script.dial.as_mut()?.screening_url = attribute("url").and(url("url"));
+            }
+            (Some("Response"), "Hangup") => self.script.hangs_up = true,
+            (Some("Response"), "Reject") => self.script.rejects = true,
             (Some("Response" | "Gather"), "Pause") => self.is_round_over = !self.speech.is_empty(),
-            (Some("Response" | "Gather"), "Say") | (Some("Response"), "Hangup") => {}
+            (Some("Response" | "Gather"), "Say") => {}
             _ => return None,
         }
         if !tag.ends_with('/') {

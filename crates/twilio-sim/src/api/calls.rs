@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_twilio::CallStatus;
 use hyper::StatusCode;
 use serde_json::{Value, json};
@@ -12,7 +11,7 @@ use tokio::time::Instant;
 use super::create_message::{is_callback_url, require};
 use super::read::{DATE_FORMAT, INVALID_PARAMETER};
 use super::{ApiError, ApiRequest, UNOWNED_NUMBER, is_phone_number};
-use crate::call::{PhoneCall, enforce_timeouts};
+use crate::call::{Leg, PhoneCall, enforce_timeouts};
 use crate::message::strftime;
 use crate::server::{Reply, json_reply};
 use crate::state::{Sim, State};
@@ -54,18 +53,13 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<PhoneCall, ApiE
         Script::parse(twiml, None).ok_or(ApiError::bad_request(12100, "The TwiML cannot be parsed."))?;
     let status_callback = request.param("StatusCallback");
     require(status_callback.is_none_or(is_callback_url), 21609, "The StatusCallback is not a valid URL.")?;
+    let call = PhoneCall::new(state, request.account, Leg::Outbound, from, to);
     Ok(PhoneCall {
-        sid: state.new_sid().replace("SM", "CA"),
-        account_sid: request.account.to_owned(),
-        from: from.to_owned(),
-        to: to.to_owned(),
-        status: CallStatus::Ringing,
-        said: script.speech,
-        replies: Vec::new(),
-        action: script.action,
+        heard: vec![script.speech.clone()],
+        script,
         status_callback: status_callback.map(str::to_owned),
-        created_at: SystemClock.now(),
         listed_from: Instant::now() + Duration::from_millis(state.behavior.list_visibility_delay_ms),
+        ..call
     })
 }
 
@@ -93,7 +87,7 @@ fn to_json(call: &PhoneCall) -> Value {
     json!({
         "sid": call.sid,
         "account_sid": call.account_sid,
-        "direction": "outbound-api",
+        "direction": call.direction(),
         "from": call.from,
         "to": call.to,
         "status": call.status.as_str(),

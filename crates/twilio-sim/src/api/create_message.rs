@@ -8,15 +8,16 @@ use deskbell_twilio::MessageStatus::{Accepted, Queued};
 use hyper::StatusCode;
 use url::Url;
 
-use super::{ApiError, ApiRequest, UNOWNED_NUMBER, is_phone_number, is_sid, read};
+use super::{ApiError, ApiRequest, SERVICE_NUMBER, UNOWNED_NUMBER, is_phone_number, is_sid, read};
+use crate::account::Registration;
 use crate::message::{Direction, Message, plan_steps};
 use crate::server::{Reply, json_reply};
-use crate::settings::CallbackMode;
+use crate::settings::{CallbackMode, Outcome};
 use crate::state::{Sim, State};
 use crate::webhooks;
 
-/// The number that every Messaging Service sends from.
-const SERVICE_NUMBER: &str = "+15005550006";
+/// The code for a text from an unregistered US number.
+const UNREGISTERED: u32 = 30_034;
 
 pub(super) async fn create(sim: &Arc<Sim>, request: &ApiRequest<'_>) -> Result<Reply, ApiError> {
     let (message, mode) = accept(&mut sim.state(), request)?;
@@ -51,7 +52,11 @@ fn accept(state: &mut State, request: &ApiRequest<'_>) -> Result<(Message, Callb
     let mode = rule.callbacks.unwrap_or(state.behavior.callbacks);
     let interval = Duration::from_millis(state.behavior.step_ms);
     let start = if service.is_some() { vec![Accepted, Queued] } else { vec![Queued] };
-    let mut steps = plan_steps(&start, &rule.outcome.unwrap_or_default(), interval);
+    let outcome = match state.account.registration {
+        Registration::Approved => rule.outcome.unwrap_or_default(),
+        _ => Outcome { statuses: vec!["undelivered".to_owned()], error_code: Some(UNREGISTERED) },
+    };
+    let mut steps = plan_steps(&start, &outcome, interval);
     if mode == CallbackMode::Early {
         steps.iter_mut().for_each(|step| step.after = step.after.saturating_sub(interval));
     }

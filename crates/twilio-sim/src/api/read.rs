@@ -1,10 +1,10 @@
-//! Read endpoints for messages, the account, and its phone numbers.
+//! Read endpoints for messages and the account.
 
 use deskbell_domain::Timestamp;
 use deskbell_twilio::MessageStatus;
 use serde_json::{Value, json};
 
-use super::{ApiError, ApiRequest, ROOT, UNOWNED_NUMBER, is_phone_number};
+use super::{ApiError, ApiRequest, ROOT};
 use crate::message::{Message, Step, strftime};
 use crate::state::State;
 
@@ -16,17 +16,7 @@ pub(super) const DATE_FORMAT: &str = "%a, %d %b %Y %H:%M:%S +0000";
 const LIST_PARAMS: [&str; 5] = ["To", "From", "DateSent>", "PageSize", "PageToken"];
 
 pub(super) fn account(request: &ApiRequest<'_>) -> Value {
-    json!({ "sid": request.account, "friendly_name": "Stand-in", "status": "active", "type": "Full" })
-}
-
-pub(super) fn numbers(state: &State, request: &ApiRequest<'_>) -> Value {
-    let sms_url = state.behavior.inbound_url.as_deref().unwrap_or_default();
-    let owned =
-        request.param("PhoneNumber").filter(|number| is_phone_number(number) && *number != UNOWNED_NUMBER);
-    let capabilities = json!({ "sms": true, "voice": true });
-    let found = owned
-        .map(|number| json!({ "phone_number": number, "sms_url": sms_url, "capabilities": capabilities }));
-    json!({ "incoming_phone_numbers": found.as_slice() })
+    json!({ "sid": request.account, "friendly_name": "Simulator", "status": "active", "type": "Full" })
 }
 
 pub(super) fn message(state: &State, request: &ApiRequest<'_>) -> Option<Value> {

@@ -3,16 +3,21 @@
 use std::fmt::Write as _;
 
 use super::escape;
-use crate::call::PhoneCall;
+use crate::call::{Leg, PhoneCall};
 
-const CALLS_MAX: usize = 3;
+const CALLS_MAX: usize = 4;
 
 /// Each value is the body for `/control/calls/…`.
-const KEYS: &str = concat!(
-    r#"<li class="keys"><button value='{"press":"1"}'>Press 1</button>"#,
-    r#"<button value='{"press":"2"}'>Press 2</button>"#,
-    r#"<button value='"voicemail"'>Voicemail</button>"#,
-    r#"<button value='"busy"'>Decline</button></li>"#,
+const CALLEE_KEYS: &str = concat!(
+    r#"<button value='{"press":"1"}'>Press 1</button><button value='{"press":"2"}'>Press 2</button>"#,
+    r#"<button value='"voicemail"'>Voicemail</button><button value='"busy"'>Decline</button>"#,
+);
+const PRESS_1: &str = r#"<button value='{"press":"1"}'>Press 1</button>"#;
+const WAIT: &str = r#"<button value='"wait"'>Stay silent</button>"#;
+const HANG_UP: &str = r#"<button value='"hang_up"'>Hang up</button>"#;
+const SPEAK: &str = concat!(
+    r#"<form><label><span>What you say</span><input name="speech" autocomplete="off" "#,
+    r#"placeholder="What you say" required></label><button>Say</button></form>"#,
 );
 
 /// Renders the newest calls, plus older ones that are still active.
@@ -26,13 +31,27 @@ pub(super) fn push_latest(html: &mut String, calls: &[PhoneCall]) {
 
 fn push_call(html: &mut String, call: &PhoneCall) {
     let (sid, to, from) = (&call.sid, escape(&call.to), escape(&call.from));
-    let _ = write!(
-        html,
-        "<section class=\"phone call\" data-call=\"{sid}\"><h2>{to} <small>call from {from}</small></h2><ol>"
-    );
-    for speech in std::iter::once(&call.said).chain(&call.replies) {
+    let is_caller = matches!(call.leg, Leg::Inbound { .. });
+    let title = if is_caller {
+        format!("{from} <small>calling {to}</small>")
+    } else {
+        format!("{to} <small>call from {from}</small>")
+    };
+    let _ = write!(html, "<section class=\"phone call\" data-call=\"{sid}\"><h2>{title}</h2><ol>");
+    for speech in &call.heard {
         let _ = write!(html, "<li class=\"theirs\"><p>{}</p></li>", escape(speech));
     }
-    let keys = if call.has_ended() { "" } else { KEYS };
-    let _ = write!(html, "<li><small><b>{}</b></small></li>{keys}</ol></section>", call.status.as_str());
+    let is_bridged = matches!(call.leg, Leg::Dialed { is_bridged: true, .. });
+    let status = if is_bridged && !call.has_ended() { "connected" } else { call.status.as_str() };
+    let _ = write!(html, "<li><small><b>{status}</b></small></li>");
+    if !call.has_ended() {
+        let keys: &[&str] = match &call.script.gather {
+            _ if !is_caller && !is_bridged => &[CALLEE_KEYS],
+            Some(gather) if gather.takes_speech => &[SPEAK, WAIT, HANG_UP],
+            Some(_) => &[PRESS_1, WAIT, HANG_UP],
+            None => &[HANG_UP],
+        };
+        let _ = write!(html, "<li class=\"keys\">{}</li>", keys.concat());
+    }
+    html.push_str("</ol></section>");
 }

@@ -1,4 +1,4 @@
-// Refreshes the simulated phones, sends replies, and answers calls. Refreshing preserves typed input.
+// Refreshes the simulated phones, sends texts, and places and answers calls. Refreshing preserves typed input.
 "use strict";
 
 const POLL_MS = 1000;
@@ -41,40 +41,43 @@ async function asMedia(file) {
   return { content_type: file.type, bytes: reader.result.split(",")[1] };
 }
 
-async function send(form) {
+function post(path, body) {
+  return fetch(`/control/${path}`, { method: "POST", headers: { "Content-Type": "application/json" }, body });
+}
+
+async function send(form, isCall) {
   const input = form.elements.body;
   const thread = form.closest(".phone")?.dataset;
   const typed = (name) => form.elements[name].value.replace(/[\s().-]/g, "");
   const from = thread?.number ?? typed("from");
   const to = thread?.company ?? typed("to");
   const media = await Promise.all([...(form.elements.media?.files ?? [])].map(asMedia));
-  if (!input.value && !media.length) return;
-  const answer = await fetch("/control/inbound", {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify({ from, to, body: input.value, media }),
-  });
+  if (!isCall && !input.value && !media.length) return;
+  const answer = await (isCall
+    ? post("calls", JSON.stringify({ from, to }))
+    : post("inbound", JSON.stringify({ from, to, body: input.value, media })));
   if (answer.ok) for (const field of [input, form.elements.media ?? input]) field.value = "";
   if (!thread) form.querySelector("output").value = answer.ok ? "" : (await answer.json()).error;
   await refresh();
 }
 
-document.addEventListener("submit", (event) => {
-  event.preventDefault();
-  send(event.target).catch(() => {});
-});
-
-async function pickUp(button) {
-  await fetch(`/control/calls/${button.closest(".call").dataset.call}`, {
-    method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: button.value,
-  });
+async function actOnCall(control, action) {
+  await post(`calls/${control.closest(".call").dataset.call}`, action);
   await refresh();
 }
 
+document.addEventListener("submit", (event) => {
+  event.preventDefault();
+  const { target: form, submitter } = event;
+  const { speech } = form.elements;
+  const sent = speech
+    ? actOnCall(form, JSON.stringify({ say: speech.value }))
+    : send(form, submitter?.name === "call");
+  sent.catch(() => {});
+});
+
 document.addEventListener("click", ({ target }) => {
-  if (target.matches(".call button")) pickUp(target).catch(() => {});
+  if (target.matches(".call button[value]")) actOnCall(target, target.value).catch(() => {});
 });
 
 async function poll() {

@@ -51,13 +51,16 @@ async fn credentials_are_scoped_to_account() {
         (other, Auth::AuthToken(TOKEN.into()), 401),
         (other, key("sim-api-key-secret"), 404),
     ] {
-        let status = match client_with(&sim, account, auth, TIMEOUT).fetch_account().await {
-            Ok(_) => 200,
-            Err(ReadError::Api { status, .. }) => status,
-            Err(error) => panic!("{error}"),
-        };
+        let status =
+            match client_with(&sim, account, auth, TIMEOUT).list_messages(&ListFilter::default(), 1).await {
+                Ok(_) => 200,
+                Err(ReadError::Api { status, .. }) => status,
+                Err(error) => panic!("{error}"),
+            };
         assert_eq!(status, expected, "{account}");
     }
+    let with_key = client_with(&sim, ACCOUNT, key("sim-api-key-secret"), TIMEOUT);
+    assert!(with_key.fetch_account().await.is_err() && client(&sim).fetch_account().await.is_ok());
 }
 
 #[tokio::test]

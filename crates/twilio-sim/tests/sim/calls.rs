@@ -3,7 +3,7 @@
 use deskbell_twilio::callback::CallCallback;
 use deskbell_twilio::twiml::{self, Speech};
 use deskbell_twilio::{CallStatus, NewCall, SendError};
-use deskbell_twilio_sim::{CalleeAction, FaultKind, FaultSpec, SimHandle};
+use deskbell_twilio_sim::{CallAction, FaultKind, FaultSpec, SimHandle};
 use serde_json::{Value, json};
 use url::Url;
 
@@ -46,7 +46,7 @@ async fn keypress_is_posted_and_response_is_spoken() {
     let sid = place_call(&harness.sim).await;
     let call = harness.sim.calls().remove(0);
     assert_eq!((&*call.status, &*call.said), ("ringing", "Miller & Sons. <Hilfe>"));
-    harness.sim.respond_to_call(&sid, CalleeAction::Press('1')).await;
+    harness.sim.respond_to_call(&sid, CallAction::Press('1')).await;
     assert_eq!(next_callback(&mut harness).await, (CallStatus::InProgress, Some("1".to_owned())));
     assert_eq!(next_callback(&mut harness).await, (CallStatus::Completed, None));
     assert_eq!(harness.sim.calls()[0].replies, ["It is yours."]);
@@ -57,7 +57,7 @@ async fn gather_response_keeps_call_open() {
     let harness = Harness::start("<Response><Gather><Say>Press 1.</Say></Gather></Response>").await;
     let sid = place_call(&harness.sim).await;
     for key in ['2', '3'] {
-        harness.sim.respond_to_call(&sid, CalleeAction::Press(key)).await;
+        harness.sim.respond_to_call(&sid, CallAction::Press(key)).await;
     }
     let call = harness.sim.calls().remove(0);
     assert_eq!((&*call.status, call.replies.len(), harness.sim.callbacks().len()), ("in-progress", 2, 0));
@@ -66,9 +66,9 @@ async fn gather_response_keeps_call_open() {
 #[tokio::test]
 async fn call_without_keypress_reports_only_final_status() {
     for (action, status) in [
-        (CalleeAction::Voicemail, CallStatus::Completed),
-        (CalleeAction::RingOut, CallStatus::NoAnswer),
-        (CalleeAction::Busy, CallStatus::Busy),
+        (CallAction::Voicemail, CallStatus::Completed),
+        (CallAction::RingOut, CallStatus::NoAnswer),
+        (CallAction::Busy, CallStatus::Busy),
     ] {
         let mut harness = Harness::start("").await;
         let sid = place_call(&harness.sim).await;

@@ -34,7 +34,7 @@ impl Harness {
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let sim = start_with(|settings| {
             settings.callback_target = format!("http://{}", listener.local_addr().unwrap()).parse().ok();
-            settings.behavior.inbound_url = Some(format!("{PUBLIC_URL}/inbound"));
+            settings.account.default_webhooks.sms_url = Some(format!("{PUBLIC_URL}/inbound"));
         });
         let (sim, (sender, posts)) = (sim.await, unbounded_channel());
         tokio::spawn(async move {

@@ -1,0 +1,161 @@
+//! Runs a call's TwiML and posts its webhooks, as Twilio does.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use deskbell_twilio::CallStatus::{self, Busy, Canceled, Completed, InProgress, NoAnswer, Ringing};
+use futures_util::FutureExt as _;
+use futures_util::future::BoxFuture;
+
+use super::{Leg, PhoneCall};
+use crate::settings::CallbackMode;
+use crate::state::{CallbackRecord, Sim};
+use crate::twiml::{Dial, Script};
+
+/// Spoken before hanging up if a webhook fails or returns invalid TwiML.
+const APPLICATION_ERROR: &str = "An application error has occurred.";
+/// Twilio adds this to the timeout of a `<Dial>`.
+const DIAL_BUFFER: Duration = Duration::from_secs(5);
+const DIAL_TIME_LIMIT: Duration = Duration::from_hours(4);
+
+/// Ends the call if it's still ringing after `timeout`, or still in progress `time_limit` after that.
+pub(crate) fn enforce_timeouts(sim: &Arc<Sim>, index: usize, timeout: Duration, time_limit: Duration) {
+    let shared = Arc::clone(sim);
+    sim.spawn(async move {
+        tokio::time::sleep(timeout).await;
+        if shared.state().calls[index].status == Ringing {
+            end(&shared, index, NoAnswer).await;
+        }
+        tokio::time::sleep(time_limit).await;
+        end(&shared, index, Completed).await;
+    });
+}
+
+/// Posts a webhook and runs the TwiML that it returns.
+pub(super) async fn request(sim: &Arc<Sim>, index: usize, url: &str, fields: &[(&str, &str)]) {
+    let (mut form, mode) = {
+        let state = sim.state();
+        (state.calls[index].form(), state.behavior.callbacks)
+    };
+    for (name, value) in fields {
+        form.add(name, *value);
+    }
+    if mode == CallbackMode::Duplicated {
+        sim.webhooks.post(url, &form, false).await;
+    }
+    let script = match sim.webhooks.post(url, &form, mode == CallbackMode::Forged).await {
+        Some((200..=299, twiml)) => Script::parse(&twiml, url.parse().ok().as_ref()),
+        _ => None,
+    };
+    let failure = || Script { speech: APPLICATION_ERROR.to_owned(), hangs_up: true, ..Script::default() };
+    run(sim, index, script.unwrap_or_else(failure)).await;
+}
+
+pub(super) async fn run(sim: &Arc<Sim>, index: usize, script: Script) {
+    {
+        let call = &mut sim.state().calls[index];
+        if call.has_ended() {
+            return;
+        }
+        if !script.speech.is_empty() {
+            call.heard.push(script.speech.clone());
+            call.status = InProgress;
+        }
+        call.script = script.clone();
+    }
+    match script {
+        Script { rejects: true, .. } => end(sim, index, Busy).await,
+        Script { dial: Some(dial), .. } => start_dial(sim, index, dial),
+        Script { gather: Some(_), .. } => {}
+        Script { hangs_up, .. } => finish_script(sim, index, hangs_up).await,
+    }
+}
+
+/// Answers the call if it's ringing. Input that the script isn't waiting for is ignored.
+pub(super) async fn give_input(sim: &Arc<Sim>, index: usize, input: Option<(&str, &str)>) {
+    let call = sim.state().calls[index].clone();
+    if call.script.dial.is_some() || matches!(call.leg, Leg::Dialed { is_bridged: true, .. }) {
+        return;
+    }
+    sim.state().calls[index].status = InProgress;
+    if let (Ringing, Leg::Dialed { dial, .. }) = (&call.status, &call.leg)
+        && let Some(url) = &dial.screening_url
+    {
+        request(sim, index, url.as_str(), &[]).await;
+    }
+    let Script { gather, hangs_up, .. } = sim.state().calls[index].script.clone();
+    match (gather, input) {
+        (Some(gather), Some((field, _))) if gather.takes_speech != (field == "SpeechResult") => {}
+        (Some(gather), _) if input.is_some() || gather.posts_empty_result => {
+            request(sim, index, gather.action.as_str(), input.as_slice()).await;
+        }
+        _ => finish_script(sim, index, hangs_up).await,
+    }
+}
+
+async fn finish_script(sim: &Arc<Sim>, index: usize, hangs_up: bool) {
+    {
+        let mut state = sim.state();
+        if let (false, Leg::Dialed { parent, is_bridged, .. }) = (hangs_up, &mut state.calls[index].leg) {
+            *is_bridged = true;
+            let parent = *parent;
+            state.calls[parent].status = InProgress;
+            return;
+        }
+    }
+    end(sim, index, Completed).await;
+}
+
+fn start_dial(sim: &Arc<Sim>, parent: usize, dial: Dial) {
+    let mut state = sim.state();
+    let PhoneCall { account_sid, from, .. } = state.calls[parent].clone();
+    let (from, to, timeout) = (dial.caller_id.clone().unwrap_or(from), dial.number.clone(), dial.timeout);
+    let leg = Leg::Dialed { parent, dial: Box::new(dial), is_bridged: false };
+    let call = PhoneCall::new(&mut state, &account_sid, leg, &from, &to);
+    state.calls.push(call);
+    enforce_timeouts(sim, state.calls.len() - 1, timeout + DIAL_BUFFER, DIAL_TIME_LIMIT);
+}
+
+/// Also ends the phone that the call is dialing. Boxed because that, or the caller's next script, recurses.
+pub(super) fn end(sim: &Arc<Sim>, index: usize, status: CallStatus) -> BoxFuture<'_, ()> {
+    async move {
+        let (call, dialed) = {
+            let mut state = sim.state();
+            if state.calls[index].has_ended() {
+                return;
+            }
+            state.calls[index].status = status;
+            let is_dialed =
+                |call: &PhoneCall| matches!(call.leg, Leg::Dialed { parent, .. } if parent == index);
+            let dialed = state.calls.iter().rposition(is_dialed);
+            (state.calls[index].clone(), dialed.map(|child| (child, state.calls[child].status == Ringing)))
+        };
+        if let Some((child, is_ringing)) = dialed {
+            end(sim, child, if is_ringing { Canceled } else { Completed }).await;
+        }
+        if let Leg::Dialed { parent, dial, is_bridged } = &call.leg {
+            let result = [("DialCallStatus", call.status.as_str()), ("DialBridged", &is_bridged.to_string())];
+            request(sim, *parent, dial.action.as_str(), &result).await;
+        }
+        report_end(sim, &call).await;
+    }
+    .boxed()
+}
+
+async fn report_end(sim: &Sim, call: &PhoneCall) {
+    let Some(url) = &call.status_callback else { return };
+    let mode = {
+        let state = sim.state();
+        state.rules.get(&call.to).and_then(|rule| rule.callbacks).unwrap_or(state.behavior.callbacks)
+    };
+    let times = match mode {
+        CallbackMode::Lost => 0,
+        CallbackMode::Duplicated => 2,
+        _ => 1,
+    };
+    let form = call.form();
+    for _ in 0..times {
+        let response_status = sim.webhooks.post(url, &form, false).await.map(|(status, _)| status);
+        sim.state().callbacks.push(CallbackRecord { forged: false, response_status });
+    }
+}
