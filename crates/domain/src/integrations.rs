@@ -4,6 +4,7 @@ pub mod csv;
 pub mod identity_token;
 pub mod secrets;
 pub mod transcript;
+pub mod webhook_auth;
 pub mod webhooks;
 
 use serde::{Deserialize, Serialize};

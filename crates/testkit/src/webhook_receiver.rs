@@ -55,6 +55,7 @@ impl WebhookReceiver {
     }
 
     /// Queues response statuses; `None` leaves a request hanging. Responds 200 once the queue is empty.
+    /// A 429 asks for a retry after a minute.
     pub fn queue_statuses(&self, statuses: impl IntoIterator<Item = Option<u16>>) {
         self.state().statuses.extend(statuses);
     }
@@ -89,8 +90,9 @@ impl WebhookReceiver {
         let Some(status) = response_status else {
             return socket.read_to_end(&mut Vec::new()).await.map(drop);
         };
+        let retry_after = if status == 429 { "retry-after: 60\r\n" } else { "" };
         let head = format!(
-            "HTTP/1.1 {status} Answer\r\nlocation: {}\r\ncontent-length: 0\r\nconnection: close\r\n\r\n",
+            "HTTP/1.1 {status} Answer\r\n{retry_after}location: {}\r\ncontent-length: 0\r\nconnection: close\r\n\r\n",
             self.url
         );
         socket.write_all(head.as_bytes()).await

@@ -57,7 +57,7 @@ pub(crate) async fn authorize(access: Access, request: &ServiceRequest) -> Resul
                         "API tokens can't perform this action. Log in to the admin panel.",
                     ));
                 }
-                Some(secret) => api_token::authenticate(state, secret).await?,
+                Some(secret) => api_token::authenticate(state, secret, request.method()).await?,
                 None => authenticate_session(state, request).await?,
             };
             if matches!(access, Access::Admin | Access::AdminSession) && user.role != UserRole::Admin {

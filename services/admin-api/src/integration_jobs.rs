@@ -2,6 +2,7 @@
 
 mod transcript;
 mod webhook;
+mod webhook_format;
 
 use deskbell_domain::ConversationId;
 use deskbell_store::StoreResult;

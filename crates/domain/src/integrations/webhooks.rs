@@ -5,10 +5,12 @@ use std::time::Duration;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use hmac::{Hmac, KeyInit as _, Mac as _};
+use jiff::fmt::rfc2822::DateTimeParser;
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
 use super::secrets::Secrets;
+use super::webhook_auth::WebhookAuth;
 use crate::conversations::message_input::preview;
 use crate::ids::{OutboundJobId, WebhookId};
 use crate::sms::disable_links::unlink;
@@ -65,6 +67,29 @@ pub enum WebhookDisabledReason {
 
 crate::stable_names!(WebhookDisabledReason { ByHand = "by_hand", Gone = "gone", Failing = "failing" });
 
+/// What a webhook's requests contain.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+#[cfg_attr(feature = "openapi", schema(as = HookFormat))]
+pub enum WebhookFormat {
+    /// The full chat as JSON. Slack, Discord, and Google Chat get only the summary.
+    #[default]
+    Json,
+    /// A one-sentence summary and a link, as plain text. Suits ntfy.
+    Text,
+    /// The summary as an Adaptive Card, for Microsoft Teams.
+    AdaptiveCard,
+}
+
+/// Stored as one JSON document.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct RequestOptions {
+    pub format: WebhookFormat,
+    pub auth: WebhookAuth,
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Webhook {
     pub id: WebhookId,
@@ -75,6 +100,9 @@ pub struct Webhook {
     pub failing_since: Option<Timestamp>,
     pub off_reason: Option<WebhookDisabledReason>,
     pub created_at: Timestamp,
+    pub options: RequestOptions,
+    /// The endpoint asked for no requests before this time.
+    pub paused_until: Option<Timestamp>,
 }
 
 impl Webhook {
@@ -131,6 +159,19 @@ pub fn retry_at(attempts: i32, now: Timestamp) -> Option<Timestamp> {
     Some(now.plus(Duration::from_secs(*delay)))
 }
 
+/// Parses a `Retry-After` header, which has seconds or an HTTP date. The wait is at most a day.
+pub fn parse_retry_after(header: &str, now: Timestamp) -> Option<Timestamp> {
+    let header = header.trim();
+    let wait = match header.parse() {
+        Ok(seconds) => Duration::from_secs(seconds),
+        Err(_) => {
+            Timestamp::from_micros(DateTimeParser::new().parse_timestamp(header).ok()?.as_microsecond())
+                .since(now)
+        }
+    };
+    Some(now.plus(wait.min(RETRY_DELAY_MAX)))
+}
+
 /// Reduces untrusted text to one line that can't create links or mentions.
 pub fn sanitize_for_chat_service(text: &str, chars_max: usize) -> String {
     let plain = unlink(&preview(text, chars_max));
@@ -152,6 +193,8 @@ mod tests {
             failing_since: None,
             off_reason: None,
             created_at: NOW,
+            options: RequestOptions::default(),
+            paused_until: None,
         }
     }
 
@@ -178,6 +221,21 @@ mod tests {
     fn retries_stop_after_ten_attempts() {
         let delays = [1, 2, 9, 10].map(|attempts| retry_at(attempts, NOW).map(|at| at.since(NOW).as_secs()));
         assert_eq!(delays, [Some(5), Some(300), Some(86_400), None]);
+    }
+
+    #[test]
+    fn retry_after_takes_seconds_or_a_date_up_to_a_day() {
+        let now: Timestamp = "2027-01-04T08:00:00Z".parse().unwrap();
+        for (header, seconds) in [
+            (" 120 ", Some(120)),
+            ("Mon, 04 Jan 2027 08:10:00 GMT", Some(600)),
+            ("Mon, 04 Jan 2027 07:00:00 GMT", Some(0)),
+            ("99999999999", Some(86_400)),
+            ("-1", None),
+            ("soon", None),
+        ] {
+            assert_eq!(parse_retry_after(header, now).map(|at| at.since(now).as_secs()), seconds, "{header}");
+        }
     }
 
     #[test]

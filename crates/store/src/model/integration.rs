@@ -99,6 +99,8 @@ pub struct AttemptResult {
     /// Whether the failure is permanent.
     pub is_final: bool,
     pub duration_ms: i32,
+    /// The time in the response's `Retry-After` header.
+    pub retry_after: Option<Timestamp>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
@@ -113,4 +115,5 @@ pub struct ApiToken {
     pub expires_at: Timestamp,
     /// Accurate to the minute.
     pub last_used_at: Option<Timestamp>,
+    pub is_read_only: bool,
 }

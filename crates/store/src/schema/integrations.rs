@@ -25,6 +25,8 @@ diesel::table! {
         failing_since -> Nullable<Instant>,
         off_reason -> Nullable<Text>,
         created_at -> Instant,
+        options -> Json,
+        paused_until -> Nullable<Instant>,
     }
 }
 
@@ -48,7 +50,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Binary, Id, Instant, Nullable, Text};
+    use crate::sql::{Binary, Bool, Id, Instant, Nullable, Text};
     api_tokens (id) {
         id -> Id,
         token_hash -> Binary,
@@ -58,5 +60,6 @@ diesel::table! {
         created_at -> Instant,
         expires_at -> Instant,
         last_used_at -> Nullable<Instant>,
+        is_read_only -> Bool,
     }
 }

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use actix_web::http::Method;
 use actix_web::http::header::{AUTHORIZATION, HeaderMap};
 use deskbell_domain::team::bearer_token::ApiSecret;
 use deskbell_http::Problem;
@@ -18,7 +19,11 @@ pub(super) fn from_headers(headers: &HeaderMap) -> Option<&str> {
     token.trim().strip_prefix(PREFIX).filter(|_| scheme.eq_ignore_ascii_case("bearer"))
 }
 
-pub(super) async fn authenticate(state: &AppState, secret: &str) -> Result<CurrentUser, Problem> {
+pub(super) async fn authenticate(
+    state: &AppState,
+    secret: &str,
+    method: &Method,
+) -> Result<CurrentUser, Problem> {
     let reject = |why| {
         Problem::unauthorized(format!("{why}; create a new token in Settings > Integrations > API tokens"))
     };
@@ -32,6 +37,9 @@ pub(super) async fn authenticate(state: &AppState, secret: &str) -> Result<Curre
     let user = user
         .filter(|user| user.disabled_at.is_none())
         .ok_or_else(|| reject("the user who created this token was disabled"))?;
+    if token.is_read_only && !method.is_safe() {
+        return Err(Problem::forbidden("This API token is read-only."));
+    }
     if token.last_used_at.is_none_or(|at| now.since(at) >= LAST_USED_UPDATE_INTERVAL)
         && let Err(error) = state.store.record_api_token_use(token.id, now).await
     {

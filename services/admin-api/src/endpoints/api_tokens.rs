@@ -12,6 +12,6 @@ use crate::audit::Actor;
 use crate::state::AppState;
 
 fn audit_entry(state: &AppState, actor: &Actor, action: &'static str, token: &ApiToken) -> AuditEntry {
-    let detail = json!({ "name": token.name, "role": token.role, "expires_at": token.expires_at });
+    let detail = json!({ "name": token.name, "role": token.role, "read_only": token.is_read_only, "expires_at": token.expires_at });
     state.audit_entry(actor, action, format!("token:{}", token.id), detail)
 }

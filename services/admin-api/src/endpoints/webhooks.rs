@@ -11,6 +11,7 @@ pub(crate) mod send_test;
 
 use actix_web::http::StatusCode;
 use deskbell_domain::WebhookId;
+use deskbell_domain::integrations::webhook_auth::WebhookAuth;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_http::Problem;
 use deskbell_store::model::settings_and_audit::AuditEntry;
@@ -30,6 +31,10 @@ async fn validate_url(state: &AppState, input: &str) -> Result<String, Problem> 
             .with_detail(rejection.to_string())
             .with_field("/url", rejection.to_string())
     })
+}
+
+fn validate_auth(auth: WebhookAuth) -> Result<WebhookAuth, Problem> {
+    auth.validated().map_err(|error| Problem::invalid_field(format!("/auth/{}", error.field), error.message))
 }
 
 fn audit_entry(state: &AppState, actor: &Actor, action: &'static str, webhook: &Webhook) -> AuditEntry {

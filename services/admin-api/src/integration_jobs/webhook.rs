@@ -1,17 +1,19 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::integrations::webhooks::{TEST_EVENT, Webhook, WebhookEvent, sanitize_for_chat_service};
+use deskbell_domain::integrations::webhooks::{
+    TEST_EVENT, Webhook, WebhookEvent, parse_retry_after, sanitize_for_chat_service,
+};
 use deskbell_domain::{Timestamp, WebhookId};
 use deskbell_http::ssrf::UrlRejection;
 use deskbell_store::StoreResult;
 use deskbell_store::model::integration::{AttemptResult, OutboundJob};
-use reqwest::header::CONTENT_TYPE;
+use reqwest::header::{CONTENT_TYPE, RETRY_AFTER};
 use reqwest::{Response, StatusCode};
 use serde::Serialize;
-use serde_json::{Value, json};
 use utoipa::ToSchema;
 
+use super::webhook_format::RequestBody;
 use super::{chat_deleted, failed, failed_permanently, load_chat};
 use crate::outbound_clients::TIMEOUT;
 use crate::state::AppState;
@@ -45,18 +47,18 @@ pub(super) async fn send(
         return Ok(failed_permanently("The webhook was turned off."));
     };
     let Some(body) = body(state, job).await? else { return Ok(chat_deleted()) };
-    let body = match webhook.chat_service_field() {
-        Some(field) => {
-            json!({ field: serde_json::from_str::<Value>(&body).unwrap_or_default()["text"] }).to_string()
+    Ok(match post(state, &webhook, job, RequestBody::new(&webhook, body)).await {
+        Ok(response) => {
+            let error = status_error(response.status());
+            let retry_after = response.headers().get(RETRY_AFTER).filter(|_| error.is_some());
+            AttemptResult {
+                status: Some(response.status().as_u16()),
+                retry_after: retry_after
+                    .and_then(|value| parse_retry_after(value.to_str().ok()?, state.now())),
+                error,
+                ..AttemptResult::default()
+            }
         }
-        None => body,
-    };
-    Ok(match post(state, &webhook, job, body).await {
-        Ok(response) => AttemptResult {
-            status: Some(response.status().as_u16()),
-            error: status_error(response.status()),
-            ..AttemptResult::default()
-        },
         Err(error) => failed(error),
     })
 }
@@ -124,7 +126,7 @@ async fn post(
     state: &AppState,
     webhook: &Webhook,
     job: &OutboundJob,
-    body: String,
+    RequestBody { content_type, body }: RequestBody,
 ) -> Result<Response, String> {
     let (clients, now) = (&state.outbound, state.now());
     let url = clients.guard.validate_url(&webhook.url).map_err(|rejection| rejection.to_string())?;
@@ -135,10 +137,14 @@ async fn post(
     let seconds = now.as_unix_millis() / 1_000;
     let request = http
         .post(url)
-        .header(CONTENT_TYPE, "application/json")
+        .header(CONTENT_TYPE, content_type)
         .header("webhook-id", job.id.to_string())
         .header("webhook-timestamp", seconds)
         .header("webhook-signature", webhook.signature(job.id, seconds, &body, now));
+    let request = match webhook.options.auth.header() {
+        Some((name, value)) => request.header(name, value),
+        None => request,
+    };
     request.body(body).send().await.map_err(|error| match UrlRejection::from_request_error(&error) {
         Some(rejection) => rejection.to_string(),
         None if error.is_timeout() => "The endpoint didn't respond within 15 seconds.".to_owned(),
@@ -153,7 +159,9 @@ fn status_error(status: StatusCode) -> Option<String> {
     let advice = match status.as_u16() {
         200..300 => return None,
         300..=399 => "Redirects aren't supported. Enter the final URL.",
-        401 | 403 => "Access was denied. Check the URL and the secret in the receiving app.",
+        401 | 403 => {
+            "Access was denied. Check the webhook's URL and authentication, and the secret in the receiving app."
+        }
         404 | 405 => "Check that the URL is correct and accepts POST requests.",
         410 => "The URL no longer exists. Unless this was a test, the webhook has been turned off.",
         429 => "Its rate limit was exceeded.",

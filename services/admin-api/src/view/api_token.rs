@@ -15,6 +15,9 @@ pub(crate) struct TokenView {
     name: String,
     /// The token's role. Never exceeds its creator's current role.
     role: UserRole,
+    /// Whether the token can only make GET and HEAD requests.
+    #[schema(required = false)]
+    read_only: bool,
     /// The user who created the token. The token acts on their behalf.
     made_by: Person,
     /// Whether the token can be used. `false` if it has expired or its creator is disabled.
@@ -31,6 +34,7 @@ impl TokenView {
             id: token.id,
             name: token.name,
             role: token.role.min(creator.role),
+            read_only: token.is_read_only,
             works: now < token.expires_at && creator.disabled_at.is_none(),
             made_by: Person { id: creator.id, name: creator.name },
             created_at: token.created_at,

@@ -1,4 +1,5 @@
-use deskbell_domain::integrations::webhooks::{Webhook, WebhookDisabledReason, WebhookEvent};
+use deskbell_domain::integrations::webhook_auth::WebhookAuth;
+use deskbell_domain::integrations::webhooks::{Webhook, WebhookDisabledReason, WebhookEvent, WebhookFormat};
 use deskbell_domain::{ConversationId, OutboundJobId, Timestamp, WebhookId};
 use deskbell_store::model::integration::OutboundJob;
 use serde::Serialize;
@@ -16,8 +17,13 @@ pub(crate) struct WebhookView {
     secret: String,
     /// When the previous secret expires.
     old_secret_until: Option<Timestamp>,
-    /// Whether the endpoint receives only a one-sentence summary. Applies to Slack, Discord, and Google Chat.
+    /// Whether the endpoint receives only a one-sentence summary. Applies to Slack, Discord, and Google Chat,
+    /// and to every format but `json`.
     sentence_only: bool,
+    #[schema(required = false)]
+    format: WebhookFormat,
+    #[schema(required = false)]
+    auth: AuthView,
     /// The time of the first failure since the last successful delivery.
     failing_since: Option<Timestamp>,
     /// Why the webhook is disabled. Null if it's enabled.
@@ -25,11 +31,28 @@ pub(crate) struct WebhookView {
     created_at: Timestamp,
 }
 
+/// A webhook's credentials, without the password or header value.
+#[derive(Serialize, ToSchema)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[schema(as = HookAuthSummary)]
+enum AuthView {
+    None,
+    Basic { username: String },
+    Header { name: String },
+}
+
 impl WebhookView {
     pub(crate) fn new(webhook: Webhook, now: Timestamp) -> Self {
         Self {
             id: webhook.id,
-            sentence_only: webhook.chat_service_field().is_some(),
+            sentence_only: webhook.chat_service_field().is_some()
+                || webhook.options.format != WebhookFormat::Json,
+            format: webhook.options.format,
+            auth: match webhook.options.auth {
+                WebhookAuth::None => AuthView::None,
+                WebhookAuth::Basic { username, .. } => AuthView::Basic { username },
+                WebhookAuth::Header { name, .. } => AuthView::Header { name },
+            },
             url: webhook.url,
             events: webhook.events,
             old_secret_until: webhook.secrets.previous_expires_at(now),

@@ -37,6 +37,25 @@ async fn token_is_audited_by_name_and_expires(app: TestApp) {
     assert!(website.get(CHATS).await.ok(401)["detail"].as_str().unwrap().contains("has expired"));
 }
 
+async fn read_only_token_reads_but_changes_nothing(app: TestApp) {
+    let admin = app.admin().await;
+    let new = json!({ "name": "Dashboard", "role": "admin", "days": 30, "read_only": true });
+    let token = admin.post(TOKENS, new).await.ok(201)["token"].take();
+    let dashboard =
+        app.anonymous().with_header("authorization", &format!("Bearer {}", token.as_str().unwrap()));
+    let chat = format!("{CHATS}/{}", app.chat("Ada", "Hello").await.id);
+    let settings = dashboard.get("/api/v1/notifications/settings").await.ok(200);
+    dashboard.get(&chat).await.ok(200);
+    for refused in [
+        dashboard.put("/api/v1/notifications/settings", settings).await,
+        dashboard.post(&format!("{chat}/close"), json!({})).await,
+        dashboard.delete(&chat).await,
+    ] {
+        assert_eq!(refused.ok(403)["detail"], "This API token is read-only.");
+    }
+    assert_eq!(admin.get(TOKENS).await.ok(200)["tokens"][0]["read_only"], true);
+}
+
 async fn token_is_limited_to_creators_permissions(app: TestApp) {
     let (admin, ben) = (app.admin().await, app.agent("Ben").await);
     let ben_path = format!("/api/v1/users/{}", ben.get("/api/v1/me").await.ok(200)["id"].as_str().unwrap());
@@ -58,6 +77,7 @@ async fn token_is_limited_to_creators_permissions(app: TestApp) {
 
 on_each_database! {
     token_is_audited_by_name_and_expires,
+    read_only_token_reads_but_changes_nothing,
     token_is_limited_to_creators_permissions,
 }
 

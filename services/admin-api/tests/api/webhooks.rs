@@ -91,6 +91,58 @@ async fn retries_keep_id_and_are_signed_again(app: TestApp) {
     assert_eq!(app.admin().await.get(WEBHOOKS).await.ok(200)["hooks"][0]["failing_since"], Value::Null);
 }
 
+async fn retry_after_holds_every_event_for_the_endpoint(app: TestApp) {
+    let receiver = WebhookReceiver::start().await;
+    create_webhook(&app, &receiver).await;
+    receiver.queue_statuses([Some(429)]);
+    let limited = close_chat(&app).await;
+    let resume_at = json!(app.clock.now().plus(Duration::from_secs(60)));
+    assert_eq!(limited["next_at"], resume_at);
+
+    app.clock.advance(Duration::from_secs(10));
+    app.post_action(&app.chat("Ben", "Hello").await, "/close").await;
+    let admin = app.admin().await;
+    let latest = async || admin.get("/api/v1/outgoing").await.ok(200)["outgoing"][0].take();
+    wait_until("the new event is held", TIMEOUT, async || latest().await["next_at"] == resume_at).await;
+    assert_eq!(receiver.requests().len(), 1);
+    assert_eq!(attempt_after(&app, 50).await["state"], "done");
+}
+
+async fn summary_formats_and_credentials_are_sent_but_not_shown(app: TestApp) {
+    let (receiver, admin) = (WebhookReceiver::start().await, app.admin().await);
+    let (path, _) = create_webhook(&app, &receiver).await;
+    let basic =
+        json!({ "format": "text", "auth": { "type": "basic", "username": "ada", "password": "hunter2" } });
+    assert_eq!(
+        admin.patch(&path, basic).await.ok(200)["auth"],
+        json!({ "type": "basic", "username": "ada" })
+    );
+    close_chat(&app).await;
+    let text = receiver.requests().remove(0);
+    assert_eq!(
+        [text.header("authorization"), text.header("content-type")],
+        ["Basic YWRhOmh1bnRlcjI=", "text/plain; charset=utf-8"]
+    );
+    assert!(
+        text.body.starts_with("Chat with Ada") && text.body.contains(" http://panel.example/inbox/"),
+        "{text:?}"
+    );
+
+    let moved = admin.patch(&path, json!({ "url": "http://127.0.0.1:1/elsewhere" })).await;
+    assert_eq!(moved.ok(422)["errors"][0]["pointer"], "/auth");
+    let header = json!({ "format": "adaptive_card", "auth": { "type": "header", "name": "X-Api-Key", "value": "hunter3" } });
+    admin.patch(&path, header).await.ok(200);
+    close_chat(&app).await;
+    let request = receiver.requests().remove(1);
+    assert_eq!([request.header("x-api-key"), request.header("authorization")], ["hunter3", ""]);
+    let card = request.json()["attachments"][0]["content"].take();
+    assert_eq!(card["body"][0]["inlines"][0]["text"], "Chat with Ada @\u{200b}here closed after a minute.");
+    assert!(card["actions"][0]["url"].as_str().unwrap().starts_with("http://panel.example/inbox/"));
+    for path in [WEBHOOKS, "/api/v1/audit", "/api/v1/outgoing", "/api/v1/export/everything"] {
+        assert!(!admin.get(path).await.text.contains("hunter"), "{path}");
+    }
+}
+
 async fn five_days_of_failures_disable_webhook_and_notify_owner(app: TestApp) {
     add_recipient(&app).await;
     let receiver = WebhookReceiver::start().await;
@@ -168,6 +220,8 @@ async fn private_address_is_rejected_and_test_event_uses_real_delivery(app: Test
 
 on_each_database! {
     retries_keep_id_and_are_signed_again,
+    retry_after_holds_every_event_for_the_endpoint,
+    summary_formats_and_credentials_are_sent_but_not_shown,
     five_days_of_failures_disable_webhook_and_notify_owner,
     slow_webhook_does_not_block_others_and_deleting_chat_purges_jobs,
     private_address_is_rejected_and_test_event_uses_real_delivery,

@@ -11,12 +11,18 @@ use crate::schema::api_tokens as table;
 
 const TOKENS_MAX: i64 = 20;
 
+/// A read-only token's hash has a suffix, so that a release that would let it write can't find it.
+fn stored_hash(hash: TokenHash, is_read_only: bool) -> Vec<u8> {
+    hash.as_bytes().iter().copied().chain(is_read_only.then_some(b'r')).collect()
+}
+
 pub(crate) async fn api_tokens(conn: &mut Conn) -> QueryResult<Vec<ApiToken>> {
     table::table.order(table::id).select(ApiToken::as_select()).load(conn).await
 }
 
 pub(crate) async fn api_token(conn: &mut Conn, hash: TokenHash) -> QueryResult<Option<ApiToken>> {
-    let found = table::table.filter(table::token_hash.eq(hash.as_bytes().as_slice()));
+    let found =
+        table::table.filter(table::token_hash.eq_any([stored_hash(hash, false), stored_hash(hash, true)]));
     found.select(ApiToken::as_select()).first(conn).await.optional()
 }
 
@@ -32,12 +38,13 @@ pub(crate) async fn add_api_token(
         }
         let row = (
             table::id.eq(token.id),
-            table::token_hash.eq(hash.as_bytes().as_slice()),
+            table::token_hash.eq(stored_hash(hash, token.is_read_only)),
             table::name.eq(&token.name),
             table::role.eq(token.role.as_str()),
             table::user_id.eq(token.user_id),
             table::created_at.eq(token.created_at),
             table::expires_at.eq(token.expires_at),
+            table::is_read_only.eq(token.is_read_only),
         );
         diesel::insert_into(table::table).values(row).execute(conn).await?;
         audit::write_audit(conn, entry).await.map(|()| true)

@@ -1,5 +1,7 @@
 //! Job queue for webhooks and transcripts. Delivery is at least once, with a stable ID.
 
+use std::time::Duration;
+
 use deskbell_domain::integrations::webhooks::{RETRY_DELAY_MAX, TEST_EVENT, retry_at};
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -12,7 +14,7 @@ use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, audit, webhooks};
 use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
 use crate::model::settings_and_audit::AuditEntry;
-use crate::schema::outgoing as table;
+use crate::schema::{hooks, outgoing as table};
 use crate::sql::coalesce;
 
 pub(crate) async fn outbound_jobs(
@@ -66,6 +68,17 @@ pub(crate) async fn claim_outbound_jobs(
     } else {
         due.filter(table::hook_id.is_null())
     };
+    let pause = hooks::paused_until.between(now.plus(Duration::from_micros(1)), now.plus(RETRY_DELAY_MAX));
+    let paused = hooks::table.filter(hooks::id.nullable().eq(webhook).and(pause)).select(hooks::paused_until);
+    let due = match paused.first::<Option<Timestamp>>(conn).await.optional()? {
+        // Someone is waiting for a test's result, so it's sent anyway.
+        Some(until) => {
+            let held = table::table.filter(table::hook_id.eq(webhook).and(table::event.ne(TEST_EVENT)));
+            diesel::update(held.filter(is_due(now))).set(table::next_at.eq(until)).execute(conn).await?;
+            due.filter(table::event.eq(TEST_EVENT))
+        }
+        None => due,
+    };
     let ids: Vec<OutboundJobId> = due.load(conn).await?;
     // Recheck `is_due` so that only one process claims each job.
     diesel::update(table::table.filter(table::id.eq_any(ids)).filter(is_due(now)))
@@ -102,6 +115,7 @@ pub(crate) async fn settle_outbound_job(
         let before = webhook.clone();
         let disable_reason = webhook.as_mut().and_then(|webhook| {
             webhook.failing_since = webhook.failing_since.filter(|_| has_failed);
+            webhook.paused_until = webhook.paused_until.max(result.retry_after);
             (has_failed && !is_test && (result.status.is_some() || !result.is_final))
                 .then(|| webhook.record_failure(result.status, job.attempts, now))?
         });
@@ -110,7 +124,9 @@ pub(crate) async fn settle_outbound_job(
             || is_test
             || webhook.as_ref().is_some_and(|webhook| webhook.off_reason.is_some());
         let changes = (
-            table::next_at.eq(retry_at(job.attempts, now).filter(|_| !is_finished)),
+            table::next_at.eq(retry_at(job.attempts, now)
+                .filter(|_| !is_finished)
+                .map(|at| at.max(result.retry_after.unwrap_or(at)))),
             table::last_at.eq(now),
             table::last_status.eq(result.status.map(i32::from)),
             table::last_error.eq(&result.error),

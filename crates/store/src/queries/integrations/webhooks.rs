@@ -11,17 +11,30 @@ use crate::model::settings_json::read_settings;
 use crate::schema::{hooks, outgoing};
 use crate::sql::SqlJson;
 
-type Row = (WebhookId, String, String, SqlJson, Option<Timestamp>, Option<WebhookDisabledReason>, Timestamp);
+#[derive(Queryable)]
+struct Row {
+    id: WebhookId,
+    url: String,
+    events: String,
+    secrets: SqlJson,
+    failing_since: Option<Timestamp>,
+    off_reason: Option<WebhookDisabledReason>,
+    created_at: Timestamp,
+    options: SqlJson,
+    paused_until: Option<Timestamp>,
+}
 
-fn from_row((id, url, names, secrets, failing_since, off_reason, created_at): Row) -> Webhook {
+fn from_row(row: Row) -> Webhook {
     Webhook {
-        id,
-        url,
-        events: parse_events(&names),
-        secrets: read_settings(secrets.0),
-        failing_since,
-        off_reason,
-        created_at,
+        id: row.id,
+        url: row.url,
+        events: parse_events(&row.events),
+        secrets: read_settings(row.secrets.0),
+        failing_since: row.failing_since,
+        off_reason: row.off_reason,
+        created_at: row.created_at,
+        options: read_settings(row.options.0),
+        paused_until: row.paused_until,
     }
 }
 
@@ -54,6 +67,8 @@ pub(super) async fn save(conn: &mut Conn, webhook: &Webhook) -> QueryResult<()> 
         hooks::url.eq(&webhook.url),
         hooks::events.eq(names.join(" ")),
         hooks::secrets.eq(SqlJson(serde_json::json!(webhook.secrets))),
+        hooks::options.eq(SqlJson(serde_json::json!(webhook.options))),
+        hooks::paused_until.eq(webhook.paused_until),
         hooks::failing_since.eq(webhook.failing_since),
         hooks::off_reason.eq(webhook.off_reason.map(WebhookDisabledReason::as_str)),
     );

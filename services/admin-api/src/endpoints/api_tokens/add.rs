@@ -28,6 +28,9 @@ pub(crate) struct NewApiToken {
     /// The number of days until the token expires, from 1 to 1,100.
     #[validate(range(min = 1, max = 1_100))]
     days: u32,
+    /// Whether the token can only make GET and HEAD requests.
+    #[serde(default)]
+    read_only: bool,
 }
 
 /// The new API token.
@@ -65,6 +68,7 @@ pub(crate) async fn handle(
         created_at: now,
         expires_at,
         last_used_at: None,
+        is_read_only: body.read_only,
     };
     let (secret, entry) = (
         ApiSecret::generate(&mut rand::rng()),

@@ -4,7 +4,10 @@ use actix_web::HttpResponse;
 use actix_web::web::Data;
 use deskbell_domain::WebhookId;
 use deskbell_domain::integrations::secrets::Secrets;
-use deskbell_domain::integrations::webhooks::{SECRET_PREFIX, Webhook, WebhookEvent};
+use deskbell_domain::integrations::webhook_auth::WebhookAuth;
+use deskbell_domain::integrations::webhooks::{
+    RequestOptions, SECRET_PREFIX, Webhook, WebhookEvent, WebhookFormat,
+};
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
 use utoipa::ToSchema;
@@ -25,6 +28,10 @@ pub(crate) struct NewWebhook {
     /// The events to subscribe to. At least one is required.
     #[validate(length(min = 1))]
     events: BTreeSet<WebhookEvent>,
+    #[serde(default)]
+    format: WebhookFormat,
+    #[serde(default)]
+    auth: WebhookAuth,
 }
 
 /// Add a webhook
@@ -46,6 +53,8 @@ pub(crate) async fn handle(
         failing_since: None,
         off_reason: None,
         created_at: now,
+        options: RequestOptions { format: body.format, auth: super::validate_auth(body.auth)? },
+        paused_until: None,
     };
     if state.store.webhooks().await?.iter().any(|existing| existing.url == webhook.url) {
         return Err(Problem::conflict(

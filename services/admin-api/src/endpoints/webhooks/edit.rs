@@ -2,9 +2,11 @@ use std::collections::BTreeSet;
 
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::WebhookId;
-use deskbell_domain::integrations::webhooks::{Webhook, WebhookDisabledReason, WebhookEvent};
+use deskbell_domain::integrations::webhook_auth::WebhookAuth;
+use deskbell_domain::integrations::webhooks::{Webhook, WebhookDisabledReason, WebhookEvent, WebhookFormat};
 use deskbell_http::{JsonBody, Problem};
 use serde::Deserialize;
+use url::Url;
 use utoipa::ToSchema;
 use validator::Validate;
 
@@ -23,6 +25,11 @@ pub(crate) struct EditWebhook {
     events: Option<BTreeSet<WebhookEvent>>,
     /// Whether the webhook is enabled. Events that occur while it's disabled aren't sent later.
     on: Option<bool>,
+    #[schema(nullable = false)]
+    format: Option<WebhookFormat>,
+    /// Required if the webhook has credentials and `url` moves it to another host.
+    #[schema(nullable = false)]
+    auth: Option<WebhookAuth>,
 }
 
 /// Update a webhook
@@ -42,9 +49,23 @@ pub(crate) async fn handle(
         admin.require_recent_auth(state.now())?;
         url = Some(super::validate_url(&state, input).await?);
     }
+    let auth = body.auth.clone().map(super::validate_auth).transpose()?;
+    let origin = |url: &str| Url::parse(url).ok().map(|url| url.origin());
+    let is_moving = url.as_ref().is_some_and(|url| origin(url) != origin(&existing.url));
+    if is_moving && auth.is_none() && existing.options.auth != WebhookAuth::None {
+        return Err(Problem::invalid_field("/auth", "must be entered again for a different host"));
+    }
+    // The summary formats keep customers' details from the endpoint.
+    if body.format.is_some_and(|format| format != existing.options.format) {
+        admin.require_recent_auth(state.now())?;
+    }
     let edit = |webhook: &mut Webhook| {
+        webhook.options.format = body.format.unwrap_or(webhook.options.format);
+        if let Some(auth) = &auth {
+            webhook.options.auth = auth.clone();
+        }
         if url.is_some() || body.on == Some(webhook.off_reason.is_some()) {
-            webhook.failing_since = None;
+            (webhook.failing_since, webhook.paused_until) = (None, None);
         }
         if let Some(url) = &url {
             webhook.url.clone_from(url);
