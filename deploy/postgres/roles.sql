@@ -95,6 +95,9 @@ GRANT INSERT, SELECT (key, conversation_id, seq, position, kind, media_type, byt
     media_type, bytes, small_bytes, width, height, duration_ms, refused_at, sms_sid, fetch_at
 ) ON files TO sms_notifier;
 GRANT INSERT ON sms_answers, customer_texts, visitor_keys TO sms_notifier;
+GRANT SELECT (phone, received_at, call_sid, call_state, due_at), UPDATE (
+    id, body, call_state, due_at, consent_at
+) ON customer_texts TO sms_notifier;
 GRANT SELECT (conversation_id, phone, email) ON customer_reach TO sms_notifier;
 
 -- admin-api: serves the admin panel, relays its events, and deletes data on expiry or at a customer's request. Deleting

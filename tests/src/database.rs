@@ -110,7 +110,7 @@ impl Database {
         let events = format!("'id', {}, 'name', name, 'published_at', published_at", id("id"));
         let deliveries = format!(
             "'id', {}, 'event_id', {}, 'conversation_id', {}, 'phone', phone, 'kind', kind, 'provider', provider, \
-             'state', state, 'reason', coalesce(reason, new_reason), 'resend', resend",
+             'state', state, 'reason', coalesce(new_reason, reason), 'resend', resend",
             id("id"),
             id("event_id"),
             id("conversation_id")

@@ -27,6 +27,8 @@ pub struct FirstMessage {
     body: String,
     name: Option<String>,
     email: Option<String>,
+    /// With the state of the consent checkbox.
+    phone: Option<(String, bool)>,
     customer_token: Option<String>,
     urgent: bool,
     files: Vec<Value>,
@@ -53,6 +55,7 @@ impl FirstMessage {
             body: body.into(),
             name: None,
             email: None,
+            phone: None,
             customer_token: None,
             urgent: false,
             files: Vec::new(),
@@ -65,6 +68,10 @@ impl FirstMessage {
 
     pub fn with_email(self, email: &str) -> Self {
         Self { email: Some(email.to_owned()), ..self }
+    }
+
+    pub fn with_phone(self, phone: &str, sms_consent: bool) -> Self {
+        Self { phone: Some((phone.to_owned(), sms_consent)), ..self }
     }
 
     pub fn with_customer_token(self, token: &str) -> Self {
@@ -97,13 +104,25 @@ impl Website {
 
     /// Safe to retry with the same message.
     pub async fn try_start_chat(&self, message: &FirstMessage) -> Result<Chat, String> {
-        let FirstMessage { client_message_id, token, body, name, email, customer_token, urgent, files } =
-            message;
+        let FirstMessage {
+            client_message_id,
+            token,
+            body,
+            name,
+            email,
+            phone,
+            customer_token,
+            urgent,
+            files,
+        } = message;
         self.ledger.record_send(*client_message_id, body);
         let mut request = json!({
             "client_message_id": client_message_id, "visitor_token": token, "body": body, "name": name,
             "email": email, "urgent": urgent, "files": files,
         });
+        if let Some((phone, sms_consent)) = phone {
+            (request["phone"], request["sms_consent"]) = (json!(phone), json!(sms_consent));
+        }
         if let Some(token) = customer_token {
             request["customer_token"] = json!(token);
         }

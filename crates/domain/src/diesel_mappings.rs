@@ -20,7 +20,7 @@ use crate::ids::*;
 use crate::notices::kind::NoticeKind;
 use crate::notices::template_facts::NoticeFacts;
 use crate::time::Timestamp;
-use crate::{conversations, delivery, integrations, team};
+use crate::{conversations, delivery, incoming_calls, integrations, team};
 
 #[derive(Clone, Copy, Debug, QueryId, SqlType)]
 #[diesel(postgres_type(oid = 2950, array_oid = 2951), sqlite_type(name = "Binary"))]
@@ -105,7 +105,8 @@ macro_rules! enums {
 
 enums! {
     conversations::Author conversations::ConversationStatus conversations::TextPrivacy conversations::files::FileKind
-    conversations::auto_replies::AutoReplyKind conversations::rating::Rating integrations::webhooks::WebhookDisabledReason
+    conversations::auto_replies::AutoReplyKind conversations::rating::Rating incoming_calls::CallState
+    integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole
 }

@@ -10,6 +10,7 @@ pub mod delivery;
 pub mod diesel_mappings;
 pub mod enum_names;
 pub mod ids;
+pub mod incoming_calls;
 pub mod integrations;
 pub mod notices;
 pub mod offline_replies;

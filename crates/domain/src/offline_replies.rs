@@ -5,6 +5,7 @@
 
 mod channel_choice;
 pub mod chat_matching;
+mod consent;
 pub(crate) mod eligibility;
 pub mod failure_recovery;
 mod inbound;
@@ -16,6 +17,7 @@ mod timing;
 mod undelivered_notice;
 
 pub use channel_choice::{Destination, EmailAudience};
+pub use consent::TextConsent;
 pub use eligibility::{CustomerTexts, OfflineReplyPolicy, SenderKind};
 pub use inbound::{OPTED_OUT_PREFIX, message_from_sms, sms_sender_name};
 pub use limits::{LIMITS_WINDOW, SentText, check_email_limits, check_limits, check_receipt_limit};

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 pub use group::{Group, GroupKeywords};
 
 use crate::ids::{GroupId, RecipientId};
+use crate::incoming_calls::CallHandling;
 use crate::settings::NotificationSettings;
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
@@ -29,6 +30,7 @@ pub struct Routing {
     pub groups: Vec<Group>,
     pub urgent: EscalationSettings,
     pub share: AutoAssignment,
+    pub incoming_calls: CallHandling,
 }
 
 /// Escalation steps for an urgent chat with no reply. Each delay is 0, 3, 10, or 30 minutes, or null to skip

@@ -62,6 +62,9 @@ pub struct NotificationSettings {
     pub daily_cap_segments: u32,
     #[serde(default)]
     pub customer_texts: CustomerTexts,
+    /// Whether US and Canadian customers must check a box to get texts. On for new installations.
+    #[serde(default)]
+    pub require_text_consent: bool,
     /// Whether to email replies to customers who can't be texted.
     #[serde(default = "on")]
     pub mail_customers: bool,
@@ -110,6 +113,7 @@ impl Default for NotificationSettings {
             opening_hours: None,
             daily_cap_segments: 500,
             customer_texts: CustomerTexts::default(),
+            require_text_consent: false,
             mail_customers: true,
             acknowledge_texts: true,
             price_per_segment: list_price(),

@@ -10,6 +10,7 @@ pub mod event;
 pub mod export;
 pub mod file;
 pub mod inbound_sms;
+pub mod incoming_call;
 pub mod integration;
 pub mod invitation;
 pub mod link;

@@ -1,12 +1,15 @@
-//! Store methods for texting or emailing replies to customers, and for their incoming texts.
+//! Store methods for texting or emailing replies to customers, and for their incoming texts and calls.
 
 use deskbell_domain::delivery::Delivery;
+use deskbell_domain::incoming_calls::CallState;
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 
 use crate::backend::methods;
 use crate::model::conversation::{Conversation, Message};
+use crate::model::incoming_call::{Call, CallContext, CallEvent};
 use crate::model::offline_reply::{
     InboundText, OfflineReplyStatus, OptOutReason, TextedChat, VisitorChannels,
 };
@@ -15,8 +18,19 @@ use crate::model::settings_and_audit::AuditEntry;
 methods! {
     in offline_replies:
 
-    /// Customers' texts not yet added to a chat, oldest first.
-    pub read inbound_texts(limit: i64) -> Vec<InboundText> => customer_texts;
+    /// `from` is `None` for a hidden number.
+    pub read call_context(from: Option<&str>, default_country: Country) -> CallContext => incoming_calls;
+    /// Whether another call from this number is ringing a teammate, whose phone may have forwarded it back.
+    pub read is_ringing_for(call: Call<'_>, now: Timestamp) -> bool => incoming_calls;
+    /// Queues the call to be posted as missed. Idempotent.
+    pub change start_call(call: Call<'_>, state: CallState, now: Timestamp) -> () => incoming_calls;
+    pub change record_call_event(call: Call<'_>, event: CallEvent<'_>, now: Timestamp) -> () => incoming_calls;
+
+    /// Does nothing if the chat has no number or already has a record, so a retry can't undo a later choice.
+    pub change record_first_consent(id: ConversationId, consent: TextConsent, now: Timestamp) -> () => consent;
+
+    /// Customers' texts and due calls not yet added to a chat, oldest first.
+    pub read inbound_texts(now: Timestamp, limit: i64) -> Vec<InboundText> => customer_texts;
     /// `None` if the text starts a new chat.
     pub read find_chat_for_text(text: &InboundText, default_country: Country) -> Option<TextedChat> => customer_texts;
     pub change discard_text(text: &InboundText) -> () => customer_texts;

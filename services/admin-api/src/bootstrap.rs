@@ -190,6 +190,7 @@ fn initial_settings(config: &FirstStartSettings) -> anyhow::Result<NotificationS
         country: Some(config.default_country()),
         time_zone: config.time_zone.clone(),
         types: initial_notice_types(config),
+        require_text_consent: true,
         ..NotificationSettings::default()
     };
     content.validate().context("BUSINESS_NAME, SMS_NOTIFICATION_TYPES")?;

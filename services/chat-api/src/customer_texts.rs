@@ -1,4 +1,4 @@
-//! Adds customers' inbound texts to their conversations, starting a new conversation if needed.
+//! Adds customers' inbound texts and missed calls to their conversations, starting a new conversation if needed.
 //!
 //! Idempotent: a text always gets the same message ID and is deleted only after it's stored, so crashes and
 //! concurrent processing are safe.
@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::is_automatic;
+use deskbell_domain::incoming_calls::CallState;
 use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_http::{Problem, RequestTrace};
@@ -25,7 +26,7 @@ const BATCH_SIZE: i64 = 100;
 /// A failed text blocks only later texts from the same sender.
 pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
     let (mut result, mut failed_senders) = (Ok(()), HashSet::new());
-    for text in run_query(state.store.inbound_texts(BATCH_SIZE)).await? {
+    for text in run_query(state.store.inbound_texts(state.clock.now(), BATCH_SIZE)).await? {
         if !failed_senders.contains(&text.phone)
             && let Err(problem) = process_text(state, &text).await
         {
@@ -37,6 +38,9 @@ pub(crate) async fn process_batch(state: &AppState) -> Result<(), Problem> {
 }
 
 async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Problem> {
+    if text.call_state == Some(CallState::Answered) {
+        return run_query(state.store.discard_text(text)).await;
+    }
     let body = MessageBody::parse_with_files(&text.body, &text.files).map_err(Problem::internal)?;
     let files = text.files.clone();
     let source = Source::Phone(text.phone.parse().map_err(Problem::internal)?);
@@ -56,6 +60,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
                 by_text: Some(chat.privacy),
                 is_silent: is_blocked
                     || (text.files.is_empty()
+                        && !text.is_call()
                         && is_automatic(&text.body, &state.settings.current(), since_last_text)),
             };
             append(state, source, trace, message).await?

@@ -18,6 +18,7 @@ use tokio_util::sync::CancellationToken;
 use crate::engine::{Engine, EngineOptions};
 use crate::fault_injection::Faults;
 use crate::inbound_sms::InboundSmsReceiver;
+use crate::incoming_calls::IncomingCalls;
 use crate::mms::MmsFetcher;
 use crate::providers::PushService;
 use crate::routes::{AppState, configure, document};
@@ -71,16 +72,20 @@ impl Application {
             &document(),
         );
         let inbound_sms = Arc::new(InboundSmsReceiver::new());
-        let state = Data::new(AppState {
-            engine: engine.clone(),
-            inbound_sms: Arc::clone(&inbound_sms),
-            auth_token,
-            public_url: settings
-                .public
-                .notifier_url
-                .as_ref()
-                .map_or_else(String::new, |url| url.as_str().trim_end_matches('/').to_owned()),
-        });
+        let state =
+            Data::new(AppState {
+                engine: engine.clone(),
+                inbound_sms: Arc::clone(&inbound_sms),
+                auth_token,
+                incoming_calls: settings.public.notifier_url.clone().map(|url| {
+                    IncomingCalls::new(engine.clone(), url, settings.notifications.default_country())
+                }),
+                public_url: settings
+                    .public
+                    .notifier_url
+                    .as_ref()
+                    .map_or_else(String::new, |url| url.as_str().trim_end_matches('/').to_owned()),
+            });
         let listener = Listener {
             bind: settings.sms_notifier.bind,
             bind_setting: "SMS_NOTIFIER_BIND",

@@ -19,6 +19,7 @@ mod dispatcher;
 pub mod engine;
 pub mod fault_injection;
 mod inbound_sms;
+mod incoming_calls;
 mod mms;
 pub mod providers;
 mod routes;

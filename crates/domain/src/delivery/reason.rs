@@ -79,6 +79,8 @@ pub enum DeliveryReason {
     OwnNumber,
     /// Suppressed: the customer opted out of texts.
     Silenced,
+    /// Suppressed: the customer didn't agree to texts.
+    NoConsent,
     /// Suppressed: the number doesn't belong to the customer.
     WrongNumber,
     /// Suppressed: the per-number text limit was reached.
@@ -163,6 +165,7 @@ crate::stable_names!(DeliveryReason {
     Country = "country",
     OwnNumber = "own_number",
     Silenced = "silenced",
+    NoConsent = "no_consent",
     WrongNumber = "wrong_number",
     NumberLimit = "number_limit",
     NewNumbersLimit = "new_numbers_limit",
@@ -197,18 +200,20 @@ impl DeliveryReason {
         matches!(self, Self::ManyChats | Self::DailyCap)
     }
 
-    /// The store keeps these reasons separately, where queries don't see them, so each must be terminal.
-    pub const fn is_unknown_to_previous_release(self) -> bool {
-        matches!(
-            self,
+    /// The closest reason that the previous release can read. If it differs, the store keeps the exact one
+    /// separately, where queries don't see it, so each such reason must be terminal.
+    pub const fn for_previous_release(self) -> Option<Self> {
+        match self {
             Self::NotInTurn
-                | Self::Away
-                | Self::CallLimit
-                | Self::NoCaller
-                | Self::CallRefused
-                | Self::NotPickedUp
-                | Self::NoKey
-        )
+            | Self::Away
+            | Self::CallLimit
+            | Self::NoCaller
+            | Self::CallRefused
+            | Self::NotPickedUp
+            | Self::NoKey => None,
+            Self::NoConsent => Some(Self::CustomerTextsOff),
+            known => Some(known),
+        }
     }
 
     /// What happened, as a sentence for users.
@@ -319,6 +324,10 @@ impl DeliveryReason {
             Self::Silenced => {
                 ("The customer opted out of texts.", "Call them instead. They can text START to opt back in.")
             }
+            Self::NoConsent => (
+                "The customer hasn't agreed to texts.",
+                "Call them instead. If they text you, you can reply.",
+            ),
             Self::WrongNumber => ("This wasn't the customer's number.", "Update the number and reply again."),
             Self::NumberLimit => ("The text limit for this number was reached.", CALL),
             Self::NewNumbersLimit => ("The daily limit for texting new numbers was reached.", CALL),

@@ -39,10 +39,11 @@ pub fn chat_for_text(candidates: &[Candidate], now: Timestamp) -> Option<Convers
     Some(newer.max_by_key(|chat| chat.last_message_at).unwrap_or(texted).id)
 }
 
-/// A website chat whose current number has texted.
+/// A website chat whose current number has texted or called.
 #[derive(Clone, Copy, Debug)]
 pub struct SharedThread {
-    pub is_opted_out: bool,
+    /// Whether the number has opted out, or has only called and turned out to be a landline.
+    pub is_untextable: bool,
     /// Whether the visitor has written since staff replied to the last text.
     pub has_visitor_returned: bool,
 }
@@ -50,7 +51,7 @@ pub struct SharedThread {
 impl SharedThread {
     /// A visitor can't redirect replies by writing in between. Only the phone's owner can, by opting out.
     pub const fn is_text_only(self) -> bool {
-        !(self.is_opted_out && self.has_visitor_returned)
+        !(self.is_untextable && self.has_visitor_returned)
     }
 }
 

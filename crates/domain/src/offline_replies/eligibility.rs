@@ -128,11 +128,6 @@ impl OfflineReplyPolicy<'_> {
             .filter(|_| self.texts_enabled() && CustomerTexts::requires_terms_in(self.country()))
     }
 
-    /// Identifies the widget's consent sentence, as proof of consent. New wording needs a new id.
-    pub fn consent_id(&self) -> Option<&'static str> {
-        self.texts_enabled().then_some(if self.terms_to_show().is_some() { "carriers-1" } else { "short-2" })
-    }
-
     /// The number to text, from input such as "(415) 555-0101, after five", or why there is none.
     pub fn textable_number(&self, typed: Option<&str>) -> Result<PhoneNumber, DeliveryReason> {
         let country = self.country();

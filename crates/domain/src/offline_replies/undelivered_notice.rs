@@ -104,6 +104,7 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
     match reason {
         Some(Reason::NoNumber | Reason::MailOff) => "no number on file",
         Some(Reason::Silenced | Reason::OptedOut) => "they opted out of texts",
+        Some(Reason::NoConsent) => "they haven't agreed to texts",
         Some(Reason::Unsubscribed) => "they opted out of emails",
         Some(Reason::NotTextable) => "not a mobile number",
         Some(Reason::BadNumber) => "landline or disconnected number",

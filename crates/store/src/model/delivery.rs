@@ -21,7 +21,7 @@ pub(crate) fn delivery_columns() -> _ {
         deliveries::kind,
         deliveries::facts,
         deliveries::state,
-        coalesce_nullable(deliveries::reason, deliveries::new_reason),
+        coalesce_nullable(deliveries::new_reason, deliveries::reason),
         deliveries::code,
         deliveries::resend,
         deliveries::attempts,

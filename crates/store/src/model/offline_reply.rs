@@ -3,8 +3,9 @@
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{TextPrivacy, Via};
 use deskbell_domain::delivery::{DRY_RUN, DeliveryReason, DeliveryState, TWILIO};
+use deskbell_domain::incoming_calls::CallState;
 use deskbell_domain::notices::planner::Planner;
-use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind};
+use deskbell_domain::offline_replies::{EmailAudience, OfflineReplyPolicy, SenderKind, TextConsent};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -23,8 +24,7 @@ pub(crate) struct OfflineReplyRow {
     pub(crate) told_seq: i64,
     pub(crate) look_at: Option<Timestamp>,
     pub(crate) delivery_id: Option<DeliveryId>,
-    pub(crate) unreached_reason: Option<DeliveryReason>,
-
+    unreached_reason: Option<DeliveryReason>,
     pub(crate) is_untold: bool,
     pub(crate) has_new_text: bool,
     pub(crate) phone: Option<String>,
@@ -33,6 +33,30 @@ pub(crate) struct OfflineReplyRow {
     pub(crate) corrections: i32,
     pub(crate) confirmed_at: Option<Timestamp>,
     pub(crate) phone_since_seq: i64,
+    consent_sentence: Option<String>,
+}
+
+impl OfflineReplyRow {
+    /// `None` if there's no record, or it's of wording that is no longer shown.
+    pub(crate) fn consent(&self) -> Option<TextConsent> {
+        self.consent_sentence.as_ref()?.parse().ok()
+    }
+
+    /// Why a reply wasn't delivered. The column holds the form that the previous release can read.
+    pub(crate) fn unreached_reason(&self) -> Option<DeliveryReason> {
+        let is_declined = self.consent().is_some_and(TextConsent::is_declined);
+        if is_declined && self.unreached_reason == DeliveryReason::NoConsent.for_previous_release() {
+            return Some(DeliveryReason::NoConsent);
+        }
+        self.unreached_reason
+    }
+
+    /// Whether the last reply failed because the number, which has never texted, can't receive texts.
+    pub(crate) fn is_landline(&self) -> bool {
+        self.phone.is_some()
+            && self.confirmed_at.is_none()
+            && self.unreached_reason == Some(DeliveryReason::BadNumber)
+    }
 }
 
 /// The inputs of [`Planner`] and [`OfflineReplyPolicy`], read in one transaction.
@@ -119,8 +143,8 @@ pub struct ContactChange {
 pub struct ContactAuthor {
     /// The token they presented; it stays valid.
     pub token: TokenHash,
-    /// Name of the SMS consent sentence shown under the phone field, if any.
-    pub consent: Option<&'static str>,
+    /// Applies to the phone number in this change, if there is one.
+    pub consent: Option<TextConsent>,
     /// Recorded as the time of consent.
     pub now: Timestamp,
 }
@@ -133,7 +157,7 @@ pub enum ContactChangeOutcome {
     NotFound,
 }
 
-/// An SMS from a number that is not a recipient's.
+/// An SMS or call from a number that is not a recipient's.
 #[derive(Clone, Debug, PartialEq, Eq, Queryable, Selectable)]
 #[diesel(table_name = customer_texts)]
 pub struct InboundText {
@@ -147,6 +171,16 @@ pub struct InboundText {
     pub files: Attachments,
     /// When the provider received it.
     pub received_at: Timestamp,
+    /// `None` for a text.
+    pub call_state: Option<CallState>,
+    /// When the caller agreed to texts.
+    pub consent_at: Option<Timestamp>,
+}
+
+impl InboundText {
+    pub const fn is_call(&self) -> bool {
+        self.call_state.is_some()
+    }
 }
 
 /// The chat to which a number's texts belong.

@@ -3,8 +3,10 @@
 use super::*;
 
 pub(crate) mod automatic_texts;
+pub(crate) mod consent;
 pub(crate) mod customer_links;
 pub(crate) mod customer_texts;
+pub(crate) mod incoming_calls;
 pub(crate) mod reachability;
 pub(crate) mod reply_visibility;
 pub(crate) mod send_checks;

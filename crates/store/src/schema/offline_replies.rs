@@ -46,6 +46,10 @@ diesel::table! {
         body -> Text,
         received_at -> Instant,
         files -> Nullable<Text>,
+        call_sid -> Nullable<Text>,
+        call_state -> Nullable<Text>,
+        due_at -> Nullable<Instant>,
+        consent_at -> Nullable<Instant>,
     }
 }
 

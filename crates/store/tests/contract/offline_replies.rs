@@ -1,11 +1,13 @@
 //! Offline replies, across all three services. On PostgreSQL, each service uses its own role.
 
 mod assignment;
+mod consent;
 mod inbound_texts;
+mod incoming_calls;
 
 use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};
-use deskbell_domain::offline_replies::{CustomerTexts, EmailAudience, SenderKind};
+use deskbell_domain::offline_replies::{CustomerTexts, EmailAudience, SenderKind, TextConsent};
 use deskbell_domain::phone::Country;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -72,7 +74,11 @@ impl Services {
     }
 
     async fn set_phone(&self, id: ConversationId, phone: &str) -> ContactChangeOutcome {
-        let author = ContactAuthor { token: random_hash(), consent: Some("short-2"), now: self.db.now() };
+        let author = ContactAuthor {
+            token: random_hash(),
+            consent: Some(TextConsent::ShortNotice),
+            now: self.db.now(),
+        };
         self.chat.update_contact_as_visitor(id, &phone_change(phone), author).await.unwrap()
     }
 
@@ -372,12 +378,12 @@ async fn inbound_text_routes_to_last_texted_chat(db: Db) {
     assert!(!services.notifier.store_inbound_sms(&services.sms("22395", "Your code is 1234")).await.unwrap());
     assert!(services.notifier.store_inbound_sms(&services.sms(BORIS, "Fine")).await.unwrap());
 
-    let mut text = services.chat.inbound_texts(10).await.unwrap().remove(0);
+    let mut text = services.chat.inbound_texts(services.db.now(), 10).await.unwrap().remove(0);
     let chat = services.chat.find_chat_for_text(&text, Country::US).await.unwrap().unwrap();
     assert_eq!((chat.id, chat.privacy), (latest, TextPrivacy::Withheld));
     let message = services.chat.messages(chat.id, 0, 1).await.unwrap().messages.remove(0);
     services.chat.settle_text(&text, &message, services.db.now()).await.unwrap();
-    assert_eq!(services.chat.inbound_texts(10).await.unwrap(), []);
+    assert_eq!(services.chat.inbound_texts(services.db.now(), 10).await.unwrap(), []);
     text.received_at = services.db.in_s(31 * 86_400);
     assert!(services.chat.find_chat_for_text(&text, Country::US).await.unwrap().is_none());
 }

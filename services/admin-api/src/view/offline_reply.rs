@@ -118,7 +118,12 @@ impl NextReply {
     pub(crate) const fn allows_manual_text(self) -> bool {
         !matches!(
             self.reason,
-            Some(DeliveryReason::Silenced | DeliveryReason::NotTextable | DeliveryReason::BadNumber)
+            Some(
+                DeliveryReason::Silenced
+                    | DeliveryReason::NoConsent
+                    | DeliveryReason::NotTextable
+                    | DeliveryReason::BadNumber
+            )
         )
     }
 }

@@ -3,6 +3,7 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::message_input::{ContactEmail, ContactPhone, CustomerName};
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_http::{ClientIp, JsonBody, Problem};
 use deskbell_live::hint;
 use deskbell_live::hint::ConversationActivity;
@@ -29,6 +30,10 @@ pub(crate) struct ChangeContact {
     /// Whether the SMS consent notice was shown below the phone number field. Stored as proof of consent.
     #[serde(default)]
     agrees_to_texts: bool,
+    /// Whether the customer checked the SMS consent box. If `false`, they aren't texted until they agree or text
+    /// first. It applies to `phone` and overrides `agrees_to_texts`. Omit it if no checkbox applies.
+    #[schema(nullable = false)]
+    sms_consent: Option<bool>,
     /// A JWT from your website that verifies the customer's identity. Its email address and phone number fill
     /// in any missing values. If it includes a name, the customer can no longer change their name.
     customer_token: Option<String>,
@@ -61,6 +66,7 @@ pub(crate) async fn handle(
 ) -> Result<Json<Contact>, Problem> {
     state.limits.count_message(client.network(), visitor.0)?;
     visitor.check(&state.store, *id).await?;
+    let is_phone_typed = body.phone.is_some();
     let customer_token_problem = body.apply_customer_token(&state, *id).await?;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
@@ -70,7 +76,13 @@ pub(crate) async fn handle(
         email: body.email.as_deref().and_then(ContactEmail::new).map(|email| Some(email.into_string())),
         country: texting.country(),
     };
-    let consent = texting.consent_id().filter(|_| body.agrees_to_texts);
+    // Only a number that the customer entered can have their consent.
+    let consent = if is_phone_typed {
+        let notice = texting.consent_notice().filter(|_| body.agrees_to_texts);
+        body.sms_consent.map(TextConsent::from_checkbox).or(notice)
+    } else {
+        texting.requires_checkbox().then_some(TextConsent::CheckboxDeclined)
+    };
     let author = ContactAuthor { token: visitor.0, consent, now: state.clock.now() };
     match run_query(state.store.update_contact_as_visitor(*id, &change, author)).await? {
         ContactChangeOutcome::Done(chat) => {
@@ -106,8 +118,6 @@ impl ChangeContact {
             }
             let chat = run_query(state.store.conversation(id)).await?.ok_or_else(conversation_not_found)?;
             self.email = self.email.take().or(customer.email.filter(|_| chat.email.is_none()));
-            // Consent applies only to a number the customer entered.
-            self.agrees_to_texts &= self.phone.is_some();
             self.phone = self.phone.take().or(customer.phone.filter(|_| chat.phone.is_none()));
         }
         if self.name.is_some() || self.customer_token.is_some() {

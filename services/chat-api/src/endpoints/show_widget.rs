@@ -52,6 +52,9 @@ pub(crate) struct WidgetInfo {
     /// the short notice is enough.
     #[schema(required = true)]
     text_terms: Option<TextTerms>,
+    /// Whether to show an SMS consent checkbox, initially empty, and send its state as `sms_consent`.
+    #[schema(required = false)]
+    sms_consent_required: bool,
     /// Whether to ask for the customer's name and phone number before their first message instead of after.
     contact_first: bool,
     /// Whether customers can send photos, PDFs, and voice messages.
@@ -128,6 +131,7 @@ pub(crate) async fn handle(
             terms_url: terms.to_owned(),
             privacy_url: privacy.to_owned(),
         }),
+        sms_consent_required: texting.requires_checkbox(),
         contact_first: site.widget.contact_first,
         files_allowed: state.accepts_files(),
         reads_heic: deskbell_files::SUPPORTS_HEIC,

@@ -11,6 +11,7 @@ use deskbell_domain::conversations::message_input::{
     ContactEmail, ContactPhone, CustomerName, Locale, MessageBody, PageUrl,
 };
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
@@ -56,6 +57,10 @@ pub(crate) struct StartConversationRequest {
     /// The customer's phone number, in any format. Truncated to 100 characters.
     #[schema(example = "(415) 555-2671, after 5 PM")]
     phone: Option<String>,
+    /// Whether the customer checked the SMS consent box. If `false`, they aren't texted until they agree or text
+    /// first. Omit it if no checkbox applies.
+    #[schema(nullable = false)]
+    sms_consent: Option<bool>,
     /// The HTTP or HTTPS URL of the page the customer is on, up to 2,048 characters.
     #[schema(example = "https://example.com/plumbing")]
     page_url: Option<String>,
@@ -175,6 +180,10 @@ pub(crate) async fn handle(
     state.limits.count_conversation(client.network())?;
     let (verified, customer_token_problem) =
         verified_customer::verify_identity(&state, request.customer_token.as_deref()).await?;
+    // Only a number that the customer entered can have their consent.
+    let is_phone_typed = verified.as_ref().is_none_or(|customer| customer.phone.is_none());
+    let consent =
+        request.sms_consent.map(|is_checked| TextConsent::from_checkbox(is_checked && is_phone_typed));
     if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
         (request.name, request.email, request.phone) =
             (name.or(request.name), email.or(request.email), phone.or(request.phone));
@@ -189,7 +198,11 @@ pub(crate) async fn handle(
         state.limits.refund_conversation(client.network());
     }
     let StoredMessage { message, status } = result?;
-    // If this fails, the client's retry runs it again.
+    // If either of these fails, the client's retry runs it again.
+    if let Some(consent) = consent {
+        run_query(state.store.record_first_consent(message.conversation_id, consent, state.clock.now()))
+            .await?;
+    }
     if let Some(customer) = &verified {
         run_query(state.store.set_verified_customer(message.conversation_id, customer)).await?;
         hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);

@@ -7,7 +7,7 @@ use deskbell_twilio::twiml::say;
 use uuid::Uuid;
 
 use super::signed_form::SignedForm;
-use super::{AppState, storage_unavailable};
+use super::{AppState, storage_unavailable, twiml_response};
 use crate::providers::call_twiml;
 
 /// Handle a call keypress
@@ -52,5 +52,5 @@ pub(crate) async fn handle(
             call_twiml(&call, &body, format!("{}{}", state.public_url, request.uri()).parse().ok().as_ref())
         }
     };
-    Ok(HttpResponse::Ok().content_type("text/xml; charset=utf-8").body(twiml))
+    Ok(twiml_response(twiml))
 }

@@ -46,11 +46,11 @@ impl<'a> DeliveryInsert<'a> {
             state: delivery.state.as_str(),
             reason: delivery
                 .reason
-                .filter(|reason| !reason.is_unknown_to_previous_release())
+                .and_then(DeliveryReason::for_previous_release)
                 .map(DeliveryReason::as_str),
             new_reason: delivery
                 .reason
-                .filter(|reason| reason.is_unknown_to_previous_release())
+                .filter(|reason| reason.for_previous_release() != Some(*reason))
                 .map(DeliveryReason::as_str),
             attempts: delivery.attempts,
             due_at: delivery.due_at,
@@ -160,11 +160,11 @@ impl<'a> DeliveryUpdate<'a> {
             state: delivery.state.as_str(),
             reason: delivery
                 .reason
-                .filter(|reason| !reason.is_unknown_to_previous_release())
+                .and_then(DeliveryReason::for_previous_release)
                 .map(DeliveryReason::as_str),
             new_reason: delivery
                 .reason
-                .filter(|reason| reason.is_unknown_to_previous_release())
+                .filter(|reason| reason.for_previous_release() != Some(*reason))
                 .map(DeliveryReason::as_str),
             code: delivery.code,
             resend: delivery.resend.map(Resend::as_str),

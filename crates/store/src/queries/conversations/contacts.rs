@@ -10,7 +10,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::offline_replies::{customer_links, reachability, undelivered};
+use super::offline_replies::{consent, customer_links, reachability, undelivered};
 use super::{Conn, audit};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow};
@@ -35,15 +35,14 @@ pub(crate) async fn update_contact_as_visitor(
         if corrections > CORRECTIONS_MAX || (replaces_phone(&chat, change) && has_texted(conn, id).await?) {
             return Ok(ContactChangeOutcome::LimitReached);
         }
-        let consent = change.phone.clone().flatten().zip(author.consent).map(|(phone, sentence)| {
-            (
-                customer_reach::consent_phone.eq(phone),
-                customer_reach::consent_sentence.eq(sentence),
-                customer_reach::consent_at.eq(Some(author.now)),
-            )
-        });
+        if let (Some(Some(phone)), Some(consent)) = (&change.phone, author.consent)
+            // A visitor who only typed the number can't stop the replies to whoever texts from it.
+            && !(consent.is_declined() && has_texted(conn, id).await?)
+        {
+            consent::record(conn, id, phone, consent, author.now).await?;
+        }
         diesel::update(reachability::row(id))
-            .set((customer_reach::corrections.eq(corrections), consent))
+            .set(customer_reach::corrections.eq(corrections))
             .execute(conn)
             .await?;
         Ok(ContactChangeOutcome::Done(Box::new(

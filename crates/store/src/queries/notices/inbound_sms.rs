@@ -20,7 +20,10 @@ use crate::schema::{inbound_sms, sms_answers};
 const TRACKING_START_KEY: &str = "";
 
 pub(crate) async fn store_inbound_sms(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| Ok(record_sid(conn, sms).await? && add_reply(conn, sms).await?)).await
+    in_transaction!(conn, async |conn| Ok(
+        record_id(conn, sms.sid, sms.received_at).await? && add_reply(conn, sms).await?
+    ))
+    .await
 }
 
 pub(crate) async fn apply_sms_keyword(
@@ -29,7 +32,7 @@ pub(crate) async fn apply_sms_keyword(
     keyword: SmsKeyword,
 ) -> QueryResult<InboundSmsOutcome> {
     in_transaction!(conn, async |conn| {
-        if !record_sid(conn, sms).await? {
+        if !record_id(conn, sms.sid, sms.received_at).await? {
             return Ok(InboundSmsOutcome::Ignored);
         }
         if recipients::id_by_phone(conn, sms.from).await?.is_none()
@@ -71,10 +74,10 @@ async fn apply_customer_keyword(
     Ok(is_also_message && customer_texts::enqueue(conn, &InboundSms { body, ..*sms }).await?)
 }
 
-/// Returns whether the SMS is new.
-async fn record_sid(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
+/// Returns whether the text or call is new.
+pub(crate) async fn record_id(conn: &mut Conn, sid: &str, received_at: Timestamp) -> QueryResult<bool> {
     let inserted = diesel::insert_into(inbound_sms::table)
-        .values((inbound_sms::sid.eq(sms.sid), inbound_sms::received_at.eq(sms.received_at)))
+        .values((inbound_sms::sid.eq(sid), inbound_sms::received_at.eq(received_at)))
         .on_conflict_do_nothing()
         .execute(conn)
         .await?;

@@ -1,4 +1,5 @@
-//! Automatic texts: the receipt for a customer who started a chat by text, and safety advice.
+//! Automatic texts: the receipt for a customer who started a chat by text or asked for texts during a call,
+//! and safety advice.
 
 use std::time::Duration;
 
@@ -8,7 +9,7 @@ use deskbell_domain::conversations::urgency::hazard_language;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::templates;
-use deskbell_domain::offline_replies::SEND_DEADLINE;
+use deskbell_domain::offline_replies::{SEND_DEADLINE, TextConsent};
 use deskbell_domain::phone::Country;
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -61,8 +62,9 @@ pub(crate) async fn plan(
         .map(|advice| templates::safety_text(business, language, &advice.text))
         .filter(|_| recent.iter().all(|facts| facts.0["answer"]["is_safety_advice"] != true));
     let is_safety_advice = advice.is_some();
+    let expects_text = started_by_text || row.consent() == Some(TextConsent::CallKey);
     let should_acknowledge =
-        is_waiting && started_by_text && recent.is_empty() && rules.settings.acknowledge_texts;
+        is_waiting && expects_text && recent.is_empty() && rules.settings.acknowledge_texts;
     if advice.is_none() && !should_acknowledge {
         return Ok(());
     }
@@ -71,13 +73,13 @@ pub(crate) async fn plan(
     if !setup.rules().texts_enabled() {
         return Ok(());
     }
-    let to = reachability::destination(conn, &setup, row.phone.as_deref(), None).await?;
+    let to = reachability::destination(conn, &setup, row.phone.as_deref(), None, row.consent()).await?;
     let is_closed = !is_open(setup.settings.opening_hours.as_ref(), now);
     let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
     let facts = NoticeFacts {
         preview: advice.unwrap_or_else(|| templates::receipt(business, locale, emergency_phone)),
         answer: Some(ReplyFacts {
-            is_confirmed: true,
+            is_confirmed: row.confirmed_at.is_some(),
             answers_a_text: true,
             is_safety_advice,
             ..ReplyFacts::default()

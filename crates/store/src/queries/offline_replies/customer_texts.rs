@@ -1,9 +1,12 @@
 //! Queues incoming customer texts for chat-api, because the notifier can't write to chats.
 
+use std::time::Duration;
+
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::incoming_calls::KEPT_AFTER_ANSWER;
 use deskbell_domain::offline_replies::chat_matching::{Candidate, THREAD_TIMEOUT, chat_for_text};
-use deskbell_domain::offline_replies::{OfflineReplyPolicy, message_from_sms};
+use deskbell_domain::offline_replies::{OfflineReplyPolicy, TextConsent, message_from_sms};
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -15,7 +18,7 @@ use diesel_async::RunQueryDsl;
 use super::business::{settings, widget_settings};
 use super::conversations::{blocking, conversation};
 use super::notices::budgets;
-use super::{Conn, files, reachability};
+use super::{Conn, consent, files, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
 use crate::model::sms_reply::InboundSms;
@@ -46,9 +49,22 @@ pub(crate) async fn enqueue(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResul
     Ok(diesel::insert_into(customer_texts::table).values(text).execute(conn).await? > 0)
 }
 
-pub(crate) async fn inbound_texts(conn: &mut Conn, limit: i64) -> QueryResult<Vec<InboundText>> {
-    let oldest_first = customer_texts::table.order((customer_texts::received_at, customer_texts::id));
-    oldest_first.limit(limit).select(InboundText::as_select()).load(conn).await
+pub(crate) async fn inbound_texts(
+    conn: &mut Conn,
+    now: Timestamp,
+    limit: i64,
+) -> QueryResult<Vec<InboundText>> {
+    // A later due time was set by a clock that ran ahead.
+    let upcoming = (now.plus(Duration::from_micros(1)), now.plus(KEPT_AFTER_ANSWER + CLOCK_SKEW_MAX));
+    customer_texts::table
+        .filter(
+            customer_texts::due_at.is_null().or(customer_texts::due_at.not_between(upcoming.0, upcoming.1)),
+        )
+        .order((customer_texts::received_at, customer_texts::id))
+        .limit(limit)
+        .select(InboundText::as_select())
+        .load(conn)
+        .await
 }
 
 pub(crate) async fn find_chat_for_text(
@@ -98,6 +114,12 @@ pub(crate) async fn find_chat_for_text(
             last_message_at: chat.last_message_at,
         }
     }));
+    if text.is_call() && text.consent_at.is_none() {
+        // Joining would make replies text-only, and this customer reads them only in the widget.
+        let mut declined = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
+        declined.retain(|row| row.consent() == Some(TextConsent::CheckboxDeclined));
+        candidates.retain(|chat| declined.iter().all(|row| row.conversation_id != chat.id));
+    }
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
     let row = reachability::rows(conn, vec![id]).await?.pop();
     Ok(conversation::token_hash(conn, id).await?.map(|token_hash| {
@@ -162,11 +184,24 @@ pub(crate) async fn settle_text(
             if row.phone.is_none() {
                 reachability::bind_phone(conn, id, &text.phone, text.received_at).await?;
             }
-            reachability::confirm_phone(conn, id, &text.phone, now).await?;
-            diesel::update(reachability::row(id))
-                .set(customer_reach::has_new_text.eq(true))
-                .execute(conn)
-                .await?;
+            // Caller IDs can be forged, so a call doesn't confirm the number.
+            match (text.is_call(), text.consent_at) {
+                (false, _) => {
+                    reachability::confirm_phone(conn, id, &text.phone, now).await?;
+                    consent::clear_declined(conn, id).await?;
+                }
+                (true, Some(at)) => consent::record(conn, id, &text.phone, TextConsent::CallKey, at).await?,
+                (true, None) if message.seq == 1 => {
+                    consent::record(conn, id, &text.phone, TextConsent::CallDeclined, now).await?;
+                }
+                (true, None) => {}
+            }
+            if !text.is_call() || text.consent_at.is_some() {
+                diesel::update(reachability::row(id))
+                    .set(customer_reach::has_new_text.eq(true))
+                    .execute(conn)
+                    .await?;
+            }
         }
         discard_text(conn, text).await
     })

@@ -5,7 +5,7 @@ use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::NoticeFacts;
 use deskbell_domain::notices::templates::fits_in_text;
-use deskbell_domain::offline_replies::Destination;
+use deskbell_domain::offline_replies::{Destination, TextConsent};
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
@@ -99,8 +99,10 @@ pub(crate) async fn destination(
     setup: &PlanningContext,
     phone: Option<&str>,
     email: Option<&str>,
+    consent: Option<TextConsent>,
 ) -> QueryResult<Result<Destination, DeliveryReason>> {
-    let silenced = suppressions::find_suppressed(conn, setup.rules().addresses(phone, email)).await?;
+    let mut silenced = suppressions::find_suppressed(conn, setup.rules().addresses(phone, email)).await?;
+    silenced.extend(setup.rules().consent_suppression(phone, consent));
     Ok(setup.rules().destination(phone, email, &silenced))
 }
 
@@ -151,15 +153,21 @@ pub(crate) async fn customer_reachability(
         let (phone, email, is_text_only) =
             (chat.phone.as_deref(), chat.email.as_deref(), text_only.contains(&chat.id));
         let last_text = texts.iter().find(|text| text.conversation_id == Some(chat.id) && text.is_text());
+        let row = rows.iter().find(|row| row.conversation_id == chat.id);
+        let declined = rules.consent_suppression(phone, row.and_then(OfflineReplyRow::consent));
+        let suppressed: Vec<_> = silenced.iter().chain(&declined).cloned().collect();
+        let channel = |email| rules.destination(phone, email, &suppressed).map(|to| to.via);
+        let next_email = email.filter(|_| !is_text_only);
         OfflineReplyStatus {
-            channel: rules.destination(phone, email, &silenced).map(|to| to.via),
-            next: rules.forecast(phone, email.filter(|_| !is_text_only), &history, now),
+            channel: channel(email),
+            next: if declined.is_some() {
+                channel(next_email)
+            } else {
+                rules.forecast(phone, next_email, &history, now)
+            },
             is_text_only,
             was_shortened: last_text.is_some_and(|text| !fits_in_text(&text.facts.preview)),
-            progress: rows
-                .iter()
-                .find(|row| row.conversation_id == chat.id)
-                .and_then(|row| progress(chat, row, &texts)),
+            progress: row.and_then(|row| progress(chat, row, &texts)),
         }
     });
     Ok(reach.collect())
@@ -178,10 +186,8 @@ pub(crate) async fn visitor_reachability(
             .iter()
             .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
     };
-    let is_landline = row.phone.is_some()
-        && row.confirmed_at.is_none()
-        && row.unreached_reason == Some(DeliveryReason::BadNumber);
-    let text = is_opted_out(&row.phone) || is_landline;
+    let text =
+        is_opted_out(&row.phone) || row.is_landline() || row.consent().is_some_and(TextConsent::is_declined);
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     let email = is_opted_out(&row.email) || is_text_only;
     let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
@@ -190,7 +196,7 @@ pub(crate) async fn visitor_reachability(
 
 fn progress(chat: &Conversation, row: &OfflineReplyRow, texts: &[Delivery]) -> Option<OfflineReplyProgress> {
     if chat.has_undelivered_reply() {
-        return row.unreached_reason.map(OfflineReplyProgress::Undelivered);
+        return row.unreached_reason().map(OfflineReplyProgress::Undelivered);
     }
     if let Some(at) = row.look_at {
         return (chat.seen_by_visitor < chat.last_seq && !chat.is_blocked)

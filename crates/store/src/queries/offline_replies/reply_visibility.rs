@@ -41,9 +41,10 @@ pub(crate) async fn text_only_chats(
     for (id, seq) in last_texts {
         let row = rows.iter().find(|row| row.conversation_id == id && seq > Some(row.phone_since_seq));
         let Some((row, seq)) = row.zip(seq) else { continue };
-        let is_opted_out = opted_out.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
-        let has_visitor_returned = is_opted_out && has_visitor_returned(conn, id, seq).await?;
-        chats.extend(SharedThread { is_opted_out, has_visitor_returned }.is_text_only().then_some(id));
+        let is_untextable =
+            row.is_landline() || opted_out.iter().any(|(phone, _)| Some(phone) == row.phone.as_ref());
+        let has_visitor_returned = is_untextable && has_visitor_returned(conn, id, seq).await?;
+        chats.extend(SharedThread { is_untextable, has_visitor_returned }.is_text_only().then_some(id));
     }
     Ok(chats)
 }

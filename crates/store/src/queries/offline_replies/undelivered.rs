@@ -83,7 +83,7 @@ async fn fall_back_to_email(
         return Ok(false);
     }
     let setup = planning_context(conn, default_country).await?;
-    let to @ Ok(_) = reachability::destination(conn, &setup, None, chat.email.as_deref()).await? else {
+    let to @ Ok(_) = reachability::destination(conn, &setup, None, chat.email.as_deref(), None).await? else {
         return Ok(false);
     };
     let email =
@@ -111,7 +111,8 @@ pub(crate) async fn mark(
     ));
     let row = conversations::table.find(chat.id);
     diesel::update(row).set((conversations::unreached_seq.eq(seq), reopened)).execute(conn).await?;
-    let reason = customer_reach::unreached_reason.eq(reason.as_str());
+    let reason =
+        customer_reach::unreached_reason.eq(reason.for_previous_release().map(DeliveryReason::as_str));
     // If the chat is already marked undelivered, notify again only when it gets its first number.
     let needs_notice =
         (!chat.has_undelivered_reply() || chat.phone.is_none()).then_some(customer_reach::is_untold.eq(true));
@@ -144,7 +145,7 @@ pub(crate) async fn notify_staff(
         conversation::urgent_message(conn, chat).await?.map(|message| message.body_with_file_labels());
     let undelivered = UndeliveredReply {
         seq: chat.unreached_seq,
-        reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.unreached_reason),
+        reason: reachability::rows(conn, vec![chat.id]).await?.pop().and_then(|row| row.unreached_reason()),
         replied_at: reply.created_at,
         by_phone: reply.recipient_id,
         is_urgent: chat.is_urgent(now),

@@ -145,9 +145,9 @@ impl PendingReplies {
         let text_only = replies.iter().find(|reply| reply.is_text_only_reply());
         let to = match text_only {
             Some(reply) if reply.seq <= row.phone_since_seq => Err(DeliveryReason::WrongNumber),
-            Some(_) => reachability::destination(conn, &setup, chat.phone.as_deref(), None).await?,
-            None => {
-                reachability::destination(conn, &setup, chat.phone.as_deref(), chat.email.as_deref()).await?
+            _ => {
+                let email = chat.email.as_deref().filter(|_| text_only.is_none());
+                reachability::destination(conn, &setup, chat.phone.as_deref(), email, row.consent()).await?
             }
         };
         let timing = UnseenReplies {
@@ -201,7 +201,7 @@ async fn replies_after(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryRe
 
 /// Returns the chat's latest text or email if the chat has a failure that no one has handled.
 async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryResult<Option<Delivery>> {
-    if row.unreached_reason.is_none() {
+    if row.unreached_reason().is_none() {
         return Ok(None);
     }
     deliveries::table

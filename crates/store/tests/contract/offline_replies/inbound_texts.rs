@@ -31,9 +31,14 @@ impl Services {
     }
 
     /// Stores a text in the conversation `into`. Returns the conversation the store matched it to.
-    async fn receive_text(&self, phone: &str, body: &str, into: ConversationId) -> Option<ConversationId> {
+    pub(super) async fn receive_text(
+        &self,
+        phone: &str,
+        body: &str,
+        into: ConversationId,
+    ) -> Option<ConversationId> {
         assert!(self.notifier.store_inbound_sms(&self.sms(phone, body)).await.unwrap());
-        let text = self.chat.inbound_texts(1).await.unwrap().remove(0);
+        let text = self.chat.inbound_texts(self.db.now(), 1).await.unwrap().remove(0);
         let found = self.chat.find_chat_for_text(&text, Country::US).await.unwrap();
         let message = self.chat.messages(into, 0, 1).await.unwrap().messages.remove(0);
         self.chat.settle_text(&text, &message, self.db.now()).await.unwrap();
@@ -42,7 +47,7 @@ impl Services {
     }
 
     /// Boris's number is entered in the widget, he gets an offline reply, and he texts back.
-    async fn chat_continued_by_text(&self) -> StartConversation {
+    pub(super) async fn chat_continued_by_text(&self) -> StartConversation {
         let chat = self.replied_chat(BORIS).await;
         self.claim_texts().await;
         let message = crate::fixtures::append(&self.db, &chat, "Who is this?");

@@ -25,6 +25,7 @@ pub(crate) async fn handle(
     let version = body.version;
     let before = state.store.settings().await?;
     body.customer_texts.get_or_insert_with(|| before.settings.customer_texts.clone());
+    body.require_text_consent.get_or_insert(before.settings.require_text_consent);
     body.mail_customers.get_or_insert(before.settings.mail_customers);
     body.acknowledge_texts.get_or_insert(before.settings.acknowledge_texts);
     let settings = NotificationSettings { routing: before.settings.routing.clone(), ..body.try_into()? };

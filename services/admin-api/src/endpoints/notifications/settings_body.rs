@@ -75,6 +75,10 @@ pub(crate) struct SettingsBody {
     /// Settings for texting replies to customers who haven't seen them. Unchanged if omitted.
     #[schema(nullable = false)]
     pub(crate) customer_texts: Option<CustomerTexts>,
+    /// Whether the chat widget shows a checkbox that customers must check to get texts. It applies only if
+    /// `needs_text_terms` is true. Unchanged if omitted.
+    #[schema(nullable = false)]
+    pub(crate) require_text_consent: Option<bool>,
     /// Whether to email replies to customers who can't be reached by text. Unchanged if omitted.
     #[schema(nullable = false)]
     pub(crate) mail_customers: Option<bool>,
@@ -125,6 +129,7 @@ impl SettingsBody {
             opening_hours: settings.opening_hours,
             daily_cap_segments: settings.daily_cap_segments,
             customer_texts: Some(settings.customer_texts),
+            require_text_consent: Some(settings.require_text_consent),
             mail_customers: Some(settings.mail_customers),
             acknowledge_texts: Some(settings.acknowledge_texts),
             needs_text_terms: CustomerTexts::requires_terms_in(settings.country.unwrap_or(default_country)),
@@ -153,6 +158,7 @@ impl TryFrom<SettingsBody> for NotificationSettings {
             opening_hours: body.opening_hours,
             daily_cap_segments: body.daily_cap_segments,
             customer_texts: body.customer_texts.unwrap_or_default(),
+            require_text_consent: body.require_text_consent.unwrap_or_default(),
             mail_customers: body.mail_customers.unwrap_or(true),
             acknowledge_texts: body.acknowledge_texts.unwrap_or(true),
             price_per_segment: body.price_per_segment.as_deref().map(price).transpose()?,

@@ -1,3 +1,4 @@
+use deskbell_domain::incoming_calls::CallHandling;
 use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::routing::{AutoAssignment, EscalationSettings, Group, InvalidRouting, Routing};
 use deskbell_http::Problem;
@@ -16,16 +17,23 @@ pub(crate) struct RoutingBody {
     groups: Vec<Group>,
     urgent: EscalationSettings,
     share: AutoAssignment,
+    /// Unchanged if omitted.
+    #[schema(nullable = false)]
+    incoming_calls: Option<CallHandling>,
 }
 
 impl RoutingBody {
     /// `pointer` is the JSON pointer to this object in the request body.
     pub(crate) async fn into_validated(self, state: &AppState, pointer: &str) -> Result<Routing, Problem> {
         let recipients = state.store.recipients().await?;
-        let Self { groups, urgent, share } = self;
+        let Self { groups, urgent, share, incoming_calls } = self;
+        let incoming_calls = match incoming_calls {
+            Some(handling) => handling,
+            None => state.store.settings().await?.settings.routing.incoming_calls,
+        };
         let invalid =
             |InvalidRouting { field, message }| Problem::invalid_field(format!("{pointer}{field}"), message);
-        Routing { groups, urgent, share }.validated(&recipients).map_err(invalid)
+        Routing { groups, urgent, share, incoming_calls }.validated(&recipients).map_err(invalid)
     }
 }
 
@@ -50,13 +58,13 @@ impl StoredRouting {
     pub(crate) async fn read(state: &AppState) -> StoreResult<Self> {
         let (stored, recipients) = (state.store.settings().await?, state.store.recipients().await?);
         let (time_zone, calling) = (stored.settings.known_time_zone(), state.store.call_capability().await?);
-        let Routing { mut groups, urgent, share } = stored.settings.routing;
+        let Routing { mut groups, urgent, share, incoming_calls } = stored.settings.routing;
         for group in &mut groups {
             group.members = group.members_among(&recipients).iter().map(|member| member.id).collect();
         }
         Ok(Self {
             version: stored.version,
-            routing: RoutingBody { groups, urgent, share },
+            routing: RoutingBody { groups, urgent, share, incoming_calls: Some(incoming_calls) },
             time_zone: time_zone.map(String::from),
             can_call: calling.is_some(),
             hears_keys: calling == Some(CallCapability::WithKeypad),

@@ -33,7 +33,7 @@ impl System {
 
     pub async fn customer_text(&mut self, customer: usize, body: &str) {
         self.text(CUSTOMERS[customer].1.unwrap(), body).await;
-        let text = self.store.inbound_texts(1).await.unwrap().remove(0);
+        let text = self.store.inbound_texts(self.clock.now(), 1).await.unwrap().remove(0);
         let id = match self.store.find_chat_for_text(&text, Country::US).await.unwrap() {
             Some(chat) => self.append(chat.id, chat.token_hash, Some(chat.privacy), body).await,
             None => self.start(customer, TokenHash::NONE, body).await,

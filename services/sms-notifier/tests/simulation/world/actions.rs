@@ -52,6 +52,8 @@ impl World {
             event: event.clone(),
         };
         let text = InboundText {
+            call_state: None,
+            consent_at: None,
             id: command.client_message_id,
             phone,
             body: command.body.clone(),

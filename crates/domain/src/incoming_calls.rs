@@ -1,0 +1,79 @@
+//! Calls to the business's number: who is rung, and how a missed call becomes a chat message.
+//!
+//! A call is stored as missed before anyone is rung, so it reaches the team even if no later webhook does.
+
+mod forwarding;
+mod prompts;
+
+use std::time::Duration;
+
+pub use forwarding::{CALL_TIME_LIMIT, CallHandling, ForwardingLimits, RING_TIME, person_to_ring};
+pub use prompts::{CallerPrompts, RECIPIENT_PROMPT, SCREENING_PROMPT};
+
+use crate::conversations::message_input::MessageBody;
+use crate::phone::{Country, PhoneNumber};
+
+/// Starts the message, so that staff see it even in a shortened notification.
+pub const MISSED_CALL_PREFIX: &str = "(Missed call)";
+/// A minute of speech is well below this.
+const SPEECH_CHARS_MAX: usize = 3_000;
+
+/// Covers the ringing, the greeting, a minute of speech, and the consent question.
+pub const POSTED_AFTER_START: Duration = Duration::from_secs(3 * 60);
+/// Covers the consent question.
+pub const POSTED_AFTER_SPEECH: Duration = Duration::from_secs(45);
+/// The last words can arrive just after the hang-up.
+pub const POSTED_AFTER_END: Duration = Duration::from_secs(1);
+/// An answered call is discarded after this time, when it can no longer turn out to be missed.
+pub const KEPT_AFTER_ANSWER: Duration = CALL_TIME_LIMIT;
+
+/// Caller IDs that spell ANONYMOUS, BLOCKED, RESTRICTED, UNAVAILABLE, and UNKNOWN on a keypad.
+const HIDDEN_CALLER_IDS: [&str; 5] = ["+266696687", "+2562533", "+7378742833", "+86282452253", "+8656696"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CallState {
+    /// A teammate's phone is ringing.
+    Ringing,
+    Answered,
+    Missed,
+}
+
+crate::stable_names!(CallState { Ringing = "ringing", Answered = "answered", Missed = "missed" });
+
+/// `None` if the caller ID is hidden or isn't a phone number.
+pub fn caller_number(caller_id: &str) -> Option<PhoneNumber> {
+    let is_number = caller_id.starts_with('+') && !HIDDEN_CALLER_IDS.contains(&caller_id);
+    PhoneNumber::parse(caller_id, Country::US)
+        .or_else(|_| PhoneNumber::from_e164_stored(caller_id))
+        .ok()
+        .filter(|_| is_number)
+}
+
+/// The chat message for a missed call. `speech` may be empty.
+pub fn missed_call_message(speech: &str) -> String {
+    let speech: String = speech.chars().filter(|c| *c != '\0').take(SPEECH_CHARS_MAX).collect();
+    MessageBody::parse(&format!("{MISSED_CALL_PREFIX} {}", speech.trim()))
+        .map_or_else(|_| MISSED_CALL_PREFIX.to_owned(), MessageBody::into_string)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hidden_caller_ids_are_not_numbers() {
+        assert_eq!(caller_number("+14155550101").unwrap().as_e164(), "+14155550101");
+        for hidden in
+            ["anonymous", "", "client:ada", "sip:4155550101@example.com", "+266696687", "+86282452253"]
+        {
+            assert_eq!(caller_number(hidden), None, "{hidden}");
+        }
+    }
+
+    #[test]
+    fn any_speech_makes_a_valid_message() {
+        assert_eq!(missed_call_message(" "), "(Missed call)");
+        assert_eq!(missed_call_message(" It's\0 leaking "), "(Missed call) It's leaking");
+        assert!(missed_call_message(&"a".repeat(9_000)).ends_with('a'));
+    }
+}

@@ -1,0 +1,69 @@
+//! A customer's consent to texts, as recorded with their chat.
+
+use super::OfflineReplyPolicy;
+use crate::delivery::DeliveryReason;
+
+/// What a customer was shown or told, and how they responded. The names are stored as proof, so new wording
+/// needs a new variant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TextConsent {
+    /// Entered a number above the short notice.
+    ShortNotice,
+    /// Entered a number above the carriers' disclosures.
+    CarrierNotice,
+    Checkbox,
+    /// Left the checkbox empty.
+    CheckboxDeclined,
+    /// Pressed 1 during a call.
+    CallKey,
+    /// Called without pressing 1.
+    CallDeclined,
+}
+
+crate::stable_names!(TextConsent {
+    ShortNotice = "short-2",
+    CarrierNotice = "carriers-1",
+    Checkbox = "checkbox-1",
+    CheckboxDeclined = "checkbox-declined",
+    CallKey = "call-1",
+    CallDeclined = "call-declined",
+});
+
+impl TextConsent {
+    pub const DECLINED: [Self; 2] = [Self::CheckboxDeclined, Self::CallDeclined];
+
+    pub const fn from_checkbox(is_checked: bool) -> Self {
+        if is_checked { Self::Checkbox } else { Self::CheckboxDeclined }
+    }
+
+    pub const fn is_declined(self) -> bool {
+        matches!(self, Self::CheckboxDeclined | Self::CallDeclined)
+    }
+}
+
+impl OfflineReplyPolicy<'_> {
+    /// Whether the widget must show a consent checkbox.
+    pub fn requires_checkbox(&self) -> bool {
+        self.settings.require_text_consent && self.terms_to_show().is_some()
+    }
+
+    /// The notice that a client without a checkbox shows under the phone number field.
+    pub fn consent_notice(&self) -> Option<TextConsent> {
+        let has_terms = self.terms_to_show().is_some();
+        self.texts_enabled().then_some(if has_terms {
+            TextConsent::CarrierNotice
+        } else {
+            TextConsent::ShortNotice
+        })
+    }
+
+    /// The suppression that applies in one chat if its customer declined texts. A chat with no record has none.
+    pub fn consent_suppression(
+        &self,
+        phone: Option<&str>,
+        consent: Option<TextConsent>,
+    ) -> Option<(String, DeliveryReason)> {
+        consent.filter(|consent| consent.is_declined())?;
+        Some((self.textable_number(phone).ok()?.as_e164().to_owned(), DeliveryReason::NoConsent))
+    }
+}

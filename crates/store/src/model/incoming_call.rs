@@ -1,0 +1,36 @@
+//! Calls to the business's number.
+
+use deskbell_domain::conversations::auto_replies::AutoReplyRules;
+use deskbell_domain::team::recipient::Recipient;
+
+/// What decides how a call is handled.
+#[derive(Debug)]
+pub struct CallContext {
+    pub rules: AutoReplyRules,
+    pub recipients: Vec<Recipient>,
+    pub is_blocked: bool,
+    /// Whether the caller could be texted if they agreed.
+    pub is_textable: bool,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct Call<'a> {
+    pub sid: &'a str,
+    /// E.164.
+    pub from: &'a str,
+}
+
+/// What a webhook reported about a call. Each may arrive late or more than once.
+#[derive(Clone, Copy, Debug)]
+pub enum CallEvent<'a> {
+    /// The teammate pressed 1.
+    Answered,
+    /// Ringing ended without a connection, even if the teammate pressed 1 at the last moment.
+    NotConnected,
+    Spoke(&'a str),
+    /// The caller has heard every prompt.
+    Finished {
+        agrees_to_texts: bool,
+    },
+    Ended,
+}

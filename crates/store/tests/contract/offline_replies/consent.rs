@@ -1,0 +1,84 @@
+//! Customers who leave the consent checkbox empty.
+
+use super::*;
+
+on_both_databases![
+    declined_customer_is_not_texted_until_they_agree,
+    declined_customer_is_emailed_instead,
+    declined_customer_who_texts_first_gets_a_reply,
+    visitor_cannot_decline_for_a_number_that_has_texted,
+];
+
+impl Services {
+    pub(super) async fn submit_checkbox(&self, id: ConversationId, is_checked: bool) {
+        let consent = Some(TextConsent::from_checkbox(is_checked));
+        let author = ContactAuthor { token: random_hash(), consent, now: self.db.now() };
+        self.chat.update_contact_as_visitor(id, &phone_change(BORIS), author).await.unwrap();
+    }
+
+    pub(super) async fn declined_chat(&self) -> StartConversation {
+        let chat = create_chat(&self.db, "My tap drips").await;
+        self.submit_checkbox(chat.conversation_id, false).await;
+        chat
+    }
+
+    async fn change_as_staff(&self, id: ConversationId, change: &ContactChange) {
+        self.admin
+            .update_contact_as_staff(id, change, &self.db.audit_entry("conversation.contact"))
+            .await
+            .unwrap();
+    }
+}
+
+async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
+    let services = Services::new(db).await;
+    let chat = services.declined_chat().await;
+    let id = chat.conversation_id;
+    services.change_as_staff(id, &phone_change(OTHER)).await;
+    services.send_reply(&chat, "At ten").await;
+    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
+    let stored = "SELECT unreached_reason AS value FROM customer_reach \
+                  UNION SELECT reason FROM deliveries WHERE kind = 'customer_answer'";
+    assert_eq!(
+        services.db.query_strings(stored).await,
+        ["customer_texts_off"],
+        "the previous release reads this"
+    );
+
+    services.submit_checkbox(id, true).await;
+    // A retried first message must not undo the later choice.
+    services.chat.record_first_consent(id, TextConsent::CheckboxDeclined, services.db.now()).await.unwrap();
+    services.change_as_staff(id, &phone_change(OTHER)).await;
+    services.send_reply(&chat, "At eleven").await;
+    assert_eq!(services.claim_texts().await[0].delivery.phone, OTHER);
+}
+
+async fn declined_customer_is_emailed_instead(db: Db) {
+    let services = Services::new(db).await;
+    services.notifier.announce_email(Some(EmailAudience::Everyone), services.db.now()).await.unwrap();
+    let chat = services.declined_chat().await;
+    let email =
+        ContactChange { email: Some(Some("boris@example.com".to_owned())), ..ContactChange::default() };
+    services.change_as_staff(chat.conversation_id, &email).await;
+    services.send_reply(&chat, "At ten").await;
+    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(previews(&services.claim_emails().await), [("boris@example.com", "At ten")]);
+}
+
+async fn declined_customer_who_texts_first_gets_a_reply(db: Db) {
+    let services = Services::new(db).await;
+    let chat = services.declined_chat().await;
+    let id = chat.conversation_id;
+    assert_eq!(services.receive_text(BORIS, "Any news?", id).await, Some(id));
+    services.send_reply(&chat, "At ten").await;
+    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "At ten")]);
+}
+
+async fn visitor_cannot_decline_for_a_number_that_has_texted(db: Db) {
+    let services = Services::new(db).await;
+    let chat = services.chat_continued_by_text().await;
+    services.submit_checkbox(chat.conversation_id, false).await;
+    services.send_reply(&chat, "The plumber").await;
+    assert_eq!(previews(&services.claim_texts().await), [(BORIS, "The plumber")]);
+}
