@@ -3,7 +3,7 @@
 use deskbell_runtime::settings::sms_provider::TwilioAccount;
 use deskbell_twilio::Capabilities;
 
-use crate::{Check, twilio_account};
+use crate::{Check, twilio};
 
 pub(crate) const CALLS: &str = "Calls";
 const SET_NUMBER: &str = "Set TWILIO_CALL_NUMBER to a voice-capable number in your Twilio account.";
@@ -27,7 +27,7 @@ pub(crate) async fn check_twilio(account: &TwilioAccount, has_callback_url: bool
 }
 
 async fn look_up_number(account: &TwilioAccount, from: &str) -> NumberStatus {
-    let Ok(client) = twilio_account::client(account) else { return NumberStatus::Unknown };
+    let Ok(client) = twilio::client(account) else { return NumberStatus::Unknown };
     match client.find_number(from).await {
         Ok(Some(found)) => NumberStatus::Owned(found.capabilities),
         Ok(None) => NumberStatus::NotOwned,

@@ -32,6 +32,7 @@ pub(crate) async fn checks(store: &Store, default_country: Country, now: Timesta
     checks.extend(check_time_zone(store).await.unwrap_or_else(|error| Some(query_failed(TIME_ZONE, &error))));
     let customers = offline_replies::check(store, default_country).await;
     checks.extend(customers.unwrap_or_else(|error| Some(query_failed(OFFLINE_REPLIES, &error))));
+    checks.extend(offline_replies::check_text_consent(store, default_country).await.ok().flatten());
     checks
         .extend(check_notices(store, now).await.unwrap_or_else(|error| vec![query_failed(NOTICES, &error)]));
     checks
@@ -152,13 +153,20 @@ pub fn late_remedy(health: &NoticeHealth) -> &'static str {
     }
 }
 
+/// Whether sending is paused, or the latest text to a recipient failed because of the account or sender.
+pub fn is_sending_broken(health: &NoticeHealth) -> bool {
+    let error = health.failure_code.and_then(|code| lookup_code(code.try_into().ok()?));
+    health.circuit_until.is_some()
+        || error.is_some_and(|error| matches!(error.class, ErrorClass::Sender | ErrorClass::Config))
+}
+
 /// Reports why Twilio rejected the latest text, if it's an account problem or no recipient is reachable.
 pub fn check_sms_rejection(health: &NoticeHealth) -> Option<Check> {
     let error = lookup_code(health.circuit_code.or(health.failure_code)?.try_into().ok()?)?;
     let title = format!("the latest text failed. {}", error.title.trim_end_matches('.'));
-    let check = if health.is_nobody_reachable || health.circuit_until.is_some() {
+    let check = if health.is_nobody_reachable || is_sending_broken(health) {
         Check::failed("SMS", title)
-    } else if matches!(error.class, ErrorClass::NotAllowed | ErrorClass::Sender | ErrorClass::Config) {
+    } else if error.class == ErrorClass::NotAllowed {
         Check::warning("SMS", title)
     } else {
         return None;

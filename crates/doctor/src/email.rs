@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
-use deskbell_mail::{Account, Failure, Mailer};
+use deskbell_mail::{Account, Failure, Mailer, Server};
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_store::{Store, StoreResult};
 
@@ -11,6 +11,18 @@ const SERVER: &str = "Mail server";
 const EMAILS: &str = "Mails";
 const TIMEOUT: Duration = Duration::from_secs(10);
 const OVERDUE_AFTER: Duration = Duration::from_secs(60);
+
+const MICROSOFT_HOSTS: [&str; 3] =
+    ["smtp.office365.com", "smtp-legacy.office365.com", "outlook.office365.com"];
+const MICROSOFT_REMEDY: &str = "Microsoft 365 turns off password login for SMTP by default from the end of 2026. \
+    Your Microsoft 365 administrator can turn it back on for now, but plan to switch MAIL_URL to another email \
+    service. See docs/email-setup.md.";
+
+fn uses_microsoft_password(server: &Server) -> bool {
+    server
+        .login_host()
+        .is_some_and(|host| MICROSOFT_HOSTS.iter().any(|known| known.eq_ignore_ascii_case(host)))
+}
 
 pub(crate) async fn check_server(account: &Account) -> Check {
     let Account { server, from, .. } = account;
@@ -22,6 +34,11 @@ pub(crate) async fn check_server(account: &Account) -> Check {
         }
     };
     let Err(error) = mailer.check().await else {
+        if uses_microsoft_password(server) {
+            let title =
+                format!("{server} accepts your password, but Microsoft 365 is turning off password login");
+            return Check::warning(SERVER, title).with_remedy(MICROSOFT_REMEDY);
+        }
         return Check::ok(
             SERVER,
             format!(
@@ -38,6 +55,7 @@ pub(crate) async fn check_server(account: &Account) -> Check {
                 "Email replies won't reach you until you set MAIL_REPLY_TO to a working address.",
             );
         }
+        Failure::Account if uses_microsoft_password(server) => MICROSOFT_REMEDY,
         _ if error.detail.contains("CaUsedAsEndEntity") => {
             "The email server is using a CA certificate as its server certificate. Issue one for its \
              hostname with CA:FALSE."
@@ -105,4 +123,20 @@ pub async fn check_email_queue(
         Check::warning(EMAILS, title)
     };
     Ok(Some(check.with_remedy(remedy)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_password_login_to_microsoft_365_is_flagged() {
+        for (url, expected) in [
+            ("smtp://ada:secret@SMTP.Office365.com:587", true),
+            ("smtp://miller-example.mail.protection.outlook.com:25", false),
+            ("smtps://ada:secret@smtp.example.com", false),
+        ] {
+            assert_eq!(uses_microsoft_password(&url.parse().unwrap()), expected, "{url}");
+        }
+    }
 }

@@ -1,7 +1,7 @@
 //! Installation checks and their remedies, for `deskbell doctor` and the admin panel.
 //!
-//! The only database write is a heartbeat, since only a write reveals a full disk. Titles and remedies are
-//! for display; code should use [`Check::status`].
+//! The only database write is a heartbeat, since only a write reveals a full disk. Nothing changes at Twilio
+//! except through [`Doctor::fix_webhooks`]. Titles and remedies are for display; code should use [`Check::status`].
 
 mod backups;
 mod calls;
@@ -14,13 +14,15 @@ mod offline_replies;
 mod public_urls;
 mod push;
 mod sms_provider;
-mod twilio_account;
+mod twilio;
 
 pub use backups::check_archived_backups;
 pub use check::{Check, Status};
-pub use database_contents::{check_chat_numbers, check_sms_rejection, late_remedy};
+pub use database_contents::{check_chat_numbers, check_sms_rejection, is_sending_broken, late_remedy};
 pub use email::check_email_queue;
 pub use integrations::check_integrations;
+pub use offline_replies::check_text_consent;
+pub use twilio::{REGISTRATION, awaits_registration};
 
 use std::time::Duration;
 
@@ -35,6 +37,7 @@ use deskbell_runtime::settings::{
     BackupSettings, FileLocation, PublicSettings, SettingsWarning, WarningTopic,
 };
 use deskbell_store::{Store, StoreError};
+use tokio::sync::watch;
 
 const DATABASE: &str = "Database";
 const SERVICES_NAME: &str = "Services";
@@ -59,6 +62,8 @@ pub struct Doctor {
     needs_broker: bool,
     has_sms_settings: bool,
     broker_timeout: Duration,
+    /// The latest results about Twilio numbers, shared by clones.
+    number_checks: watch::Sender<Vec<Check>>,
 }
 
 impl Doctor {
@@ -77,6 +82,7 @@ impl Doctor {
             needs_broker: !settings.bus.is_memory(),
             has_sms_settings: true,
             broker_timeout: Duration::from_secs(10),
+            number_checks: watch::Sender::default(),
         }
     }
 
@@ -207,6 +213,16 @@ impl Doctor {
         self.has_sms_settings && matches!(self.sms, Ok(SmsProviderSettings::DryRun { .. }))
     }
 
+    /// Whether this process has an SMS provider's credentials.
+    pub const fn has_provider(&self) -> bool {
+        !matches!(self.sms, Ok(SmsProviderSettings::DryRun { .. }) | Err(_))
+    }
+
+    /// Whether this process has no credentials, but a separate sms-notifier might.
+    pub const fn may_lack_credentials(&self) -> bool {
+        !self.has_sms_settings && !self.has_provider()
+    }
+
     /// The settings problem that customers or the owner will notice first.
     pub fn first_settings_issue(&self) -> Option<Check> {
         let checks =
@@ -226,8 +242,16 @@ impl Doctor {
 }
 
 pub fn missing_services(heartbeats: &[(String, Timestamp)], now: Timestamp) -> Vec<&'static str> {
+    services_silent_for(HEARTBEAT_TIMEOUT, heartbeats, now)
+}
+
+pub fn services_silent_for(
+    timeout: Duration,
+    heartbeats: &[(String, Timestamp)],
+    now: Timestamp,
+) -> Vec<&'static str> {
     let is_running = |service: &&str| {
-        heartbeats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= HEARTBEAT_TIMEOUT)
+        heartbeats.iter().any(|(known, beat_at)| known == service && now.since(*beat_at) <= timeout)
     };
     SERVICES.into_iter().filter(|service| !is_running(service)).collect()
 }

@@ -21,6 +21,22 @@ pub(crate) async fn check(store: &Store, default_country: Country) -> StoreResul
     Ok((stored.version > 0).then(|| evaluate(&texting)))
 }
 
+/// Recommends the consent checkbox where carriers expect one.
+pub async fn check_text_consent(store: &Store, default_country: Country) -> StoreResult<Option<Check>> {
+    let (settings, sender) = (&store.settings().await?.settings, store.sender_kind().await?);
+    let texting = OfflineReplyPolicy { settings, default_country, sender, email: None, recipients: &[] };
+    let is_missing = sender == Some(SenderKind::TwoWay)
+        && texting.terms_to_show().is_some()
+        && !texting.requires_checkbox();
+    Ok(is_missing.then(|| {
+        Check::warning(
+            crate::REGISTRATION,
+            "the chat widget has no consent checkbox, which carriers now expect",
+        )
+        .with_remedy("Turn on “Ask for consent with a checkbox” in Settings > Replies > Offline replies.")
+    }))
+}
+
 fn evaluate(texting: &OfflineReplyPolicy<'_>) -> Check {
     let (settings, by_email) = (texting.settings, texting.emails_enabled());
     if texting.texts_enabled() {

@@ -1,11 +1,17 @@
 //! Selects the checks for the configured SMS provider.
 
 use deskbell_runtime::settings::WarningTopic;
-use deskbell_runtime::settings::sms_provider::SmsProviderSettings;
+use deskbell_runtime::settings::sms_provider::{DryRunReason, SmsProviderSettings};
 use deskbell_store::Store;
 
 use crate::calls::{self, CALLS};
-use crate::{Check, Doctor, twilio_account};
+use crate::{Check, Doctor, Status, twilio};
+
+const ACCOUNT_LINES: [&str; 3] = [
+    "TWILIO_ACCOUNT_SID=your-account-sid",
+    "TWILIO_AUTH_TOKEN=your-auth-token",
+    "TWILIO_PHONE_NUMBER=your-twilio-number",
+];
 
 impl Doctor {
     /// Checks that texts can be sent and that delivery reports come back.
@@ -30,10 +36,59 @@ impl Doctor {
                 vec![Check::warning("SMS", format!("texts are logged but not sent because {reason}"))]
             }
             Ok(SmsProviderSettings::Twilio(account)) => {
-                let mut checks = twilio_account::checks(account, self.public.notifier_url.as_ref()).await;
-                checks.extend(self.warnings_for(WarningTopic::Sender, twilio_account::SENDER));
+                let mut checks = vec![twilio::check_credentials(account).await];
+                if checks[0].status != Status::Failed {
+                    checks.extend(self.check_numbers().await);
+                }
+                checks.extend(twilio::settings_checks(account, self.public.notifier_url.as_ref()));
+                checks.extend(self.warnings_for(WarningTopic::Sender, twilio::SENDER));
                 checks
             }
+        }
+    }
+
+    /// The part of [`Self::check_sms`] that covers numbers, webhooks, and registration. Empty if this process has
+    /// no Twilio credentials.
+    pub async fn check_numbers(&self) -> Vec<Check> {
+        let Ok(SmsProviderSettings::Twilio(account)) = &self.sms else { return Vec::new() };
+        let checks = twilio::number_checks(account, self.public.notifier_url.as_ref()).await;
+        self.number_checks.send_replace(checks.clone());
+        checks
+    }
+
+    /// The latest result of [`Self::check_numbers`], without contacting Twilio.
+    pub fn last_number_checks(&self) -> Vec<Check> {
+        self.number_checks.borrow().clone()
+    }
+
+    /// The lines that the settings file lacks for two-way texts and calls. Values to replace are examples.
+    pub fn missing_sms_settings(&self) -> Vec<String> {
+        let account: &[&str] = match &self.sms {
+            Ok(SmsProviderSettings::DryRun { reason: DryRunReason::Disabled }) => {
+                &["ENABLE_SMS_NOTIFICATIONS=true"]
+            }
+            Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount }) => &ACCOUNT_LINES,
+            Ok(SmsProviderSettings::Twilio(_)) | Err(_) => &[],
+        };
+        // The documented proxies serve the notifier's routes on the chat's host.
+        let chat = &self.public.chat_url;
+        let host = if chat.scheme() == "https" {
+            &chat.origin().ascii_serialization()
+        } else {
+            "https://chat.example.com"
+        };
+        let url = self.public.notifier_url.is_none().then(|| format!("PUBLIC_NOTIFIER_URL={host}"));
+        account.iter().map(ToString::to_string).chain(url).collect()
+    }
+
+    /// Returns one result for each attempted change, or why none can be made.
+    pub async fn fix_webhooks(&self) -> Result<Vec<Check>, String> {
+        match &self.sms {
+            Ok(SmsProviderSettings::Twilio(account)) => {
+                twilio::fix_webhooks(account, self.public.notifier_url.as_ref()).await
+            }
+            Ok(SmsProviderSettings::DryRun { reason }) => Err(reason.to_string()),
+            Err(error) => Err(error.clone()),
         }
     }
 

@@ -37,6 +37,13 @@ pub struct Server {
 )]
 pub struct UrlError;
 
+impl Server {
+    /// The hostname, if the client logs in with a password.
+    pub fn login_host(&self) -> Option<&str> {
+        self.credentials.as_ref().map(|_| self.host.as_str())
+    }
+}
+
 impl FromStr for Server {
     type Err = UrlError;
 

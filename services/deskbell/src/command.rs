@@ -62,7 +62,7 @@ enum Command {
     #[command(subcommand)]
     DeadLetters(dead_letters::DeadLettersCommand),
     /// Check this installation for problems and suggest fixes.
-    Doctor,
+    Doctor(doctor::DoctorArgs),
     /// Run a demo with sample data and no real texts (requires an empty database).
     Demo,
 }
@@ -85,7 +85,7 @@ pub(crate) async fn execute(
         Command::Import(command) => import::execute(command, &settings, &shutdown).await,
         Command::Admin(command) => admin::execute(command, &settings, &shutdown).await,
         Command::DeadLetters(command) => dead_letters::execute(command, &settings, &shutdown).await,
-        Command::Doctor => doctor::execute(&settings, &shutdown).await,
+        Command::Doctor(args) => doctor::execute(args, &settings, &shutdown).await,
         Command::Demo => demo::execute(&settings, shutdown).await,
     }
 }

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use anyhow::bail;
+use anyhow::{anyhow, bail};
+use clap::Args;
 use deskbell_backup::SqliteFile;
 use deskbell_doctor::{
     Check, Doctor, Status, broker_unreachable, database_pending, database_unreachable, not_running,
@@ -22,8 +23,20 @@ const DATABASE_TIMEOUT_MS: u64 = 5_000;
 const STARTUP_TIMEOUT: Duration = Duration::from_secs(3);
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
-pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -> anyhow::Result<()> {
+#[derive(Clone, Copy, Debug, Args)]
+pub(super) struct DoctorArgs {
+    /// First point your Twilio numbers' webhooks to Deskbell, if they're empty or still Twilio's demo.
+    #[arg(long)]
+    fix: bool,
+}
+
+pub(super) async fn execute(
+    args: DoctorArgs,
+    settings: &Settings,
+    shutdown: &CancellationToken,
+) -> anyhow::Result<()> {
     let doctor = Doctor::new(settings);
+    let failed_fixes = if args.fix { fix_webhooks(&doctor).await? } else { 0 };
     let store = open_database(settings, shutdown).await;
     let mut is_running = false;
     let mut checks = match &store {
@@ -60,12 +73,24 @@ pub(super) async fn execute(settings: &Settings, shutdown: &CancellationToken) -
     for check in &checks {
         print_check(check)?;
     }
-    match checks.iter().filter(|check| check.status == Status::Failed).count() {
+    match checks.iter().filter(|check| check.status == Status::Failed).count() + failed_fixes {
         0 => Ok(()),
         failures => {
             bail!("{failures} of these checks failed. Fix the items marked FAIL, then run this command again")
         }
     }
+}
+
+/// Prints each change and returns how many failed.
+async fn fix_webhooks(doctor: &Doctor) -> anyhow::Result<usize> {
+    let changes =
+        doctor.fix_webhooks().await.map_err(|reason| anyhow!("can't set Twilio's webhooks: {reason}"))?;
+    if changes.is_empty() {
+        print_line(format_args!("No Twilio settings were changed."))?;
+    }
+    changes.iter().try_for_each(print_check)?;
+    print_line(format_args!(""))?;
+    Ok(changes.iter().filter(|change| change.status == Status::Failed).count())
 }
 
 /// On failure, returns the database check to report.

@@ -1,0 +1,110 @@
+//! Checks the Twilio account, its numbers, their webhooks, and their carrier registration.
+
+mod credentials;
+mod inventory;
+mod registration;
+mod webhooks;
+
+use std::time::Duration;
+
+use deskbell_runtime::settings::Reachability;
+use deskbell_runtime::settings::sms_provider::TwilioAccount;
+use deskbell_twilio::{Auth, BuildError, Client, ClientSettings, Credentials, http_client};
+use url::Url;
+
+pub(crate) use self::credentials::check_credentials;
+use self::inventory::Inventory;
+pub use self::registration::{REGISTRATION, awaits_registration};
+use crate::Check;
+
+pub(crate) const SENDER: &str = "Twilio sender";
+const CALLBACKS: &str = "Twilio callbacks";
+/// For all requests about numbers and services together.
+const INVENTORY_TIMEOUT: Duration = Duration::from_secs(15);
+
+/// Uses the API key, if there is one.
+pub(crate) fn client(account: &TwilioAccount) -> Result<Client, BuildError> {
+    let auth = account.api_key.as_ref().map_or_else(
+        || Auth::AuthToken(account.auth_token.clone()),
+        |key| Auth::ApiKey { sid: key.sid.clone(), secret: key.secret.clone() },
+    );
+    client_with(account, auth)
+}
+
+fn client_with(account: &TwilioAccount, auth: Auth) -> Result<Client, BuildError> {
+    let credentials = Credentials { account_sid: account.account_sid.clone(), auth };
+    let settings = ClientSettings { base_url: account.api_base_url.clone(), credentials };
+    Ok(Client::new(http_client(account.request_timeout)?, settings))
+}
+
+/// Checks the settings that Twilio doesn't store.
+pub(crate) fn settings_checks(account: &TwilioAccount, notifier_url: Option<&Url>) -> Vec<Check> {
+    [check_callbacks(notifier_url)].into_iter().chain(check_simulator(&account.api_base_url)).collect()
+}
+
+/// Checks ownership, webhooks, and registration.
+pub(crate) async fn number_checks(account: &TwilioAccount, notifier_url: Option<&Url>) -> Vec<Check> {
+    let read = async {
+        let client = client(account).ok()?;
+        let inventory = Inventory::read(&client, account).await;
+        let registration = registration::check(&client, &inventory).await;
+        let findings = webhooks::review(&inventory, notifier_url);
+        Some(findings.into_iter().map(|finding| finding.check).chain(registration).collect())
+    };
+    let checks = tokio::time::timeout(INVENTORY_TIMEOUT, read).await.ok().flatten();
+    checks.unwrap_or_else(|| vec![webhooks::unknown("your numbers", "Twilio didn't respond in time")])
+}
+
+/// Points empty and demo webhooks to Deskbell. Returns one result for each attempted change.
+pub(crate) async fn fix_webhooks(
+    account: &TwilioAccount,
+    notifier_url: Option<&Url>,
+) -> Result<Vec<Check>, String> {
+    let is_simulator = Reachability::from_url(&account.api_base_url) != Reachability::Public;
+    let is_public =
+        |url: &Url| url.scheme() == "https" && Reachability::from_url(url) == Reachability::Public;
+    if !notifier_url.is_some_and(|url| is_simulator || is_public(url)) {
+        return Err(
+            "set PUBLIC_NOTIFIER_URL to a public HTTPS URL first, so that Twilio can reach it".to_owned()
+        );
+    }
+    let client = client(account).map_err(|error| error.to_string())?;
+    let inventory = Inventory::read(&client, account).await;
+    let mut results = Vec::new();
+    for fix in webhooks::review(&inventory, notifier_url).into_iter().flat_map(|finding| finding.fixes) {
+        results.push(match fix.apply(&client).await {
+            Ok(()) => Check::ok(webhooks::WEBHOOKS, format!("set {fix}")),
+            Err(error) => Check::failed(webhooks::WEBHOOKS, format!("couldn't set {fix}: {error}"))
+                .with_remedy("Try again, or make this change in the Twilio Console."),
+        });
+    }
+    Ok(results)
+}
+
+/// A simulator passes every other check, so warn about it here.
+fn check_simulator(api: &Url) -> Option<Check> {
+    let is_twilio = api.host_str().is_some_and(|host| host.ends_with(".twilio.com"));
+    let check = Check::warning(
+        "SMS",
+        format!("texts are going to {api} instead of Twilio; a simulator doesn't text real phones"),
+    );
+    (!is_twilio).then(|| {
+        check.with_remedy("To send real texts, remove TWILIO_API_BASE_URL and set your Twilio credentials.")
+    })
+}
+
+fn check_callbacks(notifier_url: Option<&Url>) -> Check {
+    match notifier_url {
+        None => Check::warning(
+            CALLBACKS,
+            "callbacks aren't set up, so delivery updates and text replies take a few minutes to arrive, and \
+             Deskbell can't answer calls",
+        )
+        .with_remedy("Set PUBLIC_NOTIFIER_URL to the public URL of sms-notifier."),
+        Some(url) if url.scheme() != "https" => {
+            Check::warning(CALLBACKS, format!("Twilio sends callbacks to {url}, which isn't encrypted"))
+                .with_remedy("Set PUBLIC_NOTIFIER_URL to an HTTPS URL.")
+        }
+        Some(url) => Check::ok(CALLBACKS, format!("Twilio sends callbacks to {url}")),
+    }
+}

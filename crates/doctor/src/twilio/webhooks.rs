@@ -1,0 +1,269 @@
+//! Decides whether texts and calls to each number reach Deskbell, and which settings are safe to change.
+
+use std::fmt;
+
+use deskbell_twilio::{Client, IncomingNumber, NumberWebhook, ReadError};
+use url::Url;
+
+use super::SENDER;
+use super::inventory::{Inventory, Number, Service};
+use crate::Check;
+
+pub(super) const WEBHOOKS: &str = "Twilio webhooks";
+const INCOMING_TEXTS: &str = "Incoming texts";
+const INCOMING_CALLS: &str = "Incoming calls";
+const RUN_FIX: &str = "Run `deskbell doctor --fix`.";
+const SET_URL_AND_FIX: &str = "Set PUBLIC_NOTIFIER_URL, then run `deskbell doctor --fix`.";
+
+pub(super) struct Finding {
+    pub check: Check,
+    pub fixes: Vec<Fix>,
+}
+
+impl From<Check> for Finding {
+    fn from(check: Check) -> Self {
+        Self { check, fixes: Vec::new() }
+    }
+}
+
+#[derive(Debug)]
+pub(super) enum Fix {
+    SetWebhook { number: String, sid: String, webhook: NumberWebhook, url: String },
+    DeferToNumbers { service_sid: String },
+}
+
+impl Fix {
+    pub async fn apply(&self, client: &Client) -> Result<(), ReadError> {
+        match self {
+            Self::SetWebhook { sid, webhook, url, .. } => client.set_webhook(sid, *webhook, url).await,
+            Self::DeferToNumbers { service_sid } => client.defer_to_number_webhooks(service_sid).await,
+        }
+    }
+}
+
+impl fmt::Display for Fix {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::SetWebhook { number, webhook, url, .. } => {
+                write!(f, "\"{}\" on {number} to {url}", label_and_path(*webhook).0)
+            }
+            Self::DeferToNumbers { service_sid } => {
+                write!(f, "Messaging Service {service_sid} to \"Defer to sender's webhook\"")
+            }
+        }
+    }
+}
+
+/// The webhook's label in the Twilio Console, and its route in sms-notifier.
+const fn label_and_path(webhook: NumberWebhook) -> (&'static str, &'static str) {
+    match webhook {
+        NumberWebhook::IncomingText => ("A message comes in", "/twilio/inbound"),
+        NumberWebhook::IncomingCall => ("A call comes in", "/twilio/voice"),
+        NumberWebhook::CallStatus => ("Call status changes", "/twilio/voice/status"),
+    }
+}
+
+/// Where a webhook points.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Target<'a> {
+    Deskbell,
+    Unset,
+    /// Twilio's default for new numbers.
+    Demo,
+    /// A URL or the SID of an app or trunk, which is never replaced.
+    Other(&'a str),
+}
+
+impl<'a> Target<'a> {
+    fn of(url: Option<&'a str>, expected: Option<&str>) -> Self {
+        let Some(url) = url else { return Self::Unset };
+        // A fragment holds Twilio's connection overrides and isn't part of the request.
+        if url.split('#').next() == expected {
+            Self::Deskbell
+        } else if Url::parse(url).is_ok_and(|url| url.host_str() == Some("demo.twilio.com")) {
+            Self::Demo
+        } else {
+            Self::Other(url)
+        }
+    }
+}
+
+pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<Finding> {
+    let base_url = notifier_url.map(|url| url.as_str().trim_end_matches('/'));
+    let mut findings: Vec<Finding> = Vec::new();
+    if let (true, Err(error)) = (inventory.sends_from_service, &inventory.services) {
+        findings.push(match error {
+            ReadError::Api { status: 404, .. } => {
+                Check::failed(SENDER, "the Messaging Service doesn't exist")
+                    .with_remedy("Check TWILIO_MESSAGING_SERVICE_SID.")
+                    .into()
+            }
+            _ => unknown("the Messaging Service", error).into(),
+        });
+    }
+    for number in &inventory.numbers {
+        findings.extend(number.sms_setting.map(|setting| check_sender(number, setting).into()));
+        let Ok(Some(config)) = &number.config else { continue };
+        let review = NumberReview { number: &number.e164, config, base_url };
+        if number.sms_setting.is_some() && config.capabilities.sms {
+            findings.extend(review.texts(inventory, inventory.service_of(number)));
+        }
+        if config.capabilities.voice {
+            findings.push(review.calls());
+        }
+    }
+    // Several numbers can share a service's finding.
+    let mut unique: Vec<Finding> = Vec::new();
+    for finding in findings {
+        if unique.iter().all(|seen| seen.check != finding.check) {
+            unique.push(finding);
+        }
+    }
+    unique
+}
+
+pub(super) fn unknown(subject: &str, cause: impl fmt::Display) -> Check {
+    Check::warning(WEBHOOKS, format!("the settings of {subject} are unknown ({cause})"))
+        .with_remedy("This doesn't affect sending. Try again, or check them in the Twilio Console.")
+}
+
+fn check_sender(Number { e164, config, .. }: &Number, setting: &str) -> Check {
+    match config {
+        Err(error) => unknown(e164, error),
+        Ok(None) => Check::failed(SENDER, format!("{e164} isn't in your Twilio account")).with_remedy(
+            format!("Check {setting} against the list under Phone Numbers in the Twilio Console."),
+        ),
+        Ok(Some(found)) if !found.capabilities.sms => {
+            Check::failed(SENDER, format!("{e164} can't send texts"))
+                .with_remedy("Choose a number that supports SMS in the Twilio Console.")
+        }
+        Ok(Some(_)) => Check::ok(SENDER, format!("{e164} is in your Twilio account")),
+    }
+}
+
+struct NumberReview<'a> {
+    number: &'a str,
+    config: &'a IncomingNumber,
+    base_url: Option<&'a str>,
+}
+
+impl NumberReview<'_> {
+    fn expected(&self, webhook: NumberWebhook) -> Option<String> {
+        self.base_url.map(|base| format!("{base}{}", label_and_path(webhook).1))
+    }
+
+    fn target(&self, webhook: NumberWebhook) -> Target<'_> {
+        let (url, method) = self.config.webhook(webhook);
+        match (self.config.overridden_by(webhook), Target::of(url, self.expected(webhook).as_deref())) {
+            (Some(sid), _) => Target::Other(sid),
+            // Deskbell accepts only POST.
+            (None, Target::Deskbell) if method != "POST" => Target::Unset,
+            (None, target) => target,
+        }
+    }
+
+    /// Adds the fixes for whichever of `webhooks` can be replaced.
+    fn fixable(&self, check: Check, webhooks: &[NumberWebhook]) -> Finding {
+        let replaceable =
+            webhooks.iter().filter(|it| matches!(self.target(**it), Target::Unset | Target::Demo));
+        let fix = |&webhook| {
+            let (number, sid) = (self.number.to_owned(), self.config.sid.clone());
+            Some(Fix::SetWebhook { number, sid, webhook, url: self.expected(webhook)? })
+        };
+        let remedy = if self.base_url.is_some() { RUN_FIX } else { SET_URL_AND_FIX };
+        Finding { check: check.with_remedy(remedy), fixes: replaceable.filter_map(fix).collect() }
+    }
+
+    fn set_by_hand(&self, webhook: NumberWebhook) -> String {
+        let (label, path) = label_and_path(webhook);
+        let base = self.base_url.unwrap_or("PUBLIC_NOTIFIER_URL");
+        format!("In the Twilio Console, set the number's \"{label}\" webhook to {base}{path} (HTTP POST).")
+    }
+
+    /// A Messaging Service takes over its numbers' incoming texts unless it defers to them.
+    fn texts(&self, inventory: &Inventory, service: Result<Option<&Service>, String>) -> Vec<Finding> {
+        let service = match service {
+            Ok(Some(service)) if service.config.use_inbound_webhook_on_number != Some(true) => service,
+            Ok(_) => return vec![self.number_texts()],
+            Err(cause) => return vec![self.number_texts(), unknown("your Messaging Services", cause).into()],
+        };
+        let sid = &service.config.sid;
+        let expected = self.expected(NumberWebhook::IncomingText);
+        let by_hand = format!(
+            "In the Twilio Console, open Messaging > Services > {sid} > Integration, and choose \"Defer to \
+             sender's webhook\"."
+        );
+        let problem = match Target::of(service.config.inbound_request_url.as_deref(), expected.as_deref()) {
+            Target::Deskbell => return vec![self.texts_arrive().into()],
+            Target::Other(url) => {
+                let title = format!(
+                    "Messaging Service {sid} passes incoming texts to {url}, so they reach Deskbell a few minutes late"
+                );
+                return vec![Check::warning(INCOMING_TEXTS, title).with_remedy(by_hand).into()];
+            }
+            Target::Unset => "discards every incoming text, so replies are lost",
+            Target::Demo => "answers every incoming text with Twilio's demo reply",
+        };
+        let check = Check::failed(INCOMING_TEXTS, format!("Messaging Service {sid} {problem}"));
+        let finding = if inventory.is_shared(service) {
+            check.with_remedy(format!("It has other numbers, so Deskbell won't change it. {by_hand}")).into()
+        } else {
+            let fixes = vec![Fix::DeferToNumbers { service_sid: sid.clone() }];
+            Finding { fixes, ..self.fixable(check, &[]) }
+        };
+        // The number's own webhook will apply once the service defers to it.
+        let is_number_ready = self.target(NumberWebhook::IncomingText) == Target::Deskbell;
+        (!is_number_ready).then(|| self.number_texts()).into_iter().chain([finding]).collect()
+    }
+
+    fn texts_arrive(&self) -> Check {
+        Check::ok(INCOMING_TEXTS, format!("texts to {} reach Deskbell immediately", self.number))
+    }
+
+    fn number_texts(&self) -> Finding {
+        let (number, webhook) = (self.number, NumberWebhook::IncomingText);
+        match self.target(webhook) {
+            Target::Deskbell => self.texts_arrive().into(),
+            Target::Unset => {
+                let title = format!("texts to {number} take a few minutes to arrive");
+                self.fixable(Check::warning(INCOMING_TEXTS, title), &[webhook])
+            }
+            Target::Demo => {
+                let title = format!("{number} answers every text with Twilio's demo reply");
+                self.fixable(Check::failed(INCOMING_TEXTS, title), &[webhook])
+            }
+            Target::Other(other) => {
+                let title =
+                    format!("texts to {number} go to {other}, so they reach Deskbell a few minutes late");
+                Check::warning(INCOMING_TEXTS, title).with_remedy(self.set_by_hand(webhook)).into()
+            }
+        }
+    }
+
+    fn calls(&self) -> Finding {
+        let (number, webhooks) = (self.number, [NumberWebhook::IncomingCall, NumberWebhook::CallStatus]);
+        let warning = |title| Check::warning(INCOMING_CALLS, title);
+        let late = || warning(format!("missed calls to {number} can take three minutes to appear"));
+        match webhooks.map(|webhook| self.target(webhook)) {
+            [Target::Deskbell, Target::Deskbell] => {
+                Check::ok(INCOMING_CALLS, format!("calls to {number} reach Deskbell")).into()
+            }
+            [Target::Deskbell, Target::Other(_)] => late().with_remedy(self.set_by_hand(webhooks[1])).into(),
+            [Target::Deskbell, _] => self.fixable(late(), &webhooks),
+            [Target::Unset, _] => {
+                self.fixable(warning(format!("calls to {number} aren't answered")), &webhooks)
+            }
+            [Target::Demo, _] => {
+                self.fixable(warning(format!("callers to {number} hear Twilio's demo greeting")), &webhooks)
+            }
+            // A business may have its own phone menu.
+            [Target::Other(other), _] => {
+                Check::ok(INCOMING_CALLS, format!("calls to {number} go to {other} instead of Deskbell"))
+                    .into()
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests;
