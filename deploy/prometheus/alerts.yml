@@ -120,7 +120,7 @@ groups:
 
       - alert: RequestsFail
         expr: |
-          sum by (job) (rate(http_requests_total{status="5xx", route!="/readyz"}[5m]))
+          sum by (job) (rate(http_requests_total{status="5xx", route!~"/readyz|/statusz"}[5m]))
             > 0.01 * sum by (job) (rate(http_requests_total[5m]))
         for: 1m
         labels: { severity: page }

@@ -13,7 +13,8 @@ use futures_util::future::join_all;
 use metrics_exporter_prometheus::PrometheusHandle;
 use serde::Serialize;
 
-use crate::probes::{Probes, Readiness, get_route, healthz, readiness_status};
+use crate::dependency_checks::{Readiness, readiness_status};
+use crate::probes::{Probes, get_route, healthz};
 use crate::server::{BindError, Listener, bind};
 
 #[derive(Clone)]

@@ -1,135 +1,25 @@
-//! `/healthz`, `/readyz`, `/openapi.json` and `/docs`.
+//! `/healthz`, `/readyz`, `/statusz`, `/openapi.json` and `/docs`.
 //!
 //! These are public, so readiness is only yes, yes with a warning, or no. The monitoring listener has the reasons.
 
-use std::fmt::Display;
-use std::sync::Arc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
-use actix_web::http::{StatusCode, header};
+use actix_web::http::header::{self, CacheControl, CacheDirective};
 use actix_web::web::{self, Bytes, Data, ServiceConfig};
 use actix_web::{HttpResponse, Responder, Route};
-use futures_util::FutureExt;
-use futures_util::future::{BoxFuture, join_all};
-use serde::Serialize;
-use tokio::sync::Mutex;
 
 use crate::api_docs;
+use crate::dependency_checks::{Dependency, DependencyChecks, Readiness, readiness_status};
 use crate::get_or_head::get_or_head;
 
-const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
-/// How long `/readyz` caches its result, so that public requests cannot load the database.
 const READINESS_CACHE_TTL: Duration = Duration::from_secs(1);
-
-type Check = dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync;
-
-/// Something the service needs, with its health check.
-#[derive(Clone)]
-pub struct Dependency {
-    name: &'static str,
-    remedy: &'static str,
-    check: Arc<Check>,
-    is_critical: bool,
-}
-
-impl Dependency {
-    /// `remedy` tells the operator what to do when the check fails.
-    pub fn new<F, Fut, E>(name: &'static str, remedy: &'static str, check: F) -> Self
-    where
-        F: Fn() -> Fut + Send + Sync + 'static,
-        Fut: Future<Output = Result<(), E>> + Send + 'static,
-        E: Display,
-    {
-        let check = move || check().map(|result| result.map_err(|error| error.to_string())).boxed();
-        Self { name, remedy, check: Arc::new(check), is_critical: true }
-    }
-
-    /// A failure is reported but leaves the service ready, for cases where routing elsewhere would not help.
-    #[must_use]
-    pub fn non_critical(self) -> Self {
-        Self { is_critical: false, ..self }
-    }
-
-    async fn state(&self) -> DependencyState {
-        let started = Instant::now();
-        let result = tokio::time::timeout(CHECK_TIMEOUT, (self.check)()).await;
-        let detail = match result {
-            Ok(Ok(())) => None,
-            Ok(Err(detail)) => Some(detail),
-            Err(_elapsed) => Some(format!("timed out after {} s", CHECK_TIMEOUT.as_secs())),
-        };
-        DependencyState {
-            name: self.name,
-            status: if detail.is_none() { "ok" } else { "failing" },
-            duration_ms: u64::try_from(started.elapsed().as_millis()).unwrap_or(u64::MAX),
-            remedy: detail.is_some().then_some(self.remedy),
-            detail,
-        }
-    }
-}
-
-#[derive(Serialize)]
-pub(crate) struct Readiness {
-    status: &'static str,
-    service: &'static str,
-    dependencies: Vec<DependencyState>,
-}
-
-impl Readiness {
-    pub(crate) fn is_ready(&self) -> bool {
-        self.status == READY
-    }
-
-    /// Logs a change of readiness with the reasons, which the public response omits.
-    fn log_change(&self) {
-        if self.is_ready() {
-            return tracing::info!("{} is ready again", self.service);
-        }
-        for state in self.dependencies.iter().filter(|state| state.detail.is_some()) {
-            let detail = state.detail.as_deref().unwrap_or_default();
-            let remedy = state.remedy.unwrap_or_default();
-            tracing::warn!("{} is not ready ({}): {detail}. To fix: {remedy}", self.service, state.name);
-        }
-    }
-
-    fn summary(&self) -> Summary {
-        let is_degraded = self.is_ready() && self.dependencies.iter().any(|state| state.detail.is_some());
-        Summary { status: self.status, warning: is_degraded.then_some(WARNING) }
-    }
-}
-
-/// The public form of [`Readiness`].
-#[derive(Clone, Copy, Serialize)]
-struct Summary {
-    status: &'static str,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    warning: Option<&'static str>,
-}
-
-#[derive(Serialize)]
-struct DependencyState {
-    name: &'static str,
-    status: &'static str,
-    duration_ms: u64,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    detail: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    remedy: Option<&'static str>,
-}
-
-const READY: &str = "ok";
-const WARNING: &str = "a noncritical dependency is failing; see /readyz on MONITORING_BIND for details";
-
-pub(crate) const fn readiness_status(is_ready: bool) -> (&'static str, StatusCode) {
-    if is_ready { (READY, StatusCode::OK) } else { ("unavailable", StatusCode::SERVICE_UNAVAILABLE) }
-}
+const STATUS_CACHE_TTL: Duration = Duration::from_secs(10);
 
 #[derive(Clone)]
 pub struct Probes {
-    service: &'static str,
-    dependencies: Vec<Dependency>,
+    readiness: DependencyChecks,
+    status: Option<DependencyChecks>,
     openapi: Bytes,
-    cached: Arc<Mutex<Option<(Instant, Summary)>>>,
 }
 
 impl Probes {
@@ -139,43 +29,36 @@ impl Probes {
         openapi: &utoipa::openapi::OpenApi,
     ) -> Self {
         let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document serializes to JSON").into();
-        Self { service, dependencies, openapi, cached: Arc::default() }
+        Self {
+            readiness: DependencyChecks::new(service, dependencies, READINESS_CACHE_TTL),
+            status: None,
+            openapi,
+        }
+    }
+
+    /// Adds `/statusz`, which tells an uptime monitor whether the whole installation works.
+    #[must_use]
+    pub fn with_status(self, dependencies: Vec<Dependency>) -> Self {
+        Self { status: Some(DependencyChecks::new("Deskbell", dependencies, STATUS_CACHE_TTL)), ..self }
     }
 
     pub fn configure(&self, routes: &mut ServiceConfig) {
+        let checks_at = |path, checks: &DependencyChecks| {
+            web::resource(path).app_data(Data::new(checks.clone())).route(get_route().to(summary))
+        };
         routes
             .app_data(Data::new(self.clone()))
             .service(web::resource("/healthz").route(get_route().to(healthz)))
-            .service(web::resource("/readyz").route(get_route().to(readyz)))
+            .service(checks_at("/readyz", &self.readiness))
             .service(web::resource("/openapi.json").route(get_route().to(openapi)))
             .service(web::resource(["/docs", "/docs/{file}"]).route(get_route().to(api_docs::serve)));
+        if let Some(status) = &self.status {
+            routes.service(checks_at("/statusz", status));
+        }
     }
 
     pub(crate) async fn readiness(&self) -> Readiness {
-        let dependencies = join_all(self.dependencies.iter().map(Dependency::state)).await;
-        let is_ready = self
-            .dependencies
-            .iter()
-            .zip(&dependencies)
-            .all(|(dependency, state)| !dependency.is_critical || state.detail.is_none());
-        Readiness { status: readiness_status(is_ready).0, service: self.service, dependencies }
-    }
-
-    async fn summary(&self) -> Summary {
-        let mut cached = self.cached.lock().await;
-        if let Some((at, summary)) = *cached
-            && at.elapsed() < READINESS_CACHE_TTL
-        {
-            return summary;
-        }
-        let readiness = self.readiness().await;
-        let summary = readiness.summary();
-        let was_ready = cached.is_none_or(|(_, before)| before.status == READY);
-        if was_ready != readiness.is_ready() {
-            readiness.log_change();
-        }
-        *cached = Some((Instant::now(), summary));
-        summary
+        self.readiness.readiness().await
     }
 }
 
@@ -187,9 +70,10 @@ pub(crate) async fn healthz() -> impl Responder {
     HttpResponse::Ok().insert_header((header::CONTENT_TYPE, "application/json")).body(r#"{"status":"ok"}"#)
 }
 
-async fn readyz(probes: Data<Probes>) -> impl Responder {
-    let summary = probes.summary().await;
-    HttpResponse::build(readiness_status(summary.status == READY).1).json(summary)
+async fn summary(checks: Data<DependencyChecks>) -> impl Responder {
+    let summary = checks.summary().await;
+    let no_store = CacheControl(vec![CacheDirective::NoStore]);
+    HttpResponse::build(readiness_status(summary.is_ready()).1).insert_header(no_store).json(summary)
 }
 
 async fn openapi(probes: Data<Probes>) -> impl Responder {

@@ -54,6 +54,8 @@ methods! {
     /// Returns a past time if something is due now.
     pub read next_due_at(now: Timestamp, urgent_only: bool) -> Option<Timestamp> => deliveries;
     pub read notice_health(now: Timestamp) -> NoticeHealth => deliveries;
+    /// Considers only texts and emails to recipients.
+    pub read has_overdue_notice(due_before: Timestamp) -> bool => deliveries;
     pub read staff_channels(now: Timestamp) -> ChannelStatus => staff_reachability;
     /// Whether an urgent chat would notify anyone, as of admin-api's last check.
     pub read can_notify() -> bool => staff_reachability;

@@ -72,7 +72,6 @@ impl Application {
         tokio::spawn(Arc::clone(&live.registry).drain_after(shutdown.clone(), drained.clone()));
         live_tasks.start(&mut tasks, &drained);
 
-        let probes = probes(&store, &bus);
         let state = Data::new(AppState {
             store,
             files,
@@ -87,6 +86,7 @@ impl Application {
             live,
         });
         background::start(&mut tasks, &state.clone().into_inner(), settings, &shutdown);
+        let probes = probes(&state.clone().into_inner());
         let public_probes = probes.clone();
         let strict_transport = StrictTransport::for_url(&settings.public.admin_url);
         let server = bind(&listener(settings), drained, move |config| {

@@ -10,6 +10,7 @@ mod retention;
 pub(crate) mod shift_notifications;
 pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
+mod twilio_status;
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -31,6 +32,7 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("follow-ups", Schedule::POLL, state, follow_ups::send_due);
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);
+    tasks.every("Twilio settings check", twilio_status::SCHEDULE, state, twilio_status::refresh);
     tasks.every("file deletion", file_maintenance::SWEEP, &Arc::new(state.files.clone()), Files::sweep);
     if state.files.has_storage() {
         tasks.every("file storage check", file_maintenance::PROBE, state, file_maintenance::probe_storage);

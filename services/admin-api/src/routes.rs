@@ -176,6 +176,7 @@ api! {
     Admin:         operations::list_audit,
     User:          operations::show_health,
     Admin:         operations::run_doctor,
+    Admin:         operations::check_texting,
     Admin:         operations::list_dead_letters,
     Admin:         operations::dismiss_dead_letter,
     Admin:         operations::replay_dead_letter,

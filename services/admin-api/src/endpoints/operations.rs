@@ -1,5 +1,6 @@
 //! Health, the doctor, dead letters and the audit log.
 
+pub(crate) mod check_texting;
 pub(crate) mod dismiss_dead_letter;
 pub(crate) mod list_audit;
 pub(crate) mod list_dead_letters;

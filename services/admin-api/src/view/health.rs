@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_bus::Health;
-use deskbell_doctor::{Check, Status, check_sms_rejection, late_remedy};
+use deskbell_doctor::{Check, REGISTRATION, Status, check_sms_rejection, late_remedy};
 use deskbell_store::model::delivery::NoticeHealth;
 use deskbell_twilio::explain;
 use serde::Serialize;
@@ -41,6 +41,8 @@ enum Component {
     Files,
     Alerts,
     Connections,
+    Registration,
+    TwilioNumbers,
 }
 
 /// The status of a system component.
@@ -290,6 +292,13 @@ impl HealthSnapshot<'_> {
 }
 
 impl HealthItem {
+    pub(crate) fn for_twilio(check: &Check) -> Self {
+        from_check(
+            if check.name == REGISTRATION { Component::Registration } else { Component::TwilioNumbers },
+            check,
+        )
+    }
+
     pub(crate) fn for_email(check: &Check) -> Self {
         from_check(Component::Mail, check)
     }

@@ -194,6 +194,8 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         .filter(attempts::ended_at.is_not_null())
         .filter(is_text())
         .filter(deliveries::recipient_id.is_not_null())
+        // A text that the carrier hasn't ruled on doesn't show that an earlier failure is over.
+        .filter(attempts::status.is_null().or(attempts::status.ne_all(["accepted", "queued", "sending"])))
         .order(attempts::started_at.desc())
         .select(attempts::code)
         .first(conn)
@@ -216,6 +218,15 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
             && count(&people, |person| person.is_textable() && !person.is_sms_unreachable()) == 0,
         is_dry_run: was_dry_run(conn).await?,
     })
+}
+
+pub(crate) async fn has_overdue_notice(conn: &mut Conn, due_before: Timestamp) -> QueryResult<bool> {
+    let overdue = deliveries::table
+        .filter(deliveries::state.eq_any(UNSETTLED).and(deliveries::due_at.le(due_before)))
+        .filter(deliveries::recipient_id.is_not_null().and(deliveries::provider.ne_all([PUSH, CALL])))
+        // This is one phone that's off or out of range.
+        .filter(deliveries::reason.is_null().or(deliveries::reason.ne(DeliveryReason::CarrierBusy.as_str())));
+    diesel::select(diesel::dsl::exists(overdue)).get_result(conn).await
 }
 
 /// Whether the latest text was only logged.

@@ -17,7 +17,7 @@ pub(crate) struct Diagnosis {
 /// The result of a diagnostic check.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Check)]
-struct CheckView {
+pub(super) struct CheckView {
     /// A stable identifier for the check.
     #[schema(example = "Twilio account")]
     name: &'static str,

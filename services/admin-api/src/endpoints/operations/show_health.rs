@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use actix_web::web::{Data, Json};
-use deskbell_doctor::Status;
+use deskbell_doctor::{Check, REGISTRATION, Status, is_sending_broken};
 use deskbell_domain::Timestamp;
 use deskbell_domain::notices::staff_reachability::StaffReachability;
 use deskbell_http::Problem;
@@ -19,8 +19,8 @@ const CONSUME_GRACE_PERIOD: Duration = Duration::from_secs(30);
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Health {
     /// Either `ok` or `alarm`. The status is `alarm` if the database is rejecting writes, a service is down,
-    /// a notification is overdue, `sms-notifier` isn't consuming events, texts are on hold, no one can be
-    /// texted, phones can't open the links in texts, or the message broker is unavailable.
+    /// a notification is overdue, `sms-notifier` isn't consuming events, texts are on hold or failing, no one can be
+    /// texted, Twilio is misconfigured, phones can't open the links in texts, or the message broker is unavailable.
     #[schema(example = "ok")]
     status: &'static str,
     /// When the oldest pending notification became due.
@@ -46,6 +46,9 @@ pub(crate) struct Health {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     files: Option<FileStorage>,
+    /// The URLs for an uptime monitor. Each returns 503 if customers can't chat or the team isn't being notified.
+    #[schema(required = false)]
+    monitor_urls: Vec<String>,
     /// A human-readable status for each component.
     words: Vec<HealthItem>,
 }
@@ -67,34 +70,29 @@ struct FileStorage {
 )]
 pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Problem> {
     let now = state.now();
-    let mut notices = state.store.notice_health(now).await?;
-    let staff_reach = staff_reachability::read(&state).await?;
-    notices.is_dry_run = staff_reach.by_text == 0 && (notices.is_dry_run || state.site.doctor.is_dry_run());
+    let (notices, staff_reach) = staff_reachability::read_with_health(&state).await?;
     let age = notices.oldest_due_at.map(|due| now.since(due));
     let broker = state.bus.health();
     let broker_ready = broker.is_ready();
     let late = age.filter(|age| *age > state.site.overdue_threshold);
     let unrecorded = state.store.oldest_unrecorded(now.minus(CONSUME_GRACE_PERIOD)).await?;
     let unrecorded = unrecorded.filter(|_| broker_ready).map(|written_at| now.since(written_at));
-    let is_on_hold = notices.circuit_until.is_some() || notices.over_cap > 0 || notices.is_nobody_reachable;
+    let is_on_hold = is_sending_broken(&notices) || notices.over_cap > 0 || notices.is_nobody_reachable;
     let is_writable = state.store.check_writes().is_ok();
     let services = state.site.doctor.check_services(&state.store, now).await;
     let is_missing = services.as_ref().is_some_and(|services| services.status == Status::Failed);
     let emails = deskbell_doctor::check_email_queue(&state.store, &notices, now).await?;
-    let chat_numbers = deskbell_doctor::check_chat_numbers(&state.store, now).await?;
     let is_late = late.is_some()
         || unrecorded.is_some()
         || emails.as_ref().is_some_and(|emails| emails.status == Status::Failed);
     let config_check = state.site.doctor.first_settings_issue();
-    let is_misconfigured = config_check.as_ref().is_some_and(|check| check.status == Status::Failed);
+    let twilio = twilio_checks(&state).await?;
+    let is_misconfigured = config_check.iter().chain(&twilio).any(|check| check.status == Status::Failed);
     let alarm = is_late || is_on_hold || !broker_ready || !is_writable || is_missing || is_misconfigured;
     let settings = state.store.settings().await?.settings;
-    let integrations = deskbell_doctor::check_integrations(&state.store, now).await?;
     let used = state.store.file_usage(None).await?;
     let files =
         state.file_store_error.borrow().clone().unwrap_or_else(|| state.site.doctor.check_file_quota(used));
-    let push =
-        Some(state.site.doctor.check_push(&state.store).await).filter(|check| check.status != Status::Ok);
     Ok(Json(Health {
         status: if alarm { "alarm" } else { "ok" },
         oldest_due_at: notices.oldest_due_at,
@@ -107,6 +105,11 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         circuit_open_until: notices.circuit_until,
         broker_ready,
         staff_reach,
+        monitor_urls: [
+            format!("{}/statusz", state.site.url),
+            format!("{}/readyz", state.site.chat_url.as_str().trim_end_matches('/')),
+        ]
+        .into(),
         files: state.files.has_storage().then(|| FileStorage {
             used_bytes: used.bytes,
             max_bytes: state.files.max_total_bytes,
@@ -125,12 +128,31 @@ pub(crate) async fn handle(state: Data<AppState>) -> Result<Json<Health>, Proble
         }
         .into_items()
         .into_iter()
+        .chain(twilio.iter().map(HealthItem::for_twilio))
         .chain(emails.as_ref().map(HealthItem::for_email))
-        .chain(push.as_ref().map(HealthItem::for_push))
-        .chain(chat_numbers.as_ref().map(HealthItem::for_chat_numbers))
-        .chain(state.site.doctor.check_backup(&state.store, now).as_ref().map(HealthItem::for_backup))
-        .chain(integrations.as_ref().map(HealthItem::for_integrations))
+        .chain(optional_items(&state, now).await?)
         .chain([HealthItem::for_files(&files)])
         .collect(),
     }))
+}
+
+/// The registration status, and any problem with the numbers or with consent.
+async fn twilio_checks(state: &AppState) -> Result<Vec<Check>, Problem> {
+    let mut checks = state.site.doctor.last_number_checks();
+    checks.retain(|check| check.name == REGISTRATION || check.status != Status::Ok);
+    checks.extend(deskbell_doctor::check_text_consent(&state.store, state.site.default_country).await?);
+    Ok(checks)
+}
+
+/// Items that appear only if they apply, and that never raise the alarm.
+async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthItem>, Problem> {
+    let (store, doctor) = (&state.store, &state.site.doctor);
+    let push = Some(doctor.check_push(store).await).filter(|check| check.status != Status::Ok);
+    let items = [
+        push.as_ref().map(HealthItem::for_push),
+        deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::for_chat_numbers),
+        doctor.check_backup(store, now).as_ref().map(HealthItem::for_backup),
+        deskbell_doctor::check_integrations(store, now).await?.as_ref().map(HealthItem::for_integrations),
+    ];
+    Ok(items.into_iter().flatten().collect())
 }
