@@ -8,7 +8,7 @@ use serde_json::Value;
 /// Longer than the services' own timeouts.
 const TIMEOUT: Duration = Duration::from_secs(10);
 
-pub(crate) fn client() -> Client {
+pub fn client() -> Client {
     static PROVIDER: Once = Once::new();
     PROVIDER.call_once(|| {
         // An error only means that a provider is already installed.

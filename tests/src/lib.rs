@@ -21,7 +21,7 @@ pub use admin_client::{Admin, ChatLink};
 pub use database::{Backlog, Database, ScheduledWork};
 pub use deployment::{Deployment, Service, is_ready};
 pub use deployment_settings::{ADMIN_EMAIL, ADMIN_PASSWORD, BUSINESS, MANAGER, Mode, OWNER, SENDER, Setup};
-pub use http_client::TestResponse;
+pub use http_client::{TestResponse, client};
 pub use load_generator::Load;
 pub use message_ledger::{Ledger, SentMessage};
 pub use mobile_app_client::MobileApp;

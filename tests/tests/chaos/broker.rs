@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use deskbell_e2e::{Deployment, Load, Mode};
+use deskbell_e2e::{Deployment, Load, Mode, Service, client};
 use deskbell_testkit::{RabbitServer, shared_servers};
 
 use crate::{MESSAGES_BETWEEN_KILLS, chaos_setup, is_long, start, start_load_with, stop_and_verify};
@@ -30,6 +30,8 @@ async fn notices_survive_broker_crash_outage_and_data_loss() {
     let load = warm_up(&deskbell).await;
     broker.stop().expect("RabbitMQ stops");
     load.run_for(downtime).await;
+    let status = client().get(format!("{}/statusz", deskbell.url(Service::AdminApi))).send().await;
+    assert_eq!(status.expect("admin-api responds").status(), 503);
     broker.start_again().expect("RabbitMQ restarts");
     stop_and_verify(&deskbell, load, &format!("RabbitMQ away for {} s", downtime.as_secs())).await;
 

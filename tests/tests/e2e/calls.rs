@@ -1,7 +1,7 @@
 //! Phone calls for urgent chats. `days/three_days.txt` covers the cases that take minutes.
 
 use deskbell_e2e::{Chat, Deployment, FirstMessage, OWNER, SOON, Setup, e2e_tests, eventually};
-use deskbell_twilio_sim::{CalleeAction, FaultKind, FaultSpec, SimCall};
+use deskbell_twilio_sim::{CallAction, FaultKind, FaultSpec, SimCall};
 use serde_json::{Value, json};
 
 e2e_tests! {
@@ -41,14 +41,14 @@ async fn keypress_claims_chat_but_voicemail_does_not(deskbell: &mut Deployment) 
     let SimCall { sid, to, said, .. } = wait_for_call(deskbell, 0).await;
     assert_eq!(to, OWNER);
     assert!(said.contains("Maria wrote: Burst pipe <Hangup/> & more, see Press 1"), "{said}");
-    deskbell.twilio.respond_to_call(&sid, CalleeAction::Voicemail).await;
+    deskbell.twilio.respond_to_call(&sid, CallAction::Voicemail).await;
     assert_eq!(wait_for_call_state(deskbell, &first, "undelivered").await["reason"], "no_key");
 
     backdate_calls(deskbell).await;
     let second = start_urgent_chat(deskbell, "It smells of gas").await;
     let sid = wait_for_call(deskbell, 1).await.sid;
-    deskbell.twilio.respond_to_call(&sid, CalleeAction::Press('2')).await;
-    deskbell.twilio.respond_to_call(&sid, CalleeAction::Press('1')).await;
+    deskbell.twilio.respond_to_call(&sid, CallAction::Press('2')).await;
+    deskbell.twilio.respond_to_call(&sid, CallAction::Press('1')).await;
     let replies = wait_for_call(deskbell, 1).await.replies;
     assert!(
         replies[0].contains("It smells of gas") && replies[1].starts_with("Thanks. We'll text you"),
@@ -111,7 +111,7 @@ async fn one_network_cannot_exhaust_call_limit(deskbell: &mut Deployment) {
         flood().await;
         deskbell
             .twilio
-            .respond_to_call(&wait_for_call(deskbell, index).await.sid, CalleeAction::Voicemail)
+            .respond_to_call(&wait_for_call(deskbell, index).await.sid, CallAction::Voicemail)
             .await;
         backdate_calls(deskbell).await;
     }
@@ -133,5 +133,5 @@ async fn one_network_cannot_exhaust_call_limit(deskbell: &mut Deployment) {
     deskbell.database().execute(&format!("UPDATE conversations SET {overdue} WHERE name = 'Maria'")).await;
     let SimCall { sid, said, .. } = wait_for_call(deskbell, 4).await;
     assert!(said.contains("It hisses"), "{said}");
-    deskbell.twilio.respond_to_call(&sid, CalleeAction::Voicemail).await;
+    deskbell.twilio.respond_to_call(&sid, CallAction::Voicemail).await;
 }

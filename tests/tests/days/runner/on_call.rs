@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use deskbell_domain::Clock as _;
-use deskbell_twilio_sim::CalleeAction;
+use deskbell_twilio_sim::CallAction;
 use serde_json::{Value, json};
 use uuid::Uuid;
 
@@ -39,7 +39,7 @@ impl ScriptRunner {
     /// `how` is a key, or "voicemail".
     pub(super) async fn pick_up(&self, person: &str, how: &str) {
         let call = self.deskbell.twilio.calls().into_iter().rfind(|call| call.to == phone(person));
-        let how = how.parse().map_or(CalleeAction::Voicemail, CalleeAction::Press);
+        let how = how.parse().map_or(CallAction::Voicemail, CallAction::Press);
         self.deskbell.twilio.respond_to_call(&call.expect("recipient was called").sid, how).await;
     }
 

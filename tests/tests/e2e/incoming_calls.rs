@@ -1,0 +1,199 @@
+//! A customer calls the business's number.
+
+use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_e2e::{Admin, Deployment, FirstMessage, OWNER, SENDER, SOON, Service, e2e_tests, eventually};
+use deskbell_twilio_sim::CallAction::{Busy, HangUp, Press, RingOut, Say, Voicemail, Wait};
+use deskbell_twilio_sim::{CallbackMode, NewIncomingCall, SimCall};
+use reqwest::Method;
+use serde_json::{Value, json};
+
+use crate::offline_replies::enable_offline_replies;
+
+const BORIS: &str = "+14155550101";
+
+e2e_tests! {
+    missed_call_becomes_a_chat_and_answered_call_does_not,
+    each_way_to_miss_a_call_leaves_one_message,
+    kill_while_ringing_leaves_one_message,
+    urgent_words_get_through_quiet_hours,
+    known_customers_call_is_hidden_from_the_widget,
+    refused_and_hidden_callers_leave_no_message,
+    forwarding_loop_ends_and_daily_limit_spares_urgent_calls,
+}
+
+async fn call_from(deskbell: &Deployment, from: &str) -> SimCall {
+    let call = NewIncomingCall { from: from.to_owned(), to: SENDER.to_owned(), forwarded_from: None };
+    deskbell.twilio.place_call(call).await
+}
+
+/// Returns the SIDs of the customer's call and of the call that rings the owner.
+async fn ring_owner(deskbell: &Deployment, from: &str) -> (String, String) {
+    let customer = call_from(deskbell, from).await;
+    let owner = deskbell.twilio.calls().pop().expect("a call was placed");
+    assert_eq!((&*owner.to, &*owner.status), (OWNER, "ringing"), "{customer:?}");
+    (customer.sid, owner.sid)
+}
+
+/// Every customer message in the order of arrival, once no missed call is left in the queue.
+async fn settled_messages(deskbell: &Deployment) -> Vec<String> {
+    let database = deskbell.database();
+    let is_settled =
+        async || (database.count("customer_texts WHERE call_state <> 'answered'").await == 0).then_some(());
+    eventually("missed calls are posted", SOON, is_settled).await;
+    let rows: Vec<Value> =
+        database.rows("'body', body", "FROM messages WHERE author = 'visitor' ORDER BY id").await;
+    rows.iter().map(|row| row["body"].as_str().expect("a message has a body").to_owned()).collect()
+}
+
+/// Quiet hours from yesterday to tomorrow. They can't cover the whole week.
+pub fn quiet_for_days() -> Value {
+    let since_epoch = ["thursday", "friday", "saturday", "sunday", "monday", "tuesday", "wednesday"];
+    let today =
+        usize::try_from(SystemClock.now().as_unix_millis() / 86_400_000).expect("the day number fits");
+    let slots = json!([{ "from": "00:00", "to": "12:00" }, { "from": "12:00", "to": "00:00" }]);
+    let weekly: Value = (today - 1..=today + 1).map(|day| (since_epoch[day % 7], slots.clone())).collect();
+    json!({ "time_zone": "UTC", "weekly": weekly })
+}
+
+async fn only_take_messages(admin: &Admin) {
+    admin.change_routing(|routing| routing["incoming_calls"] = json!("take_message")).await;
+}
+
+async fn missed_call_becomes_a_chat_and_answered_call_does_not(deskbell: &mut Deployment) {
+    let (twilio, _admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    let (_, owner) = ring_owner(deskbell, "+14155550102").await;
+    let answered = twilio.respond_to_call(&owner, Press('1')).await;
+    assert!(
+        answered.is_bridged && answered.from == "+14155550102" && answered.said.contains("Press 1"),
+        "{answered:?}"
+    );
+    twilio.respond_to_call(&owner, HangUp).await;
+
+    let (customer, owner) = ring_owner(deskbell, BORIS).await;
+    twilio.respond_to_call(&owner, RingOut).await;
+    twilio.respond_to_call(&customer, Say("My tap <drips>".to_owned())).await;
+    let SimCall { said, replies, status, .. } = twilio.respond_to_call(&customer, Press('1')).await;
+    assert!(said.starts_with("Thanks for calling Miller <Plumbing>."), "{said}");
+    assert!(replies[0].ends_with("Press 1 if we may text you.") && status == "completed", "{replies:?}");
+
+    assert!(deskbell.first_text(OWNER).await.body.contains("Phone 0101: (Missed call) My tap <drips>"));
+    assert!(deskbell.first_text(BORIS).await.body.contains("We'll text you back"));
+    let database = deskbell.database();
+    database.execute("UPDATE customer_texts SET due_at = received_at").await;
+    eventually("the answered call is discarded", SOON, async || {
+        (database.count("customer_texts").await == 0).then_some(())
+    })
+    .await;
+    assert_eq!(settled_messages(deskbell).await, ["(Missed call) My tap <drips>"]);
+}
+
+async fn each_way_to_miss_a_call_leaves_one_message(deskbell: &mut Deployment) {
+    let (twilio, _admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    twilio.update_behavior(|behavior| behavior.callbacks = CallbackMode::Duplicated);
+    for (index, action) in [Voicemail, Busy, RingOut, Press('2')].into_iter().enumerate() {
+        let (customer, owner) = ring_owner(deskbell, &format!("+1415555011{index}")).await;
+        assert!(!twilio.respond_to_call(&owner, action).await.is_bridged);
+        twilio.respond_to_call(&customer, Say(format!("Job {index}"))).await;
+        twilio.respond_to_call(&customer, Wait).await;
+    }
+    let (customer, _) = ring_owner(deskbell, BORIS).await;
+    twilio.respond_to_call(&customer, HangUp).await;
+
+    let expected = ["Job 0", "Job 1", "Job 2", "Job 3", ""]
+        .map(|words| format!("(Missed call) {words}").trim().to_owned());
+    assert_eq!(settled_messages(deskbell).await, expected);
+    deskbell.wait_for_texts(OWNER, 5).await;
+    assert!(twilio.messages().iter().all(|text| text.to == OWNER), "no one pressed 1");
+}
+
+async fn kill_while_ringing_leaves_one_message(deskbell: &mut Deployment) {
+    let (lost, _) = ring_owner(deskbell, BORIS).await;
+    let (resumed, owner) = ring_owner(deskbell, "+14155550102").await;
+    deskbell.kill9(Service::SmsNotifier);
+    deskbell.twilio.respond_to_call(&lost, HangUp).await;
+    deskbell.start_all().await;
+
+    deskbell.twilio.respond_to_call(&owner, RingOut).await;
+    deskbell.twilio.respond_to_call(&resumed, Say("My tap drips".to_owned())).await;
+    deskbell.first_text(OWNER).await;
+    // Skips the three minutes after which a call with no further webhooks is posted.
+    deskbell.database().execute("UPDATE customer_texts SET due_at = received_at").await;
+    assert_eq!(settled_messages(deskbell).await, ["(Missed call) My tap drips", "(Missed call)"]);
+}
+
+async fn urgent_words_get_through_quiet_hours(deskbell: &mut Deployment) {
+    let (twilio, admin) = (&deskbell.twilio, enable_offline_replies(deskbell, json!(["text"])).await);
+    admin.change_settings(|settings| settings["quiet_hours"] = quiet_for_days()).await;
+    admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
+    for (from, words) in [("+14155550102", "I'd like a quote"), (BORIS, "We have a burst pipe")] {
+        let customer = call_from(deskbell, from).await;
+        twilio.respond_to_call(&customer.sid, Say(words.to_owned())).await;
+        twilio.respond_to_call(&customer.sid, Wait).await;
+    }
+    let to_owner = async || twilio.calls().into_iter().find(|call| call.to == OWNER);
+    assert!(eventually("the owner is called", SOON, to_owner).await.said.contains("burst pipe"));
+    deskbell.first_text(OWNER).await;
+    assert!(deskbell.texts_to(OWNER).iter().all(|text| text.body.contains("URGENT")));
+    admin.change_routing(|routing| routing["urgent"]["call_after_min"] = Value::Null).await;
+
+    let in_danger = call_from(deskbell, "+14155550103").await;
+    let advised = twilio.respond_to_call(&in_danger.sid, Say("I smell gas".to_owned())).await;
+    assert!(advised.replies[0].contains("911") && advised.status == "completed", "{advised:?}");
+
+    admin.change_settings(|settings| settings["quiet_hours"] = Value::Null).await;
+    let ordinary = async || deskbell.texts_to(OWNER).into_iter().find(|text| text.body.contains("a quote"));
+    eventually("the ordinary call is texted after quiet hours", SOON, ordinary).await;
+}
+
+async fn known_customers_call_is_hidden_from_the_widget(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    only_take_messages(&admin).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("My tap drips")).await;
+    chat.set_contact(&json!({ "phone": BORIS, "sms_consent": true })).await;
+    let call = call_from(deskbell, BORIS).await;
+    deskbell.twilio.respond_to_call(&call.sid, Say("The key is under the mat".to_owned())).await;
+    deskbell.twilio.respond_to_call(&call.sid, HangUp).await;
+
+    assert_eq!(settled_messages(deskbell).await, ["My tap drips", "(Missed call) The key is under the mat"]);
+    assert_eq!(deskbell.database().count("conversations").await, 1);
+    assert!(!Value::from(chat.messages().await).to_string().contains("mat\""));
+    assert_eq!(deskbell.database().count("customer_reach WHERE confirmed_at IS NOT NULL").await, 0);
+}
+
+async fn refused_and_hidden_callers_leave_no_message(deskbell: &mut Deployment) {
+    let (twilio, admin) = (&deskbell.twilio, deskbell.admin().await);
+    admin.send(Method::PUT, &format!("/api/v1/silenced/{BORIS}"), None).await.assert_success();
+    assert_eq!(call_from(deskbell, BORIS).await.status, "busy");
+    assert!(call_from(deskbell, OWNER).await.said.contains("reply by text"));
+
+    let (_, owner) = ring_owner(deskbell, "anonymous").await;
+    assert_eq!(twilio.respond_to_call(&owner, RingOut).await.from, SENDER);
+    assert!(twilio.calls().iter().any(|call| call.said.contains("your number is hidden")));
+
+    twilio.update_behavior(|behavior| behavior.callbacks = CallbackMode::Forged);
+    assert!(call_from(deskbell, "+14155550102").await.said.contains("application error"));
+    assert_eq!(
+        deskbell.database().count("customer_texts").await + deskbell.database().count("messages").await,
+        0
+    );
+}
+
+async fn forwarding_loop_ends_and_daily_limit_spares_urgent_calls(deskbell: &mut Deployment) {
+    let (twilio, admin) = (&deskbell.twilio, deskbell.admin().await);
+    let (customer, owner) = ring_owner(deskbell, BORIS).await;
+    assert_eq!(call_from(deskbell, BORIS).await.status, "busy", "the owner's phone forwards the call back");
+    twilio.respond_to_call(&owner, Busy).await;
+    twilio.respond_to_call(&customer, Wait).await;
+    assert_eq!(settled_messages(deskbell).await, ["(Missed call)"]);
+
+    for index in 2..=40 {
+        let (_, owner) = ring_owner(deskbell, &format!("+141555502{index:02}")).await;
+        twilio.respond_to_call(&owner, Press('1')).await;
+    }
+    admin.change_routing(|routing| routing["urgent"]["call_after_min"] = json!(0)).await;
+    let over_limit = call_from(deskbell, "+14155550241").await;
+    assert!(over_limit.said.starts_with("Thanks for calling"), "{over_limit:?}");
+    twilio.respond_to_call(&over_limit.sid, Say("We have a burst pipe".to_owned())).await;
+    let urgent_call = async || twilio.calls().into_iter().find(|call| call.direction == "outbound-api");
+    assert_eq!(eventually("the owner is called", SOON, urgent_call).await.to, OWNER);
+}
