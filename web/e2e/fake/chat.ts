@@ -103,8 +103,9 @@ export class FakeChat {
   #applyContact(change: ChangeContact): void {
     for (const field of ["name", "phone", "email"] as const)
       this.contact[field] = change[field] || this.contact[field];
-    const { phone, email, agrees_to_texts } = change;
-    if (phone) this.contact.answers_to = agrees_to_texts && !this.landlines.includes(phone) ? phone : null;
+    const { phone, email, agrees_to_texts, sms_consent } = change;
+    const hasAgreed = sms_consent ?? agrees_to_texts;
+    if (phone) this.contact.answers_to = hasAgreed && !this.landlines.includes(phone) ? phone : null;
     if (email && this.info.answers_by.includes("mail")) this.contact.mails_to = email;
   }
 

@@ -304,6 +304,7 @@ test("reply is texted to a customer who left, who continues by text and on anoth
   await first.goto(`${harness.config.chat}/chat?from=van`);
   const visitor = new Visitor(first);
   await visitor.sendFirstMessage(question);
+  await first.getByLabel("Text me about this request").check();
   await visitor.submitPhone("415 555 0010", "Boris");
   await expect(visitor.replyChannelHint).toContainText("we'll text you at (415) 555-0010");
   const { conversationId } = JSON.parse(
@@ -326,7 +327,7 @@ test("reply is texted to a customer who left, who continues by text and on anoth
   await page.request.post(`${harness.config.twilio}/control/inbound`, {
     data: { from: "+14155550010", body: "Thank you" },
   });
-  await expect(other.locator(".bubble")).toHaveText([question, reply, "You replied by text"]);
+  await expect(other.locator(".bubble")).toHaveText([question, reply, "Message from your phone"]);
   await expect(bubbles(page).last()).toContainText("Thank you");
   expect(errors).toEqual([]);
   await otherPhone.close();

@@ -203,7 +203,7 @@ test("texted messages show their body or a placeholder", async ({ page, server, 
   await expect(page.getByText("Thanks. We got your message.")).toBeVisible();
   server.chat.addVisitorSms("");
   server.chat.addVisitorSms("At ten");
-  await expect(page.locator(".visitor .bubble")).toHaveText(["Hello", "You replied by text", "At ten"]);
+  await expect(page.locator(".visitor .bubble")).toHaveText(["Hello", "Message from your phone", "At ten"]);
 });
 
 test("polling reports only viewed messages as seen", async ({ page, server, visitor }) => {

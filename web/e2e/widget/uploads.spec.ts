@@ -140,14 +140,14 @@ test("failed chunk shows an error and placeholders, and loses nothing", async ({
   await expect(page.locator(".bubble")).toHaveText([
     "Hello",
     /^Photo or PDF · No connection/,
-    "You replied by text",
+    "Message from your phone",
   ]);
   await chooseFiles(page, PDF);
   await expect(page.getByText("You need to be online to send photos and voice messages.")).toBeVisible();
   await page.unroute("**/widget/files-*");
   await expect(page.locator(".tray li")).toHaveText("Offer.pdf");
   await expectPhotoRendered(visitor.log);
-  await expect(page.locator(".bubble")).toHaveText(["Hello", "You replied by text"]);
+  await expect(page.locator(".bubble")).toHaveText(["Hello", "Message from your phone"]);
 });
 
 test("rejected first message keeps its files", async ({ page, server }) => {

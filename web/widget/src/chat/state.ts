@@ -14,16 +14,19 @@ export interface PageVisitor extends Visitor {
   sub?: string;
 }
 
-/** Submitted contact details. `agrees_to_texts` is set if the SMS consent text was shown. */
+/** Submitted contact details. */
 export interface ContactInput extends Visitor {
+  /** Set if the SMS consent text was shown without a checkbox. */
   agrees_to_texts?: boolean;
+  /** The state of the consent checkbox. */
+  sms_consent?: boolean;
 }
 
 /** The visitor's credentials. `conversationId` is null until the first message is stored. */
 export interface Identity {
   token: string;
   conversationId: string | null;
-  visitor: Visitor;
+  visitor: Omit<ContactInput, "agrees_to_texts">;
   /** Contact details the server hasn't confirmed yet. */
   given?: ContactInput | undefined;
   /** The visitor has answered or dismissed the contact prompt. */

@@ -20,7 +20,8 @@ function getContactAddress({ contact, identity }: ChatState) {
 /** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */
 export function shouldAskForContact(state: ChatState): boolean {
   const isActive = state.timeline.upTo > 0 && !state.presence?.closed;
-  return canUpdateContact(state) && isActive && !state.identity?.asked && !getContactAddress(state);
+  const isIncomplete = !getContactAddress(state) || state.identity?.visitor.sms_consent === false;
+  return canUpdateContact(state) && isActive && !state.identity?.asked && isIncomplete;
 }
 
 /** Returns the last phone number the visitor typed in a message. */

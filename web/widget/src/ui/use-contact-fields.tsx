@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { ContactInput } from "../chat/state.ts";
 import { interpolate } from "./format.ts";
 import { hasReplyChannel, isEmailOnly } from "./reply-channels.ts";
-import { smsConsent } from "./sms-consent.tsx";
+import { SmsCheckbox, smsNotice } from "./sms-consent.tsx";
 import { charsOverLimit, type ViewProps } from "./view-props.ts";
 import { pickContactFields, toPageVisitor } from "./visitor-change.ts";
 
@@ -43,6 +43,7 @@ export function useContactFields(
   const receivesReplies = byEmail
     ? hasReplyChannel(info, "mail") && !smsNumber
     : hasReplyChannel(info, "text");
+  const asksForConsent = !byEmail && info?.sms_consent_required;
   known.phone ??= suggestedPhone;
 
   useLayoutEffect(() => {
@@ -54,7 +55,7 @@ export function useContactFields(
     ref.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus();
   }, [submitCount]);
 
-  const input = (name: Field) => ref.current?.querySelector<HTMLInputElement>(`#${name}`);
+  const input = (name: Field | "consent") => ref.current?.querySelector<HTMLInputElement>(`#${name}`);
   const text = (name: Field) => input(name)?.value.trim() ?? "";
   const validate = () => {
     const invalid: Field[] = [];
@@ -80,13 +81,14 @@ export function useContactFields(
       email,
       [contactField]: text(contactField),
     });
-    if (receivesReplies && !byEmail) details.agrees_to_texts = true;
+    if (asksForConsent) details.sms_consent = !!input("consent")?.checked;
+    else if (receivesReplies && !byEmail) details.agrees_to_texts = true;
     submit(details, text("body"));
   };
   const onInput = ({ target }: Event) => {
     const { name, value } = target as HTMLInputElement;
     if (name === "body") act.typed(value);
-    else Object.assign(typed, { [name]: value });
+    else if (name) Object.assign(typed, { [name]: value });
     // While typing, clear errors that are fixed but don't add new ones.
     setInvalidFields(
       invalidFields.filter((entry) => entry !== name || validate().some((field) => field === entry)),
@@ -110,7 +112,7 @@ export function useContactFields(
           : strings[`${name}Problem`])}
     </span>
   );
-  const contact = (besideAddress?: ComponentChildren) => (
+  const contact = (button?: ComponentChildren) => (
     <>
       <input
         {...field("name")}
@@ -133,16 +135,19 @@ export function useContactFields(
           defaultValue={known[contactField]}
           dir="ltr"
         />
-        {besideAddress}
+        {!asksForConsent && button}
       </div>
       {problem(contactField)}
+      {asksForConsent && (
+        // The button follows the checkbox, so that no one submits before reaching it.
+        <div class="row">
+          <SmsCheckbox strings={strings} hasAgreed={!!smsNumber && !!state.identity?.visitor.sms_consent} />
+          {button}
+        </div>
+      )}
       {receivesReplies && (
         <p class="terms" id="terms">
-          {byEmail
-            ? strings.mails
-            : info?.text_terms
-              ? smsConsent(info.business_name, info.text_terms, strings)
-              : strings.texts}
+          {byEmail ? strings.mails : smsNotice(info, strings)}
         </p>
       )}
     </>

@@ -47,7 +47,7 @@ export const words: Strings = {
   gotIt: "Danke. Ihre Nachricht ist angekommen.",
   texts: "Wir antworten per SMS, wenn Sie die Seite verlassen.",
   mails: "Wir antworten per E-Mail, wenn Sie die Seite verlassen.",
-  byText: "Sie haben per SMS geantwortet",
+  byText: "Nachricht von Ihrem Telefon",
   textOnly: "Aus Datenschutzgründen geht diese Antwort nur an Ihr Handy.",
   end: "Chat beenden",
   endSure: "Diesen Chat von diesem Gerät entfernen?",
@@ -73,6 +73,9 @@ export const words: Strings = {
   replyHere: "Wir antworten Ihnen hier.",
   mayContact: "Eventuell kontaktieren wir Sie auch unter %.",
   contactNotSaved: "Ihre Kontaktdaten wurden nicht gespeichert. Bitte senden Sie sie im Chat.",
+  smsCheckbox: "SMS zu dieser Anfrage erhalten",
+  smsDisclosures:
+    "Die SMS kommen von %. Die Häufigkeit variiert. Es können SMS- und Datengebühren anfallen. Antworten Sie STOP zum Beenden, HELP für Hilfe.",
   smsConsent:
     "Mit der Angabe Ihrer Nummer stimmen Sie SMS von % zu dieser Anfrage zu. Die Häufigkeit variiert. Es können SMS- und Datengebühren anfallen. Antworten Sie STOP zum Beenden, HELP für Hilfe.",
   terms: "Bedingungen",

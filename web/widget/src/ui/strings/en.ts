@@ -45,7 +45,7 @@ export const words = {
   gotIt: "Thanks. We got your message.",
   texts: "We'll text you our reply if you leave this page.",
   mails: "We'll email you our reply if you leave this page.",
-  byText: "You replied by text",
+  byText: "Message from your phone",
   textOnly: "For your privacy, this reply goes only to your phone.",
   end: "End chat",
   endSure: "Remove this chat from this device?",
@@ -71,6 +71,9 @@ export const words = {
   replyHere: "We'll reply here.",
   mayContact: "We may also contact you at %.",
   contactNotSaved: "Couldn't save your contact info. Please send it in the chat.",
+  smsCheckbox: "Text me about this request",
+  smsDisclosures:
+    "Texts come from %. Message frequency varies. Message and data rates may apply. Reply STOP to opt out, HELP for help.",
   smsConsent:
     "By giving your number you agree to text messages from % about this request. Message frequency varies. Message and data rates may apply. Reply STOP to end, HELP for help.",
   terms: "Terms",

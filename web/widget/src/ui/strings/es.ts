@@ -47,7 +47,7 @@ export const words: Strings = {
   gotIt: "Gracias. Recibimos tu mensaje.",
   texts: "Te respondemos por SMS si sales de esta página.",
   mails: "Te respondemos por correo si sales de esta página.",
-  byText: "Respondiste por SMS",
+  byText: "Mensaje desde tu teléfono",
   textOnly: "Por tu privacidad, esta respuesta solo se envía a tu teléfono.",
   end: "Finalizar chat",
   endSure: "¿Borrar este chat de este dispositivo?",
@@ -73,6 +73,9 @@ export const words: Strings = {
   replyHere: "Te responderemos aquí.",
   mayContact: "También podríamos contactarte a través de %.",
   contactNotSaved: "No pudimos guardar tus datos. Envíalos por el chat.",
+  smsCheckbox: "Quiero recibir SMS sobre esta solicitud",
+  smsDisclosures:
+    "Los SMS son de %. La frecuencia de los mensajes varía. Pueden aplicarse tarifas de mensajes y datos. Responde STOP para cancelar, HELP para obtener ayuda.",
   smsConsent:
     "Al dar tu número aceptas recibir SMS de % sobre esta solicitud. La frecuencia de los mensajes varía. Pueden aplicarse tarifas de mensajes y datos. Responde STOP para cancelar, HELP para obtener ayuda.",
   terms: "Condiciones",

@@ -47,7 +47,7 @@ export const words: Strings = {
   gotIt: "Merci. Nous avons bien reçu votre message.",
   texts: "Nous répondrons par SMS si vous quittez cette page.",
   mails: "Nous répondrons par e-mail si vous quittez cette page.",
-  byText: "Vous avez répondu par SMS",
+  byText: "Message depuis votre téléphone",
   textOnly: "Par souci de confidentialité, cette réponse n'est envoyée que sur votre téléphone.",
   end: "Terminer le chat",
   endSure: "Effacer ce chat de cet appareil ?",
@@ -74,6 +74,9 @@ export const words: Strings = {
   replyHere: "Nous vous répondrons ici.",
   mayContact: "Nous pourrons aussi vous joindre à ces coordonnées : %.",
   contactNotSaved: "Impossible d'enregistrer vos coordonnées. Envoyez-les dans le chat.",
+  smsCheckbox: "Recevoir des SMS sur cette demande",
+  smsDisclosures:
+    "Les SMS viennent de %. Leur fréquence varie. Des frais de messagerie et de données peuvent s'appliquer. Répondez STOP pour arrêter, HELP pour de l'aide.",
   smsConsent:
     "En donnant votre numéro, vous acceptez les SMS de % concernant cette demande. Leur fréquence varie. Des frais de messagerie et de données peuvent s'appliquer. Répondez STOP pour arrêter, HELP pour de l'aide.",
   terms: "Conditions",

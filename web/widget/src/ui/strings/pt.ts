@@ -47,7 +47,7 @@ export const words: Strings = {
   gotIt: "Obrigado. Recebemos sua mensagem.",
   texts: "Respondemos por SMS se você sair desta página.",
   mails: "Respondemos por e-mail se você sair desta página.",
-  byText: "Você respondeu por SMS",
+  byText: "Mensagem do seu telefone",
   textOnly: "Para sua privacidade, esta resposta é enviada apenas ao seu celular.",
   end: "Encerrar chat",
   endSure: "Remover este chat deste aparelho?",
@@ -73,6 +73,9 @@ export const words: Strings = {
   replyHere: "Vamos responder por aqui.",
   mayContact: "Também podemos entrar em contato pelo %.",
   contactNotSaved: "Não foi possível salvar seu contato. Envie pelo chat.",
+  smsCheckbox: "Quero receber SMS sobre esta solicitação",
+  smsDisclosures:
+    "Os SMS são de %. A frequência das mensagens varia. Pode haver tarifas de mensagens e dados. Responda STOP para cancelar, HELP para ajuda.",
   smsConsent:
     "Ao informar seu número, você aceita receber SMS de % sobre esta solicitação. A frequência das mensagens varia. Pode haver tarifas de mensagens e dados. Responda STOP para cancelar, HELP para ajuda.",
   terms: "Termos",

@@ -1,0 +1,93 @@
+/** The consent checkbox that US and Canadian carriers require. */
+import { expectAccessible } from "../accessibility.ts";
+import { expect, test } from "../widget-fixtures.ts";
+
+const NUMBER = "(415) 555-2671";
+const TEXT_PROMISE = `If you leave, we'll text you at ${NUMBER}.`;
+const CHECKBOX = "Text me about this request";
+
+test.use({ contextOptions: { reducedMotion: "reduce" } });
+test.beforeEach(async ({ page, server }) => {
+  Object.assign(server.chat.info, {
+    contact_first: false,
+    answers_by: ["text"],
+    sms_consent_required: true,
+    text_terms: { terms_url: `${server.url}/terms`, privacy_url: `${server.url}/privacy` },
+  });
+  await page.clock.install();
+  await page.goto(`${server.url}/demo`);
+});
+
+test("empty checkbox gives no consent until it's checked", { tag: "@quick" }, async ({
+  page,
+  server,
+  visitor,
+}) => {
+  await visitor.startChatWithPhone("Hello");
+  await expect(visitor.replyChannelHint).toContainText("We may also contact");
+  await page.getByRole("button", { name: "Change" }).click();
+  await expect(page.getByLabel(CHECKBOX)).toHaveAccessibleDescription(/Harbor Plumbing.*rates.*STOP/);
+  await expectAccessible(page);
+  await page.getByLabel(CHECKBOX).check();
+  await visitor.submitPhone();
+  await expect(visitor.replyChannelHint).toHaveText(TEXT_PROMISE);
+  expect(server.chat.contactChanges).toEqual(
+    [false, true].map((sms_consent) => ({ name: "Maria", phone: NUMBER, sms_consent })),
+  );
+  await page.getByRole("button", { name: "Change" }).click();
+  await expect(page.getByLabel(CHECKBOX)).toBeChecked();
+});
+
+test("consent survives a reload while offline", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await visitor.sendFirstMessage();
+  await page.getByLabel(CHECKBOX).check();
+  server.crash();
+  const failed = page.waitForEvent("requestfailed", (request) => request.method() === "PUT");
+  await visitor.submitPhone();
+  await failed;
+  server.down = false;
+  await page.reload();
+  await expect
+    .poll(() => server.chat.contactChanges)
+    .toEqual([{ name: "Maria", phone: NUMBER, sms_consent: true }]);
+});
+
+test("pre-chat form sends the empty checkbox with the first message", async ({ server, visitor }) => {
+  server.chat.info.contact_first = true;
+  await visitor.startChat();
+  await expect(visitor.replyChannelHint).toContainText("We may also contact");
+  expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
+  await expect(visitor.contactForm).toBeHidden();
+});
+
+test("number from identify() has no consent, so the visitor is asked", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
+  await expect(page.getByLabel("This is urgent")).toBeVisible();
+  await visitor.sendFirstMessage();
+  await expect(visitor.contactForm.locator("#phone")).toHaveValue(NUMBER);
+  await expect(page.getByLabel(CHECKBOX)).not.toBeChecked();
+  expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
+});
+
+for (const lang of ["en", "es", "fr", "de", "pt", "ar"])
+  test(`checkbox starts empty and fits above a phone's keyboard in ${lang}`, async ({
+    page,
+    server,
+    visitor,
+  }) => {
+    await page.setViewportSize({ width: 360, height: 400 });
+    server.addPage(
+      "/shop",
+      `<!doctype html><html lang="${lang}"><meta name="viewport" content="width=device-width">
+      <script src="/widget.js" async></script>`,
+    );
+    await page.goto(`${server.url}/shop`);
+    await visitor.open();
+    await visitor.sendFirstMessage();
+    await visitor.contactForm.locator("#phone").fill(NUMBER);
+    await expect(page.locator("#consent")).not.toBeChecked();
+    for (const selector of ["#phone", ".consent", "#terms", ".primary"])
+      await expect(visitor.contactForm.locator(selector)).toBeInViewport({ ratio: 0.95 });
+  });
