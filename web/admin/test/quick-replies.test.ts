@@ -47,11 +47,11 @@ describe("setup wizard", () => {
     expect(resolveStep(undefined, { loggedIn: false, recipients: 0 })).toBe("account");
     expect(resolveStep("website", { loggedIn: false, recipients: 0 })).toBe("account");
     expect(resolveStep(undefined, { loggedIn: true, recipients: 0 })).toBe("phone");
-    expect(resolveStep(undefined, { loggedIn: true, recipients: 1 })).toBe("test");
-    expect(resolveStep("account", { loggedIn: true, recipients: 1 })).toBe("test");
+    expect(resolveStep(undefined, { loggedIn: true, recipients: 1 })).toBe("twilio");
+    expect(resolveStep("account", { loggedIn: true, recipients: 1 })).toBe("twilio");
     expect(resolveStep("website", { loggedIn: true, recipients: 0 })).toBe("website");
     expect(resolveStep("test", { loggedIn: true, recipients: 0 })).toBe("website");
-    expect(nextStep("phone")).toBe("test");
+    expect(nextStep("phone")).toBe("twilio");
     expect(nextStep("website")).toBeNull();
   });
 

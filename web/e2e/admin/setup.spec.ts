@@ -16,9 +16,14 @@ async function fillAccount(page: Page, password = "four words in a row"): Promis
   await page.getByLabel("Password", { exact: true }).fill(password);
 }
 
+async function continueFromTwilio(page: Page): Promise<void> {
+  await expect(page.getByText("Twilio is connected and ready.")).toBeVisible();
+  await page.getByRole("button", { name: "Continue" }).click();
+}
+
 test.use({ timezoneId: "America/Denver" });
 
-test("setup completes the account, phone, test, and website steps", { tag: "@quick" }, async ({
+test("setup completes the account, phone, Twilio, test, and website steps", { tag: "@quick" }, async ({
   page,
   server,
   db,
@@ -52,7 +57,11 @@ test("setup completes the account, phone, test, and website steps", { tag: "@qui
   });
   await page.getByLabel("Your mobile number").fill("415 555 2671");
   await expect(page.getByText("+1 415 555 2671 · United States")).toBeVisible();
+  await page.getByLabel("Emergency phone number").fill("(415) 555-0100");
   await expectAccessibleEverywhere(page);
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByText("Twilio is connected and ready.")).toBeVisible();
+  expect(orgOf(db).site.emergency_phone).toBe("(415) 555-0100");
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   await expect(page.getByText("Links in texts work on this computer only.")).toBeVisible();
@@ -121,6 +130,7 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.goto(`${server.url}/setup`);
   await expect(page.getByRole("heading", { name: "Where should we text you?" })).toBeVisible();
   await page.getByRole("button", { name: "Skip for now" }).click();
+  await continueFromTwilio(page);
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
   await page.getByRole("button", { name: "Phone" }).click();
   await page.getByLabel("Your mobile number").fill("not a number");
@@ -128,8 +138,9 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await expect(page.getByText("Enter digits only").first()).toBeVisible();
   await page.getByLabel("Your mobile number").fill("415 555 2671");
   await page.getByRole("button", { name: "Continue" }).click();
-  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Connect Twilio" })).toBeVisible();
   await page.goto(`${server.url}/setup`);
+  await continueFromTwilio(page);
   await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
   notices.isDryRun = true;
   await page.getByRole("button", { name: /Send a test/ }).click();
@@ -137,6 +148,7 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.getByRole("button", { name: "Change number" }).click();
   await expect(page.getByLabel("Mobile number for")).toHaveValue("+1 415 555 2671");
   await page.getByRole("button", { name: "Keep current number" }).click();
+  await continueFromTwilio(page);
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
 });
@@ -174,5 +186,33 @@ test("setup works with only a keyboard", async ({ page, server, db }) => {
   await expect(page.getByLabel("Your mobile number")).toBeFocused();
   await page.keyboard.type("415 555 2671");
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("heading", { name: "Test your notifications" })).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Connect Twilio" })).toBeVisible();
+});
+
+test("Twilio step shows what's missing and offers other channels", async ({ page, server, db }) => {
+  noticesOf(db).addRecipient("Dana", "+14155552671", { user_id: db.me.id });
+  const { texting } = orgOf(db);
+  Object.assign(texting, { connected: false, missing_settings: ["TWILIO_ACCOUNT_SID=your-account-sid"] });
+  await page.goto(`${server.url}/setup?step=twilio`);
+  await expect(page.getByText("TWILIO_ACCOUNT_SID=your-account-sid")).toBeVisible();
+  await expect(page.getByRole("link", { name: "Turn on push notifications" })).toBeVisible();
+  await expectAccessibleEverywhere(page);
+
+  Object.assign(texting, { connected: true, awaits_registration: true, missing_settings: [] });
+  texting.checks = [
+    {
+      name: "Incoming texts",
+      status: "failed",
+      title: "texts are discarded",
+      remedy: "Run `deskbell doctor --fix`.",
+    },
+    { name: "Carrier registration", status: "warning", title: "the campaign is in review", remedy: "Wait." },
+  ];
+  await page.getByRole("button", { name: "Check again" }).click();
+  await expect(page.getByRole("main")).toContainText(
+    /2 items need attention.*discarded.*doctor --fix.*in review/,
+  );
+  await expectAccessibleEverywhere(page);
+  await page.getByRole("button", { name: "Continue" }).click();
+  await expect(page.getByText("Your number isn't approved yet, so no text will arrive.")).toBeVisible();
 });

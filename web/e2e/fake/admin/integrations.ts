@@ -96,15 +96,22 @@ const POST_CHAT_ROUTES = [
   }),
 ];
 
+function withoutSecret(auth: Schemas["HookAuth"] = { type: "none" }): Schemas["HookAuthSummary"] {
+  if (auth.type === "basic") return { type: auth.type, username: auth.username };
+  return auth.type === "header" ? { type: auth.type, name: auth.name } : auth;
+}
+
 const WEBHOOK_ROUTES = [
   route("GET", "/hooks", ({ db }) => ok({ hooks: integrationsOf(db).webhooks })),
   route("POST", "/hooks", ({ db, body }) => {
     if (!db.recentlyAuthenticated) return reauthRequired();
-    const { url, events } = body as Schemas["NewHook"];
+    const { url, events, format = "json", auth } = body as Schemas["NewHook"];
     const webhook: Webhook = {
       id: randomUUID(),
       url,
       events,
+      format,
+      auth: withoutSecret(auth),
       secret: secret("whsec_"),
       sentence_only: integrationsOf(db).summaryOnly,
       created_at: ago(0),
@@ -115,7 +122,8 @@ const WEBHOOK_ROUTES = [
   route(
     "PATCH",
     "/hooks/{id}",
-    withWebhook((webhook, { body: { on, ...rest } }) => {
+    withWebhook((webhook, { body: { on, auth, ...rest } }) => {
+      if (auth) webhook.auth = withoutSecret(auth as Schemas["HookAuth"]);
       if (on !== undefined) webhook.off_reason = on ? null : "by_hand";
       return ok(Object.assign(webhook, rest));
     }),
@@ -162,10 +170,18 @@ const SECRET_ROUTES = [
   route("GET", "/tokens", ({ db }) => ok({ tokens: integrationsOf(db).tokens })),
   route("POST", "/tokens", ({ db, body }) => {
     if (!db.recentlyAuthenticated) return reauthRequired();
-    const { name, role } = body as Schemas["NewApiToken"];
+    const { name, role, read_only = false } = body as Schemas["NewApiToken"];
     const issued = { id: randomUUID(), expires_at: ago(-365 * MINUTES_PER_DAY) };
     const made_by = { id: db.me.id, name: db.me.name };
-    integrationsOf(db).tokens.push({ ...issued, name, role, made_by, works: true, created_at: ago(0) });
+    integrationsOf(db).tokens.push({
+      ...issued,
+      name,
+      role,
+      read_only,
+      made_by,
+      works: true,
+      created_at: ago(0),
+    });
     return created({ ...issued, token: secret("deskbell_") });
   }),
   route("DELETE", "/tokens/{id}", ({ db, params }) => {

@@ -28,6 +28,7 @@ export const OPERATIONS_ROUTES = [
       words: healthItems,
       ...(db.files.storage && { files: db.files.storage }),
       dead_letters: deadLetters.length,
+      monitor_urls: ["https://admin.harbor.example/statusz", "https://chat.harbor.example/readyz"],
       broker_ready: true,
       staff_reach: noticesOf(db).staffReach,
       unknown: 0,
@@ -40,6 +41,7 @@ export const OPERATIONS_ROUTES = [
     });
   }),
   route("GET", "/doctor", ({ db }) => ok({ checks: orgOf(db).checks })),
+  route("GET", "/doctor/texting", ({ db }) => ok(orgOf(db).texting)),
   route("GET", "/dead-letters", ({ db }) => ok({ dead_letters: orgOf(db).deadLetters })),
   route("DELETE", "/dead-letters/{id}", ({ db, params }) => {
     const org = orgOf(db);

@@ -110,6 +110,12 @@ export class Organization {
     { part: "settings", status: "ok", title: "Links and addresses are as they should be.", remedy: null },
   ];
   deadLetters: Schemas["DeadLetter"][] = [];
+  texting: Schemas["TextingSetup"] = {
+    connected: true,
+    awaits_registration: false,
+    missing_settings: [],
+    checks: [],
+  };
   checks: Schemas["Check"][] = [
     { name: "settings", status: "ok", title: "All settings can be read.", remedy: null },
     { name: "public_addresses", status: "ok", title: "The public addresses answer.", remedy: null },

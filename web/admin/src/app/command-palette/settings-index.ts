@@ -32,6 +32,7 @@ export const SETTINGS: readonly Page[] = [
     settings: [
       ["turns", "On-call rotation", "routing oncall schedule shifts time off vacation"],
       ["emergency", "Escalation", "routing urgent emergency phone calls wake escalate"],
+      ["calls", "Incoming calls", "routing missed voicemail forward ring"],
       ["groups", "Groups", "routing departments teams by page keywords"],
       ["desks", "Auto-assignment", "routing assign distribute round robin"],
       ["rehearsal", "Routing preview", "who is notified test simulate"],
@@ -103,7 +104,13 @@ export const SETTINGS: readonly Page[] = [
   },
   {
     to: "/health",
-    settings: [["", "Twilio and system status", "sms account diagnostics doctor failed events"]],
+    settings: [
+      [
+        "",
+        "Twilio and system status",
+        "sms account diagnostics doctor failed events registration 10DLC uptime monitor",
+      ],
+    ],
   },
   {
     to: "/profile",

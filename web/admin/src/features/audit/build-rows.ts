@@ -72,6 +72,7 @@ const SETTING_PATHS: Readonly<Record<string, Path>> = {
   price_per_segment: "/notifications/usage",
   currency: "/notifications/usage",
   customer_texts: "/replies/offline",
+  require_text_consent: "/replies/offline",
   mail_customers: "/replies/offline",
   acknowledge_texts: "/replies/offline",
 };

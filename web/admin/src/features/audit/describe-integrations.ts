@@ -58,7 +58,7 @@ export const INTEGRATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "hook.remove": ({ detail }) => [phrase`removed ${describeWebhook(detail)}`],
   "outgoing.again": () => [phrase`resent a webhook event or transcript`],
   "token.add": ({ detail }) => [
-    phrase`created the API token ${quote(detail.name)} with the ${formatRole(detail.role)} role`,
+    phrase`created the ${detail.read_only ? "read-only API" : "API"} token ${quote(detail.name)} with the ${formatRole(detail.role)} role`,
   ],
   "token.remove": ({ detail }) => [phrase`revoked the API token ${quote(detail.name)}`],
   "identity.renew": () => [phrase`created a new identity verification secret`],

@@ -86,6 +86,10 @@ const describeRouting: ActionFormatter = ({ detail, names }) => {
       everybody_after_min: diffEscalationStep("Notify everyone"),
       call_after_min: diffEscalationStep("Call"),
     }),
+    incoming_calls: ({ from, to }) =>
+      (from ?? "ring_first") === (to ?? "ring_first")
+        ? []
+        : [phrase`set incoming calls to ${to === "take_message" ? "“Only take a message”" : "“Ring first”"}`],
     share: diffFields({
       on: diffToggle("Auto-assignment"),
       most: diffValue("Max chats per person"),

@@ -80,6 +80,7 @@ export const notificationFormatters = (defaultKeywords: unknown): ChangeFormatte
   daily_cap_segments: diffValue("Team texts per day"),
   price_per_segment: diffValue("Price per text", (price) => formatValue(Number(price))),
   currency: diffValue("Currency"),
+  require_text_consent: diffToggle("Ask for consent with a checkbox"),
   mail_customers: diffToggle("Email unread replies"),
   acknowledge_texts: diffToggle("Acknowledge customer texts"),
   customer_texts: diffFields({

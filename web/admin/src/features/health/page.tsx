@@ -11,6 +11,7 @@ import { Findings } from "./findings.tsx";
 import styles from "./page.module.css";
 import { healthQuery } from "./queries.ts";
 import { sortedIssues, summarizeHealth, toFinding } from "./strings.ts";
+import { UptimeMonitor } from "./uptime-monitor.tsx";
 
 export function HealthPage() {
   const isAdmin = useMe().role === "admin";
@@ -49,7 +50,12 @@ export function HealthPage() {
             </Section>
           )}
         </div>
-        {isAdmin && <Doctor />}
+        {isAdmin && (
+          <div>
+            <Doctor />
+            {health.monitor_urls && <UptimeMonitor urls={health.monitor_urls} />}
+          </div>
+        )}
       </div>
     </main>
   );

@@ -34,6 +34,8 @@ const COMPONENT_NAMES: Readonly<Record<string, string>> = {
   users: "Team",
   connections: "Integrations",
   twilio_callbacks: "Twilio callbacks",
+  registration: "Carrier registration",
+  twilio_numbers: "Twilio numbers",
   twilio_sender: "Sending number",
   mail: "Email",
   mails: "Email",
@@ -84,7 +86,7 @@ function splitTechnical(text: string): readonly [plain: string, technical: strin
   return first < 0 ? [text, ""] : [sentences.slice(0, first).join(" "), sentences.slice(first).join(" ")];
 }
 
-function asSentence(text: string): string {
+export function asSentence(text: string): string {
   const start = /^[a-z]+-/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
   return /[.!?]$/.test(start) ? start : `${start}.`;
 }

@@ -58,7 +58,7 @@ export function ApiTokensSection({ tokens }: { tokens: readonly ApiToken[] }) {
 }
 
 function TokenRow({
-  token: { id, name, role, made_by, works, expires_at, last_used_at },
+  token: { id, name, role, read_only, made_by, works, expires_at, last_used_at },
 }: {
   token: ApiToken;
 }) {
@@ -79,7 +79,8 @@ function TokenRow({
           </Badge>
         </span>
         <small>
-          {ROLES[role].name} · created by <bdi>{made_by.name}</bdi> · {used} · {expiry}
+          {ROLES[role].name}
+          {read_only && ", read-only"} · created by <bdi>{made_by.name}</bdi> · {used} · {expiry}
         </small>
         {!works && (
           <small>

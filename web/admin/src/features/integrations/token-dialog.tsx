@@ -4,6 +4,7 @@ import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
 import { Button } from "../../ui/button.tsx";
+import { Checkbox } from "../../ui/checkbox.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
@@ -31,9 +32,11 @@ const EXPIRY_OPTIONS = [
 export function TokenDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState("");
   const [role, setRole] = useState<ApiToken["role"]>("agent");
+  const [readOnly, setReadOnly] = useState(false);
   const [days, setDays] = useState("365");
   const create = useMutation({
-    mutationFn: () => unwrap(api.POST("/api/v1/tokens", { body: { name, role, days: Number(days) } })),
+    mutationFn: () =>
+      unwrap(api.POST("/api/v1/tokens", { body: { name, role, read_only: readOnly, days: Number(days) } })),
     onSuccess: () => void refetchTokens(),
     gcTime: 0,
   });
@@ -67,6 +70,12 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
             options={ROLES}
             value={role}
             onChange={(id) => setRole(id)}
+          />
+          <Checkbox
+            label="Read-only"
+            hint="Can see everything this role can, but can't reply or change anything."
+            checked={readOnly}
+            onChange={setReadOnly}
           />
           <RadioGroup
             label="Expires after"

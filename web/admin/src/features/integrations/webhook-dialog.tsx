@@ -1,4 +1,4 @@
-/** Adds a webhook, or edits its URL and events. */
+/** Adds a webhook, or edits its URL, format, credentials, and events. */
 
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
@@ -6,12 +6,33 @@ import { api, unwrap } from "../../api/client.ts";
 import { Problem } from "../../api/problem.ts";
 import { Checkbox, CheckboxGroup } from "../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
-import { TextField } from "../../ui/field.tsx";
+import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import styles from "./page.module.css";
 import { refetchWebhooks, type Webhook, type WebhookEvent } from "./queries.ts";
 import { EVENT_NAMES, EVENTS } from "./strings.ts";
+import {
+  isAuthUnchanged,
+  toAuth,
+  toAuthDraft,
+  validateAuth,
+  WebhookAuthFields,
+} from "./webhook-auth-fields.tsx";
+
+type Format = NonNullable<Webhook["format"]>;
+
+const FORMATS: Readonly<Record<Format, { name: string; hint: string }>> = {
+  json: {
+    name: "JSON",
+    hint: "Slack, Discord, and Google Chat get a one-line summary. Other endpoints get the full chat.",
+  },
+  text: { name: "Plain text (ntfy)", hint: "A one-line summary with a link to the chat." },
+  adaptive_card: {
+    name: "Adaptive Card (Microsoft Teams)",
+    hint: "A one-line summary with a button that opens the chat.",
+  },
+};
 
 interface Props {
   /** Omit to add a webhook. */
@@ -23,9 +44,12 @@ interface Props {
 export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const [url, setUrl] = useState(webhook?.url ?? "");
   const [events, setEvents] = useState<WebhookEvent[]>(webhook?.events ?? ["chat.started", "chat.closed"]);
+  const [format, setFormat] = useState<Format>(webhook?.format ?? "json");
+  const [auth, setAuth] = useState(toAuthDraft(webhook?.auth));
+  const keepsAuth = isAuthUnchanged(auth, webhook?.auth);
   const save = useMutation({
     mutationFn: () => {
-      const body = { url: url.trim(), events };
+      const body = { url: url.trim(), events, format, ...(!keepsAuth && { auth: toAuth(auth) }) };
       if (!webhook) return unwrap<Webhook>(api.POST("/api/v1/hooks", { body }));
       return unwrap<Webhook>(api.PATCH("/api/v1/hooks/{id}", { params: { path: { id: webhook.id } }, body }));
     },
@@ -38,6 +62,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const errors = {
     url: validateRequired(url, "Enter the webhook URL from your app."),
     events: events.length === 0 ? "Select at least one event." : undefined,
+    ...validateAuth(auth, keepsAuth),
   };
   const { form, errorOf, formError } = useForm(errors, save.error, () => save.mutate());
   const isDeleted = Problem.is(save.error, "hook_not_found");
@@ -47,7 +72,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
       <form className={styles.stack} {...form}>
         <TextField
           label="Endpoint URL"
-          hint="Must start with https://. Slack, Discord, and Google Chat get a one-line summary. Other endpoints get the full chat."
+          hint="Must start with https://."
           inputMode="url"
           required
           autoComplete="off"
@@ -56,6 +81,19 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
           error={errorOf("url") ?? (isDuplicate ? formError : undefined)}
           onChange={({ target }) => setUrl(target.value)}
         />
+        <SelectField
+          label="Format"
+          hint={FORMATS[format].hint}
+          value={format}
+          onChange={({ target }) => setFormat(target.value as Format)}
+        >
+          {Object.entries(FORMATS).map(([id, { name }]) => (
+            <option key={id} value={id}>
+              {name}
+            </option>
+          ))}
+        </SelectField>
+        <WebhookAuthFields value={auth} isUnchanged={keepsAuth} errorOf={errorOf} onChange={setAuth} />
         <CheckboxGroup label="Events" error={errorOf("events")}>
           {EVENT_NAMES.map((event) => (
             <Checkbox

@@ -41,7 +41,12 @@ const routingModel: SettingsModel<StoredRouting, Routing> = {
   },
   read: ({ routing }) => routing,
   write: (stored, change) => ({ ...stored, routing: { ...stored.routing, ...change } }),
-  labels: { groups: "On-call rotation and groups", urgent: "Escalation", share: "Auto-assignment" },
+  labels: {
+    groups: "On-call rotation and groups",
+    urgent: "Escalation",
+    incoming_calls: "Incoming calls",
+    share: "Auto-assignment",
+  },
   mergers: { groups: mergeGroups },
 };
 

@@ -1,4 +1,4 @@
-/** The Routing tab: on-call rotation, time off, escalation, groups, auto-assignment, and the routing preview. */
+/** The Routing tab: on-call rotation, time off, escalation, calls, groups, auto-assignment, and the routing preview. */
 import { useSuspenseQueries } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
 import { recipientsQuery } from "../notifications/queries.ts";
@@ -8,6 +8,7 @@ import { AutoAssignmentSection } from "./auto-assignment.tsx";
 import { EscalationSection } from "./escalation.tsx";
 import { useRoutingForm } from "./form.tsx";
 import { GroupsSection } from "./groups.tsx";
+import { IncomingCallsSection } from "./incoming-calls.tsx";
 import styles from "./page.module.css";
 import { RoutingPreview } from "./preview.tsx";
 import { RotationSection } from "./rotation-section.tsx";
@@ -24,6 +25,7 @@ export function RoutingTab() {
         <RotationSection {...sectionProps} />
         <Schedule />
         <EscalationSection {...sectionProps} />
+        <IncomingCallsSection {...sectionProps} />
         <div className={styles.advanced}>
           <GroupsSection {...sectionProps} />
           <AutoAssignmentSection {...sectionProps} />

@@ -1,4 +1,4 @@
-/** The setup wizard: account, phone, test, and website. Resumes where the user left off. */
+/** The setup wizard: account, phone, Twilio, test, and website. Resumes where the user left off. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useState } from "react";
@@ -12,6 +12,7 @@ import { PhoneStep } from "./phone-step.tsx";
 import { Stepper } from "./stepper.tsx";
 import { nextStep, resolveStep, type Step } from "./steps.ts";
 import { TestStep } from "./test-step.tsx";
+import { TwilioStep } from "./twilio-step.tsx";
 import { WebsiteStep } from "./website-step.tsx";
 
 const route = getRouteApi("/setup");
@@ -19,15 +20,19 @@ const route = getRouteApi("/setup");
 const STEP_HEADERS: Record<Step, { title: string; text: string }> = {
   account: {
     title: "Welcome to Deskbell",
-    text: "Get a text when a customer starts a chat on your website. Setup has four steps and takes about three minutes.",
+    text: "Get a text when a customer starts a chat on your website. Setup has five steps. To send texts, you'll need a Twilio account.",
   },
   phone: {
     title: "Where should we text you?",
     text: "Use the phone you check during the day. You can add managers later.",
   },
+  twilio: {
+    title: "Connect Twilio",
+    text: "Deskbell sends texts and answers calls through your own Twilio account.",
+  },
   test: {
     title: "Test your notifications",
-    text: "Send a real text to make sure it reaches your phone.",
+    text: "Make sure a notification reaches you.",
   },
   website: {
     title: "Add chat to your website",
@@ -71,6 +76,7 @@ export function SetupPage() {
         {step === "phone" && me && (
           <PhoneStep me={me} recipients={recipients ?? []} isChanging={isChanging} onDone={next} />
         )}
+        {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
         {step === "test" && (
           <TestStep recipients={recipients ?? []} onDone={next} onBack={() => goToStep("phone", true)} />
         )}

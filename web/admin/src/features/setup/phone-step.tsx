@@ -1,4 +1,4 @@
-/** Collects the owner's phone number. */
+/** Collects the owner's phone number and the emergency phone number. */
 
 import { type FormEvent, useState } from "react";
 import { Problem } from "../../api/problem.ts";
@@ -13,6 +13,7 @@ import { useOwnPhone } from "../notifications/recipients/use-own-phone.ts";
 import { useTestNotification } from "../notifications/send-test/use-test-notification.ts";
 import { formatInternationalPhone } from "../notifications/strings.ts";
 import type { Recipient } from "../notifications/types.ts";
+import { useEmergencyPhoneField } from "./emergency-phone-field.tsx";
 import styles from "./page.module.css";
 
 interface Props {
@@ -31,17 +32,20 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
   const [add, edit] = [useAddRecipient(), useEditRecipient()];
   const test = useTestNotification();
   const { setOwn } = useOwnPhone(me.id);
+  const emergencyPhone = useEmergencyPhoneField();
   const saving = editing ? edit : add;
   const hasRecipients = recipients.length > 0 && !editing;
   const startEditing = (recipient: Recipient) => {
     setEditing(recipient);
     setPhone(formatInternationalPhone(recipient.phone));
   };
-  const submit = (event: FormEvent<HTMLElement>) => {
+  const submit = async (event: FormEvent<HTMLElement>) => {
     event.preventDefault();
+    const element = event.currentTarget;
+    if (!(await emergencyPhone.save())) return focusFirstInvalid(element);
     if (phone.trim() === "" && hasRecipients) return onDone();
     setSubmitted(true);
-    if (phone.trim() === "") return focusFirstInvalid(event.currentTarget);
+    if (phone.trim() === "") return focusFirstInvalid(element);
     const role = hasRecipients ? "manager" : "owner";
     // Users don't need to verify their own number.
     const number = { phone: phone.trim(), verified: true };
@@ -50,14 +54,13 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
       test.dismiss();
       onDone();
     };
-    const element = event.currentTarget;
     const callbacks = { onSuccess, onError: () => focusFirstInvalid(element) };
     if (editing) edit.mutate({ id: editing.id, change: number }, callbacks);
     else add.mutate({ name: me.name, role, ...number, ...(!hasRecipients && { user_id: me.id }) }, callbacks);
   };
   const phoneError = Problem.is(saving.error) ? saving.error.fields.phone : undefined;
   return (
-    <form className={styles.step} onSubmit={submit} noValidate>
+    <form className={styles.step} onSubmit={(event) => void submit(event)} noValidate>
       {saving.error && !phoneError && <Notice kind="bad">{saving.error.message}</Notice>}
       {hasRecipients && (
         <ul className="lines" aria-label="Current recipients">
@@ -104,13 +107,17 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
           saving.reset();
         }}
       />
+      {emergencyPhone.field}
       <div className={styles.actions}>
         {!hasRecipients && (
-          <Button variant="quiet" onClick={onDone}>
+          <Button
+            variant="quiet"
+            onClick={() => void emergencyPhone.save().then((isSaved) => isSaved && onDone())}
+          >
             {editing ? "Keep current number" : "Skip for now"}
           </Button>
         )}
-        <Button variant="primary" type="submit" busy={saving.isPending}>
+        <Button variant="primary" type="submit" busy={saving.isPending || emergencyPhone.isSaving}>
           {saving.isPending ? "Saving…" : "Continue"}
         </Button>
       </div>

@@ -1,11 +1,12 @@
 /** The setup steps, and where a returning user resumes. */
 
-export const STEPS = ["account", "phone", "test", "website"] as const;
+export const STEPS = ["account", "phone", "twilio", "test", "website"] as const;
 export type Step = (typeof STEPS)[number];
 
 export const STEP_TITLES: Record<Step, string> = {
   account: "Account",
   phone: "Phone",
+  twilio: "Twilio",
   test: "Test",
   website: "Website",
 };
@@ -20,7 +21,7 @@ export function resolveStep(requested: Step | undefined, { loggedIn, recipients 
   if (!loggedIn) return "account";
   if (requested === "test" && recipients === 0) return "website";
   if (requested && requested !== "account") return requested;
-  return recipients === 0 ? "phone" : "test";
+  return recipients === 0 ? "phone" : "twilio";
 }
 
 export function nextStep(step: Step): Step | null {

@@ -1,4 +1,5 @@
 /** Sends a test text to the owner's phone. */
+import { useQuery } from "@tanstack/react-query";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { TestProgress } from "../notifications/send-test/progress.tsx";
@@ -7,6 +8,7 @@ import { formatInternationalPhone } from "../notifications/strings.ts";
 import type { Recipient } from "../notifications/types.ts";
 import { LocalLinksWarning } from "../widget-settings/localhost-warnings.tsx";
 import styles from "./page.module.css";
+import { textingQuery } from "./queries.ts";
 
 interface Props {
   recipients: readonly Recipient[];
@@ -16,6 +18,7 @@ interface Props {
 
 export function TestStep({ recipients, onDone, onBack }: Props) {
   const test = useTestNotification();
+  const { data: setup } = useQuery(textingQuery);
   const [first] = recipients;
   const target =
     recipients.length === 1 && first
@@ -23,6 +26,12 @@ export function TestStep({ recipients, onDone, onBack }: Props) {
       : `all ${recipients.length} numbers`;
   return (
     <div className={styles.step}>
+      {setup && (!setup.connected || setup.awaits_registration) && (
+        <Notice kind="warning">
+          {setup.connected ? "Your number isn't approved yet" : "Twilio isn't connected yet"}, so no text will
+          arrive. You can still test push notifications and email.
+        </Notice>
+      )}
       <div>
         <Button
           className={styles.send}

@@ -31,7 +31,7 @@ export function ReachabilityWarning({ conversation, text }: Props) {
     return (
       <p className={styles.hint}>
         {next.by
-          ? "This number has texted you, so replies go by text and are hidden on the website."
+          ? "This number has texted or called you, so replies go by text and are hidden on the website."
           : `Replies can only go by text, and can't be delivered. ${next.why}`}
       </p>
     );
@@ -43,7 +43,7 @@ export function ReachabilityWarning({ conversation, text }: Props) {
   )
     return null;
   const { why } = next ?? reach;
-  const mustCall = ["silenced", "not_textable", "bad_number"].includes(next?.reason ?? "");
+  const mustCall = ["silenced", "no_consent", "not_textable", "bad_number"].includes(next?.reason ?? "");
   const body = text && `?body=${encodeURIComponent(text)}`;
   return (
     <p className={styles.hint}>

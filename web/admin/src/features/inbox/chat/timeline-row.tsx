@@ -19,6 +19,9 @@ import { PendingReplyRow } from "./pending-reply.tsx";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
 
+/** The server stores a missed call as a text that starts with this. */
+const MISSED_CALL_PREFIX = "(Missed call)";
+
 const PostChatTimelineEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
 
 interface Props {
@@ -119,7 +122,7 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
         <time dateTime={created_at} title={formatTimeWithSeconds(created_at)}>
           {formatTime(created_at)}
         </time>
-        {via === "text" && <span> · by text</span>}
+        {via === "text" && !body.startsWith(MISSED_CALL_PREFIX) && <span> · by text</span>}
         {isOutgoing && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
     </div>

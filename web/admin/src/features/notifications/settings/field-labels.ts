@@ -22,6 +22,7 @@ export const FIELD_LABELS: Record<keyof SettingsValues, string> = {
   price_per_segment: "Price per text",
   currency: "Currency",
   customer_texts: "Offline replies",
+  require_text_consent: "Ask for consent with a checkbox",
   mail_customers: "Email unread replies",
   acknowledge_texts: "Acknowledge customer texts",
 };

@@ -36,6 +36,17 @@ export function OfflineReplies(props: SettingsSectionProps) {
           />
           <TermsAndCountries {...props} texts={texts} />
         </div>
+        {props.stored.needs_text_terms && texts.enabled && (
+          <div>
+            <Switch
+              label="Ask for consent with a checkbox"
+              hint="Customers are texted only if they check “Text me about this request” or text you first. Carriers expect this when you register your number."
+              checked={value.require_text_consent ?? false}
+              disabled={readOnly}
+              onChange={(require_text_consent) => set({ require_text_consent })}
+            />
+          </div>
+        )}
         <div>
           <Switch
             label="Email unread replies"

@@ -1,0 +1,46 @@
+/** What happens when a customer calls the business's Twilio number. */
+import { OperatorDetails } from "../../ui/disclosure.tsx";
+import { RadioGroup } from "../../ui/radio-group.tsx";
+import { Section } from "../../ui/section.tsx";
+import type { RoutingSectionProps } from "./form.tsx";
+import styles from "./page.module.css";
+
+const OPTIONS = [
+  {
+    id: "ring_first",
+    label: "Ring first",
+    hint: "Rings whoever is on call, or else the owner, for 20 seconds. They press 1 to answer. No one is rung during their quiet hours.",
+  },
+  {
+    id: "take_message",
+    label: "Only take a message",
+    hint: "Choose this if your main line forwards its unanswered calls here.",
+  },
+] as const;
+
+export function IncomingCallsSection({ stored, value, set, readOnly }: RoutingSectionProps) {
+  return (
+    <Section
+      title="Incoming calls"
+      anchor="calls"
+      text="If a customer calls your Twilio number and no one answers, what they say becomes a chat."
+    >
+      <div className={styles.stack}>
+        <RadioGroup
+          label="When a customer calls"
+          variant="cards"
+          options={OPTIONS}
+          value={value.incoming_calls ?? "ring_first"}
+          disabled={readOnly}
+          onChange={(incoming_calls) => set({ incoming_calls })}
+        />
+        {!stored.hears_keys && <p className={styles.soft}>Incoming calls aren't set up on this server.</p>}
+        {!stored.hears_keys && !readOnly && (
+          <OperatorDetails>
+            Connect Twilio, set PUBLIC_NOTIFIER_URL, and run `deskbell doctor --fix`.
+          </OperatorDetails>
+        )}
+      </div>
+    </Section>
+  );
+}

@@ -1,0 +1,56 @@
+/** Offers push notifications and email while texts can't be delivered. */
+import { useQuery } from "@tanstack/react-query";
+import { Link } from "@tanstack/react-router";
+import type { Me } from "../../api/types.ts";
+import { Checkbox } from "../../ui/checkbox.tsx";
+import { CopyBox } from "../../ui/clipboard.tsx";
+import { Notice } from "../../ui/notice.tsx";
+import { Section } from "../../ui/section.tsx";
+import { sendersQuery } from "../notifications/queries.ts";
+import { useEditRecipient } from "../notifications/recipients/mutations.ts";
+import type { Recipient } from "../notifications/types.ts";
+
+const EMAIL_SETTINGS = "MAIL_URL=smtps://your-user:your-password@your-smtp-server\nMAIL_FROM=your-address";
+
+export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly Recipient[] }) {
+  const own = recipients.find(({ user_id }) => user_id === me.id);
+  const canEmail = useQuery(sendersQuery).data?.can_mail;
+  return (
+    <Section title="Notifications until then" text="Push notifications and email work without Twilio.">
+      {!own && <p>First add your own number in the Phone step, because both are linked to it.</p>}
+      <p>
+        <Link to="/phone" target="_blank">
+          Turn on push notifications
+        </Link>{" "}
+        on your phone or this computer.
+      </p>
+      {canEmail && own && <EmailMe recipient={own} address={own.email ?? me.email} />}
+      {canEmail === false && (
+        <>
+          <p>For email, add these lines to the settings file and restart Deskbell.</p>
+          <CopyBox text={EMAIL_SETTINGS} subject="the email settings" />
+        </>
+      )}
+    </Section>
+  );
+}
+
+function EmailMe({ recipient, address }: { recipient: Recipient; address: string }) {
+  const edit = useEditRecipient();
+  const policy = edit.isPending ? edit.variables.change.email_when : recipient.email_when;
+  return (
+    <>
+      <Checkbox
+        label={`Email every notification to ${address}`}
+        checked={policy === "at_once"}
+        onChange={(isOn) =>
+          edit.mutate({
+            id: recipient.id,
+            change: { email: address, email_when: isOn ? "at_once" : "never" },
+          })
+        }
+      />
+      {edit.error && <Notice kind="bad">{edit.error.message}</Notice>}
+    </>
+  );
+}
