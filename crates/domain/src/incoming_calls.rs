@@ -24,7 +24,7 @@ pub const POSTED_AFTER_START: Duration = Duration::from_secs(3 * 60);
 pub const POSTED_AFTER_SPEECH: Duration = Duration::from_secs(45);
 /// The last words can arrive just after the hang-up.
 pub const POSTED_AFTER_END: Duration = Duration::from_secs(1);
-/// An answered call is discarded after this time, when it can no longer turn out to be missed.
+/// An answered call is discarded when it ends, or after this time if that isn't reported.
 pub const KEPT_AFTER_ANSWER: Duration = CALL_TIME_LIMIT;
 
 /// Caller IDs that spell ANONYMOUS, BLOCKED, RESTRICTED, UNAVAILABLE, and UNKNOWN on a keypad.

@@ -72,20 +72,21 @@ impl Application {
             &document(),
         );
         let inbound_sms = Arc::new(InboundSmsReceiver::new());
-        let state =
-            Data::new(AppState {
-                engine: engine.clone(),
-                inbound_sms: Arc::clone(&inbound_sms),
-                auth_token,
-                incoming_calls: settings.public.notifier_url.clone().map(|url| {
-                    IncomingCalls::new(engine.clone(), url, settings.notifications.default_country())
-                }),
-                public_url: settings
-                    .public
-                    .notifier_url
-                    .as_ref()
-                    .map_or_else(String::new, |url| url.as_str().trim_end_matches('/').to_owned()),
-            });
+        let state = Data::new(AppState {
+            engine: engine.clone(),
+            inbound_sms: Arc::clone(&inbound_sms),
+            auth_token,
+            incoming_calls: settings
+                .public
+                .notifier_url
+                .clone()
+                .map(|url| IncomingCalls::new(engine.clone(), url, settings)),
+            public_url: settings
+                .public
+                .notifier_url
+                .as_ref()
+                .map_or_else(String::new, |url| url.as_str().trim_end_matches('/').to_owned()),
+        });
         let listener = Listener {
             bind: settings.sms_notifier.bind,
             bind_setting: "SMS_NOTIFIER_BIND",

@@ -11,6 +11,7 @@ use deskbell_domain::incoming_calls::{
     SCREENING_PROMPT, caller_number, person_to_ring,
 };
 use deskbell_domain::phone::{Country, PhoneNumber};
+use deskbell_runtime::Settings;
 use deskbell_store::model::incoming_call::{Call, CallContext, CallEvent};
 use deskbell_twilio::callback::IncomingCall;
 use deskbell_twilio::twiml::{self, Forward, Speech};
@@ -54,17 +55,25 @@ pub(crate) struct IncomingCalls {
     /// sms-notifier's public URL.
     base_url: Url,
     default_country: Country,
+    /// The caller ID of calls about urgent chats.
+    own_number: Option<String>,
     limits: Mutex<ForwardingLimits>,
 }
 
 impl IncomingCalls {
-    pub(crate) fn new(engine: Engine, base_url: Url, default_country: Country) -> Self {
-        Self { engine, base_url, default_country, limits: Mutex::default() }
+    pub(crate) fn new(engine: Engine, base_url: Url, settings: &Settings) -> Self {
+        let own_number = settings.sms_provider().ok().and_then(|provider| provider.call_number());
+        Self {
+            engine,
+            base_url,
+            default_country: settings.notifications.default_country(),
+            own_number,
+            limits: Mutex::default(),
+        }
     }
 
     pub(crate) async fn start(&self, call: &IncomingCall) -> Result<String, StepError> {
-        let (store, now, number) =
-            (self.engine.store(), self.engine.clock().now(), caller_number(&call.from));
+        let (store, now, number) = (self.engine.store(), self.engine.clock().now(), self.caller(call));
         let stored = number.as_ref().map(|number| Call { sid: &call.call_sid, from: number.as_e164() });
         let context = self.context(number.as_ref()).await?;
         if context.recipients.iter().any(|person| Some(&person.phone) == number.as_ref()) {
@@ -101,7 +110,7 @@ impl IncomingCalls {
 
     /// On the teammate's side, `call.call_sid` must be the customer's call.
     pub(crate) async fn advance(&self, step: CallStep, call: &IncomingCall) -> Result<String, StepError> {
-        let (number, pressed_1) = (caller_number(&call.from), call.digits.as_deref() == Some("1"));
+        let (number, pressed_1) = (self.caller(call), call.digits.as_deref() == Some("1"));
         let speech = call.speech.as_deref().unwrap_or_default();
         let event = match step {
             CallStep::Screen => {
@@ -118,7 +127,7 @@ impl IncomingCalls {
                 return Ok(twiml::CONNECT.to_owned());
             }
             CallStep::Accept => return Ok(hang_up()),
-            CallStep::Dialed if call.was_bridged => CallEvent::Answered,
+            CallStep::Dialed if call.was_bridged => CallEvent::Connected,
             CallStep::Dialed => CallEvent::NotConnected,
             CallStep::Speech => CallEvent::Spoke(speech),
             CallStep::Consent => CallEvent::Finished { agrees_to_texts: pressed_1 },
@@ -172,13 +181,19 @@ impl IncomingCalls {
         Ok(twiml::say_all(&[spoken(&advice), spoken(prompts.goodbye)]))
     }
 
+    /// Our own number counts as hidden: it's our call that a teammate's phone forwarded back, or a main line that
+    /// doesn't pass on the caller's number.
+    fn caller(&self, call: &IncomingCall) -> Option<PhoneNumber> {
+        caller_number(&call.from).filter(|number| Some(number.as_e164()) != self.own_number.as_deref())
+    }
+
     async fn context(&self, number: Option<&PhoneNumber>) -> Result<CallContext, StepError> {
         Ok(self.engine.store().call_context(number.map(PhoneNumber::as_e164), self.default_country).await?)
     }
 
     /// Calls from hidden numbers aren't stored.
     async fn record(&self, call: &IncomingCall, event: CallEvent<'_>) -> Result<(), StepError> {
-        let Some(number) = caller_number(&call.from) else { return Ok(()) };
+        let Some(number) = self.caller(call) else { return Ok(()) };
         let stored = Call { sid: &call.call_sid, from: number.as_e164() };
         Ok(self.engine.store().record_call_event(stored, event, self.engine.clock().now()).await?)
     }

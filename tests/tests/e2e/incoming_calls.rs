@@ -1,7 +1,9 @@
 //! A customer calls the business's number.
 
 use deskbell_domain::{Clock as _, SystemClock};
-use deskbell_e2e::{Admin, Deployment, FirstMessage, OWNER, SENDER, SOON, Service, e2e_tests, eventually};
+use deskbell_e2e::{
+    Admin, Deployment, FirstMessage, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
+};
 use deskbell_twilio_sim::CallAction::{Busy, HangUp, Press, RingOut, Say, Voicemail, Wait};
 use deskbell_twilio_sim::{CallbackMode, NewIncomingCall, SimCall};
 use reqwest::Method;
@@ -10,6 +12,7 @@ use serde_json::{Value, json};
 use crate::offline_replies::enable_offline_replies;
 
 const BORIS: &str = "+14155550101";
+const CALL_NUMBER: &str = "+14155550190";
 
 e2e_tests! {
     missed_call_becomes_a_chat_and_answered_call_does_not,
@@ -17,7 +20,7 @@ e2e_tests! {
     kill_while_ringing_leaves_one_message,
     urgent_words_get_through_quiet_hours,
     known_customers_call_is_hidden_from_the_widget,
-    refused_and_hidden_callers_leave_no_message,
+    refused_and_hidden_callers_leave_no_message with Setup::standard().with("TWILIO_CALL_NUMBER", CALL_NUMBER),
     forwarding_loop_ends_and_daily_limit_spares_urgent_calls,
 }
 
@@ -79,7 +82,6 @@ async fn missed_call_becomes_a_chat_and_answered_call_does_not(deskbell: &mut De
     assert!(deskbell.first_text(OWNER).await.body.contains("Phone 0101: (Missed call) My tap <drips>"));
     assert!(deskbell.first_text(BORIS).await.body.contains("We'll text you back"));
     let database = deskbell.database();
-    database.execute("UPDATE customer_texts SET due_at = received_at").await;
     eventually("the answered call is discarded", SOON, async || {
         (database.count("customer_texts").await == 0).then_some(())
     })
@@ -169,6 +171,10 @@ async fn refused_and_hidden_callers_leave_no_message(deskbell: &mut Deployment) 
     let (_, owner) = ring_owner(deskbell, "anonymous").await;
     assert_eq!(twilio.respond_to_call(&owner, RingOut).await.from, SENDER);
     assert!(twilio.calls().iter().any(|call| call.said.contains("your number is hidden")));
+
+    let (own_call, owner) = ring_owner(deskbell, CALL_NUMBER).await;
+    twilio.respond_to_call(&owner, RingOut).await;
+    assert!(twilio.calls().iter().any(|call| call.sid == own_call && call.status == "completed"));
 
     twilio.update_behavior(|behavior| behavior.callbacks = CallbackMode::Forged);
     assert!(call_from(deskbell, "+14155550102").await.said.contains("application error"));

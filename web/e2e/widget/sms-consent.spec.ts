@@ -64,11 +64,22 @@ test("pre-chat form sends the empty checkbox with the first message", async ({ s
 test("number from identify() has no consent, so the visitor is asked", async ({ page, server, visitor }) => {
   await visitor.open();
   await page.evaluate(`deskbell.identify({ name: "Maria", phone: "${NUMBER}" })`);
-  await expect(page.getByLabel("This is urgent")).toBeVisible();
   await visitor.sendFirstMessage();
   await expect(visitor.contactForm.locator("#phone")).toHaveValue(NUMBER);
   await expect(page.getByLabel(CHECKBOX)).not.toBeChecked();
   expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
+});
+
+test("number entered before the settings load has no consent", async ({ page, server, visitor }) => {
+  await page.route("**/api/v1/widget", (route) => route.abort());
+  await visitor.open();
+  await visitor.waitFor(page.locator("#phone"));
+  await page.locator("#name").fill("Maria");
+  await page.locator("#phone").fill(NUMBER);
+  await expect(page.getByLabel(CHECKBOX)).toBeHidden();
+  await page.unrouteAll();
+  await visitor.sendFirstMessage();
+  await expect.poll(() => server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
 });
 
 for (const lang of ["en", "es", "fr", "de", "pt", "ar"])

@@ -31,6 +31,7 @@ crate::stable_names!(TextConsent {
 
 impl TextConsent {
     pub const DECLINED: [Self; 2] = [Self::CheckboxDeclined, Self::CallDeclined];
+    pub const BY_CALL: [Self; 2] = [Self::CallKey, Self::CallDeclined];
 
     pub const fn from_checkbox(is_checked: bool) -> Self {
         if is_checked { Self::Checkbox } else { Self::CheckboxDeclined }

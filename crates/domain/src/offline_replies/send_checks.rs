@@ -19,6 +19,8 @@ pub struct CustomerChecks<'a> {
     /// Each customer's current number, or email address when claiming emails.
     pub addresses: HashMap<ConversationId, Option<String>>,
     pub suppressed: Vec<(String, DeliveryReason)>,
+    /// Conversations whose customer has declined texts.
+    pub declined: HashSet<ConversationId>,
     pub sent: Vec<SentText>,
     pub now: Timestamp,
 }
@@ -48,6 +50,9 @@ impl CustomerChecks<'_> {
         if text.is_email() {
             self.texting.email_address(Some(&text.phone))?;
             return check_email_limits(&candidate, &self.sent, self.texting.settings);
+        }
+        if self.declined.contains(&chat) {
+            return Err(DeliveryReason::NoConsent);
         }
         let is_advice = text.facts.answer.as_ref().is_some_and(|reply| reply.is_safety_advice);
         if text.kind == NoticeKind::CustomerReceipt && !is_advice {

@@ -25,6 +25,8 @@ pub struct Call<'a> {
 pub enum CallEvent<'a> {
     /// The teammate pressed 1.
     Answered,
+    /// The conversation with the teammate is over.
+    Connected,
     /// Ringing ended without a connection, even if the teammate pressed 1 at the last moment.
     NotConnected,
     Spoke(&'a str),

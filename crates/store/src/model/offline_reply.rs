@@ -34,6 +34,7 @@ pub(crate) struct OfflineReplyRow {
     pub(crate) confirmed_at: Option<Timestamp>,
     pub(crate) phone_since_seq: i64,
     consent_sentence: Option<String>,
+    landline_phone: Option<String>,
 }
 
 impl OfflineReplyRow {
@@ -51,11 +52,11 @@ impl OfflineReplyRow {
         self.unreached_reason
     }
 
-    /// Whether the last reply failed because the number, which has never texted, can't receive texts.
+    /// Whether a reply failed because the number, which has never texted, can't receive texts.
     pub(crate) fn is_landline(&self) -> bool {
         self.phone.is_some()
             && self.confirmed_at.is_none()
-            && self.unreached_reason == Some(DeliveryReason::BadNumber)
+            && (self.landline_phone == self.phone || self.unreached_reason == Some(DeliveryReason::BadNumber))
     }
 }
 

@@ -22,6 +22,7 @@ diesel::table! {
         email -> Nullable<Text>,
         has_new_text -> Bool,
         phone_since_seq -> BigInt,
+        landline_phone -> Nullable<Text>,
     }
 }
 

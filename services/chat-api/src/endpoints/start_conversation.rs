@@ -182,8 +182,14 @@ pub(crate) async fn handle(
         verified_customer::verify_identity(&state, request.customer_token.as_deref()).await?;
     // Only a number that the customer entered can have their consent.
     let is_phone_typed = verified.as_ref().is_none_or(|customer| customer.phone.is_none());
-    let consent =
-        request.sms_consent.map(|is_checked| TextConsent::from_checkbox(is_checked && is_phone_typed));
+    let consent = match request.sms_consent {
+        Some(is_checked) => Some(TextConsent::from_checkbox(is_checked && is_phone_typed)),
+        None if is_phone_typed => None,
+        None => state
+            .texting(&state.settings.current())
+            .requires_checkbox()
+            .then_some(TextConsent::CheckboxDeclined),
+    };
     if let Some(VerifiedCustomer { name, email, phone, .. }) = verified.clone() {
         (request.name, request.email, request.phone) =
             (name.or(request.name), email.or(request.email), phone.or(request.phone));

@@ -124,6 +124,7 @@ async fn widget_info_includes_business_details(app: TestApp) {
             "answers_by": [],
             "files_allowed": app.store.file().is_some(),
             "reads_heic": false,
+            "sms_consent_required": false,
             "text_terms": null,
             "contact_first": false, "can_notify": false,
             "greeting": null,

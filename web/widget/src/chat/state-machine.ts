@@ -188,9 +188,7 @@ function handleSubmit(current: Step, event: Extract<ChatEvent, { type: "submitte
     const { agrees_to_texts, ...visitor }: ContactInput = event.visitor ?? state.identity?.visitor ?? {};
     state.identity = { token: state.identity?.token ?? current.token(), conversationId: null, visitor };
     if (agrees_to_texts || visitor.sms_consent) state.identity.given = event.visitor;
-    // A number from the host page comes without consent, so the visitor is asked after this message.
     if (visitor.sms_consent !== undefined) state.identity.asked = true;
-    else if (visitor.phone && state.info?.sms_consent_required) visitor.sms_consent = false;
   }
   requeue(current);
   updatePending(current, () => true, { foreign: false });

@@ -38,12 +38,23 @@ export interface HttpResponse {
 export function createHttpClient(api: URL, locale: () => string, login: Login): Server {
   const call = (path: string, token?: string, body?: Body, method = "POST") =>
     request(new URL(path, api), body ? method : "GET", token, body);
+  let latestInfo: WidgetInfo | null = null;
+  const info = async () => {
+    const response = await call("widget");
+    if (!isSuccess(response)) return null;
+    latestInfo = response.body as WidgetInfo;
+    return latestInfo;
+  };
   return {
+    info,
     async start({ token, visitor }, pending) {
+      const sawNoCheckbox = visitor.phone && visitor.sms_consent === undefined;
+      const lacksConsent = sawNoCheckbox && (latestInfo ?? (await info()))?.sms_consent_required;
       const customer_token = login.token();
       const response = await call("conversations", undefined, {
         ...toSendMessage(pending),
         ...visitor,
+        ...(lacksConsent && { sms_consent: false }),
         // Older servers reject this field.
         ...(customer_token && { customer_token }),
         visitor_token: token,
@@ -74,10 +85,6 @@ export function createHttpClient(api: URL, locale: () => string, login: Login): 
       return isSuccess(response)
         ? { kind: "stored", contact: response.body as Contact }
         : toFailure(response);
-    },
-    async info() {
-      const response = await call("widget");
-      return isSuccess(response) ? (response.body as WidgetInfo) : null;
     },
   };
 }

@@ -20,7 +20,9 @@ function getContactAddress({ contact, identity }: ChatState) {
 /** Waits until the first message is stored, or the prompt would push "Not sent" out of view. */
 export function shouldAskForContact(state: ChatState): boolean {
   const isActive = state.timeline.upTo > 0 && !state.presence?.closed;
-  const isIncomplete = !getContactAddress(state) || state.identity?.visitor.sms_consent === false;
+  // The number came from the host page, or was entered before the checkbox could load.
+  const lacksConsent = state.info?.sms_consent_required && !!state.identity?.visitor.phone;
+  const isIncomplete = !getContactAddress(state) || !!lacksConsent;
   return canUpdateContact(state) && isActive && !state.identity?.asked && isIncomplete;
 }
 

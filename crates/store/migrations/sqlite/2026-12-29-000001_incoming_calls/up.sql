@@ -6,3 +6,5 @@ ALTER TABLE customer_texts ADD COLUMN call_state text;
 ALTER TABLE customer_texts ADD COLUMN due_at integer;
 -- When the caller pressed 1 to agree to texts.
 ALTER TABLE customer_texts ADD COLUMN consent_at integer;
+-- The number that a reply last failed to reach because it can't receive texts.
+ALTER TABLE customer_reach ADD COLUMN landline_phone text;

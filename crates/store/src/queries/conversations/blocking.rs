@@ -1,6 +1,7 @@
 //! Blocked chats and numbers. Blocking a chat also blocks the number that started it by text. A number typed
 //! into a chat isn't blocked, even if it texted back, because a spammer can type anyone's.
 
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::exists;
@@ -108,7 +109,13 @@ fn started_by_text() -> _ {
     let first_text = messages::table
         .filter(messages::conversation_id.eq(customer_reach::conversation_id))
         .filter(messages::seq.eq(1i64).and(messages::via.is_not_null()));
+    // A call doesn't confirm its number, but records it with the caller's choice about texts.
+    let by_call: [&'static str; 2] = TextConsent::BY_CALL.map(TextConsent::as_str);
+    let is_caller = customer_reach::consent_sentence
+        .eq_any(by_call)
+        .and(customer_reach::consent_phone.eq(customer_reach::phone));
     customer_reach::table
-        .filter(customer_reach::corrections.eq(0i32).and(customer_reach::confirmed_at.is_not_null()))
+        .filter(customer_reach::corrections.eq(0i32))
+        .filter(customer_reach::confirmed_at.is_not_null().or(is_caller))
         .filter(diesel::dsl::exists(first_text))
 }

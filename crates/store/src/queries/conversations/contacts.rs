@@ -3,11 +3,13 @@
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::conversations::message_input::normalize_email;
 use deskbell_domain::delivery::DeliveryReason;
+use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
 use deskbell_domain::phone::extract_number;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
+use diesel::sql_types::Bool;
 use diesel_async::RunQueryDsl;
 
 use super::offline_replies::{consent, customer_links, reachability, undelivered};
@@ -32,12 +34,14 @@ pub(crate) async fn update_contact_as_visitor(
         };
         let corrections =
             row.corrections + i32::from(replaces_email(&chat, change) || replaces_phone(&chat, change));
-        if corrections > CORRECTIONS_MAX || (replaces_phone(&chat, change) && has_texted(conn, id).await?) {
+        if corrections > CORRECTIONS_MAX
+            || (replaces_phone(&chat, change) && has_texted(conn, id, Calls::Included).await?)
+        {
             return Ok(ContactChangeOutcome::LimitReached);
         }
         if let (Some(Some(phone)), Some(consent)) = (&change.phone, author.consent)
             // A visitor who only typed the number can't stop the replies to whoever texts from it.
-            && !(consent.is_declined() && has_texted(conn, id).await?)
+            && !(consent.is_declined() && has_texted(conn, id, Calls::Excluded).await?)
         {
             consent::record(conn, id, phone, consent, author.now).await?;
         }
@@ -66,9 +70,18 @@ pub(crate) async fn update_contact_as_staff(
     .await
 }
 
+#[derive(PartialEq)]
+enum Calls {
+    Included,
+    Excluded,
+}
+
 /// Replies must keep going to the person who texted, who may not be the one using the widget.
-async fn has_texted(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
-    let texts = messages::table.filter(messages::conversation_id.eq(id)).filter(messages::via.is_not_null());
+async fn has_texted(conn: &mut Conn, id: ConversationId, calls: Calls) -> QueryResult<bool> {
+    let is_text = messages::body.not_like(format!("{MISSED_CALL_PREFIX}%"));
+    let texts = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::via.is_not_null()))
+        .filter(is_text.or::<_, Bool>(calls == Calls::Included));
     diesel::select(diesel::dsl::exists(texts)).get_result(conn).await
 }
 

@@ -102,23 +102,29 @@ pub(crate) async fn find_chat_for_text(
         chats_with_entered_number(conn, &text.phone, since, default_country).await?
     };
     candidates.extend(bound.iter().map(|(row, chat)| {
+        let has_called = row.consent().is_some_and(|consent| TextConsent::BY_CALL.contains(&consent));
         Candidate {
             id: row.conversation_id,
-            is_emergency: row.confirmed_at.is_some() && chat.is_urgent(text.received_at),
+            is_emergency: (row.confirmed_at.is_some() || has_called) && chat.is_urgent(text.received_at),
             is_open: chat.status != ConversationStatus::Closed,
             texted_at: links
                 .iter()
                 .find(|(id, _)| *id == row.conversation_id)
                 .and_then(|(_, at)| *at)
-                .max(row.confirmed_at),
+                .max(row.confirmed_at)
+                .max(row.texted_at.filter(|_| has_called)),
             last_message_at: chat.last_message_at,
         }
     }));
     if text.is_call() && text.consent_at.is_none() {
-        // Joining would make replies text-only, and this customer reads them only in the widget.
-        let mut declined = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
-        declined.retain(|row| row.consent() == Some(TextConsent::CheckboxDeclined));
-        candidates.retain(|chat| declined.iter().all(|row| row.conversation_id != chat.id));
+        let rows = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
+        let with = |consent| rows.iter().filter(move |row| row.consent() == Some(consent));
+        // This customer declined twice. Joining the website chat would hide its replies from the widget, and
+        // joining an earlier one would text them.
+        if with(TextConsent::CheckboxDeclined).next().is_some() {
+            candidates
+                .retain(|chat| with(TextConsent::CallDeclined).any(|row| row.conversation_id == chat.id));
+        }
     }
     let Some(id) = chat_for_text(&candidates, text.received_at) else { return Ok(None) };
     let row = reachability::rows(conn, vec![id]).await?.pop();
@@ -181,7 +187,7 @@ pub(crate) async fn settle_text(
     in_transaction!(conn, async |conn| {
         if let Some((_, row)) = reachability::lock(conn, id).await? {
             files::mms::attach(conn, message, now).await?;
-            if row.phone.is_none() {
+            if row.phone.as_ref().is_none_or(|phone| text.is_call() && *phone == text.phone) {
                 reachability::bind_phone(conn, id, &text.phone, text.received_at).await?;
             }
             // Caller IDs can be forged, so a call doesn't confirm the number.

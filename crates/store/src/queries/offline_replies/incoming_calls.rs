@@ -69,6 +69,7 @@ pub(crate) async fn record_call_event(
     in_transaction!(conn, async |conn| match event {
         CallEvent::Answered =>
             transition(conn, call, &[Ringing], Answered, now.plus(KEPT_AFTER_ANSWER)).await,
+        CallEvent::Connected => transition(conn, call, &[Ringing, Answered], Answered, now).await,
         CallEvent::NotConnected => {
             transition(conn, call, &[Ringing, Answered], Missed, now.plus(POSTED_AFTER_START)).await
         }

@@ -6,7 +6,7 @@ use deskbell_domain::delivery::{AttemptOutcome, Delivery, DeliveryReason, EMAIL}
 use deskbell_domain::notices::dispatch::ClaimRequest;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::offline_replies::{
-    ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText,
+    ContactHistory, CustomerChecks, LIMITS_WINDOW, OfflineReplyPolicy, SentText, TextConsent,
 };
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
@@ -36,11 +36,18 @@ pub(crate) async fn load<'a>(
         .await?;
     let settled = dispatch_context::settled_chats(conn, &chats).await?;
     let bound: Vec<(ConversationId, Option<String>, Option<String>)> = customer_reach::table
-        .filter(customer_reach::conversation_id.eq_any(chats))
+        .filter(customer_reach::conversation_id.eq_any(chats.clone()))
         .select((customer_reach::conversation_id, customer_reach::phone, customer_reach::email))
         .load(conn)
         .await?;
+    let declined: Vec<ConversationId> = customer_reach::table
+        .filter(customer_reach::conversation_id.eq_any(chats))
+        .filter(customer_reach::consent_sentence.eq_any(TextConsent::DECLINED.map(TextConsent::as_str)))
+        .select(customer_reach::conversation_id)
+        .load(conn)
+        .await?;
     Ok(CustomerChecks {
+        declined: declined.into_iter().collect(),
         texting,
         seen: seen.into_iter().collect(),
         settled,

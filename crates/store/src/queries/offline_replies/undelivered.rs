@@ -50,6 +50,10 @@ pub(crate) async fn follow_up_undelivered(
         if reason == DeliveryReason::OptedOut {
             suppressions::set(conn, &text.phone, Some(OptOutReason::Stopped), text.created_at).await?;
         }
+        if reason == DeliveryReason::BadNumber {
+            let landline = customer_reach::landline_phone.eq(&text.phone);
+            diesel::update(reachability::row(chat.id)).set(landline).execute(conn).await?;
+        }
         let state = ChatAfterFailure {
             is_closed: chat.status == ConversationStatus::Closed,
             has_contact_details: chat.phone.is_some() || chat.email.is_some(),

@@ -7,6 +7,7 @@ on_both_databases![
     declined_customer_is_emailed_instead,
     declined_customer_who_texts_first_gets_a_reply,
     visitor_cannot_decline_for_a_number_that_has_texted,
+    queued_text_is_dropped_when_customer_declines,
 ];
 
 impl Services {
@@ -81,4 +82,12 @@ async fn visitor_cannot_decline_for_a_number_that_has_texted(db: Db) {
     services.submit_checkbox(chat.conversation_id, false).await;
     services.send_reply(&chat, "The plumber").await;
     assert_eq!(previews(&services.claim_texts().await), [(BORIS, "The plumber")]);
+}
+
+async fn queued_text_is_dropped_when_customer_declines(db: Db) {
+    let services = Services::new(db).await;
+    let id = services.replied_chat(BORIS).await.conversation_id;
+    services.submit_checkbox(id, false).await;
+    assert_eq!(previews(&services.claim_texts().await), []);
+    assert_eq!(services.undelivered_reason(id).await, Some(DeliveryReason::NoConsent));
 }

@@ -57,12 +57,12 @@ impl Services {
         chat
     }
 
-    async fn change(&self, id: ConversationId, change: ConversationChange) {
+    pub(super) async fn change(&self, id: ConversationId, change: ConversationChange) {
         self.admin.change_conversation(id, change, &self.db.audit_entry("conversation.block")).await.unwrap();
     }
 
     /// Whether the conversation is blocked, and whether Boris's number is.
-    async fn block_status(&self, id: ConversationId) -> (bool, bool) {
+    pub(super) async fn block_status(&self, id: ConversationId) -> (bool, bool) {
         (
             self.admin.conversation(id).await.unwrap().unwrap().is_blocked,
             self.chat.is_number_blocked(BORIS).await.unwrap(),

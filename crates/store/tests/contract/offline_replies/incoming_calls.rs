@@ -1,6 +1,7 @@
 //! Calls in the queue of customers' texts, whatever order their webhooks arrive in.
 
 use deskbell_domain::incoming_calls::CallState;
+use deskbell_store::AppendMessage;
 use deskbell_store::model::incoming_call::CallEvent::{Answered, Ended, Finished, NotConnected, Spoke};
 use deskbell_store::model::incoming_call::{Call, CallEvent};
 use deskbell_store::model::offline_reply::InboundText;
@@ -13,6 +14,10 @@ on_both_databases![
     call_rings_for_half_a_minute_at_most,
     call_gets_a_receipt_only_with_the_key_and_confirms_nothing,
     call_without_the_key_leaves_a_declined_chat_alone,
+    blocking_a_missed_call_blocks_the_caller,
+    typing_a_callers_number_does_not_divert_their_next_call,
+    customer_can_decline_after_calling,
+    replies_stay_in_the_widget_once_the_caller_is_a_known_landline,
 ];
 
 const CALL: Call<'static> = Call { sid: "CA1", from: BORIS };
@@ -42,6 +47,23 @@ impl Services {
         let message = self.chat.messages(chat.conversation_id, 0, 1).await.unwrap().messages.remove(0);
         self.chat.settle_text(&call, &message, self.db.now()).await.unwrap();
         self.poll().await;
+        chat
+    }
+
+    /// A website chat whose customer checked the box, then called without pressing 1.
+    async fn chat_joined_by_call(&self) -> StartConversation {
+        let chat = create_chat(&self.db, "My tap drips").await;
+        self.submit_checkbox(chat.conversation_id, true).await;
+        self.call(CALL, &[Finished { agrees_to_texts: false }]).await;
+        let call = self.due().await.remove(0);
+        let message = crate::fixtures::append(&self.db, &chat, &call.body);
+        self.db
+            .store
+            .append_message(AppendMessage { by_text: Some(TextPrivacy::Withheld), ..message })
+            .await
+            .unwrap();
+        let message = self.chat.messages(chat.conversation_id, 1, 1).await.unwrap().messages.remove(0);
+        self.chat.settle_text(&call, &message, self.db.now()).await.unwrap();
         chat
     }
 }
@@ -134,6 +156,9 @@ async fn call_gets_a_receipt_only_with_the_key_and_confirms_nothing(db: Db) {
 
 async fn call_without_the_key_leaves_a_declined_chat_alone(db: Db) {
     let services = Services::new(db).await;
+    services.replied_chat(BORIS).await;
+    services.claim_texts().await;
+    services.db.advance_s(3 * 86_400);
     let id = services.declined_chat().await.conversation_id;
     services.call(CALL, &[AGREED]).await;
     let with_key = services.due().await.remove(0);
@@ -142,4 +167,48 @@ async fn call_without_the_key_leaves_a_declined_chat_alone(db: Db) {
         let found = services.chat.find_chat_for_text(&call, Country::US).await.unwrap();
         assert_eq!(found.map(|chat| (chat.id, chat.privacy)), expected);
     }
+}
+
+async fn blocking_a_missed_call_blocks_the_caller(db: Db) {
+    let services = Services::new(db).await;
+    services.call(CALL, &[Finished { agrees_to_texts: false }]).await;
+    let id = services.post_call().await.conversation_id;
+    services.change(id, ConversationChange::Block).await;
+    assert_eq!(services.block_status(id).await, (true, true));
+}
+
+async fn typing_a_callers_number_does_not_divert_their_next_call(db: Db) {
+    let services = Services::new(db).await;
+    services.call(CALL, &[Finished { agrees_to_texts: false }]).await;
+    let own = services.post_call().await.conversation_id;
+    services.db.advance_s(600);
+    let impostor = create_chat(&services.db, "Hello").await;
+    services.submit_checkbox(impostor.conversation_id, true).await;
+    services.call(Call { sid: "CA2", ..CALL }, &[AGREED]).await;
+    let found = services.chat.find_chat_for_text(&services.due().await[0], Country::US).await.unwrap();
+    assert_eq!(found.map(|chat| chat.id), Some(own));
+}
+
+async fn customer_can_decline_after_calling(db: Db) {
+    let services = Services::new(db).await;
+    let chat = services.chat_joined_by_call().await;
+    services.submit_checkbox(chat.conversation_id, false).await;
+    services.send_reply(&chat, "At ten").await;
+    assert_eq!(services.undelivered_reason(chat.conversation_id).await, Some(DeliveryReason::NoConsent));
+}
+
+async fn replies_stay_in_the_widget_once_the_caller_is_a_known_landline(db: Db) {
+    let services = Services::new(db).await;
+    let chat = services.chat_joined_by_call().await;
+    let id = chat.conversation_id;
+    let is_text_only = async || services.chat.visitor_reachability(id).await.unwrap().is_text_only;
+    services.send_reply(&chat, "At ten").await;
+    let text = services.claim_texts().await.remove(0);
+    let rejection = rejected(&services.db, text.attempt_id, 21_614, Rejection::Recipient);
+    services.notifier.apply_delivery_changes(SENDER, &[rejection]).await.unwrap();
+    services.poll().await;
+    assert!(is_text_only().await);
+    services.change(id, ConversationChange::Close { seen: None, request_rating: false }).await;
+    services.db.store.append_message(crate::fixtures::append(&services.db, &chat, "Hello?")).await.unwrap();
+    assert!(!is_text_only().await);
 }

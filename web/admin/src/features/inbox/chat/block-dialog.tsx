@@ -20,8 +20,8 @@ export function BlockDialog({ conversation, actions, onClose }: Props) {
       onConfirm={() => actions.block(conversation)}
     >
       <p>
-        This closes the chat. New messages are saved, but no one is notified. If the chat started by text, the
-        phone number is blocked too. To undo this, unblock, claim, or reply to the chat.
+        This closes the chat. New messages are saved, but no one is notified. If the chat started by text or
+        call, the phone number is blocked too. To undo this, unblock, claim, or reply to the chat.
       </p>
     </ConfirmDialog>
   );
