@@ -143,7 +143,7 @@ const LATE_REMEDY: &str = "Start sms-notifier with your Twilio credentials (TWIL
      of the delay.";
 
 pub fn late_remedy(health: &NoticeHealth) -> &'static str {
-    if health.circuit_until.is_some() || check_sms_rejection(health).is_some() {
+    if health.circuit_until.is_some() || health.cannot_connect || check_sms_rejection(health).is_some() {
         "Queued texts will be sent once the texting issue is resolved."
     } else if health.is_oldest_started {
         "Sending was interrupted. A running sms-notifier checks with Twilio and resends the text if needed, which \

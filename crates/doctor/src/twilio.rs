@@ -15,7 +15,7 @@ use url::Url;
 pub(crate) use self::credentials::check_credentials;
 use self::inventory::Inventory;
 pub use self::registration::{REGISTRATION, awaits_registration};
-use crate::Check;
+use crate::{Check, Status};
 
 pub(crate) const SENDER: &str = "Twilio sender";
 const CALLBACKS: &str = "Twilio callbacks";
@@ -47,6 +47,12 @@ pub(crate) async fn number_checks(account: &TwilioAccount, notifier_url: Option<
     let read = async {
         let client = client(account).ok()?;
         let inventory = Inventory::read(&client, account).await;
+        if inventory.is_unauthorized() {
+            let credentials = check_credentials(account).await;
+            if credentials.status == Status::Failed {
+                return Some(vec![credentials]);
+            }
+        }
         let registration = registration::check(&client, &inventory).await;
         let findings = webhooks::review(&inventory, notifier_url);
         Some(findings.into_iter().map(|finding| finding.check).chain(registration).collect())

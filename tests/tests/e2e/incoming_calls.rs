@@ -2,7 +2,7 @@
 
 use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_e2e::{
-    Admin, Deployment, FirstMessage, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
+    Admin, ChatLink, Deployment, FirstMessage, OWNER, SENDER, SOON, Service, Setup, e2e_tests, eventually,
 };
 use deskbell_twilio_sim::CallAction::{Busy, HangUp, Press, RingOut, Say, Voicemail, Wait};
 use deskbell_twilio_sim::{CallbackMode, NewIncomingCall, SimCall};
@@ -106,6 +106,13 @@ async fn each_way_to_miss_a_call_leaves_one_message(deskbell: &mut Deployment) {
     assert_eq!(settled_messages(deskbell).await, expected);
     deskbell.wait_for_texts(OWNER, 5).await;
     assert!(twilio.messages().iter().all(|text| text.to == OWNER), "no one pressed 1");
+    let link =
+        ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("link opens");
+    let page = link.read().await.text;
+    assert!(
+        page.contains("agreed to texts") && !page.contains("· by text") && !page.contains("Message Phone"),
+        "{page}"
+    );
 }
 
 async fn kill_while_ringing_leaves_one_message(deskbell: &mut Deployment) {

@@ -174,3 +174,23 @@ async fn checkbox_decides_who_is_texted(deskbell: &mut Deployment) {
     eventually("the checkbox is gone", SOON, async || (is_required().await == false).then_some(())).await;
     assert!(admin.get("/api/v1/health").await["words"].to_string().contains("no consent checkbox"));
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn health_names_wrong_credentials_and_an_unreachable_twilio() {
+    let closed = std::net::TcpListener::bind("127.0.0.1:0")
+        .and_then(|port| port.local_addr())
+        .expect("a port is free");
+    for (setting, value, finding) in [
+        ("TWILIO_AUTH_TOKEN", "wrong", "rejected the credentials"),
+        ("TWILIO_API_BASE_URL", &*format!("http://{closed}"), "can't connect to Twilio"),
+    ] {
+        let mut deskbell = Deployment::prepare(Mode::Embedded, Setup::standard()).await;
+        deskbell.set_env(setting, value);
+        deskbell.start_all().await;
+        deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+        let admin = deskbell.admin().await;
+        let has_finding =
+            async || admin.get("/api/v1/health").await["words"].to_string().contains(finding).then_some(());
+        eventually(finding, SOON, has_finding).await;
+    }
+}

@@ -55,6 +55,10 @@ impl Inventory {
         }
     }
 
+    pub const fn is_unauthorized(&self) -> bool {
+        matches!(self.services, Err(ReadError::Api { status: 401, .. }))
+    }
+
     /// `Ok(None)` if the number is in no service. The error says why that's unknown.
     pub fn service_of(&self, number: &Number) -> Result<Option<&Service>, String> {
         let services = self.services.as_ref().map_err(ToString::to_string)?;

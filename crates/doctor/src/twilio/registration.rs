@@ -68,11 +68,12 @@ fn describe(number: &str, status: Registration) -> Check {
             Check::failed(REGISTRATION, format!("the {kind} for {number} was rejected{reason}"))
                 .with_remedy(format!("Correct it in the Twilio Console and resubmit it. {MEANWHILE} {GUIDE}"))
         }
-        Registration::Unknown => {
-            Check::warning(REGISTRATION, format!("the status of the {kind} for {number} is unknown"))
-                .with_remedy(
-                    "This doesn't affect sending. Check the status in the Twilio Console, or send a test.",
-                )
-        }
+        Registration::Unknown => Check::warning(
+            REGISTRATION,
+            format!("the status of the {kind} for {number} is unknown"),
+        )
+        .with_remedy(
+            "Deskbell still tries to send texts. Check the status in the Twilio Console, or send a test.",
+        ),
     }
 }

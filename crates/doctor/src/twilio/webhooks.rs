@@ -123,8 +123,8 @@ pub(super) fn review(inventory: &Inventory, notifier_url: Option<&Url>) -> Vec<F
 }
 
 pub(super) fn unknown(subject: &str, cause: impl fmt::Display) -> Check {
-    Check::warning(WEBHOOKS, format!("the settings of {subject} are unknown ({cause})"))
-        .with_remedy("This doesn't affect sending. Try again, or check them in the Twilio Console.")
+    Check::warning(WEBHOOKS, format!("the webhook status for {subject} is unknown ({cause})"))
+        .with_remedy("Try again later, or check the webhooks in the Twilio Console.")
 }
 
 fn check_sender(Number { e164, config, .. }: &Number, setting: &str) -> Check {

@@ -102,7 +102,10 @@ pub fn fill_name(text: &str, name: Option<&str>) -> String {
 /// Accepts one plain word. Replies are texted in the business's name, so visitors must not be able to inject
 /// a URL or number.
 fn first_name(name: &str) -> Option<&str> {
-    let word = name.split_whitespace().next()?;
+    // "Phone 0199" is a placeholder for someone who texted or called.
+    let is_placeholder =
+        name.strip_prefix("Phone ").is_some_and(|rest| rest.bytes().all(|byte| byte.is_ascii_digit()));
+    let word = name.split_whitespace().next().filter(|_| !is_placeholder)?;
     let is_plain = word.chars().all(|c| c.is_alphabetic() || "-'’".contains(c));
     let is_title = TITLES.contains(&word.to_lowercase().as_str());
     (is_plain && !is_title && word.chars().count() <= 30).then_some(word)

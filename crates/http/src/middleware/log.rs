@@ -22,8 +22,8 @@ pub(super) fn request(
 ) {
     let status = response.status();
     let duration_ms = duration.as_secs_f64() * 1000.0;
-    // `/readyz` is polled every few seconds and logs its own failure once, with the reasons.
-    if status.is_server_error() && route != "/readyz" {
+    // The probes are polled constantly and log their own failure once, with the reasons.
+    if status.is_server_error() && !matches!(route, "/readyz" | "/statusz") {
         let error = cause(response);
         tracing::error!(
             http.method = method, http.route = route, http.status = status.as_u16(), request.id = %trace, duration_ms, error,

@@ -90,6 +90,8 @@ pub struct NoticeHealth {
     pub oldest_due_at: Option<Timestamp>,
     /// Whether a notifier has already started sending that text.
     pub is_oldest_started: bool,
+    /// Whether a queued text's last attempt couldn't connect to the provider.
+    pub cannot_connect: bool,
     pub unsettled: i64,
     /// Deliveries held until the next day by the daily cap.
     pub over_cap: i64,

@@ -7,6 +7,9 @@ use super::ErrorClass::{
     Sender,
 };
 
+const REGISTRATION_REMEDY: &str = "Check the registration's status in Settings > Health or the Twilio Console, \
+    and send a test once it's approved. Approval can take three weeks. Use push notifications and email until then.";
+
 pub(super) struct Row {
     pub(super) code: u32,
     pub(super) class: ErrorClass,
@@ -125,14 +128,11 @@ pub(super) static TABLE: &[Row] = &[
         "Sending resumes at midnight Pacific Time. If this happens often, ask Twilio for a higher limit."),
     row(30024, Config, "The sending number isn't set up with the carrier.",
         "Finish registering the number in the Twilio Console."),
-    row(30032, Config, "Your toll-free number isn't verified.",
-        "Submit a toll-free verification request in the Twilio Console. Approval can take three weeks. Use push \
-         notifications and email until then."),
+    row(30032, Config, "Your toll-free number wasn't verified when the text was sent.", REGISTRATION_REMEDY),
     row(30033, Config, "Your US 10DLC campaign is suspended.",
         "Resolve the campaign suspension in the Twilio Console."),
-    row(30034, Config, "Your US number isn't registered for A2P 10DLC.",
-        "Register a brand and campaign in the Twilio Console, then add the number to the campaign. Approval can \
-         take three weeks. Use push notifications and email until then."),
+    row(30034, Config, "Your US number had no approved A2P 10DLC registration when the text was sent.",
+        REGISTRATION_REMEDY),
     row(30035, Later, "The sending number is still being set up.",
         "No action needed. We'll retry later. New registrations can take up to a day."),
     row(30036, Later, "The message expired before it could be sent.",

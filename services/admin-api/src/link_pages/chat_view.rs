@@ -8,6 +8,7 @@ use deskbell_domain::conversations::files::UPLOAD_OVERDUE_AFTER;
 use deskbell_domain::conversations::message_input::mailto_uri;
 use deskbell_domain::conversations::quick_reply::{QuickReply, fill_name};
 use deskbell_domain::conversations::{Author, ConversationStatus};
+use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
 use deskbell_domain::phone::extract_number;
 use deskbell_files::Files;
 use deskbell_http::Problem;
@@ -255,7 +256,7 @@ impl ChatPage<'_> {
                         span.who { bdi { (by) } ", " }
                         time datetime=(message.created_at) { (self.clock.format_time(message.created_at)) }
                         @if seen { " · Seen" }
-                        @if message.by_text.is_some() { " · by text" }
+                        @if message.by_text.is_some() && !message.body.starts_with(MISSED_CALL_PREFIX) { " · by text" }
                     }
                 }
             }

@@ -203,6 +203,12 @@ impl HealthSnapshot<'_> {
                 )
             };
         }
+        if self.notices.cannot_connect {
+            return HealthItem {
+                title: "Texts are delayed because Deskbell can't connect to Twilio.".to_owned(),
+                ..warning(Component::Sms, "Check the server's network connection and Twilio's status page.")
+            };
+        }
         if self.notices.is_dry_run {
             return HealthItem {
                 title: "Texting is not set up, so no texts are being sent.".to_owned(),

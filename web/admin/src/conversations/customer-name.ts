@@ -12,6 +12,8 @@ const HONORIFICS = /^(mr|mrs|ms|miss|dr|prof|herr|frau|sr|sra|m|mme|the|family)$
  * Accepts only an alphabetic word, so a visitor can't inject a URL or phone number into texts sent by the business.
  */
 export function firstName(name: string | null | undefined): string | null {
+  // "Phone 0199" is a placeholder for someone who texted or called.
+  if (/^Phone \d{4}$/.test(name ?? "")) return null;
   const [word = ""] = name?.trim().split(/\s+/) ?? [];
   if (!/^[\p{Alphabetic}'’-]{1,30}$/u.test(word) || HONORIFICS.test(word)) return null;
   const isMixedCase = word !== word.toLowerCase() && word !== word.toUpperCase();

@@ -169,6 +169,8 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         .filter(is_text().and(deliveries::state.ne("ready")))
         .select(diesel::dsl::min(deliveries::due_at));
     let oldest_started: Option<Timestamp> = started.first(conn).await?;
+    let unsent = due().filter(is_text().and(deliveries::reason.eq(DeliveryReason::NotSent.as_str())));
+    let cannot_connect = diesel::select(diesel::dsl::exists(unsent)).get_result(conn).await?;
     let oldest_email =
         due().filter(deliveries::provider.eq(EMAIL)).select(diesel::dsl::min(deliveries::due_at));
     let oldest_email_due_at: Option<Timestamp> = oldest_email.first(conn).await?;
@@ -205,6 +207,7 @@ pub(crate) async fn notice_health(conn: &mut Conn, now: Timestamp) -> QueryResul
         oldest_email_due_at,
         is_oldest_started: oldest_started.is_some() && oldest_started == oldest_due_at,
         oldest_due_at,
+        cannot_connect,
         unsettled,
         over_cap,
         unknown,

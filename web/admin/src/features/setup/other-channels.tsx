@@ -16,7 +16,7 @@ export function OtherChannels({ me, recipients }: { me: Me; recipients: readonly
   const own = recipients.find(({ user_id }) => user_id === me.id);
   const canEmail = useQuery(sendersQuery).data?.can_mail;
   return (
-    <Section title="Notifications until then" text="Push notifications and email work without Twilio.">
+    <Section title="Get notified in the meantime" text="Push notifications and email work without Twilio.">
       {!own && <p>First add your own number in the Phone step, because both are linked to it.</p>}
       <p>
         <Link to="/phone" target="_blank">

@@ -26,7 +26,7 @@ export function TestStep({ recipients, onDone, onBack }: Props) {
       : `all ${recipients.length} numbers`;
   return (
     <div className={styles.step}>
-      {setup && (!setup.connected || setup.awaits_registration) && (
+      {!test.last && setup && (!setup.connected || setup.awaits_registration) && (
         <Notice kind="warning">
           {setup.connected ? "Your number isn't approved yet" : "Twilio isn't connected yet"}, so no text will
           arrive. You can still test push notifications and email.

@@ -113,7 +113,7 @@ function CarrierTerms() {
       <Link to="/replies/offline" target="_blank">
         add your terms and privacy policy
       </Link>
-      . The answers for Twilio's form are in the Twilio setup guide.
+      . The answers for Twilio's form are in <code>docs/twilio-setup.md</code>.
     </p>
   );
 }

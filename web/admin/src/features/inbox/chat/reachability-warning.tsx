@@ -35,8 +35,11 @@ export function ReachabilityWarning({ conversation, text }: Props) {
           : `Replies can only go by text, and can't be delivered. ${next.why}`}
       </p>
     );
+  // A chat that began with a text or call has no website to leave.
+  const isPhoneOnly =
+    !!phoneUri && !conversation.page_url && !conversation.visitor_online && !visitor_left_at;
   if (
-    !visitor_left_at ||
+    !(visitor_left_at || isPhoneOnly) ||
     reach.state === "night" ||
     undeliveredLabel(conversation) ||
     nextReplyChannel(conversation)
@@ -48,7 +51,8 @@ export function ReachabilityWarning({ conversation, text }: Props) {
   return (
     <p className={styles.hint}>
       <span>
-        <bdi>{customerName(conversation)}</bdi> has left the website
+        <bdi>{customerName(conversation)}</bdi>{" "}
+        {isPhoneOnly ? "won't get a reply from here" : "has left the website"}
         {phoneUri || emailUri ? "." : " and will see your reply if they return."}
         {why && ` ${why}`}
       </span>
