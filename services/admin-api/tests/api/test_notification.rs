@@ -37,7 +37,7 @@ async fn delivery_progress_is_reported(mut app: TestApp) {
             (&json!(true), &json!("failed"), &json!(30034))
         );
         assert!(delivery["explanation"]["title"].as_str().unwrap().contains("10DLC"), "{delivery}");
-        assert!(delivery["explanation"]["remedy"].as_str().unwrap().contains("Register"), "{delivery}");
+        assert!(delivery["explanation"]["remedy"].as_str().unwrap().contains("registration"), "{delivery}");
         assert_eq!(
             (&delivery["attempts"][0]["segments"], &delivery["recipient"]["phone"]),
             (&json!(1), &json!("+14155552671"))
