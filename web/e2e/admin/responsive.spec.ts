@@ -33,6 +33,7 @@ const PAGES: {
   },
   { path: "/setup", heading: "Welcome to Deskbell", before: (db) => requireSetup(db, "code") },
   { path: "/setup?step=phone", heading: "Where should we text you?" },
+  { path: "/setup?step=twilio", heading: "Connect Twilio" },
   { path: "/setup?step=test", heading: "Test your notifications" },
   { path: "/setup?step=website", heading: "Add chat to your website" },
   { path: "/inbox", heading: "Live Chat" },

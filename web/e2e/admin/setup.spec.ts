@@ -148,7 +148,6 @@ test("setup resumes where it left off, and steps can be skipped", async ({ page,
   await page.getByRole("button", { name: "Change number" }).click();
   await expect(page.getByLabel("Mobile number for")).toHaveValue("+1 415 555 2671");
   await page.getByRole("button", { name: "Keep current number" }).click();
-  await continueFromTwilio(page);
   await page.getByRole("button", { name: "Continue" }).click();
   await expect(page.getByRole("heading", { name: "Add chat to your website" })).toBeVisible();
 });

@@ -74,7 +74,12 @@ export function SetupPage() {
         <PageHeader {...STEP_HEADERS[step]} />
         {step === "account" && <AccountStep onDone={() => goToStep("phone")} />}
         {step === "phone" && me && (
-          <PhoneStep me={me} recipients={recipients ?? []} isChanging={isChanging} onDone={next} />
+          <PhoneStep
+            me={me}
+            recipients={recipients ?? []}
+            isChanging={isChanging}
+            onDone={isChanging ? () => goToStep("test") : next}
+          />
         )}
         {step === "twilio" && me && <TwilioStep me={me} recipients={recipients ?? []} onDone={next} />}
         {step === "test" && (
