@@ -154,6 +154,8 @@ GRANT SELECT, INSERT, DELETE ON setup_codes, recovery_codes, passkey_challenges 
 GRANT SELECT, INSERT, UPDATE (used_at), DELETE ON invitations TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
-GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq) ON conversation_extras TO admin_api;
+GRANT SELECT, INSERT (conversation_id), UPDATE (
+    asked_at, is_question_over, safety_seq, was_urgent
+) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;

@@ -1,4 +1,4 @@
-//! Latency of 30-day and one-year reports on both databases. Each chat has four messages and one text.
+//! Latency of 30-day and one-year reports on both databases. Each chat has four messages and one notification.
 
 use std::time::Instant;
 
@@ -82,25 +82,33 @@ async fn measure(launch: ServiceSpec, chats: u64) -> Result<[f64; 2]> {
     Ok(medians)
 }
 
-/// One chat in ten has no reply, and one in five has a rating.
+/// One chat in ten has no reply, one in five has a rating, one in seven came by text, and one in eleven is urgent.
+/// Five teammates reply, after an auto-reply in a third of the chats.
 fn seed_statements(Dialect { id, bytes, at }: &Dialect, chats: u64) -> [String; 5] {
     let numbers = format!(
         "WITH RECURSIVE numbers (n) AS (SELECT CAST(1 AS bigint) UNION ALL SELECT n + 1 FROM numbers WHERE n < {chats})"
     );
     let ago = format!("(n - {chats}) * {SPAN_SECONDS} / {chats} - 7200");
+    let id_of =
+        |number: &str| id.replace("(n)", &format!("({number})")).replace(", n)", &format!(", {number})"));
+    let (message_id, teammate) = (id_of("seq"), id_of("1 + n / 10 % 5"));
+    let (is_auto, is_reply) = ("seq = 2 AND n % 3 = 0", "seq % 2 = 0 AND n % 10 > 0");
     let (began, answered) = (at(&ago), at(&format!("{ago} + 1 + n * n % 2000")));
     [
         format!(
             "{numbers} INSERT INTO conversations (id, start_client_message_id, token_hash, status, name, known_email, known_phone, \
-                 page_url, created_at, last_seq, last_message_at, first_reply_at, closed_at, unassigned_repeat) \
-             SELECT {id}, {id}, {bytes}, 'closed', 'Visitor ' || n, '', '', 'https://www.example.com/services/' || (n % 40) || '?ad=' || n, \
-                 {began}, 4, {answered}, CASE WHEN n % 10 > 0 THEN {answered} END, {answered}, 0 FROM numbers"
+                 page_url, created_at, last_seq, last_message_at, first_reply_at, closed_at, unassigned_repeat, urgent_since) \
+             SELECT {id}, {id}, {bytes}, 'closed', 'Visitor ' || n, '', '', \
+                 CASE WHEN n % 7 > 0 THEN 'https://www.example.com/services/' || (n % 40) || '?ad=' || n END, \
+                 {began}, 4, {answered}, CASE WHEN n % 10 > 0 THEN {answered} END, {answered}, 0, \
+                 CASE WHEN n % 11 = 0 THEN {began} END FROM numbers"
         ),
         format!(
-            "{numbers} INSERT INTO messages (conversation_id, seq, id, author, client_message_id, body, created_at) \
-             SELECT {id}, seq, {id}, 'visitor', {other}, 'My sink is leaking, can you come today?', {began} \
-             FROM numbers CROSS JOIN (SELECT 1 AS seq UNION SELECT 2 UNION SELECT 3 UNION SELECT 4) AS four",
-            other = id.replace("(n)", "(seq)").replace(", n)", ", seq)")
+            "{numbers} INSERT INTO messages (conversation_id, seq, id, author, author_id, auto, via, client_message_id, body, created_at) \
+             SELECT {id}, seq, {id}, CASE WHEN {is_auto} OR {is_reply} THEN 'agent' ELSE 'visitor' END, \
+                 CASE WHEN {is_reply} AND NOT ({is_auto}) THEN {teammate} END, CASE WHEN {is_auto} THEN 'closed' END, \
+                 CASE WHEN n % 7 = 0 THEN 'text' END, {message_id}, 'My sink is leaking, can you come today?', {began} \
+             FROM numbers CROSS JOIN (SELECT 1 AS seq UNION SELECT 2 UNION SELECT 3 UNION SELECT 4) AS four ORDER BY n, seq"
         ),
         format!(
             "{numbers} INSERT INTO deliveries (id, event_id, conversation_id, recipient_id, recipient_name, recipient_role, phone, \

@@ -1,20 +1,27 @@
 //! Metrics for the Reports page. There are no averages, since one chat that waited over a weekend would skew
 //! them.
 
+mod period;
+mod response_stats;
+
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use jiff::civil::{Date, Time};
-use jiff::tz::TimeZone;
 use serde::{Deserialize, Serialize};
+use uuid::Uuid;
 
 use crate::conversations::rating::Rating;
 use crate::time::Timestamp;
 
+pub use period::{Interval, Period};
+pub use response_stats::ResponseStats;
+
 /// After this long, a chat with no reply counts as [`WaitBucket::Never`].
 pub const UNANSWERED_AFTER: Duration = Duration::from_secs(3_600);
+pub const SLOW_AFTER: Duration = Duration::from_secs(15 * 60);
 pub const HOURS_IN_CELL: u8 = 3;
 pub const CELLS_IN_DAY: u8 = 24 / HOURS_IN_CELL;
+pub const TOP_PAGES: u8 = 5;
 
 /// How long a customer waited for the first human reply. Each bucket starts where the previous one ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -88,43 +95,60 @@ crate::stable_names!(FunnelStep {
     Answered = "answered",
 });
 
-/// An inclusive range of days in the business's time zone.
-#[derive(Clone, Debug)]
-pub struct Period {
-    pub from: Date,
-    pub to: Date,
-    /// The start (inclusive) and end (exclusive) in Unix seconds.
-    pub seconds: (i64, i64),
-    zone: TimeZone,
+/// How a customer started a chat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
+pub enum ChatSource {
+    /// The chat widget or the API.
+    Website,
+    /// A text to your number.
+    Text,
+    /// A missed call to your number.
+    Call,
 }
 
-impl Period {
-    /// Returns `None` unless the dates are in order and in this century.
-    pub fn new(from: Date, to: Date, zone: TimeZone) -> Option<Self> {
-        let midnight = |day: Date| Some(zone.to_timestamp(day.to_datetime(Time::MIN)).ok()?.as_second());
-        let seconds = (midnight(from)?, midnight(to.tomorrow().ok()?)?);
-        (from <= to && from.year() >= 2000 && to.year() < 2100).then_some(Self { from, to, seconds, zone })
+crate::stable_names!(ChatSource { Website = "website", Text = "text", Call = "call" });
+
+/// What reports need to know about one chat.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReportChat {
+    /// Unix seconds.
+    pub started_s: i64,
+    /// The time to the first reply, rounded up.
+    pub wait_s: Option<u32>,
+    /// The user or recipient who replied first. Nil if there's no reply or its author is unknown.
+    pub responder: Uuid,
+    /// Whether the chat is open and has no reply yet.
+    pub is_waiting: bool,
+    pub was_urgent: bool,
+    pub source: ChatSource,
+    pub step: FunnelStep,
+    pub rating: Option<Rating>,
+}
+
+impl ReportChat {
+    pub fn wait_bucket(&self, now: Timestamp) -> WaitBucket {
+        let Some(wait_s) = self.wait_s else {
+            let is_overdue = self.started_s < cutoff_s(now, UNANSWERED_AFTER);
+            return if is_overdue { WaitBucket::Never } else { WaitBucket::Still };
+        };
+        let fits = |bucket: &WaitBucket| bucket.upper_bound_s().is_some_and(|limit| wait_s <= limit);
+        WaitBucket::ALL.into_iter().find(fits).unwrap_or(WaitBucket::Longer)
     }
 
-    /// The last `days` days, including today.
-    pub fn last_days(days: u16, zone: TimeZone, now: Timestamp) -> Option<Self> {
-        let today =
-            jiff::Timestamp::from_microsecond(now.as_micros()).ok()?.to_zoned_datetime(zone.clone()).date();
-        Self::new(today.checked_sub(jiff::Span::new().try_days(i64::from(days) - 1).ok()?).ok()?, today, zone)
-    }
-
-    /// The period's UTC offsets in seconds, each with the Unix time at which it ends.
-    pub fn offsets(&self) -> Vec<(i32, i64)> {
-        let (first, end) = self.seconds;
-        let first = jiff::Timestamp::from_second(first).expect("period start is a valid timestamp");
-        let (mut offsets, mut offset) = (Vec::new(), self.zone.to_offset(first));
-        for change in self.zone.following(first).take_while(|change| change.timestamp().as_second() < end) {
-            offsets.push((offset.seconds(), change.timestamp().as_second()));
-            offset = change.offset();
+    /// A chat with no reply is slow as soon as it passes the threshold.
+    pub fn is_slow(&self, now: Timestamp) -> bool {
+        match self.wait_s {
+            Some(wait_s) => u64::from(wait_s) > SLOW_AFTER.as_secs(),
+            None => self.started_s < cutoff_s(now, SLOW_AFTER),
         }
-        offsets.push((offset.seconds(), end));
-        offsets
     }
+}
+
+/// The Unix second before which a chat is older than `age`.
+pub fn cutoff_s(now: Timestamp, age: Duration) -> i64 {
+    now.minus(age).as_micros() / 1_000_000
 }
 
 /// Selects the chats in a report. Blocked and imported chats are always excluded.
@@ -138,31 +162,38 @@ pub struct ReportFilter {
     /// The index of a three-hour slot in the week, starting Monday at midnight.
     pub cell: Option<u8>,
     pub steps: RangeInclusive<FunnelStep>,
-    /// A page URL without its query or fragment.
-    pub page: Option<String>,
+    pub page: Option<PageFilter>,
     /// Empty matches all chats, rated or not.
     pub ratings: Vec<Rating>,
+    pub is_slow: Option<bool>,
+    pub was_urgent: Option<bool>,
+    pub source: Option<ChatSource>,
+    /// The IDs of one teammate, as in [`ReportChat::responder`]. Empty matches all chats.
+    pub responders: Vec<Uuid>,
+}
+
+#[derive(Clone, Debug)]
+pub enum PageFilter {
+    /// A page URL without its query or fragment.
+    Exactly(String),
+    /// Any page outside the top [`TOP_PAGES`], or no page.
+    Other,
 }
 
 impl ReportFilter {
     pub const fn all(period: Period, now: Timestamp) -> Self {
-        let steps = FunnelStep::Written..=FunnelStep::Answered;
-        Self { period, now, waited: Vec::new(), cell: None, steps, page: None, ratings: Vec::new() }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn period_spans_whole_days_across_dst_change() {
-        let zone = TimeZone::get("Europe/Berlin").unwrap();
-        let week = Period::last_days(7, zone.clone(), "2026-10-26T23:30:00Z".parse().unwrap()).unwrap();
-        assert_eq!((week.from.to_string(), week.to.to_string()), ("2026-10-21".into(), "2026-10-27".into()));
-        let (first, end) = week.seconds;
-        assert_eq!(end - first, 7 * 86_400 + 3_600);
-        assert_eq!(week.offsets(), [(7_200, first + 4 * 86_400 + 3 * 3_600), (3_600, end)]);
-        assert!(Period::new(week.to, week.from, zone).is_none());
+        Self {
+            period,
+            now,
+            waited: Vec::new(),
+            cell: None,
+            steps: FunnelStep::Written..=FunnelStep::Answered,
+            page: None,
+            ratings: Vec::new(),
+            is_slow: None,
+            was_urgent: None,
+            source: None,
+            responders: Vec::new(),
+        }
     }
 }

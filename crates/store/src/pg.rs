@@ -120,9 +120,12 @@ pub(crate) fn instant_sql(seconds: i64) -> String {
     format!("to_timestamp({seconds})")
 }
 
-/// An interval literal that can be added to a timestamp column.
-pub(crate) fn interval_sql(seconds: u32) -> String {
-    format!("interval '{seconds} seconds'")
+/// A chat's first response time in seconds, rounded up and never negative. Null without a reply.
+pub(crate) const WAIT_SQL: &str = "CAST(ceil(date_part('epoch', conversations.first_reply_at \
+    - least(conversations.created_at, conversations.first_reply_at))) AS bigint)";
+
+pub(crate) fn uuid_sql(id: uuid::Uuid) -> String {
+    format!("CAST('{id}' AS uuid)")
 }
 
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]

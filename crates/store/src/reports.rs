@@ -1,14 +1,18 @@
-//! Queries for the Reports page. They use only the filter's period and time.
+//! Queries for the Reports page.
 
-use deskbell_domain::reports::ReportFilter;
+use deskbell_domain::reports::{Period, ReportChat};
 
 use crate::backend::methods;
-use crate::model::report::ReportBucket;
+use crate::model::report::TextUsage;
 
 methods! {
     in reports:
 
-    pub read report_buckets(filter: &ReportFilter) -> Vec<ReportBucket>;
+    /// The chats that started in the period, in no particular order.
+    pub read report_chats(period: &Period) -> Vec<ReportChat>;
+    /// Like `report_chats`, but faster, because it fills in only the times.
+    pub read report_chat_times(period: &Period) -> Vec<ReportChat>;
     /// Ordered by chat count, descending.
-    pub read top_pages(filter: &ReportFilter, limit: u8) -> Vec<(String, i64)>;
+    pub read top_pages(period: &Period) -> Vec<(String, i64)>;
+    pub read text_usage(period: &Period) -> TextUsage;
 }

@@ -130,9 +130,12 @@ pub(crate) fn instant_sql(seconds: i64) -> String {
     format!("{seconds}000000")
 }
 
-/// An interval literal that can be added to a timestamp column.
-pub(crate) fn interval_sql(seconds: u32) -> String {
-    instant_sql(seconds.into())
+/// A chat's first response time in seconds, rounded up and never negative. Null without a reply.
+pub(crate) const WAIT_SQL: &str =
+    "max(0, (conversations.first_reply_at - conversations.created_at + 999999) / 1000000)";
+
+pub(crate) fn uuid_sql(id: uuid::Uuid) -> String {
+    format!("x'{}'", id.simple())
 }
 
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]

@@ -6,6 +6,7 @@ use deskbell_domain::reports::{Period, ReportFilter};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_http::Problem;
 use jiff::civil::Date;
+use jiff::tz::TimeZone;
 use uuid::Uuid;
 
 use crate::state::AppState;
@@ -84,11 +85,13 @@ pub(crate) async fn date_range_filter(
         return Ok(None);
     }
     let zone = state.store.settings().await?.settings.local_time_zone();
-    let period = from.zip(to).and_then(|(from, to)| Period::new(from, to, zone));
-    let period = period.ok_or_else(|| {
+    Ok(Some(ReportFilter::all(date_range(from, to, zone)?, state.now())))
+}
+
+pub(crate) fn date_range(from: Option<Date>, to: Option<Date>, zone: TimeZone) -> Result<Period, Problem> {
+    from.zip(to).and_then(|(from, to)| Period::new(from, to, zone)).ok_or_else(|| {
         invalid_param("from", "and to must both be dates between 2000 and 2099, with the earlier date first")
-    })?;
-    Ok(Some(ReportFilter::all(period, state.now())))
+    })
 }
 
 pub(crate) fn invalid_param(parameter: &'static str, message: &str) -> Problem {

@@ -14,5 +14,6 @@ pub(crate) mod offline_reply;
 pub(crate) mod on_call;
 pub(crate) mod passkey;
 pub(crate) mod recipient;
+pub(crate) mod report;
 pub(crate) mod user;
 pub(crate) mod webhook;

@@ -40,7 +40,7 @@ const PAGES: {
   {
     path: "/reports",
     heading: "Reports",
-    open: (page) => expect(page.getByRole("table")).toBeVisible(),
+    open: (page) => page.getByText("Show as a table").click(),
   },
   {
     path: "/reports/chats?from=2020-01-01&to=2099-12-31",

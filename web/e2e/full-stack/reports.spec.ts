@@ -22,7 +22,8 @@ test("report counts real chats and links to them", async ({ page, browser, fresh
     [/^2 chats/, [reply, waiting]],
     [/^Demo 2/, [reply, waiting]],
     [/^Replied 1/, [reply]],
-    [/^Still waiting 1/, [waiting]],
+    [/^1 still waiting/, [waiting]],
+    [/^Website, median/, [reply]],
   ] as const) {
     await main.getByRole("link", { name: metric }).click();
     await expect(chats).toHaveText(previews.map((preview) => new RegExp(preview)));

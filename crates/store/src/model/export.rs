@@ -1,4 +1,5 @@
-use deskbell_domain::reports::{FunnelStep, ReportFilter};
+use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
+use deskbell_domain::reports::{ChatSource, FunnelStep, ReportFilter};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::prelude::*;
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,21 @@ pub struct FullConversation {
     pub step: FunnelStep,
     /// SMS segments that may have been sent for this chat.
     pub segments: i64,
+}
+
+impl FullConversation {
+    /// Whether the chat is urgent now or was earlier.
+    pub const fn was_urgent(&self) -> bool {
+        self.extras.was_urgent || self.conversation.urgent_since.is_some()
+    }
+
+    pub fn source(&self) -> ChatSource {
+        match self.messages.first().filter(|first| first.by_text.is_some()) {
+            Some(first) if first.body.starts_with(MISSED_CALL_PREFIX) => ChatSource::Call,
+            Some(_) => ChatSource::Text,
+            None => ChatSource::Website,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -1,22 +1,27 @@
-//! Report queries. Totals and drill-downs share the same expressions, so they always agree.
+//! Report queries. The domain aggregates the chats, and [`condition`] lists the chats behind each figure.
 //!
 //! Only numbers and our own constants are interpolated into this SQL.
 
-use std::fmt::Display;
+mod drill_down;
 
 use deskbell_domain::conversations::rating::Rating;
-use deskbell_domain::reports::{
-    CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, ReportFilter, UNANSWERED_AFTER, WaitBucket,
-};
-use diesel::QueryResult;
-use diesel::dsl::sql;
-use diesel::expression::BoxableExpression;
-use diesel::sql_types::{BigInt, Bool, Integer, Text};
+use deskbell_domain::delivery::{AttemptOutcome, NON_SMS_PROVIDERS};
+use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
+use deskbell_domain::reports::{ChatSource, FunnelStep, Period, ReportChat, TOP_PAGES};
+use deskbell_domain::{Timestamp, UserId};
+use diesel::dsl::{count_star, sql, sum};
+use diesel::prelude::*;
+use diesel::result::Error::DeserializationError;
+use diesel::sql_types::{BigInt, Integer, Nullable, Text};
 use diesel_async::RunQueryDsl;
+use uuid::Uuid;
 
-use super::{Conn, Db, PAGE_SQL, instant_sql, interval_sql, seconds_sql};
-use crate::model::report::ReportBucket;
-use crate::schema::conversations;
+use super::{Conn, Db, PAGE_SQL, WAIT_SQL, instant_sql, seconds_sql, uuid_sql};
+use crate::model::report::TextUsage;
+use crate::schema::{attempts, deliveries};
+use crate::sql::Id;
+
+pub(crate) use drill_down::condition;
 
 pub(crate) const IS_IMPORTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND imported_at IS NOT NULL)";
 
@@ -28,119 +33,117 @@ pub(crate) const FUNNEL_STEP_SQL: &str = "CASE WHEN conversations.first_reply_at
         FROM deliveries AS notice JOIN deliveries AS sent ON sent.id = coalesce(notice.told_with, notice.id) \
         WHERE notice.conversation_id = conversations.id AND notice.recipient_id IS NOT NULL) END";
 
-pub(crate) async fn report_buckets(conn: &mut Conn, filter: &ReportFilter) -> QueryResult<Vec<ReportBucket>> {
-    let rating = format!(
-        "CASE extras.rating WHEN '{}' THEN 0 WHEN '{}' THEN 1 ELSE 2 END",
-        Rating::ALL[0],
-        Rating::ALL[1]
+/// The user or recipient who wrote the first reply.
+const RESPONDER_SQL: &str = "(SELECT coalesce(author_id, recipient_id) FROM messages \
+    WHERE conversation_id = conversations.id AND seq > 1 AND author = 'agent' AND auto IS NULL ORDER BY seq LIMIT 1)";
+
+const FROM_SQL: &str =
+    "conversations LEFT JOIN conversation_extras AS extras ON extras.conversation_id = conversations.id";
+
+pub(crate) async fn report_chats(conn: &mut Conn, period: &Period) -> QueryResult<Vec<ReportChat>> {
+    let [good, bad] = Rating::ALL;
+    // One decimal digit each. Grouping by one integer is faster than by five columns.
+    let traits = format!(
+        "CAST(CASE extras.rating WHEN '{good}' THEN 0 WHEN '{bad}' THEN 1 ELSE 2 END \
+         + 10 * {FUNNEL_STEP_SQL} + 100 * {} \
+         + CASE WHEN urgent_since IS NOT NULL OR extras.was_urgent THEN 1000 ELSE 0 END \
+         + CASE WHEN first_reply_at IS NULL AND waiting_since IS NOT NULL AND status <> 'closed' THEN 10000 ELSE 0 END \
+         AS integer)",
+        source_sql()
     );
-    // Grouping by one packed integer is faster than by four columns.
-    let query = format!(
-        "SELECT CAST({} * 1000 + {} * 100 + {FUNNEL_STEP_SQL} * 10 + {rating} AS integer), count(*) \
-         FROM conversations LEFT JOIN conversation_extras AS extras ON extras.conversation_id = conversations.id \
-         WHERE {} AND extras.imported_at IS NULL GROUP BY 1",
-        heatmap_cell_sql(filter),
-        wait_bucket_sql(filter),
-        period_sql(filter)
-    );
-    let rows: Vec<(i32, i64)> = sql::<(Integer, BigInt)>(&query).load(conn).await?;
-    let decode = |(key, chats): (i32, i64)| {
-        let key = usize::try_from(key).ok()?;
-        let (wait_bucket, step) =
-            (*WaitBucket::ALL.get(key / 100 % 10)?, *FunnelStep::ALL.get(key / 10 % 10)?);
-        let rating = Rating::ALL.get(key % 10).copied();
-        Some(ReportBucket { cell: u8::try_from(key / 1000).ok()?, waited: wait_bucket, step, rating, chats })
-    };
-    Ok(rows.into_iter().filter_map(decode).collect())
+    let responder = format!("CASE WHEN first_reply_at IS NOT NULL THEN {RESPONDER_SQL} END");
+    load_chats(conn, period, &format!("{traits}, {responder}"), "GROUP BY 1, 2").await
 }
 
-pub(crate) async fn top_pages(
+pub(crate) async fn report_chat_times(conn: &mut Conn, period: &Period) -> QueryResult<Vec<ReportChat>> {
+    load_chats(conn, period, &format!("2, {}", uuid_sql(Uuid::nil())), "").await
+}
+
+/// Each group's times arrive as one string. A row per chat would take several times the memory.
+async fn load_chats(
     conn: &mut Conn,
-    filter: &ReportFilter,
-    limit: u8,
-) -> QueryResult<Vec<(String, i64)>> {
+    period: &Period,
+    group_columns: &str,
+    group_by: &str,
+) -> QueryResult<Vec<ReportChat>> {
     let query = format!(
-        "SELECT {PAGE_SQL}, count(*) FROM conversations WHERE page_url IS NOT NULL AND {} AND NOT {IS_IMPORTED} \
-         GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT {limit}",
-        period_sql(filter)
+        "SELECT {group_columns}, string_agg({} || ' ' || coalesce({WAIT_SQL}, -1), ',') \
+         FROM {FROM_SQL} WHERE {} AND extras.imported_at IS NULL {group_by}",
+        seconds_sql("conversations.created_at"),
+        period_sql(period)
     );
-    sql::<(Text, BigInt)>(&query).load(conn).await
+    let groups: Vec<(i32, Option<UserId>, Option<String>)> =
+        sql::<(Integer, Nullable<Id>, Nullable<Text>)>(&query).load(conn).await?;
+    let mut chats = Vec::new();
+    for (traits, responder, times) in groups {
+        let responder = responder.map_or(Uuid::nil(), UserId::as_uuid);
+        for times in times.iter().flat_map(|times| times.split(',')) {
+            let chat = decode_chat(traits.unsigned_abs() as usize, responder, times);
+            chats.push(chat.ok_or_else(|| DeserializationError("invalid report row".into()))?);
+        }
+    }
+    Ok(chats)
 }
 
-/// Matches the chats counted in a report figure.
-pub(crate) fn condition(
-    filter: &ReportFilter,
-) -> Box<dyn BoxableExpression<conversations::table, Db, SqlType = Bool>> {
-    let mut conditions = vec![period_sql(filter), format!("NOT {IS_IMPORTED}")];
-    if !filter.waited.is_empty() {
-        conditions.push(format!(
-            "{} IN ({})",
-            wait_bucket_sql(filter),
-            join_commas(filter.waited.iter().map(|bucket| *bucket as u8))
-        ));
-    }
-    conditions.extend(filter.cell.map(|wanted| format!("{} = {wanted}", heatmap_cell_sql(filter))));
-    if filter.steps != (FunnelStep::Written..=FunnelStep::Answered) {
-        conditions.push(format!(
-            "{FUNNEL_STEP_SQL} BETWEEN {} AND {}",
-            *filter.steps.start() as u8,
-            *filter.steps.end() as u8
-        ));
-    }
-    if !filter.ratings.is_empty() {
-        let ratings = join_commas(filter.ratings.iter().map(|rating| format!("'{rating}'")));
-        conditions.push(format!("conversations.id IN (SELECT conversation_id FROM conversation_extras WHERE rating IN ({ratings}))"));
-    }
-    let conditions = conditions.join(" AND ");
-    match filter.page.clone() {
-        Some(page) => Box::new(sql::<Bool>(&format!("{conditions} AND {PAGE_SQL} = ")).bind::<Text, _>(page)),
-        None => Box::new(sql::<Bool>(&conditions)),
-    }
+fn decode_chat(traits: usize, responder: Uuid, times: &str) -> Option<ReportChat> {
+    let (digit, (started_s, wait_s)) = (|place: usize| traits / place % 10, times.split_once(' ')?);
+    Some(ReportChat {
+        started_s: started_s.parse().ok()?,
+        wait_s: wait_s.parse().ok(),
+        responder,
+        rating: Rating::ALL.get(digit(1)).copied(),
+        step: *FunnelStep::ALL.get(digit(10))?,
+        source: *ChatSource::ALL.get(digit(100))?,
+        was_urgent: digit(1_000) == 1,
+        is_waiting: digit(10_000) == 1,
+    })
+}
+
+pub(crate) async fn top_pages(conn: &mut Conn, period: &Period) -> QueryResult<Vec<(String, i64)>> {
+    sql::<(Text, BigInt)>(&top_pages_sql(period)).load(conn).await
+}
+
+pub(crate) async fn text_usage(conn: &mut Conn, period: &Period) -> QueryResult<TextUsage> {
+    let free =
+        AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
+    let [first, end] =
+        <[i64; 2]>::from(period.seconds).map(|second| Timestamp::from_micros(second * 1_000_000));
+    let (messages, segments): (i64, Option<i64>) = attempts::table
+        .inner_join(deliveries::table)
+        .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
+        .filter(attempts::started_at.ge(first).and(attempts::started_at.lt(end)))
+        .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
+        .select((count_star(), sum(attempts::segments)))
+        .get_result(conn)
+        .await?;
+    Ok(TextUsage { messages: messages.unsigned_abs(), segments: segments.unwrap_or(0).unsigned_abs() })
+}
+
+fn top_pages_sql(period: &Period) -> String {
+    format!(
+        "SELECT {PAGE_SQL} AS page, count(*) AS chats FROM conversations \
+         WHERE page_url IS NOT NULL AND {} AND NOT {IS_IMPORTED} GROUP BY 1 ORDER BY 2 DESC, 1 LIMIT {TOP_PAGES}",
+        period_sql(period)
+    )
 }
 
 /// The redundant `last_message_at` bound lets this use the inbox index, so ingest doesn't maintain another.
-fn period_sql(filter: &ReportFilter) -> String {
-    let (first, end) = (instant_sql(filter.period.seconds.0), instant_sql(filter.period.seconds.1));
+fn period_sql(period: &Period) -> String {
+    let (first, end) = (instant_sql(period.seconds.0), instant_sql(period.seconds.1));
     format!(
         "conversations.last_message_at >= {first} AND conversations.created_at >= {first} AND conversations.created_at < {end} \
          AND NOT conversations.is_blocked"
     )
 }
 
-/// The index of a chat's response-time bucket.
-fn wait_bucket_sql(filter: &ReportFilter) -> String {
-    let cutoff = instant_sql(filter.now.minus(UNANSWERED_AFTER).as_micros() / 1_000_000);
-    let within = WaitBucket::ALL.into_iter().filter_map(|bucket| {
-        let span = interval_sql(bucket.upper_bound_s()?);
-        Some(format!(
-            "WHEN conversations.first_reply_at <= conversations.created_at + {span} THEN {} ",
-            bucket as u8
-        ))
-    });
-    let [longer, never, still] =
-        [WaitBucket::Longer, WaitBucket::Never, WaitBucket::Still].map(|bucket| bucket as u8);
+/// The index of a chat's source. Only website chats have a page, which saves most lookups.
+fn source_sql() -> String {
+    let [website, text, call] =
+        [ChatSource::Website, ChatSource::Text, ChatSource::Call].map(|source| source as u8);
     format!(
-        "CASE {}WHEN conversations.first_reply_at IS NOT NULL THEN {longer} \
-         WHEN conversations.created_at < {cutoff} THEN {never} ELSE {still} END",
-        within.collect::<String>()
+        "CASE WHEN conversations.page_url IS NOT NULL THEN {website} ELSE coalesce(( \
+            SELECT CASE WHEN substr(body, 1, {}) = '{MISSED_CALL_PREFIX}' THEN {call} ELSE {text} END FROM messages \
+            WHERE conversation_id = conversations.id AND seq = 1 AND via IS NOT NULL), {website}) END",
+        MISSED_CALL_PREFIX.len()
     )
-}
-
-fn heatmap_cell_sql(filter: &ReportFilter) -> String {
-    let offsets = filter.period.offsets().into_iter();
-    let offset: String = offsets
-        .map(|(offset, until)| {
-            format!("WHEN conversations.created_at < {} THEN {offset} ", instant_sql(until))
-        })
-        .collect();
-    let (length, cells_per_day) = (u32::from(HOURS_IN_CELL) * 3_600, u32::from(CELLS_IN_DAY));
-    // The Unix epoch was a Thursday.
-    format!(
-        "((({} + CASE {offset}END) / {length} + 3 * {cells_per_day}) % (7 * {cells_per_day}))",
-        seconds_sql("conversations.created_at")
-    )
-}
-
-fn join_commas(items: impl Iterator<Item = impl Display>) -> String {
-    items.map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
 }

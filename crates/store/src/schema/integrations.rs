@@ -12,6 +12,7 @@ diesel::table! {
         customer_name -> Nullable<Text>,
         imported_at -> Nullable<Instant>,
         safety_seq -> Nullable<BigInt>,
+        was_urgent -> Bool,
     }
 }
 

@@ -161,6 +161,7 @@ fn chat(record: FullConversation) -> Line {
         assignee_id: chat.assignee_id,
         waiting_since: chat.waiting_since,
         urgent_since: chat.urgent_since,
+        was_urgent: extras.was_urgent,
         closed_at: chat.closed_at,
         is_blocked: chat.is_blocked,
         rating: extras.rating,

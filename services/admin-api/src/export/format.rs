@@ -99,6 +99,8 @@ pub(super) struct Chat {
     pub(super) assignee_id: Option<UserId>,
     pub(super) waiting_since: Option<Timestamp>,
     pub(super) urgent_since: Option<Timestamp>,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) was_urgent: bool,
     pub(super) closed_at: Option<Timestamp>,
     #[serde(default)]
     pub(super) is_blocked: bool,

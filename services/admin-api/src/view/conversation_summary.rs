@@ -5,7 +5,7 @@ use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::integrations::transcript::{Transcript, TranscriptEntry};
 use deskbell_domain::phone::PhoneNumber;
-use deskbell_domain::reports::FunnelStep;
+use deskbell_domain::reports::{ChatSource, FunnelStep};
 use deskbell_domain::{ConversationId, Timestamp};
 use deskbell_store::model::conversation::Message;
 use deskbell_store::model::export::FullConversation;
@@ -43,6 +43,9 @@ pub(crate) struct ConversationSummary {
     /// The customer's ID on your website, if their identity was verified.
     customer_id: Option<String>,
     pub(crate) is_urgent: bool,
+    /// Whether the chat is urgent now or was earlier. Reports use this field.
+    was_urgent: bool,
+    source: ChatSource,
     is_blocked: bool,
     page_url: Option<String>,
     /// The customer's language, as a BCP 47 tag.
@@ -128,6 +131,8 @@ impl ConversationFormatter {
             customer_phone: chat.phone.map(number),
             customer_id: extras.customer_id,
             is_urgent: chat.urgent_since.is_some(),
+            was_urgent: record.was_urgent(),
+            source: record.source(),
             is_blocked: chat.is_blocked,
             page_url: chat.page_url,
             language: chat.locale,
@@ -159,6 +164,8 @@ impl ConversationFormatter {
             customer_phone: text("+14155550123"),
             customer_id: text("example"),
             is_urgent: false,
+            was_urgent: false,
+            source: ChatSource::Website,
             is_blocked: false,
             page_url: text("https://www.example.com/boilers"),
             language: text("en"),

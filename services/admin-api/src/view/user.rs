@@ -9,6 +9,7 @@ use deskbell_store::model::user::{Teammate, User};
 use deskbell_store::{Store, StoreResult};
 use serde::Serialize;
 use utoipa::ToSchema;
+use uuid::Uuid;
 
 use crate::site_config::SiteConfig;
 
@@ -102,6 +103,23 @@ impl Names {
 
     pub(crate) fn linked_user(&self, id: RecipientId) -> Option<UserId> {
         self.recipients.get(&id)?.user_id
+    }
+
+    /// One ID per person: a linked recipient's ID becomes its user's.
+    pub(crate) fn teammate_id(&self, user_or_recipient: Uuid) -> Uuid {
+        self.linked_user(RecipientId::from_uuid(user_or_recipient)).map_or(user_or_recipient, UserId::as_uuid)
+    }
+
+    /// Every ID that [`Self::teammate_id`] maps to `id`.
+    pub(crate) fn teammate_aliases(&self, id: Uuid) -> Vec<Uuid> {
+        let recipients = self.recipients.keys().map(|recipient| recipient.as_uuid());
+        recipients.filter(|recipient| self.teammate_id(*recipient) == id).chain([id]).collect()
+    }
+
+    pub(crate) fn teammate_name(&self, id: Uuid) -> &str {
+        let user = self.teammates.get(&UserId::from_uuid(id)).map(|user| &user.name);
+        let recipient = self.recipients.get(&RecipientId::from_uuid(id)).map(|recipient| &recipient.name);
+        user.or(recipient).map_or("Former teammate", String::as_str)
     }
 
     pub(crate) fn author(&self, user: Option<UserId>, recipient: Option<RecipientId>) -> Option<String> {

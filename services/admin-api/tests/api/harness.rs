@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use deskbell_admin_api::{Application, create_admin};
 use deskbell_domain::conversations::auto_replies::AutoReplySettings;
-use deskbell_domain::team::bearer_token::{SessionToken, VisitorToken};
+use deskbell_domain::team::bearer_token::{SessionToken, TokenHash, VisitorToken};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, ManualClock, MessageId, UserId};
 use deskbell_store::model::settings_and_audit::AuditEntry;
@@ -136,14 +136,26 @@ impl TestApp {
     }
 
     pub(crate) async fn chat_by(&self, visitor: Visitor, text: &str, token: VisitorToken) -> Chat {
-        self.start_chat(visitor, text, token, false).await
+        self.start_chat(visitor, text, token, (false, false)).await
     }
 
     pub(crate) async fn urgent_chat(&self, text: &str) -> Chat {
-        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), true).await
+        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), (true, false))
+            .await
     }
 
-    async fn start_chat(&self, visitor: Visitor, text: &str, token: VisitorToken, urgent: bool) -> Chat {
+    pub(crate) async fn chat_by_text(&self, text: &str) -> Chat {
+        self.start_chat(Visitor::default(), text, VisitorToken::generate(&mut rand::rng()), (false, true))
+            .await
+    }
+
+    async fn start_chat(
+        &self,
+        visitor: Visitor,
+        text: &str,
+        token: VisitorToken,
+        (urgent, by_text): (bool, bool),
+    ) -> Chat {
         let clock = &*self.clock;
         let id = ConversationId::mint(clock);
         let event_id = EventId::mint(clock);
@@ -151,7 +163,7 @@ impl TestApp {
             conversation_id: id,
             message_id: MessageId::mint(clock),
             client_message_id: ClientMessageId::mint(clock),
-            token_hash: token.hash(),
+            token_hash: if by_text { TokenHash::NONE } else { token.hash() },
             body: text.to_owned(),
             files: Default::default(),
             visitor,

@@ -50,6 +50,7 @@ mod passkeys;
 mod quick_replies;
 mod reauthentication;
 mod recipients;
+mod report_breakdowns;
 mod reports;
 mod routing;
 mod session;

@@ -173,7 +173,10 @@ async fn verify_usage_and_export(checker: &ReportChecker<'_>, report: &Value) {
     let spend = checker.admin.get("/api/v1/notifications/spend").await.ok(200);
     let spent: u64 =
         spend["days"].as_array().unwrap().iter().map(|day| day["segments"].as_u64().unwrap()).sum();
-    assert_eq!((&report["texts"]["segments"], spent), (&json!(6), 6));
+    assert_eq!(
+        (&report["texts"]["segments"], &report["texts"]["messages"], spent),
+        (&json!(6), &json!(6), 6)
+    );
     let lines =
         checker.admin.get(&format!("/api/v1/export/chats?format=json&{}", checker.period)).await.ok(200);
     let quick = lines
@@ -223,8 +226,19 @@ async fn incomplete_or_invalid_filter_is_rejected(app: TestApp) {
         "from=2026-01-02&to=2026-01-01",
         &format!("{days}&hour=3"),
         &format!("{days}&waited=long"),
+        "slow=true",
+        &format!("{days}&page=x&other_pages=true"),
     ] {
         admin.get(&format!("/api/v1/conversations?{query}")).await.assert_problem(400, "invalid_query");
+    }
+    for query in [
+        "month=2026-13",
+        "month=2099-01",
+        "month=2026-01&days=7",
+        "to=2026-01-01",
+        "from=2025-01-01&to=2026-01-02",
+    ] {
+        admin.get(&format!("/api/v1/numbers?{query}")).await.assert_problem(400, "invalid_query");
     }
 }
 

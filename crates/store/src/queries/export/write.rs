@@ -34,7 +34,7 @@ pub(crate) async fn import_chats(
                 continue;
             }
             new += 1;
-            insert_extras(conn, chat, now).await?;
+            insert_extras(conn, chat).await?;
             insert_contact(conn, chat).await?;
             insert_follow_ups(conn, chat, now).await?;
             for message in &chat.messages {
@@ -90,14 +90,15 @@ async fn insert_conversation(conn: &mut Conn, chat: &Conversation) -> QueryResul
     diesel::insert_into(conversations::table).values(row).on_conflict_do_nothing().execute(conn).await
 }
 
-async fn insert_extras(conn: &mut Conn, chat: &FullConversation, now: Timestamp) -> QueryResult<usize> {
+async fn insert_extras(conn: &mut Conn, chat: &FullConversation) -> QueryResult<usize> {
     let row = (
         extras::conversation_id.eq(chat.conversation.id),
         extras::rating.eq(chat.extras.rating.map(Rating::as_str)),
         extras::rating_words.eq(&chat.extras.rating_words),
         extras::rated_at.eq(chat.extras.rated_at),
         extras::customer_id.eq(&chat.extras.customer_id),
-        extras::imported_at.eq(now),
+        extras::was_urgent.eq(chat.extras.was_urgent),
+        extras::imported_at.eq(chat.extras.imported_at),
     );
     diesel::insert_into(extras::table).values(row).execute(conn).await
 }

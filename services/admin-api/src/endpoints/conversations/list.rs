@@ -4,12 +4,15 @@ use actix_web::web::{Data, Json};
 use deskbell_domain::UserId;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::enum_names::NameError;
-use deskbell_domain::reports::{CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, ReportFilter};
+use deskbell_domain::reports::{
+    CELLS_IN_DAY, ChatSource, FunnelStep, HOURS_IN_CELL, PageFilter, ReportFilter,
+};
 use deskbell_http::{Problem, QueryParams};
 use deskbell_store::model::conversation::{ConversationFilter, ConversationOrder};
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::{IntoParams, ToSchema};
+use uuid::Uuid;
 use validator::Validate;
 
 use crate::pagination::{
@@ -41,8 +44,8 @@ pub(crate) struct ListConversations {
     #[validate(length(max = 100))]
     q: Option<String>,
     /// The first day of a date range, in the business's time zone. Use with `to` to return the chats that
-    /// `GET /api/v1/numbers` counts for that range. To list the chats behind a single metric, add `waited`,
-    /// `weekday`, `hour`, `reached`, `stopped_at`, `page`, or `rating`.
+    /// `GET /api/v1/numbers` counts for that range. To list the chats behind a single metric, add any of the
+    /// parameters from `waited` to `replied_by`.
     #[param(value_type = Option<String>, format = Date)]
     from: Option<Date>,
     /// The last day of the date range, inclusive.
@@ -66,6 +69,17 @@ pub(crate) struct ListConversations {
     page: Option<String>,
     /// Only return chats with this rating: `good`, `bad`, or `good,bad`.
     rating: Option<String>,
+    /// If `true`, only return chats that didn't start on one of the report's top pages.
+    other_pages: Option<bool>,
+    /// Filters by whether the chat waited over 15 minutes for its first reply, or is still without one after 15
+    /// minutes.
+    slow: Option<bool>,
+    /// Filters by whether the chat is urgent now or was earlier.
+    was_urgent: Option<bool>,
+    /// Only return chats from this source.
+    source: Option<ChatSource>,
+    /// Only return chats in which this teammate sent the first reply. Use an ID from the report's `teammates`.
+    replied_by: Option<Uuid>,
     /// The sort order. `waiting` requires `needs_answer=true`.
     #[param(inline)]
     order: Option<Order>,
@@ -107,11 +121,11 @@ pub(crate) async fn handle(
     QueryParams(query): QueryParams<ListConversations>,
 ) -> Result<Json<ConversationPage>, Problem> {
     let limit = query.limit.unwrap_or(DEFAULT_LIMIT);
-    let filter =
-        ConversationFilter { report_filter: query.report_filter(&state).await?, ..query.filter(user.id)? };
+    let names = Names::load(&state.store).await?;
+    let report_filter = query.report_filter(&state, &names).await?;
+    let filter = ConversationFilter { report_filter, ..query.filter(user.id)? };
     let rows = state.store.conversations(&filter, limit_plus_one(limit)).await?;
     let (rows, next_cursor) = split_page(rows, limit, |last| encode_cursor(filter.order.sort_key(last)));
-    let names = Names::load(&state.store).await?;
     let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
     let mut conversations =
         ConversationView::load_all(&state.store, rows, &names, state.now(), state.site.default_country)
@@ -125,12 +139,18 @@ pub(crate) async fn handle(
 }
 
 impl ListConversations {
-    async fn report_filter(&self, state: &AppState) -> Result<Option<ReportFilter>, Problem> {
+    fn has_report_filter(&self) -> bool {
+        [&self.waited, &self.page, &self.rating].into_iter().any(Option::is_some)
+            || self.weekday.or(self.hour).is_some()
+            || self.reached.or(self.stopped_at).is_some()
+            || self.other_pages.or(self.slow).or(self.was_urgent).is_some()
+            || self.source.is_some()
+            || self.replied_by.is_some()
+    }
+
+    async fn report_filter(&self, state: &AppState, names: &Names) -> Result<Option<ReportFilter>, Problem> {
         let Some(all) = date_range_filter(state, self.from, self.to).await? else {
-            let texts = [&self.waited, &self.page, &self.rating].into_iter().any(Option::is_some);
-            let has_report_filter =
-                texts || self.weekday.or(self.hour).is_some() || self.reached.or(self.stopped_at).is_some();
-            return if has_report_filter {
+            return if self.has_report_filter() {
                 Err(invalid_param("from", "and to are required with report filters"))
             } else {
                 Ok(None)
@@ -141,15 +161,24 @@ impl ListConversations {
             (None, None) => None,
             _ => return Err(invalid_param("weekday", "and hour must be used together")),
         };
-        if self.page.as_ref().is_some_and(|page| page.contains('\0')) {
-            return Err(invalid_param("page", "must not contain NUL characters"));
-        }
+        let page = match (&self.page, self.other_pages == Some(true)) {
+            (Some(_), true) => return Err(invalid_param("page", "can't be combined with other_pages")),
+            (Some(page), _) if page.contains('\0') => {
+                return Err(invalid_param("page", "must not contain NUL characters"));
+            }
+            (Some(page), _) => Some(PageFilter::Exactly(page.clone())),
+            (None, is_other) => is_other.then_some(PageFilter::Other),
+        };
         Ok(Some(ReportFilter {
             waited: parse_list("waited", self.waited.as_deref())?,
             cell,
             steps: self.stopped_at.max(self.reached).unwrap_or(FunnelStep::Written)
                 ..=self.stopped_at.unwrap_or(FunnelStep::Answered),
-            page: self.page.clone(),
+            page,
+            is_slow: self.slow,
+            was_urgent: self.was_urgent,
+            source: self.source,
+            responders: self.replied_by.map(|id| names.teammate_aliases(id)).unwrap_or_default(),
             ratings: parse_list("rating", self.rating.as_deref())?,
             ..all
         }))

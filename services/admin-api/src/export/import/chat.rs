@@ -73,6 +73,8 @@ pub(super) fn to_rows(
         rating_words: chat.rating_words.as_deref().and_then(rating::sanitize_comment),
         rated_at: chat.rating.map(|_| chat.rated_at.unwrap_or(last_message_at)),
         customer_id: chat.customer_id.as_deref().map(without_nul),
+        was_urgent: chat.was_urgent,
+        imported_at: Some(now),
         ..ConversationExtras::default()
     };
     let notes = chat.notes.iter().map(|line| note(id, line, importer)).collect();

@@ -11,7 +11,12 @@ interface Page {
 
 export const SETTINGS: readonly Page[] = [
   { to: "/inbox", settings: [["", "Inbox", "conversations"]] },
-  { to: "/reports", settings: [["", "Response times", "statistics analytics numbers ratings results"]] },
+  {
+    to: "/reports",
+    settings: [
+      ["", "Response times", "statistics analytics numbers ratings results median teammate urgent source"],
+    ],
+  },
   {
     to: "/notifications",
     settings: [
@@ -64,7 +69,7 @@ export const SETTINGS: readonly Page[] = [
       ],
       ["look", "Appearance", "widget color position corner greeting button label branding"],
       ["beginning", "Pre-chat form", "widget ask name first"],
-      ["files", "Attachments", "widget photos pictures files PDF upload voice messages"],
+      ["files", "Attachments", "widget photos pictures videos files PDF upload voice messages"],
       ["hidden-pages", "Hidden pages", "widget hide button"],
       ["websites", "Allowed websites", "widget domains origins"],
       ["link", "Chat link and QR code", "page address"],

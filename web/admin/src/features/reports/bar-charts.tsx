@@ -1,8 +1,8 @@
 /** Bar charts for first response time, the notification funnel, and top pages. */
-import { Section } from "../../ui/section.tsx";
 import styles from "./bar-charts.module.css";
-import { MetricLink } from "./metric-link.tsx";
-import { FUNNEL_LABELS, formatCount, pageLabel, WAIT_LABELS } from "./strings.ts";
+import { MetricLink, ReportSection } from "./metric-link.tsx";
+import { countByWait } from "./stats.ts";
+import { FUNNEL_LABELS, formatCount, NO_REPLY, pageLabel, WAIT_LABELS } from "./strings.ts";
 import type { MetricFilter, Report } from "./types.ts";
 
 interface Props {
@@ -10,24 +10,28 @@ interface Props {
 }
 
 export function ResponseTimeChart({ report }: Props) {
-  const buckets = report.waited.filter(({ waited, chats }) => waited !== "still" || chats > 0);
-  const max = Math.max(...buckets.map(({ chats }) => chats));
+  const buckets = report.waited.filter(({ waited }) => waited !== "never" && waited !== "still");
+  const noReply = countByWait(report, "never", "still");
+  const max = Math.max(noReply, ...buckets.map(({ chats }) => chats));
   return (
-    <Section title="First response time">
+    <ReportSection title="Chats by response time" anchor="waits">
       <ul className={styles.bars}>
         {buckets.map(({ waited, chats }) => (
           <li key={waited}>
             <Bar label={WAIT_LABELS[waited].label} count={chats} max={max} filter={{ waited }} />
           </li>
         ))}
+        <li>
+          <Bar label="No reply" count={noReply} max={max} filter={{ waited: NO_REPLY }} />
+        </li>
       </ul>
-    </Section>
+    </ReportSection>
   );
 }
 
 export function FunnelChart({ report: { steps, chats } }: Props) {
   return (
-    <Section title="Notification funnel" anchor="steps">
+    <ReportSection title="Notification funnel" anchor="steps">
       <ol className={styles.bars}>
         {steps.map(({ step, reached, stopped }) => (
           <li key={step}>
@@ -41,26 +45,32 @@ export function FunnelChart({ report: { steps, chats } }: Props) {
           </li>
         ))}
       </ol>
-    </Section>
+    </ReportSection>
   );
 }
 
-export function TopPagesChart({ report: { pages } }: Props) {
-  const max = Math.max(...pages.map(({ chats }) => chats));
+export function TopPagesChart({ report: { pages, other_pages } }: Props) {
+  const max = Math.max(other_pages, ...pages.map(({ chats }) => chats));
   const label = (page: string) => {
     const name = pageLabel(page);
     return pages.some((other) => other.page !== page && pageLabel(other.page) === name) ? page : name;
   };
   return (
-    <Section title="Top pages" anchor="pages">
+    <ReportSection title="Top pages" anchor="pages">
       <ol className={styles.bars}>
         {pages.map(({ page, chats }) => (
           <li key={page}>
             <Bar label={label(page)} count={chats} max={max} filter={{ page }} />
           </li>
         ))}
+        {other_pages > 0 && (
+          <li>
+            <Bar label="Other" count={other_pages} max={max} filter={{ other_pages: true }} />
+          </li>
+        )}
       </ol>
-    </Section>
+      {other_pages > 0 && <small>Other includes the remaining pages, texts, and calls.</small>}
+    </ReportSection>
   );
 }
 

@@ -5,7 +5,7 @@ import type { Conversation } from "../../api/types.ts";
 import { useIsOffline } from "../../app/offline-status.ts";
 import { customerName } from "../../conversations/customer-name.ts";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { formatFullDate, formatWaitTime } from "../../time/format.ts";
+import { formatWaitTime } from "../../time/format.ts";
 import { Button, buttonClass } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
 import { Icon } from "../../ui/icon.tsx";
@@ -14,12 +14,10 @@ import { PageHeader } from "../../ui/page-header.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import styles from "./chats-page.module.css";
 import { LoadStatus } from "./load-status.tsx";
-import { reportChatsQuery } from "./queries.ts";
-import { parseChatsFilter, parseDays } from "./search-params.ts";
-import { filterHeading, SLOW_WAITS } from "./strings.ts";
+import { reportChatsQuery, reportQuery } from "./queries.ts";
+import { parseChatsFilter, parseReportsSearch, toReportParams } from "./search-params.ts";
+import { filterHeading, formatDateRange, formatDuration } from "./strings.ts";
 import type { ReportChatsFilter } from "./types.ts";
-
-const ROUND_UP_MS = 59_999;
 
 const route = getRouteApi("/shell/reports/chats");
 
@@ -28,14 +26,15 @@ const scrollToTop = (page: HTMLElement | null) => void page?.scrollIntoView();
 
 export function ReportChatsPage() {
   const search = route.useSearch();
-  const days = parseDays(search);
+  const reportSearch = parseReportsSearch(search);
   const filter = parseChatsFilter({ ...search });
+  const teammate = useTeammateName(filter);
   if (!filter) return <Navigate to="/reports" replace />;
   const back = (
     <Link
       to="/reports"
-      search={{ days }}
-      hash={reportAnchor(filter)}
+      search={reportSearch}
+      hash={typeof search.section === "string" ? search.section : "numbers"}
       activeOptions={{ exact: true }}
       className={buttonClass("icon")}
       aria-label="Back to Reports"
@@ -43,13 +42,13 @@ export function ReportChatsPage() {
       <Icon name="back" />
     </Link>
   );
-  const dates = `${formatFullDate(`${filter.from}T00:00`)} to ${formatFullDate(`${filter.to}T00:00`)}`;
+  const dates = formatDateRange(filter, { year: "numeric" });
   const related = relatedFilter(filter);
   return (
     <main ref={scrollToTop} className="page">
-      <PageHeader title={filterHeading(filter)} text={dates} back={back} />
+      <PageHeader title={filterHeading(filter, teammate)} text={dates} back={back} />
       {related && (
-        <Link to="/reports/chats" search={{ days, ...related.filter }} className={styles.next}>
+        <Link to="/reports/chats" search={{ ...search, ...related.filter }} className={styles.next}>
           {related.label}
         </Link>
       )}
@@ -58,17 +57,17 @@ export function ReportChatsPage() {
   );
 }
 
-/** The report section that contains the metric. */
-function reportAnchor({ weekday, reached, stopped_at, page }: ReportChatsFilter): string {
-  if (weekday !== undefined) return "when";
-  if (page !== undefined) return "pages";
-  return reached || stopped_at ? "steps" : "numbers";
+/** The name for `replied_by`, from the report. It's usually cached. */
+function useTeammateName(filter: ReportChatsFilter | null): string | undefined {
+  const params = toReportParams(parseReportsSearch(route.useSearch()));
+  const { data: report } = useQuery({ ...reportQuery(params), enabled: Boolean(filter?.replied_by) });
+  return report?.teammates.find(({ id }) => id === filter?.replied_by)?.name;
 }
 
 /** A related filter that has no link of its own in the report. */
 function relatedFilter(filter: ReportChatsFilter): { label: string; filter: ReportChatsFilter } | null {
-  if (filter.weekday !== undefined && !filter.waited)
-    return { label: "Show only waits over 15 minutes", filter: { ...filter, waited: SLOW_WAITS } };
+  if (filter.weekday !== undefined && !filter.slow)
+    return { label: "Show only waits over 15 minutes", filter: { ...filter, slow: true } };
   if (filter.rating === "good" || filter.rating === "bad")
     return { label: "Show all rated chats", filter: { ...filter, rating: "good,bad" } };
   return null;
@@ -123,7 +122,7 @@ function ChatRow({ chat, startedAt }: { chat: Conversation; startedAt: string })
       </span>
       <span>
         {first_reply_at
-          ? `Replied within ${formatWaitTime(created_at, Date.parse(first_reply_at) + ROUND_UP_MS)}`
+          ? `Replied after ${formatDuration(Math.ceil((Date.parse(first_reply_at) - Date.parse(created_at)) / 1_000))}`
           : `No reply for ${formatWaitTime(created_at, Date.now())}`}
       </span>
       {preview && (

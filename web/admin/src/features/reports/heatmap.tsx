@@ -1,8 +1,7 @@
-/** Chat counts by day and time, shaded by how many waited over 15 minutes. */
-import { Section } from "../../ui/section.tsx";
+/** Chat counts by day and time, shaded by volume, with a badge for slow chats. */
 import { pluralize } from "../notifications/strings.ts";
 import styles from "./heatmap.module.css";
-import { MetricLink } from "./metric-link.tsx";
+import { MetricLink, ReportSection } from "./metric-link.tsx";
 import { heatmapShade } from "./stats.ts";
 import { cellName, formatCount, formatHourRange, WEEKDAYS } from "./strings.ts";
 import type { HeatmapCell } from "./types.ts";
@@ -11,7 +10,7 @@ const HOURS = [0, 3, 6, 9, 12, 15, 18, 21];
 
 export function Heatmap({ cells }: { cells: readonly HeatmapCell[] }) {
   return (
-    <Section title="Chats by day and time" anchor="when">
+    <ReportSection title="Chats by day and time" anchor="when">
       <table className={styles.week}>
         <thead>
           <tr>
@@ -43,17 +42,20 @@ export function Heatmap({ cells }: { cells: readonly HeatmapCell[] }) {
           ))}
         </tbody>
       </table>
-      <small>Stronger colors mean more customers waited over 15 minutes.</small>
-    </Section>
+      <small>
+        Stronger colors mean more chats. <span className={styles.slow}>Red</span> numbers waited over 15
+        minutes.
+      </small>
+    </ReportSection>
   );
 }
 
-function CellLink({ cell: { weekday, hour, chats, over_15_min } }: { cell: HeatmapCell }) {
-  const slow = over_15_min > 0 ? `, ${formatCount(over_15_min)} waited over 15 minutes` : "";
-  const label = `${cellName(weekday, hour)}: ${pluralize(chats, "chat")}${slow}`;
+function CellLink({ cell: { weekday, hour, chats, slow } }: { cell: HeatmapCell }) {
+  const waits = slow > 0 ? `, ${formatCount(slow)} waited over 15 minutes` : "";
+  const label = `${cellName(weekday, hour)}: ${pluralize(chats, "chat")}${waits}`;
   return (
     <MetricLink count={chats} filter={{ weekday, hour }} label={label}>
-      {formatCount(chats)}
+      {formatCount(chats)} {slow > 0 && <span className={styles.slow}>{formatCount(slow)}</span>}
     </MetricLink>
   );
 }

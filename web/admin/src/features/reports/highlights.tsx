@@ -1,12 +1,13 @@
 /** Four key metrics: unanswered chats, ratings, slowest hours, and text costs. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
+import { countsQuery } from "../../conversations/queries.ts";
 import { formatTotal, pluralize } from "../notifications/strings.ts";
 import styles from "./highlights.module.css";
 import { MetricLink } from "./metric-link.tsx";
 import { ratingsEnabledQuery } from "./queries.ts";
 import { countByWait, findSlowestCell, SAMPLE_SIZE_MIN } from "./stats.ts";
-import { cellName, formatCount, SLOW_WAITS } from "./strings.ts";
+import { cellName, formatCount, NO_REPLY } from "./strings.ts";
 import type { Report } from "./types.ts";
 
 interface Props {
@@ -14,30 +15,39 @@ interface Props {
 }
 
 export function Highlights({ report }: Props) {
+  const inboxCount = useQuery(countsQuery).data?.waiting ?? 0;
   return (
-    <ul className={styles.facts}>
-      <Unanswered report={report} />
-      <Ratings report={report} />
-      <SlowestHours report={report} />
-      <TextCost report={report} />
-    </ul>
+    <>
+      <ul className={styles.facts}>
+        <Unanswered report={report} />
+        <Ratings report={report} />
+        <SlowestHours report={report} />
+        <TextCost report={report} />
+      </ul>
+      {inboxCount > report.waiting && (
+        <small className={styles.note}>
+          Live Chat shows {formatCount(inboxCount)} waiting because it also counts follow-up questions and
+          chats from other dates.
+        </small>
+      )}
+    </>
   );
 }
 
 function Unanswered({ report }: Props) {
-  const never = countByWait(report, "never");
-  const still = countByWait(report, "still");
+  const { waiting } = report;
+  const noReply = countByWait(report, "never", "still");
   return (
     <li>
-      <MetricLink count={never} filter={{ waited: "never" }} className={styles.fact}>
-        <b>{formatCount(never)}</b> got no reply in chat
+      <MetricLink count={noReply} filter={{ waited: NO_REPLY }} className={styles.fact}>
+        <b>{formatCount(noReply)}</b> got no reply in chat
       </MetricLink>
-      {never > 0 && <small>Phone calls aren't counted.</small>}
-      {still > 0 && (
-        <MetricLink count={still} filter={{ waited: "still" }} className={styles.more}>
-          {formatCount(still)} still waiting
+      {waiting > 0 && (
+        <MetricLink count={waiting} filter={{ waited: NO_REPLY, needs_answer: true }} className={styles.more}>
+          {formatCount(waiting)} still waiting
         </MetricLink>
       )}
+      {noReply > waiting && <small>Calling a customer doesn't count as a reply.</small>}
     </li>
   );
 }
@@ -64,35 +74,35 @@ function Ratings({ report }: Props) {
 function SlowestHours({ report }: Props) {
   const cell = findSlowestCell(report.cells);
   if (!cell) {
-    const isQuick = report.chats >= SAMPLE_SIZE_MIN && report.cells.every((other) => other.over_15_min === 0);
-    if (isQuick)
-      return <EmptyHighlight title="No slow hours" text="All replies were sent within 15 minutes." />;
+    if (report.chats >= SAMPLE_SIZE_MIN && report.totals.slow === 0)
+      return <EmptyHighlight title="No slow hours" text="No one waited over 15 minutes." />;
     return <EmptyHighlight title="Slowest hours" text="Not enough data yet." />;
   }
-  const { weekday, hour, chats, over_15_min } = cell;
+  const { weekday, hour, chats, slow } = cell;
   return (
     <li>
       <MetricLink count={chats} filter={{ weekday, hour }} className={styles.fact}>
-        <b>{cellName(weekday, hour)}</b> had the slowest replies
+        <b>{cellName(weekday, hour)}</b> had the most slow chats
       </MetricLink>
-      <MetricLink count={over_15_min} filter={{ weekday, hour, waited: SLOW_WAITS }} className={styles.more}>
-        {formatCount(over_15_min)} of {formatCount(chats)} waited over 15 minutes.
+      <MetricLink count={slow} filter={{ weekday, hour, slow: true }} className={styles.more}>
+        {formatCount(slow)} of {formatCount(chats)} waited over 15 minutes.
       </MetricLink>
     </li>
   );
 }
 
 function TextCost({ report: { from, to, chats, texts } }: Props) {
-  const { segments, cost } = texts;
-  if (segments === 0) return <EmptyHighlight title="No texts" text="sent" />;
+  const { messages, segments, cost } = texts;
+  if (messages === 0) return <EmptyHighlight title="No texts" text="sent" />;
   const perChat = cost && formatTotal({ ...cost, amount: (Number(cost.amount) / chats).toFixed(4) });
   return (
     <li>
       <Link to="/notifications/log" search={{ days: `${from}..${to}` }} className={styles.fact}>
-        <b>{cost ? formatTotal(cost) : pluralize(segments, "text")}</b>{" "}
-        {cost ? `for ${pluralize(segments, "text")}` : "sent"}
+        <b>{cost ? formatTotal(cost) : pluralize(messages, "text")}</b>{" "}
+        {cost ? `for ${pluralize(messages, "text")}` : "sent"}
       </Link>
       {perChat && <small>{perChat} per chat</small>}
+      {segments > messages && <small>Billed as {formatCount(segments)}, because long texts are split.</small>}
     </li>
   );
 }

@@ -1,43 +1,69 @@
-/** Reports page: a response time headline, highlights, and charts. */
+/** Reports page: response times compared with the previous period, trends, and breakdowns. */
 import { useQuery } from "@tanstack/react-query";
 import { getRouteApi } from "@tanstack/react-router";
 import { useIsOffline } from "../../app/offline-status.ts";
 import { useMe } from "../../app/session.ts";
 import { buttonClass } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
-import { SelectField } from "../../ui/field.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { exportUrl } from "../integrations/export-url.ts";
 import { pluralize } from "../notifications/strings.ts";
 import { FunnelChart, ResponseTimeChart, TopPagesChart } from "./bar-charts.tsx";
+import { SourceBreakdown, TeammateBreakdown, UrgencyBreakdown } from "./breakdowns.tsx";
+import { Comparison } from "./comparison.tsx";
+import { CustomRangeForm, DateRangeSelect } from "./date-range-picker.tsx";
 import { Heatmap } from "./heatmap.tsx";
 import { Highlights } from "./highlights.tsx";
 import { LoadStatus } from "./load-status.tsx";
-import { MetricLink, PeriodContext } from "./metric-link.tsx";
+import { ChatsSearchContext, MetricLink } from "./metric-link.tsx";
 import styles from "./page.module.css";
 import { reportQuery } from "./queries.ts";
-import { PERIODS, parseDays } from "./search-params.ts";
+import { parseReportsSearch, type ReportsSearch, toReportParams } from "./search-params.ts";
 import { countByWait, formatShare } from "./stats.ts";
-import { FAST_WAITS } from "./strings.ts";
-import type { Report } from "./types.ts";
+import { FAST_WAITS, formatDateRange } from "./strings.ts";
+import { Trend } from "./trend.tsx";
+import type { Interval, Report } from "./types.ts";
 
 const route = getRouteApi("/shell/reports");
 
 export function ReportsPage() {
-  const days = parseDays(route.useSearch());
+  const [search, navigate] = [parseReportsSearch(route.useSearch()), route.useNavigate()];
+  const show = (next: ReportsSearch) => void navigate({ search: next, replace: true, resetScroll: false });
   const isOffline = useIsOffline();
-  const { data: report, error, refetch } = useQuery({ ...reportQuery(days), enabled: !isOffline });
+  const params = toReportParams(search);
+  const {
+    data: report,
+    error,
+    refetch,
+  } = useQuery({
+    ...reportQuery(params),
+    enabled: !isOffline,
+    // Switching between days and weeks changes only the charts, so the page stays in place.
+    placeholderData: (shown, query) =>
+      !isOffline && hasSameDates(query?.queryKey[1], params) ? shown : undefined,
+  });
+  const actions = (
+    <div className={styles.actions}>
+      <DateRangeSelect search={search} shown={report} onChange={show} />
+      {report && report.chats > 0 && !isOffline && <ExportLink report={report} />}
+    </div>
+  );
   return (
     <main id="numbers" className="page">
-      <PageHeader title="Reports" actions={<Actions days={days} report={report} />} />
+      <PageHeader title="Reports" actions={actions} />
+      {search.range && <CustomRangeForm range={search.range} onChange={show} />}
       {report ? (
-        <PeriodContext value={{ days, from: report.from, to: report.to }}>
-          {report.chats > 0 ? <ReportBody report={report} /> : <NoChats />}
+        <ChatsSearchContext value={{ ...search, from: report.from, to: report.to }}>
+          {report.chats > 0 ? (
+            <ReportBody report={report} onIntervalChange={(interval) => show({ ...search, interval })} />
+          ) : (
+            <NoChats />
+          )}
           <small className={styles.foot}>
-            {report.chats > 0 && "Select a metric to see its chats. "}
+            {report.chats > 0 && "Select a metric to see its chats. Response times include closed hours. "}
             Deleted, blocked, and imported chats aren't included.
           </small>
-        </PeriodContext>
+        </ChatsSearchContext>
       ) : (
         <LoadStatus error={error} onRetry={() => void refetch()} />
       )}
@@ -45,39 +71,30 @@ export function ReportsPage() {
   );
 }
 
-function Actions({ days, report }: { days: number; report: Report | undefined }) {
-  const navigate = route.useNavigate();
-  const isAdmin = useMe().role === "admin";
-  const isOffline = useIsOffline();
+function hasSameDates(...params: unknown[]): boolean {
+  const [first, second] = params.map((query) => JSON.stringify(query, ["days", "month", "from", "to"]));
+  return first === second;
+}
+
+function ExportLink({ report: { from, to } }: { report: Report }) {
+  if (useMe().role !== "admin") return null;
   return (
-    <div className={styles.actions}>
-      <SelectField
-        label={<span className="unseen">Date range</span>}
-        value={days}
-        onChange={({ target }) => void navigate({ search: { days: Number(target.value) }, replace: true })}
-      >
-        {PERIODS.map((period) => (
-          <option key={period.days} value={period.days}>
-            {period.label}
-          </option>
-        ))}
-      </SelectField>
-      {isAdmin && !isOffline && report && report.chats > 0 && (
-        <a
-          className={buttonClass("plain")}
-          href={exportUrl("chats", { from: report.from, to: report.to })}
-          download
-        >
-          Export
-        </a>
-      )}
-    </div>
+    <a className={buttonClass("plain")} href={exportUrl("chats", { from, to })} download>
+      Export
+    </a>
   );
 }
 
-function ReportBody({ report }: { report: Report }) {
-  const { chats } = report;
+function ReportBody({
+  report,
+  onIntervalChange,
+}: {
+  report: Report;
+  onIntervalChange: (interval: Interval) => void;
+}) {
+  const { chats, previous } = report;
   const quick = countByWait(report, "minute", "five_minutes");
+  const earlier = formatDateRange(previous, { year: "numeric" });
   return (
     <>
       <p className={styles.headline}>
@@ -87,12 +104,23 @@ function ReportBody({ report }: { report: Report }) {
         </MetricLink>
         .
       </p>
+      <p className={styles.dates}>
+        {formatDateRange(report, { year: "numeric" })}
+        {previous.stats.chats > 0
+          ? `, compared with ${earlier}.`
+          : `. No chats to compare with in ${earlier}.`}
+      </p>
+      <Comparison report={report} />
       <Highlights report={report} />
+      <Trend report={report} onIntervalChange={onIntervalChange} />
       <div className={styles.plots}>
+        <TeammateBreakdown report={report} />
+        <UrgencyBreakdown report={report} />
+        <SourceBreakdown report={report} />
+        {report.pages.length > 0 && <TopPagesChart report={report} />}
         <ResponseTimeChart report={report} />
         <Heatmap cells={report.cells} />
         <FunnelChart report={report} />
-        {report.pages.length > 0 && <TopPagesChart report={report} />}
       </div>
     </>
   );
@@ -101,7 +129,7 @@ function ReportBody({ report }: { report: Report }) {
 function NoChats() {
   return (
     <EmptyState title="No chats in this period">
-      <p>Reports will appear once a customer starts a chat.</p>
+      <p>Choose another date range, or check back once a customer starts a chat.</p>
     </EmptyState>
   );
 }

@@ -1,12 +1,12 @@
 /** Queries for the report and the chats behind each metric. */
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import type { ReportChatsFilter } from "./types.ts";
+import type { ReportChatsFilter, ReportParams } from "./types.ts";
 
-export const reportQuery = (days: number) =>
+export const reportQuery = (query: ReportParams) =>
   queryOptions({
-    queryKey: ["numbers", days],
-    queryFn: ({ signal }) => unwrap(api.GET("/api/v1/numbers", { params: { query: { days } }, signal })),
+    queryKey: ["numbers", query],
+    queryFn: ({ signal }) => unwrap(api.GET("/api/v1/numbers", { params: { query }, signal })),
   });
 
 export const ratingsEnabledQuery = queryOptions({

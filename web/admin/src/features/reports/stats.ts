@@ -1,4 +1,5 @@
 /** Statistics derived from the server's counts. */
+import { formatCount } from "./strings.ts";
 import type { HeatmapCell, Report, WaitBucket } from "./types.ts";
 
 /** Proportions are meaningless with fewer chats. */
@@ -23,16 +24,35 @@ export function formatShare(matching: number, chats: number): string {
   return tenths === 10 ? "Nearly all were" : `${tenths} in 10 ${were(tenths)}`;
 }
 
-/** The cell with the most waits over 15 minutes, given enough chats. Ties go to the one with fewer chats. */
+/** The cell with the most slow chats, given enough chats. Ties go to the one with fewer chats. */
 export function findSlowestCell(cells: readonly HeatmapCell[]): HeatmapCell | undefined {
   return cells
-    .filter(({ chats, over_15_min }) => chats >= SAMPLE_SIZE_MIN && over_15_min > 0)
-    .sort((entry, other) => other.over_15_min - entry.over_15_min || entry.chats - other.chats)[0];
+    .filter(({ chats, slow }) => chats >= SAMPLE_SIZE_MIN && slow > 0)
+    .sort((entry, other) => other.slow - entry.slow || entry.chats - other.chats)[0];
 }
 
 const SHADES = 3;
 
-/** Returns 0 to 3. A single slow chat never gets a dark shade. */
-export function heatmapShade({ over_15_min }: HeatmapCell, cells: readonly HeatmapCell[]): number {
-  return Math.ceil((SHADES * over_15_min) / Math.max(SHADES, ...cells.map((cell) => cell.over_15_min)));
+/** Returns 1 to 3. A single chat never gets a dark shade. */
+export function heatmapShade({ chats }: HeatmapCell, cells: readonly HeatmapCell[]): number {
+  return Math.ceil((SHADES * chats) / Math.max(SHADES, ...cells.map((cell) => cell.chats)));
 }
+
+export interface Change {
+  /** "28% faster". */
+  text: string;
+  direction: "down" | "up" | "none";
+}
+
+/** Compares a figure with the previous period's. The words follow the percentage. */
+export function describeChange(current: number, previous: number, [down, up]: [string, string]): Change {
+  if (previous === 0) return current === 0 ? NO_CHANGE : { text: "Up", direction: "up" };
+  const percent = Math.round((100 * Math.abs(current - previous)) / previous);
+  if (percent === 0) return NO_CHANGE;
+  // "100% faster" would mean no wait at all.
+  if (current < previous)
+    return { text: `${Math.min(percent, current > 0 ? 99 : 100)}% ${down}`, direction: "down" };
+  return { text: `${formatCount(percent)}% ${up}`, direction: "up" };
+}
+
+const NO_CHANGE: Change = { text: "No change", direction: "none" };

@@ -1,7 +1,7 @@
 /** Labels for report metrics and their chat lists. */
 import { locale } from "../../ui/locale.ts";
 import { pageName, safeHttpUrl } from "../inbox/strings.ts";
-import type { FunnelStep, ReportChatsFilter, WaitBucket } from "./types.ts";
+import type { ChatSource, DateRange, FunnelStep, ReportChatsFilter, WaitBucket } from "./types.ts";
 
 /** `chats` follows "Chats" in a heading. */
 export const WAIT_LABELS: Record<WaitBucket, { label: string; chats: string }> = {
@@ -11,12 +11,18 @@ export const WAIT_LABELS: Record<WaitBucket, { label: string; chats: string }> =
   hour: { label: "15 to 60 min", chats: "with a reply in 15 to 60 minutes" },
   day: { label: "1 to 24 hours", chats: "with a reply in 1 to 24 hours" },
   longer: { label: "Over 24 hours", chats: "with a reply after more than 24 hours" },
-  never: { label: "No reply", chats: "with no reply" },
-  still: { label: "Still waiting", chats: "waiting for a first reply" },
+  never: { label: "No reply", chats: "with no reply after an hour" },
+  still: { label: "No reply", chats: "from the last hour with no reply" },
 };
 
 export const FAST_WAITS = "minute,five_minutes";
-export const SLOW_WAITS = "hour,day,longer,never";
+export const NO_REPLY = "never,still";
+
+export const SOURCE_LABELS: Record<ChatSource, { label: string; chats: string }> = {
+  website: { label: "Website", chats: "from your website" },
+  text: { label: "Text", chats: "started by text" },
+  call: { label: "Missed call", chats: "started by a missed call" },
+};
 
 export const FUNNEL_LABELS: Record<FunnelStep, { label: string; reached: string; stopped: string }> = {
   written: { label: "Chats", reached: "", stopped: "with no text sent" },
@@ -40,6 +46,35 @@ export const WEEKDAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday",
 
 export const formatCount = (count: number) => count.toLocaleString(locale());
 
+/** "45s", "3m 10s", "2h 5m", or "3d 4h". */
+export function formatDuration(seconds: number): string {
+  const units = [
+    ["d", 86_400],
+    ["h", 3_600],
+    ["m", 60],
+    ["s", 1],
+  ] as const;
+  const first = units.findIndex(([, length]) => seconds >= length);
+  if (first < 0) return "0s";
+  const counts = units.map(([name, length], index) => ({
+    name,
+    count: Math.floor((seconds % (units[index - 1]?.[1] ?? Number.POSITIVE_INFINITY)) / length),
+  }));
+  const shown = counts.slice(first, first + 2).filter(({ count }) => count > 0);
+  return shown.map(({ name, count }) => `${count}${name}`).join(" ");
+}
+
+/** "Nov 30 – Dec 29", or "Dec 29" for one day. */
+export function formatDateRange({ from, to }: DateRange, options: Intl.DateTimeFormatOptions = {}): string {
+  const format = new Intl.DateTimeFormat(locale(), {
+    month: "short",
+    day: "numeric",
+    timeZone: "UTC",
+    ...options,
+  });
+  return format.formatRange(Date.parse(from), Date.parse(to));
+}
+
 /** "15–18" or "3–6 PM". */
 export function formatHourRange(hour: number): string {
   const { hour12 } = new Intl.DateTimeFormat(locale(), { hour: "numeric" }).resolvedOptions();
@@ -59,30 +94,29 @@ export function pageLabel(page: string): string {
   return new URL(url).pathname === "/" ? "Home page" : pageName(url);
 }
 
-/** "Chats on Saturdays, 15–18 with a wait over 15 minutes". */
-export function filterHeading({
-  weekday,
-  hour,
-  page,
-  waited,
-  reached,
-  stopped_at,
-  rating,
-}: ReportChatsFilter): string {
+/** "Chats on Saturdays, 15–18 with a wait over 15 minutes". `teammate` is the name for `replied_by`. */
+export function filterHeading(filter: ReportChatsFilter, teammate = "one teammate"): string {
+  const { weekday, hour, page, waited, reached, stopped_at, rating, was_urgent, source } = filter;
   const qualifiers = [
     weekday !== undefined && hour !== undefined && `on ${cellName(weekday, hour)}`,
     page !== undefined && `from “${pageLabel(page)}”`,
-    waited && describeWait(waited),
-    reached && FUNNEL_LABELS[reached].reached,
+    filter.other_pages && "from other pages, texts, and calls",
+    source && SOURCE_LABELS[source].chats,
+    filter.replied_by && `answered first by ${teammate}`,
+    filter.needs_answer ? "still waiting for a first reply" : waited && describeWait(waited),
+    filter.slow && "with a wait over 15 minutes",
+    reached && !filter.replied_by && FUNNEL_LABELS[reached].reached,
     stopped_at && FUNNEL_LABELS[stopped_at].stopped,
     rating && (rating === "good" || rating === "bad" ? RATING_LABELS[rating] : "with a rating"),
   ].filter(Boolean);
-  return qualifiers.length > 0 ? `Chats ${qualifiers.join(" ")}` : "All chats";
+  if (was_urgent === undefined && qualifiers.length === 0) return "All chats";
+  const subject = was_urgent === undefined ? "Chats" : was_urgent ? "Urgent chats" : "Non-urgent chats";
+  return [subject, ...qualifiers].join(" ");
 }
 
 function describeWait(waited: string): string {
   if (waited === FAST_WAITS) return "with a reply within 5 minutes";
-  if (waited === SLOW_WAITS) return "with a wait over 15 minutes";
+  if (waited === NO_REPLY) return "with no reply";
   const names = waited.split(",") as WaitBucket[];
   return names.map((name) => WAIT_LABELS[name].chats).join(" or ");
 }

@@ -5,22 +5,37 @@ export type Report = Schemas["Numbers"];
 export type HeatmapCell = Schemas["CellCount"];
 export type WaitBucket = Schemas["Waited"];
 export type FunnelStep = Schemas["ChatStep"];
+export type ChatSource = Schemas["ChatSource"];
+export type Interval = Schemas["ReportInterval"];
+export type ResponseStats = Schemas["ResponseStats"];
+export type PeriodStats = Schemas["PeriodStats"];
 
-/** API query parameters that select a metric's chats. */
-export interface MetricFilter {
+export interface DateRange {
+  from: string;
+  to: string;
+}
+
+/** API query parameters that select a report. */
+export type ReportParams = ({ days: number } | { month: string } | DateRange) & { interval?: Interval };
+
+/** API query parameters that select a metric's chats. The dates default to the report's. */
+export interface MetricFilter extends Partial<DateRange> {
   /** Comma-separated. */
   waited?: string;
+  slow?: boolean;
+  needs_answer?: boolean;
   weekday?: number;
   hour?: number;
   reached?: FunnelStep;
   stopped_at?: FunnelStep;
   page?: string;
+  other_pages?: boolean;
   /** Comma-separated. */
   rating?: string;
+  was_urgent?: boolean;
+  source?: ChatSource;
+  replied_by?: string;
 }
 
 /** A metric filter with its date range. */
-export interface ReportChatsFilter extends MetricFilter {
-  from: string;
-  to: string;
-}
+export type ReportChatsFilter = MetricFilter & DateRange;

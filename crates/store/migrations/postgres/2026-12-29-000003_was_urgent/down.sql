@@ -1,0 +1,1 @@
+ALTER TABLE conversation_extras DROP COLUMN was_urgent;

@@ -1,0 +1,6 @@
+-- Outlasts `conversations.urgent_since`, which is cleared when the emergency is over.
+ALTER TABLE conversation_extras ADD COLUMN was_urgent integer NOT NULL DEFAULT 0;
+INSERT INTO conversation_extras (conversation_id, was_urgent)
+    SELECT id, 1 FROM conversations
+    WHERE urgent_since IS NOT NULL OR id IN (SELECT conversation_id FROM deliveries WHERE kind = 'urgent_chat')
+    ON CONFLICT (conversation_id) DO UPDATE SET was_urgent = 1;

@@ -1,0 +1,99 @@
+//! Selects the chats behind a report figure.
+
+use std::fmt::Display;
+
+use deskbell_domain::reports::{
+    CELLS_IN_DAY, FunnelStep, HOURS_IN_CELL, PageFilter, Period, ReportFilter, SLOW_AFTER, UNANSWERED_AFTER,
+    WaitBucket, cutoff_s,
+};
+use diesel::dsl::sql;
+use diesel::expression::BoxableExpression;
+use diesel::sql_types::{Bool, Text};
+use uuid::Uuid;
+
+use super::{
+    Db, FUNNEL_STEP_SQL, IS_IMPORTED, PAGE_SQL, RESPONDER_SQL, WAIT_SQL, instant_sql, period_sql,
+    seconds_sql, source_sql, top_pages_sql, uuid_sql,
+};
+use crate::schema::conversations;
+
+const WAS_URGENT: &str = "conversations.urgent_since IS NOT NULL \
+    OR conversations.id IN (SELECT conversation_id FROM conversation_extras WHERE was_urgent)";
+
+pub(crate) fn condition(
+    filter: &ReportFilter,
+) -> Box<dyn BoxableExpression<conversations::table, Db, SqlType = Bool>> {
+    let ReportFilter { period, waited, steps, ratings, responders, .. } = filter;
+    let is = |condition: &str, wanted: bool| format!("{}({condition})", if wanted { "" } else { "NOT " });
+    let conditions = [
+        Some(format!("{} AND NOT {IS_IMPORTED}", period_sql(period))),
+        (!waited.is_empty()).then(|| {
+            format!("{} IN ({})", wait_bucket_sql(filter), join_commas(waited.iter().map(|bucket| *bucket as u8)))
+        }),
+        filter.cell.map(|wanted| format!("{} = {wanted}", heatmap_cell_sql(period))),
+        (*steps != (FunnelStep::Written..=FunnelStep::Answered))
+            .then(|| format!("{FUNNEL_STEP_SQL} BETWEEN {} AND {}", *steps.start() as u8, *steps.end() as u8)),
+        (!ratings.is_empty()).then(|| {
+            let ratings = join_commas(ratings.iter().map(|rating| format!("'{rating}'")));
+            format!("conversations.id IN (SELECT conversation_id FROM conversation_extras WHERE rating IN ({ratings}))")
+        }),
+        filter.is_slow.map(|wanted| is(&is_slow_sql(filter), wanted)),
+        filter.was_urgent.map(|wanted| is(WAS_URGENT, wanted)),
+        filter.source.map(|wanted| format!("{} = {}", source_sql(), wanted as u8)),
+        (!responders.is_empty()).then(|| {
+            let (unknown, ids) = (uuid_sql(Uuid::nil()), join_commas(responders.iter().copied().map(uuid_sql)));
+            format!("conversations.first_reply_at IS NOT NULL AND coalesce({RESPONDER_SQL}, {unknown}) IN ({ids})")
+        }),
+    ];
+    let conditions = conditions.into_iter().flatten().collect::<Vec<_>>().join(" AND ");
+    match filter.page.clone() {
+        Some(PageFilter::Exactly(page)) => {
+            Box::new(sql::<Bool>(&format!("{conditions} AND {PAGE_SQL} = ")).bind::<Text, _>(page))
+        }
+        Some(PageFilter::Other) => Box::new(sql::<Bool>(&format!(
+            "{conditions} AND (conversations.page_url IS NULL OR {PAGE_SQL} NOT IN (SELECT page FROM ({}) AS top))",
+            top_pages_sql(period)
+        ))),
+        None => Box::new(sql::<Bool>(&conditions)),
+    }
+}
+
+/// The index of a chat's response-time bucket.
+fn wait_bucket_sql(filter: &ReportFilter) -> String {
+    let cutoff = instant_sql(cutoff_s(filter.now, UNANSWERED_AFTER));
+    let within = WaitBucket::ALL.into_iter().filter_map(|bucket| {
+        Some(format!("WHEN {WAIT_SQL} <= {} THEN {} ", bucket.upper_bound_s()?, bucket as u8))
+    });
+    let [longer, never, still] =
+        [WaitBucket::Longer, WaitBucket::Never, WaitBucket::Still].map(|bucket| bucket as u8);
+    format!(
+        "CASE {}WHEN conversations.first_reply_at IS NOT NULL THEN {longer} \
+         WHEN conversations.created_at < {cutoff} THEN {never} ELSE {still} END",
+        within.collect::<String>()
+    )
+}
+
+fn is_slow_sql(filter: &ReportFilter) -> String {
+    let cutoff = instant_sql(cutoff_s(filter.now, SLOW_AFTER));
+    format!("coalesce({WAIT_SQL} > {}, conversations.created_at < {cutoff})", SLOW_AFTER.as_secs())
+}
+
+/// Matches [`Period::cell_at`].
+fn heatmap_cell_sql(period: &Period) -> String {
+    let offset: String = period
+        .offsets()
+        .iter()
+        .map(|(offset, until)| {
+            format!("WHEN conversations.created_at < {} THEN {offset} ", instant_sql(*until))
+        })
+        .collect();
+    let (length, cells_per_day) = (u32::from(HOURS_IN_CELL) * 3_600, u32::from(CELLS_IN_DAY));
+    format!(
+        "((({} + CASE {offset}END) / {length} + 3 * {cells_per_day}) % (7 * {cells_per_day}))",
+        seconds_sql("conversations.created_at")
+    )
+}
+
+fn join_commas(items: impl Iterator<Item = impl Display>) -> String {
+    items.map(|item| item.to_string()).collect::<Vec<_>>().join(", ")
+}
