@@ -16,12 +16,16 @@ async fn demo_seeds_chats_and_deliveries() {
     deskbell.process(Service::AdminApi).wait_for_line("the demo is ready", DEMO_TIMEOUT);
 
     let admin = deskbell.admin().await;
-    let chats = admin.get("/api/v1/conversations?limit=50").await;
+    let chats = admin.get("/api/v1/conversations?limit=12").await;
     let chats = chats["conversations"].as_array().expect("conversations is an array").clone();
     let count = |status: &str| chats.iter().filter(|chat| chat["status"] == status).count();
     assert_eq!((count("waiting"), count("open"), count("closed")), (4, 3, 5), "{chats:#?}");
     let spanish = chats.iter().filter(|chat| chat["locale"] == "es").count();
     assert_eq!(spanish, 4, "{chats:#?}");
+    let report = admin.get("/api/v1/numbers").await;
+    for figure in ["/previous/stats/chats", "/teammates/1/urgent/chats", "/sources/2/stats/chats"] {
+        assert!(report.pointer(figure).and_then(Value::as_u64) > Some(0), "{figure}: {report:#}");
+    }
     for step in ["delivered", "failed", "not_sent"] {
         let log = admin.get(&format!("/api/v1/notifications/deliveries?step={step}")).await;
         assert!(log["deliveries"].as_array().is_some_and(|found| !found.is_empty()), "{step}: {log:#}");

@@ -1,11 +1,12 @@
-//! `deskbell demo`: runs the three services with a busy day of sample data, for trying the admin panel and
+//! `deskbell demo`: runs the three services with two months of sample data, for trying the admin panel and
 //! taking screenshots. Requires an empty database and sends no real texts.
 //!
-//! Seeding uses only the public APIs. The clock starts in the past and catches up as the sample chats are
-//! replayed.
+//! The last day is replayed through the public APIs, with a clock that starts in the past and catches up. Earlier
+//! chats are written to the database directly.
 
 mod client;
 mod clock;
+mod history;
 mod sample_business;
 mod seed;
 
@@ -15,7 +16,7 @@ use anyhow::{Context as _, ensure};
 use client::DemoClient;
 use clock::DemoClock;
 use deskbell::{open_exclusive_store, run_services};
-use deskbell_domain::SystemClock;
+use deskbell_domain::{Clock as _, SystemClock};
 use deskbell_runtime::Settings;
 use deskbell_store::Store;
 use deskbell_store::model::conversation::ConversationFilter;
@@ -30,9 +31,10 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
     let clock = Arc::new(DemoClock::starting_behind(seed::START_OFFSET, SystemClock));
     let store = open_exclusive_store(settings, &*clock, &shutdown).await?;
     ensure!(is_empty(&store).await?, "the demo needs an empty database: set DATABASE_URL to a new one");
+    let shared_store = Store::clone(&store);
     let services = run_services(settings, store, clock.clone(), shutdown.clone());
     let seeding = async {
-        let seed_result = seed_demo(settings, &clock).await;
+        let seed_result = seed_demo(settings, &shared_store, &clock).await;
         // On success the services keep running.
         if seed_result.is_err() {
             shutdown.cancel();
@@ -44,9 +46,10 @@ pub(super) async fn execute(settings: &Settings, shutdown: CancellationToken) ->
     run_result.and(seed_result)
 }
 
-async fn seed_demo(settings: &Settings, clock: &DemoClock) -> anyhow::Result<()> {
-    let mut client = DemoClient::connect(settings).await?;
+async fn seed_demo(settings: &Settings, store: &Store, clock: &DemoClock) -> anyhow::Result<()> {
+    let (mut client, history_end) = (DemoClient::connect(settings).await?, clock.now());
     seed::run(&mut client, clock).await.context("couldn't load the demo data")?;
+    history::insert(store, history_end).await.context("couldn't load the demo history")?;
     tracing::info!(
         mail = client.email(),
         "the demo is ready: admin panel {}, simulated phones {}",

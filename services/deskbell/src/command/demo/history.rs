@@ -1,0 +1,166 @@
+//! Two months of closed chats for the Reports page. Replies get faster over time, and are slower at night.
+
+use std::time::Duration;
+
+use anyhow::Context as _;
+use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::incoming_calls::MISSED_CALL_PREFIX;
+use deskbell_domain::reports::{ChatSource, FunnelStep, Interval, Period};
+use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, MessageId, Timestamp, UserId};
+use deskbell_store::Store;
+use deskbell_store::model::conversation::{Conversation, Message};
+use deskbell_store::model::export::FullConversation;
+use deskbell_store::model::integration::ConversationExtras;
+use jiff::civil::Weekday;
+use rand::rngs::StdRng;
+use rand::{RngExt as _, SeedableRng as _};
+
+use super::sample_business::{
+    AGENT, FIRST_NAMES, LAST_NAMES, OWNER, ROUTINE_TOPICS, Topic, URGENT_TOPICS, WEBSITE,
+};
+
+/// Covers last month and this one on any date.
+const DAYS: u16 = 62;
+/// When chats start. Repeated hours are busier.
+const HOURS: [u64; 22] = [2, 6, 7, 7, 8, 8, 8, 9, 9, 10, 10, 11, 12, 13, 14, 15, 16, 17, 17, 18, 19, 22];
+const CLOSED_AFTER: Duration = Duration::from_secs(20 * 60);
+
+pub(super) async fn insert(store: &Store, end: Timestamp) -> anyhow::Result<()> {
+    let team = store.teammates(10).await?;
+    let id_of = |name| team.iter().find(|user| user.name == name).map(|user| user.id).context("no demo team");
+    let mut history =
+        History { random: StdRng::seed_from_u64(7), owner: id_of(OWNER)?, agent: id_of(AGENT.0)? };
+    let zone = store.settings().await?.settings.local_time_zone();
+    let days =
+        Period::last_days(DAYS, zone, end).context("system time is out of range")?.split(Interval::Day);
+    for (day, days_ago) in days.iter().zip((0..DAYS).rev()) {
+        let is_weekend = matches!(day.from.weekday(), Weekday::Saturday | Weekday::Sunday);
+        let count = history.random.random_range(if is_weekend { 1..5 } else { 4..11 });
+        let chats = (0..count).map(|_| history.chat(day, days_ago));
+        let chats: Vec<_> = chats.filter(|chat| chat.conversation.closed_at < Some(end)).collect();
+        store.import_chats(&chats, end).await?;
+    }
+    Ok(())
+}
+
+struct History {
+    random: StdRng,
+    owner: UserId,
+    agent: UserId,
+}
+
+impl History {
+    fn chat(&mut self, day: &Period, days_ago: u16) -> FullConversation {
+        let hour = self.pick(&HOURS);
+        let since_midnight = Duration::from_secs(hour * 3_600 + self.random.random_range(0..3_600));
+        let started = Timestamp::from_micros(day.seconds.0 * 1_000_000).plus(since_midnight);
+        let (is_urgent, is_night) = (self.random.random_bool(0.13), !(7..18).contains(&hour));
+        let topic = self.pick(if is_urgent { &URGENT_TOPICS } else { &ROUTINE_TOPICS });
+        let source = match self.random.random_range(0..10) {
+            0 => ChatSource::Call,
+            1 | 2 => ChatSource::Text,
+            _ => ChatSource::Website,
+        };
+        let is_owner = self.random.random_bool(if is_urgent || is_night { 0.8 } else { 0.25 });
+        let typical_s = if is_urgent {
+            50.0
+        } else if is_night {
+            900.0
+        } else {
+            130.0
+        };
+        let wait_s =
+            typical_s * (1.0 + f64::from(days_ago) / 35.0) * self.random.random_range(-1.3..1.3_f64).exp();
+        let reply = (is_urgent || self.random.random_bool(0.95)).then(|| {
+            (if is_owner { self.owner } else { self.agent }, started.plus(Duration::from_secs(wait_s as u64)))
+        });
+        let mut chat = closed_chat(topic, source, started, reply);
+        chat.conversation.name = Some(format!("{} {}", self.pick(&FIRST_NAMES), self.pick(&LAST_NAMES)));
+        chat.conversation.urgent_since = is_urgent.then_some(started);
+        if reply.is_some() && source == ChatSource::Website && self.random.random_bool(0.3) {
+            chat.extras.rating = Some(if wait_s > 1_800.0 { Rating::Bad } else { Rating::Good });
+            chat.extras.rated_at = chat.conversation.closed_at;
+        }
+        chat
+    }
+
+    fn pick<T: Copy>(&mut self, choices: &[T]) -> T {
+        choices[self.random.random_range(0..choices.len())]
+    }
+}
+
+fn closed_chat(
+    (page, question, answer): Topic,
+    source: ChatSource,
+    started: Timestamp,
+    reply: Option<(UserId, Timestamp)>,
+) -> FullConversation {
+    let id = ConversationId::mint(&ManualClock::new(started));
+    let question = if source == ChatSource::Call {
+        format!("{MISSED_CALL_PREFIX} {question}")
+    } else {
+        question.to_owned()
+    };
+    let by_text = (source != ChatSource::Website).then_some(TextPrivacy::Withheld);
+    let mut messages = vec![Message { by_text, ..message(id, None, started, question) }];
+    messages.extend(reply.map(|(user, at)| message(id, Some(user), at, answer.to_owned())));
+    let (last_seq, last_message_at) = (messages.len() as i64, reply.map_or(started, |(_, at)| at));
+    let conversation = Conversation {
+        id,
+        status: ConversationStatus::Closed,
+        name: None,
+        email: None,
+        phone: None,
+        page_url: by_text.is_none().then(|| format!("{WEBSITE}{page}")),
+        locale: Some("en".to_owned()),
+        created_at: started,
+        last_seq,
+        last_message_at,
+        waiting_since: reply.is_none().then_some(started),
+        urgent_since: None,
+        assignee_id: reply.map(|(user, _)| user),
+        taker_id: None,
+        first_reply_at: reply.map(|(_, at)| at),
+        closed_at: Some(last_message_at.plus(CLOSED_AFTER)),
+        unassigned_repeat: 0,
+        seen_by_visitor: last_seq,
+        seen_by_agent: last_seq,
+        unreached_seq: 0,
+        is_blocked: false,
+        group_id: None,
+        hand_over_id: None,
+        handed_over_by: None,
+    };
+    FullConversation {
+        conversation,
+        extras: ConversationExtras::default(),
+        messages,
+        notes: Vec::new(),
+        follow_ups: Vec::new(),
+        contact: None,
+        chat_numbers: Vec::new(),
+        step: FunnelStep::Written,
+        segments: 0,
+    }
+}
+
+/// The customer's question, or the reply to it if there's a teammate.
+fn message(chat: ConversationId, teammate: Option<UserId>, at: Timestamp, body: String) -> Message {
+    let clock = ManualClock::new(at);
+    Message {
+        conversation_id: chat,
+        seq: 1 + i64::from(teammate.is_some()),
+        id: MessageId::mint(&clock),
+        author: if teammate.is_some() { Author::Agent } else { Author::Visitor },
+        author_id: teammate,
+        client_message_id: ClientMessageId::mint(&clock),
+        body,
+        created_at: at,
+        recipient_id: None,
+        by_text: None,
+        files: Attachments::default(),
+        auto: None,
+    }
+}
