@@ -65,7 +65,7 @@ spec:
         - name: settings
           configMap: { name: deskbell-settings }
         - name: uploads
-          emptyDir: { sizeLimit: 600Mi }
+          emptyDir: { sizeLimit: 1600Mi }
 ---
 apiVersion: v1
 kind: Service

@@ -9,7 +9,7 @@ metadata:
   name: deskbell
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
-    nginx.ingress.kubernetes.io/proxy-body-size: 30m
+    nginx.ingress.kubernetes.io/proxy-body-size: 110m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:
   tls:
@@ -31,7 +31,7 @@ metadata:
   name: deskbell-panel
   annotations:
     cert-manager.io/cluster-issuer: letsencrypt
-    nginx.ingress.kubernetes.io/proxy-body-size: 30m
+    nginx.ingress.kubernetes.io/proxy-body-size: 110m
     nginx.ingress.kubernetes.io/enable-access-log: "false"
 spec:
   tls:

@@ -1,15 +1,20 @@
 /** Sequential upload queue. Files persist across reloads until the server has them. */
 
+import { BYTES_MAX } from "./prepare.js";
+
 /** @typedef {import("./prepare.js").Draft} Draft */
 /**
  * @typedef {object} Upload
  * @property {Draft} draft
  * @property {number} at When it was queued.
  * @property {"waiting" | "sending" | "failed" | "sent"} state
+ * @property {number} [percent] How much of the current attempt has been sent.
  * @property {string | undefined} [chat] Set once the server has stored the file's message.
  * @property {string | undefined} [code] The server's error code, or `body_too_large` for a proxy's 413.
  */
-/** @typedef {(chat: string, draft: Draft, signal: AbortSignal) => Promise<Response>} Put */
+/** @typedef {{ url: string | URL, token?: string }} Target */
+/** @typedef {(chat: string, id: string) => Target | undefined} GetTarget Returns nothing to postpone the upload. */
+/** @typedef {{ status: number, code?: string, retryAfterMs?: number }} Result The status is 0 without a response. */
 
 const RETENTION_MS = 7 * 86_400_000;
 const RETRY_MIN_MS = 1_000;
@@ -29,13 +34,13 @@ export class Uploads {
   #timer;
   #retryMs = RETRY_MIN_MS;
   #database;
-  #put;
+  #getTarget;
   #changed;
 
-  /** @param {string} name of the IndexedDB database @param {Put} put @param {() => void} changed */
-  constructor(name, put, changed) {
+  /** @param {string} name of the IndexedDB database @param {GetTarget} getTarget @param {() => void} changed */
+  constructor(name, getTarget, changed) {
     this.#database = name;
-    this.#put = put;
+    this.#getTarget = getTarget;
     this.#changed = changed;
     /** Resolves once `all` includes uploads saved by earlier page loads. */
     this.loaded = this.#load();
@@ -82,6 +87,13 @@ export class Uploads {
     this.#changed();
   }
 
+  /** Removes a file and tells the server, so that the other side stops waiting for it. @param {string} id */
+  cancel(id) {
+    const { chat, state } = this.all.get(id) ?? {};
+    this.remove(id);
+    if (chat && state !== "sent") void put(this.#getTarget(chat, id), new Blob());
+  }
+
   async #load() {
     const rows = (await this.#use((files) => files.getAll())) ?? [];
     for (const { draft, bytes, type, at, chat } of rows.sort((a, b) => a.at - b.at)) {
@@ -102,23 +114,30 @@ export class Uploads {
     this.#request = request;
     this.#timer = setTimeout(() => request.abort(), timeoutMs(upload.draft.blob));
     upload.state = "sending";
+    upload.percent = 0;
     this.#changed();
-    const response = await this.#put(upload.chat, upload.draft, request.signal).catch(() => undefined);
-    Object.assign(upload, await classifyResponse(response));
+    const { id, blob } = upload.draft;
+    const result = await put(this.#getTarget(upload.chat, id), blob, request.signal, (percent) => {
+      if (percent === upload.percent) return;
+      upload.percent = percent;
+      this.#changed();
+    });
+    const outcome = classify(result);
+    Object.assign(upload, outcome, { percent: 0 });
     clearTimeout(this.#timer);
     this.#request = undefined;
-    if (response?.ok) void this.#use((files) => files.delete(upload.draft.id));
-    const isSettled = /** @type {Upload["state"]} */ (upload.state) !== "waiting";
-    const retryAfterMs = Number(response?.headers.get("Retry-After")) * 1000;
-    this.#timer = setTimeout(() => void this.#send(), isSettled ? 0 : retryAfterMs || this.#retryMs);
+    if (outcome.state === "sent") void this.#use((files) => files.delete(id));
+    const isSettled = outcome.state !== "waiting" || !this.all.has(id);
+    this.#timer = setTimeout(() => void this.#send(), isSettled ? 0 : result.retryAfterMs || this.#retryMs);
     this.#retryMs = isSettled ? RETRY_MIN_MS : Math.min(this.#retryMs * 2, RETRY_MAX_MS);
     this.#changed();
   }
 
-  /** Stores raw bytes, since Safari can't store blobs in private mode. @param {Upload} upload */
+  /** Stores raw bytes if they fit in memory, since Safari can't store blobs in private mode. @param {Upload} upload */
   async #store(upload) {
     const { blob, ...draft } = upload.draft;
-    const row = { draft, bytes: await blob.arrayBuffer(), type: blob.type, at: upload.at, chat: upload.chat };
+    const bytes = blob.size > BYTES_MAX ? blob : await blob.arrayBuffer();
+    const row = { draft, bytes, type: blob.type, at: upload.at, chat: upload.chat };
     if (this.all.get(draft.id) === upload && upload.state !== "sent")
       await this.#use((files) => files.put(row, draft.id));
   }
@@ -143,16 +162,34 @@ export class Uploads {
   }
 }
 
-/** @type {(response: Response | undefined) => Promise<Pick<Upload, "state" | "code">>} */
-async function classifyResponse(response) {
-  if (!response) return { state: "waiting" };
-  if (response.ok) return { state: "sent" };
-  const { status } = response;
-  const { code = status === 413 ? "body_too_large" : "" } = await response.json().catch(() => ({}));
+/**
+ * Uses `XMLHttpRequest`, because `fetch` doesn't report upload progress. Never rejects.
+ * @type {(target: Target | undefined, body: Blob, signal?: AbortSignal, onProgress?: (percent: number) => void) => Promise<Result>}
+ */
+function put(target, body, signal, onProgress) {
+  return new Promise((resolve) => {
+    if (!target) return resolve({ status: 0 });
+    const request = new XMLHttpRequest();
+    request.open("PUT", target.url);
+    request.responseType = "json";
+    request.setRequestHeader("Content-Type", "application/octet-stream");
+    if (target.token) request.setRequestHeader("Authorization", `Bearer ${target.token}`);
+    request.upload.onprogress = ({ loaded }) => onProgress?.(Math.floor((100 * loaded) / body.size));
+    request.onloadend = () => {
+      const retryAfterMs = Number(request.status >= 400 && request.getResponseHeader("Retry-After")) * 1000;
+      resolve({ status: request.status, code: request.response?.code, retryAfterMs });
+    };
+    signal?.addEventListener("abort", () => request.abort());
+    request.send(body);
+  });
+}
+
+/** After a 401, the upload resumes at the next login. @type {(result: Result) => Pick<Upload, "state" | "code">} */
+function classify({ status, code = status === 413 ? "body_too_large" : "" }) {
+  if (status >= 200 && status < 300) return { state: "sent" };
   const isRetryable =
     (status >= 500 && !/^files_(full|off)$/.test(code)) ||
-    status === 408 ||
-    status === 429 ||
+    [0, 401, 408, 429].includes(status) ||
     code === "broken_body";
   return isRetryable ? { state: "waiting" } : { state: "failed", code };
 }

@@ -6,18 +6,21 @@ import { Uploads } from "../files/uploads.js";
 
 /** @typedef {import("../files/prepare.js").Draft} Draft */
 
-const SCREENSHOT_HINT = "Send a screenshot of it instead.";
 const WARN_AFTER_MS = RECORDING_MAX_MS - 10_000;
-const KIND_LABELS = { photo: "photo", document: "PDF", voice: "voice message" };
+const KIND_LABELS = {
+  photo: "photo",
+  document: "file",
+  voice: "voice message",
+  video: "video",
+  audio: "recording",
+};
 /** Keyed by client or server error code. @type {Record<string, string>} */
 const ERROR_MESSAGES = {
-  not_a_file: "This file type isn't supported. Choose a photo or PDF.",
+  not_a_file: "This file type isn't supported. Choose a photo, video, audio file, or PDF.",
   unreadable_file: "The file may be damaged. Attach or record it again.",
-  too_large: "This file is over 25 MB. Choose a smaller one.",
+  too_large: "This file is too large. The limit is 100 MB for video and audio, and 25 MB for other files.",
   body_too_large: "It's over the server's size limit.",
-  too_many_pixels: `The resolution is too high. ${SCREENSHOT_HINT}`,
-  heic: `This browser can't open this HEIC photo. ${SCREENSHOT_HINT}`,
-  heic_unreadable: `The server can't open this HEIC photo. ${SCREENSHOT_HINT}`,
+  too_many_pixels: "The resolution is too high. Send a screenshot of it instead.",
   files_full: "File storage is full. Log in and check Settings > Health.",
   chat_files_full: "This chat has reached its attachment limit.",
 };
@@ -45,10 +48,9 @@ export class Files {
   /** @param {{ chat: string, chooser: HTMLInputElement, say(text: string, isProblem?: boolean): void, changed(): void }} page */
   constructor(page) {
     this.#page = page;
-    /** @type {import("../files/uploads.js").Put} */
-    const put = (chat, { id, blob }, signal) =>
-      fetch(`/r/chat/${chat}/files/${id}`, { method: "PUT", body: blob, signal });
-    this.#uploads = new Uploads("deskbell:link", put, () => this.syncUploads());
+    /** @type {import("../files/uploads.js").GetTarget} */
+    const getTarget = (chat, id) => ({ url: `/r/chat/${chat}/files/${id}` });
+    this.#uploads = new Uploads("deskbell:link", getTarget, () => this.syncUploads());
     this.#preparing = this.#uploads.loaded.then(() => this.#restoreSelection());
     const { chooser } = page;
     chooser.parentElement?.before(this.#tray);
@@ -77,16 +79,22 @@ export class Files {
       this.#uploads.release(id, this.#page.chat);
       this.#deselect(upload.draft);
       const kindLabel = KIND_LABELS[upload.draft.kind];
-      if (upload.state !== "failed") {
-        placeholder.textContent = navigator.onLine
-          ? `Sending ${kindLabel}…`
-          : `We'll send this ${kindLabel} when you're back online.`;
-        continue;
-      }
       const remove = () => {
-        this.#uploads.remove(id);
+        this.#uploads.cancel(id);
         placeholder.textContent = `The ${kindLabel} wasn't sent.`;
       };
+      if (upload.state !== "failed") {
+        const status = navigator.onLine
+          ? `Sending ${kindLabel}… `
+          : `We'll send this ${kindLabel} when you're back online. `;
+        // Replacing the button at each step would swallow taps on it.
+        if (placeholder.firstChild?.textContent !== status) {
+          const bar = createElement("progress", { max: 100, ariaLabel: "Upload progress" });
+          placeholder.replaceChildren(status, bar, button("Cancel", remove, `Cancel sending ${kindLabel}`));
+        }
+        placeholder.querySelector("progress")?.setAttribute("value", String(upload.percent ?? 0));
+        continue;
+      }
       placeholder.replaceChildren(
         createElement(
           "span",
@@ -101,12 +109,12 @@ export class Files {
 
   /** @param {File[]} files */
   #choose(files) {
-    const { say, chooser, changed } = this.#page;
+    const { say, changed } = this.#page;
     this.#preparing = this.#preparing.then(async () => {
       say("");
       for (const file of files) {
         if (this.#selected.size === FILES_MAX) return say("You can attach up to 10 files at a time.", true);
-        const draft = await prepare(file, "readsHeic" in chooser.dataset).catch(() => "not_a_file");
+        const draft = await prepare(file).catch(() => "not_a_file");
         if (typeof draft === "string") say(ERROR_MESSAGES[draft] ?? "", true);
         else await this.#attach(draft).then(changed);
       }
@@ -161,11 +169,12 @@ export class Files {
 
   /** @param {Draft} draft */
   #add(draft) {
-    const src = URL.createObjectURL(draft.blob);
-    const previews = {
-      photo: () => createElement("img", { src, alt: "Photo" }),
-      voice: () => createElement("audio", { src, controls: true }),
-      document: () => createElement("bdi", {}, draft.name ?? "PDF"),
+    const preview = () => {
+      if (draft.name !== undefined) return createElement("bdi", {}, draft.name);
+      const src = URL.createObjectURL(draft.blob);
+      return draft.kind === "voice"
+        ? createElement("audio", { src, controls: true })
+        : createElement("img", { src, alt: "Photo" });
     };
     const remove = () => {
       this.#deselect(draft);
@@ -175,7 +184,7 @@ export class Files {
     const item = createElement(
       "div",
       { className: draft.kind },
-      previews[draft.kind](),
+      preview(),
       button("×", remove, `Remove ${KIND_LABELS[draft.kind]}`),
     );
     this.#selected.set(draft, item);

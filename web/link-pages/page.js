@@ -88,7 +88,9 @@ function render(page) {
   document.title = page.title;
   const height = thread.scrollHeight;
   const openDetails = [...document.querySelectorAll("details[open]")];
-  const startedPlayers = [...thread.querySelectorAll("audio")].filter(({ played }) => played.length);
+  const startedPlayers = [...thread.querySelectorAll("audio"), ...thread.querySelectorAll("video")].filter(
+    ({ played }) => played.length,
+  );
   for (const [id, before] of serverHtml) {
     const fresh = page.getElementById(id);
     if (!fresh || fresh.outerHTML === before) continue;
@@ -97,7 +99,7 @@ function render(page) {
     document.getElementById(id)?.replaceWith(document.importNode(fresh, true));
   }
   for (const { id } of openDetails) document.getElementById(id)?.setAttribute("open", "");
-  // Preserve audio playback.
+  // Preserve playback.
   for (const player of startedPlayers)
     if (!player.isConnected) document.getElementById(player.id)?.replaceWith(player);
   files?.syncUploads();

@@ -13,8 +13,8 @@ const RETRY_AFTER: Duration = Duration::from_secs(5);
 pub enum FileError {
     #[error(transparent)]
     Rejected(#[from] MediaRejection),
-    #[error("This file is over 25 MB. Choose a smaller one.")]
-    TooLarge,
+    #[error("This file is over {} MB. Choose a smaller one.", bytes_max / 1_000_000)]
+    TooLarge { bytes_max: usize },
     #[error("The upload was interrupted. Try again.")]
     Interrupted,
     #[error("This file isn't attached to any of your messages. Send the message first.")]
@@ -43,7 +43,7 @@ impl FileError {
         matches!(
             self,
             Self::Rejected(_)
-                | Self::TooLarge
+                | Self::TooLarge { .. }
                 | Self::Disabled
                 | Self::Full
                 | Self::ChatFull
@@ -55,14 +55,11 @@ impl FileError {
 impl From<FileError> for Problem {
     fn from(error: FileError) -> Self {
         let (status, code) = match &error {
-            FileError::Rejected(MediaRejection::Heic) => {
-                (StatusCode::UNSUPPORTED_MEDIA_TYPE, "heic_unreadable")
-            }
             FileError::Rejected(MediaRejection::TooManyPixels) => {
                 (StatusCode::PAYLOAD_TOO_LARGE, "too_many_pixels")
             }
             FileError::Rejected(_) => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "unreadable_file"),
-            FileError::TooLarge => (StatusCode::PAYLOAD_TOO_LARGE, "body_too_large"),
+            FileError::TooLarge { .. } => (StatusCode::PAYLOAD_TOO_LARGE, "body_too_large"),
             FileError::Interrupted => (StatusCode::BAD_REQUEST, "broken_body"),
             FileError::NotAnnounced => (StatusCode::NOT_FOUND, "file_not_found"),
             FileError::Disabled => (StatusCode::FORBIDDEN, "files_off"),

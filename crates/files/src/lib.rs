@@ -1,4 +1,4 @@
-//! Receives, stores, and deletes photos, PDFs, and voice messages. The services handle authorization.
+//! Receives, stores, and deletes attachments. The services handle authorization.
 
 pub mod decoder;
 mod error;
@@ -22,7 +22,7 @@ use deskbell_store::model::file::MessageFile;
 pub use deskbell_media::{MediaRejection, SUPPORTS_HEIC};
 pub use error::FileError;
 pub use network_limits::{NetworkLimits, NetworkUpload};
-pub use sanitize::PreparedFile;
+pub use sanitize::{Expected, PreparedFile};
 pub use storage::Storage;
 pub use upload::{FileBytes, SpooledFile, Upload};
 
@@ -99,10 +99,10 @@ impl Files {
     }
 
     /// Stores an MMS attachment whose row already exists.
-    pub async fn save_fetched(&self, key: FileId, kind: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
+    pub async fn save_fetched(&self, key: FileId, hint: FileKind, bytes: Vec<u8>) -> Result<(), FileError> {
         self.check_capacity(None).await?;
         let received = self.spool(bytes).await?;
-        let file = self.sanitize(&received, Some(kind)).await?;
+        let file = self.sanitize(&received, Expected::Any { hint: Some(hint) }).await?;
         let facts = file.facts();
         file.write(self.storage()?, key).await?;
         match self.store.record_mms_fetched(key, &facts).await? {

@@ -1,12 +1,13 @@
-//! Prepares a received file for storage. A process holds at most two files in memory.
+//! Prepares a received file for storage. Photos and voice messages are rewritten, at most two at a time per
+//! process. Other files are stored as sent and never loaded into memory.
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
 use std::time::Duration;
 
 use deskbell_domain::FileId;
-use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileKind, FileVariant};
-use deskbell_media::{PDF_HEAD_BYTES, SanitizedFile, is_pdf};
+use deskbell_domain::conversations::files::{FileKind, FileVariant};
+use deskbell_media::{Format, HEAD_BYTES, MediaRejection, SUPPORTS_HEIC, SanitizedFile};
 use deskbell_store::model::file::FileMetadata;
 use tokio::sync::{Semaphore, SemaphorePermit};
 use tokio::time::timeout;
@@ -15,38 +16,92 @@ use crate::storage::blocking;
 use crate::{FileError, Files, SpooledFile, Storage};
 
 pub(crate) const WAIT_MAX: Duration = Duration::from_secs(20);
-/// glibc returns a buffer this large to the system when it's freed. It would keep a smaller one for each thread, leaving
-/// no room for the decoder. Unused capacity takes no memory.
-const MAPPED_BYTES: usize = 33 << 20;
 
 static IN_MEMORY: Semaphore = Semaphore::const_new(2);
 
-/// A file that is ready to store. Other uploads wait while it exists.
+/// What a file is expected to contain.
+#[derive(Clone, Copy, Debug)]
+pub enum Expected {
+    /// The kind that its message declared. Video and audio are interchangeable.
+    Declared(FileKind),
+    /// Any accepted format. The hint decides whether a container such as MP4 holds video or audio.
+    Any { hint: Option<FileKind> },
+}
+
+/// A file that is ready to store.
 pub struct PreparedFile {
     pub kind: FileKind,
-    sanitized: SanitizedFile,
-    _slot: SemaphorePermit<'static>,
+    content: Content,
+}
+
+enum Content {
+    /// Other photos wait while this exists.
+    Rewritten {
+        file: SanitizedFile,
+        _slot: SemaphorePermit<'static>,
+    },
+    AsSent {
+        file: File,
+        bytes: usize,
+        media_type: &'static str,
+    },
 }
 
 impl Files {
-    /// Without a `kind`, the file may be a photo or a PDF.
     pub async fn sanitize(
         &self,
-        SpooledFile { file, .. }: &SpooledFile,
-        kind: Option<FileKind>,
+        received: &SpooledFile,
+        expected: Expected,
     ) -> Result<PreparedFile, FileError> {
+        let (declared, hint) = match expected {
+            Expected::Declared(FileKind::Voice) => return self.rewrite(received, FileKind::Voice).await,
+            Expected::Declared(kind) => (Some(kind), Some(kind)),
+            Expected::Any { hint } => (None, hint),
+        };
+        let format = Format::identify(&read_head(&received.file).await?).ok_or(MediaRejection::Unreadable)?;
+        let (kind, media_type) = classify(format, hint);
+        let is_media = |kind| matches!(kind, FileKind::Video | FileKind::Audio);
+        let matches = |declared| {
+            (declared == kind && format != Format::VCard) || (is_media(declared) && is_media(kind))
+        };
+        if !declared.is_none_or(matches) {
+            return Err(MediaRejection::Unreadable.into());
+        }
+        if received.bytes > kind.bytes_max() {
+            return Err(FileError::TooLarge { bytes_max: kind.bytes_max() });
+        }
+        if format == Format::Photo || (format == Format::HEIC && SUPPORTS_HEIC) {
+            match self.rewrite(received, kind).await {
+                Err(FileError::Rejected(_)) if format == Format::HEIC => {}
+                result => return result,
+            }
+        }
+        let content = Content::AsSent { file: rewound(&received.file)?, bytes: received.bytes, media_type };
+        Ok(PreparedFile { kind, content })
+    }
+
+    async fn rewrite(&self, received: &SpooledFile, kind: FileKind) -> Result<PreparedFile, FileError> {
         let slot =
             timeout(WAIT_MAX, IN_MEMORY.acquire()).await.ok().and_then(Result::ok).ok_or(FileError::Busy)?;
-        let kind = match kind {
-            Some(kind) => kind,
-            None if is_pdf(&read(file, PDF_HEAD_BYTES).await?) => FileKind::Document,
-            None => FileKind::Photo,
-        };
-        let sanitized = match kind {
-            FileKind::Document => deskbell_media::sanitize_pdf(read(file, FILE_BYTES_MAX).await?)?,
-            FileKind::Photo | FileKind::Voice => self.decoder.decode(kind, rewound(file)?).await?,
-        };
-        Ok(PreparedFile { kind, sanitized, _slot: slot })
+        let file = self.decoder.decode(kind, rewound(&received.file)?).await?;
+        Ok(PreparedFile { kind, content: Content::Rewritten { file, _slot: slot } })
+    }
+}
+
+/// The file's kind, and the media type it's stored with.
+fn classify(format: Format, hint: Option<FileKind>) -> (FileKind, &'static str) {
+    match format {
+        Format::Photo => (FileKind::Photo, "image/jpeg"),
+        Format::OtherImage(media_type) => (FileKind::Photo, media_type),
+        Format::Media { video, audio } => {
+            // Ogg rarely holds video.
+            let usual = if audio == "audio/ogg" { FileKind::Audio } else { FileKind::Video };
+            let is_audio = video == audio
+                || hint.filter(|hint| *hint != FileKind::Document).unwrap_or(usual) == FileKind::Audio;
+            if is_audio { (FileKind::Audio, audio) } else { (FileKind::Video, video) }
+        }
+        Format::Pdf => (FileKind::Document, "application/pdf"),
+        Format::VCard => (FileKind::Document, "text/vcard"),
     }
 }
 
@@ -55,32 +110,47 @@ fn rewound(mut file: &File) -> io::Result<File> {
     file.try_clone()
 }
 
-async fn read(file: &File, limit: usize) -> io::Result<Vec<u8>> {
-    let (file, mut bytes) = (rewound(file)?, Vec::with_capacity(MAPPED_BYTES));
-    blocking(move || file.take(limit as u64).read_to_end(&mut bytes).map(|_| bytes)).await
+async fn read_head(file: &File) -> io::Result<Vec<u8>> {
+    let (file, mut head) = (rewound(file)?, Vec::new());
+    blocking(move || file.take(HEAD_BYTES as u64).read_to_end(&mut head).map(|_| head)).await
 }
 
 impl PreparedFile {
     pub(crate) const fn stored_bytes(&self) -> usize {
-        self.sanitized.full.len() + self.sanitized.thumbnail.len()
+        match &self.content {
+            Content::Rewritten { file, .. } => file.full.len() + file.thumbnail.len(),
+            Content::AsSent { bytes, .. } => *bytes,
+        }
     }
 
     pub(crate) fn facts(&self) -> FileMetadata {
-        let SanitizedFile { media_type, full, thumbnail, size, duration_ms } = &self.sanitized;
-        FileMetadata {
-            media_type: Some((*media_type).to_owned()),
-            bytes: full.len() as i64,
-            small_bytes: thumbnail.len() as i64,
-            width: size.map(|(width, _)| width.cast_signed()),
-            height: size.map(|(_, height)| height.cast_signed()),
-            duration_ms: duration_ms.map(u32::cast_signed),
+        match &self.content {
+            Content::Rewritten { file, .. } => FileMetadata {
+                media_type: Some(file.media_type.to_owned()),
+                bytes: file.full.len() as i64,
+                small_bytes: file.thumbnail.len() as i64,
+                width: file.size.map(|(width, _)| width.cast_signed()),
+                height: file.size.map(|(_, height)| height.cast_signed()),
+                duration_ms: file.duration_ms.map(u32::cast_signed),
+            },
+            Content::AsSent { bytes, media_type, .. } => FileMetadata {
+                media_type: Some((*media_type).to_owned()),
+                bytes: *bytes as i64,
+                ..FileMetadata::default()
+            },
         }
     }
 
     pub(crate) async fn write(self, storage: &Storage, key: FileId) -> io::Result<()> {
-        if !self.sanitized.thumbnail.is_empty() {
-            storage.write(&FileVariant::Thumbnail.object_name(key), self.sanitized.thumbnail).await?;
+        let name = FileVariant::Full.object_name(key);
+        match self.content {
+            Content::Rewritten { file, _slot } => {
+                if !file.thumbnail.is_empty() {
+                    storage.write(&FileVariant::Thumbnail.object_name(key), file.thumbnail).await?;
+                }
+                storage.write(&name, file.full).await
+            }
+            Content::AsSent { file, bytes, .. } => storage.copy(&name, file, bytes as u64).await,
         }
-        storage.write(&FileVariant::Full.object_name(key), self.sanitized.full).await
     }
 }

@@ -57,8 +57,18 @@ impl Storage {
     /// The data is durable once this returns.
     pub async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
         match &self.0 {
-            Backend::Folder(path) => folder::write(path.join(name), bytes).await,
+            Backend::Folder(path) => folder::write(path.join(name), io::Cursor::new(bytes)).await,
             Backend::Bucket(bucket) => bucket.write(name, bytes).await,
+        }
+    }
+
+    /// Like [`Self::write`], in constant memory. `source` must be positioned at its start.
+    pub(crate) async fn copy(&self, name: &str, source: File, length: u64) -> io::Result<()> {
+        match &self.0 {
+            Backend::Folder(path) => folder::write(path.join(name), source).await,
+            Backend::Bucket(bucket) => {
+                bucket.write_stream(name, folder::stream(source, 0..length), length).await
+            }
         }
     }
 

@@ -9,7 +9,7 @@ use actix_web::http::StatusCode;
 use actix_web::web::Payload;
 use bytes::Bytes;
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::FILE_BYTES_MAX;
+use deskbell_domain::conversations::files::MEDIA_BYTES_MAX;
 use deskbell_domain::{ConversationId, FileId};
 use deskbell_store::model::file::MessageFile;
 use futures_util::future::OptionFuture;
@@ -19,19 +19,21 @@ use tokio::time::{Instant, timeout_at};
 use utoipa::ToSchema;
 
 use crate::storage::blocking;
-use crate::{FileError, Files, NetworkUpload};
+use crate::{Expected, FileError, Files, NetworkUpload};
 
 /// The longest wait between chunks. The whole upload gets this plus 1 ms per byte (8 kbit/s).
 const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
-/// 25 MB at 120 kbit/s.
-const DURATION_MAX: Duration = Duration::from_secs(30 * 60);
+/// 100 MB at 220 kbit/s.
+const DURATION_MAX: Duration = Duration::from_secs(60 * 60);
 
-/// Disk bytes shared by all uploads in this process. Acquired per chunk, so a slow sender holds few.
-static DISK_QUOTA: Semaphore = Semaphore::const_new(500_000_000);
+/// Disk bytes shared by all uploads in this process. Acquired per chunk, so a slow sender holds few. One
+/// network can't fill it.
+static DISK_QUOTA: Semaphore = Semaphore::const_new(1_500_000_000);
 /// Each upload uses a file descriptor and connection buffers.
 static UPLOAD_SLOTS: Semaphore = Semaphore::const_new(200);
 
-/// The file contents, up to 25 MB.
+/// The file contents: up to 100 MB for video and audio, and 25 MB otherwise. To cancel an upload, send an empty
+/// body, which marks the file as refused.
 #[derive(ToSchema)]
 #[schema(value_type = String, format = Binary)]
 pub struct FileBytes(());
@@ -50,6 +52,7 @@ pub struct Upload<'a> {
 /// An upload in an unlinked temp file, which disappears even if the process crashes.
 pub struct SpooledFile {
     pub(crate) file: File,
+    pub(crate) bytes: usize,
     _disk_permit: Option<SemaphorePermit<'static>>,
 }
 
@@ -60,8 +63,8 @@ impl Files {
         let result = self.accept_upload(upload, &mut body).await;
         // Drain the body, or a browser that is still sending would see a connection error instead of the
         // response.
-        if !matches!(result, Err(FileError::Interrupted | FileError::TooLarge | FileError::Busy)) {
-            let _drained = read_chunks(&mut body, async |_| Ok(())).await;
+        if !matches!(result, Err(FileError::Interrupted | FileError::TooLarge { .. } | FileError::Busy)) {
+            let _drained = read_chunks(&mut body, MEDIA_BYTES_MAX, async |_| Ok(())).await;
         }
         let status = if result? { StatusCode::CREATED } else { StatusCode::OK };
         Ok(HttpResponse::build(status).json(self.addresses.view(&self.find_announced(upload).await?.file)))
@@ -91,10 +94,10 @@ impl Files {
             return Err(FileError::Disabled);
         }
         self.check_capacity(Some(upload.chat)).await?;
-        let received = self.receive(body).await?;
+        let received = self.receive(body, placed.file.kind.bytes_max()).await?;
         let _permit =
             OptionFuture::from(upload.network.map(NetworkUpload::wait_for_turn)).await.transpose()?;
-        let ready = self.sanitize(&received, Some(placed.file.kind)).await?;
+        let ready = self.sanitize(&received, Expected::Declared(placed.file.kind)).await?;
         self.check_capacity(Some(upload.chat)).await?;
         let Some(network) = upload.network else { return self.save(placed, ready).await };
         // The stored size counts, because a tiny PNG can become a large JPEG.
@@ -112,33 +115,36 @@ impl Files {
 
     /// Moves a downloaded file out of memory.
     pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<SpooledFile, FileError> {
-        let storage = self.storage()?.clone();
+        let (storage, length) = (self.storage()?.clone(), bytes.len());
         let write = move || storage.temp_file().and_then(|mut file| file.write_all(&bytes).map(|()| file));
-        Ok(SpooledFile { file: blocking(write).await?, _disk_permit: None })
+        Ok(SpooledFile { file: blocking(write).await?, bytes: length, _disk_permit: None })
     }
 
     pub async fn receive<E>(
         &self,
         body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
+        bytes_max: usize,
     ) -> Result<SpooledFile, FileError> {
         let _upload = UPLOAD_SLOTS.try_acquire().map_err(|_| FileError::Busy)?;
         let storage = self.storage()?.clone();
         let file = blocking(move || storage.temp_file()).await?;
         let mut disk_permit = DISK_QUOTA.try_acquire_many(0).map_err(|_| FileError::Busy)?;
-        read_chunks(body, async |chunk| {
+        let bytes = read_chunks(body, bytes_max, async |chunk| {
             disk_permit.merge(DISK_QUOTA.try_acquire_many(chunk.len() as u32).map_err(|_| FileError::Busy)?);
             let mut file = file.try_clone()?;
             Ok(blocking(move || file.write_all(&chunk)).await?)
         })
         .await?;
-        Ok(SpooledFile { file, _disk_permit: Some(disk_permit) })
+        Ok(SpooledFile { file, bytes, _disk_permit: Some(disk_permit) })
     }
 }
 
+/// Returns the total length.
 async fn read_chunks<E>(
     body: &mut (impl Stream<Item = Result<Bytes, E>> + Unpin),
+    bytes_max: usize,
     mut on_chunk: impl AsyncFnMut(Bytes) -> Result<(), FileError>,
-) -> Result<(), FileError> {
+) -> Result<usize, FileError> {
     let (started, mut length) = (Instant::now(), 0);
     let deadline = |length| {
         Instant::now().min(started + Duration::from_millis(length as u64).min(DURATION_MAX)) + IDLE_TIMEOUT
@@ -148,10 +154,10 @@ async fn read_chunks<E>(
     {
         let chunk = chunk.map_err(|_| FileError::Interrupted)?;
         length += chunk.len();
-        if length > FILE_BYTES_MAX {
-            return Err(FileError::TooLarge);
+        if length > bytes_max {
+            return Err(FileError::TooLarge { bytes_max });
         }
         on_chunk(chunk).await?;
     }
-    Ok(())
+    Ok(length)
 }

@@ -45,11 +45,9 @@ pub fn sanitize_photo(bytes: Vec<u8>) -> Result<SanitizedFile, MediaRejection> {
 
 /// Decodes only the first frame of an animation.
 fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
-    if matches!(bytes.get(4..12), Some(b"ftypheic" | b"ftypheix" | b"ftyphevc" | b"ftypmif1" | b"ftypmsf1")) {
-        #[cfg(feature = "heic")]
+    #[cfg(feature = "heic")]
+    if crate::Format::identify(bytes) == Some(crate::Format::HEIC) {
         return heic::decode(bytes);
-        #[cfg(not(feature = "heic"))]
-        return Err(MediaRejection::Heic);
     }
     let format = image::guess_format(bytes)?;
     let mut decoder = ImageReader::with_format(Cursor::new(bytes), format).into_decoder()?;

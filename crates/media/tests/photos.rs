@@ -4,7 +4,7 @@
 
 use std::io::Cursor;
 
-use deskbell_media::{MediaRejection, sanitize_pdf, sanitize_photo};
+use deskbell_media::{MediaRejection, sanitize_photo};
 use image::metadata::Orientation;
 use image::{DynamicImage, ImageDecoder as _, ImageFormat, ImageReader, Rgb, RgbImage, Rgba, RgbaImage};
 use jpeg_encoder::{ColorType, Encoder};
@@ -153,19 +153,11 @@ fn file_type_is_detected_from_content() {
     let page = b"<!doctype html><script>alert(1)</script>".to_vec();
     let svg = br#"<svg xmlns="http://www.w3.org/2000/svg" onload="alert(1)"/>"#.to_vec();
     let webp = b"RIFF\x1a\0\0\0WEBPVP8L\x0d\0\0\0\x2f\0\0\0\x10\x07\x10\x11\x11\x88\x88\xfe\x07\0".to_vec();
-    for other in [page, svg, webp, Vec::new(), b"\xff\xd8\xff".to_vec()] {
-        assert_eq!(sanitize_photo(other.clone()), Err(MediaRejection::Unreadable));
-        assert_eq!(sanitize_pdf(other), Err(MediaRejection::Unreadable));
+    for other in [page, svg, Vec::new(), b"\xff\xd8\xff".to_vec(), b"%PDF-1.7".to_vec()] {
+        assert_eq!(sanitize_photo(other), Err(MediaRejection::Unreadable));
     }
-    assert_eq!(sanitize_photo(b"%PDF-1.7".to_vec()), Err(MediaRejection::Unreadable));
-    assert_eq!(sanitize_pdf(b"\n%PDF-1.7".to_vec()).unwrap().media_type, "application/pdf");
-    let disguised = jpeg(&quadrants(8, 8), |encoder| encoder.add_exif_metadata(b"%PDF-1.7").unwrap());
-    assert_eq!(
-        sanitize_pdf(disguised),
-        Err(MediaRejection::Unreadable),
-        "a photo accepted as a PDF would keep its GPS data"
-    );
-    assert_eq!(sanitize_photo(b"\0\0\0\x18ftypheic\0\0\0\0mif1heic".to_vec()), Err(MediaRejection::Heic));
+    let converted = sanitize_photo(webp).unwrap();
+    assert_eq!((converted.media_type, converted.size), ("image/jpeg", Some((1, 1))));
 }
 
 proptest! {

@@ -73,6 +73,7 @@ methods! {
     pub change store_inbound_sms(sms: &InboundSms<'_>) -> bool => inbound_sms;
     /// Applies a keyword such as STOP, unless the sender has sent a later one.
     pub change apply_sms_keyword(sms: &InboundSms<'_>, keyword: SmsKeyword) -> InboundSmsOutcome => inbound_sms;
+    pub read is_inbound_sms_recorded(sid: &str) -> bool => inbound_sms;
     /// When recording of SMS ids began; `None` if that was long ago.
     pub read inbound_sms_recorded_since() -> Option<Timestamp> => inbound_sms;
     pub change purge_inbound_sms(before: Timestamp) -> usize => inbound_sms;

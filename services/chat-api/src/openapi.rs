@@ -96,18 +96,17 @@ impl IntoResponses for FileProblems {
             ),
             (
                 "409",
-                "`chat_files_full`: The chat has reached its limit of 200 files or 100 MB, or the customer's \
+                "`chat_files_full`: The chat has reached its limit of 200 files or 500 MB, or the customer's \
                  network has reached its daily quota.",
             ),
             (
                 "413",
-                "`body_too_large`: The file is over 25 MB. `too_many_pixels`: The image is too large to \
-                 decode.",
+                "`body_too_large`: The file is over 25 MB, or 100 MB for video and audio. `too_many_pixels`: \
+                 The image is too large to decode.",
             ),
             (
                 "415",
-                "`unreadable_file`, `heic_unreadable`: The file is corrupted, unsupported, or not the \
-                 declared type.",
+                "`unreadable_file`: The file is empty, corrupted, unsupported, or not the declared type.",
             ),
             ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
             (

@@ -1,4 +1,4 @@
-//! `GET /files/{key}/{grant}`: serves a photo, PDF, or voice message to anyone with its URL.
+//! `GET /files/{key}/{grant}`: serves an attachment to anyone with its URL.
 //!
 //! Files are served from this origin because it has no cookies. Any active content runs in a CSP sandbox.
 
@@ -103,7 +103,7 @@ fn file_not_found() -> Problem {
         .with_detail("the file was deleted, or the link is incomplete")
 }
 
-/// Parses the `Range` header, which Safari needs for audio. Returns `Some(None)` if the range is
+/// Parses the `Range` header, which players need for seeking. Returns `Some(None)` if the range is
 /// unsatisfiable, and `None` (the whole file) for multiple ranges.
 fn requested_range(request: &HttpRequest, length: u64) -> Option<Option<Range<u64>>> {
     let header::Range::Bytes(ranges) = header::Range::parse(request).ok()? else { return None };
@@ -112,13 +112,7 @@ fn requested_range(request: &HttpRequest, length: u64) -> Option<Option<Range<u6
 }
 
 fn disposition(file: &Attachment, stored: &StoredFile, is_download: bool) -> String {
-    let extension = match &*stored.media_type {
-        "image/jpeg" => "jpg",
-        "audio/mp4" => "m4a",
-        other => other.rsplit('/').next().unwrap_or(other),
-    };
-    let default_name = || format!("{}-{:04x}.{extension}", file.kind, stored.key.as_uuid().as_u128() as u16);
-    let name = file.name.clone().unwrap_or_else(default_name);
-    let how = if is_download || file.kind == FileKind::Document { "attachment" } else { "inline" };
+    let name = file.download_name(stored);
+    let how = if is_download || file.shown_kind() == FileKind::Document { "attachment" } else { "inline" };
     format!("{how}; filename*=UTF-8''{}", utf8_percent_encode(&name, NON_ALPHANUMERIC))
 }

@@ -1,15 +1,19 @@
-//! Downloads the photos and PDFs of inbound MMS, then deletes them from the provider. The message text doesn't wait
-//! for this.
+//! Downloads the files of inbound MMS, then deletes them from the provider. The message text doesn't wait for this.
+
+mod contents;
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::conversations::files::FileKind;
+use deskbell_domain::conversations::vcard::is_vcard_type;
 use deskbell_files::{FileError, Files};
 use deskbell_store::model::file::MmsFile;
 use deskbell_store::{Store, StoreResult};
 
 use crate::providers::MmsMedia;
+
+pub(crate) use contents::MmsContents;
 
 const BATCH: i64 = 50;
 const LEASE: Duration = Duration::from_secs(60);
@@ -45,27 +49,19 @@ impl MmsFetcher {
     }
 
     async fn fetch(&self, sid: &str, files: &[MmsFile]) -> anyhow::Result<()> {
-        let mut media = self.media.list(sid).await?;
+        let mut listed = self.media.list(sid).await?;
+        let is_complete = listed.len() >= files.len();
+        // Cards come last, because they have no file if they became text.
+        listed.sort_by_key(|(_, content_type)| is_vcard_type(content_type));
+        let supported = listed
+            .into_iter()
+            .filter_map(|(id, content_type)| Some((id, FileKind::from_mms_type(&content_type)?)));
         let is_fetched = files.iter().all(|file| file.is_fetched);
-        anyhow::ensure!(
-            is_fetched || media.len() >= files.len(),
-            "the provider hasn't listed the attachments yet"
-        );
+        anyhow::ensure!(is_fetched || is_complete, "the provider hasn't listed the attachments yet");
         let (mut stored, mut all_stored) = (Vec::new(), true);
-        for file in files {
-            let Some(at) = media
-                .iter()
-                .position(|(_, content_type)| FileKind::from_mms_type(content_type) == Some(file.kind))
-            else {
-                continue;
-            };
-            let (media_id, _) = media.remove(at);
+        for (file, (media_id, kind)) in files.iter().zip(supported) {
             if !file.is_fetched {
-                match self
-                    .files
-                    .save_fetched(file.key, file.kind, self.media.fetch(sid, &media_id).await?)
-                    .await
-                {
+                match self.files.save_fetched(file.key, kind, self.media.fetch(sid, &media_id).await?).await {
                     Err(FileError::Rejected(refusal)) => {
                         tracing::warn!(
                             sms.sid = sid,

@@ -11,7 +11,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::delivery::{DRY_RUN, Delivery, Lookup, SendOutcome, TWILIO};
 use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::SenderKind;
@@ -85,8 +84,8 @@ pub struct ReceivedSms {
     pub to: String,
     /// May be empty.
     pub body: String,
-    /// Attachments; `None` for an unsupported type.
-    pub media: Vec<Option<FileKind>>,
+    /// Each attachment's content type, or `None` if the provider didn't include it.
+    pub media: Vec<Option<String>>,
     /// When the provider received it.
     pub received_at: Timestamp,
     /// Set if the text is a keyword such as STOP, START or HELP.

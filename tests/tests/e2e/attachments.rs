@@ -184,7 +184,7 @@ async fn link_page_uploads_once_without_javascript(deskbell: &mut Deployment) {
     for (files, message) in [
         (
             &[("tap.jpg", &tap[..]), ("x.jpg", b"<html>")][..],
-            "Not sent. x.jpg: This file is damaged or isn't a photo or PDF",
+            "Not sent. x.jpg: This file is damaged or isn't supported",
         ),
         (&[("tap.jpg", &tap[..]); 11], "up to 10 files at a time"),
     ] {

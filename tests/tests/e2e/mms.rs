@@ -16,6 +16,8 @@ e2e_tests! {
     photos_reach_chosen_customer_and_are_deleted_from_twilio,
     unreadable_photos_notify_owner_once,
     customer_mms_is_visible_only_to_staff,
+    video_audio_and_cards_reach_the_chat,
+    customer_is_told_when_a_file_is_refused,
     disabling_attachments_blocks_widget_and_mms_files,
 }
 
@@ -87,7 +89,7 @@ async fn customer_mms_is_visible_only_to_staff(deskbell: &mut Deployment) {
     admin.reply_now(chat.id, "Please send a photo.").await;
     deskbell.first_text(BORIS).await;
 
-    let attached = vec![media("video/3gpp", b"film"), picture(10)];
+    let attached = vec![media("text/html", b"<html>"), picture(10)];
     deliver_sms(deskbell, NewInbound { media: attached, ..sms(BORIS, "Thanks") }).await;
     let path = format!("/api/v1/conversations/{}/messages", chat.id);
     let texted = async || admin.get(&path).await["messages"].get(2).cloned();
@@ -110,6 +112,50 @@ async fn customer_mms_is_visible_only_to_staff(deskbell: &mut Deployment) {
         async || deskbell.texts_to(OWNER).iter().any(|text| text.body.contains("Phone 0102: (photo)"));
     wait_until("the owner is notified before the photo downloads", SOON, is_notified).await;
     assert!(deskbell.first_text("+14155550102").await.body.contains("We'll text you back"));
+}
+
+async fn video_audio_and_cards_reach_the_chat(deskbell: &mut Deployment) {
+    let admin = deskbell.admin().await;
+    let (video, map) = (b"\0\0\0\x10ftyp3gp4\0\0\0\0", "https://maps.google.com/?q=37.774900,-122.419400");
+    let attached = vec![
+        media("text/x-vcard", b"BEGIN:VCARD\r\nGEO:37.7749;-122.4194\r\nEND:VCARD\r\n"),
+        media("video/3gpp", video),
+        media("audio/amr", b"#!AMR\n"),
+        media("image/jpeg", b"II*\0"),
+    ];
+    deliver_sms(deskbell, NewInbound { media: attached, ..sms(BORIS, "Here") }).await;
+    let notification = deskbell.first_text(OWNER).await.body;
+    assert!(notification.contains("(photo, video, audio) Here (Location)"), "{notification}");
+    let is_deleted = async || deskbell.twilio.messages().iter().all(|message| message.media == 0);
+    wait_until("the media is deleted from Twilio", SOON, is_deleted).await;
+    let chat = admin.get("/api/v1/conversations").await["conversations"][0]["id"].clone();
+    let path = format!("/api/v1/conversations/{}/messages", chat.as_str().expect("the chat exists"));
+    let message = admin.get(&path).await["messages"][0].clone();
+    assert_eq!(message["body"], format!("Here\n(Location) {map}"));
+    let types = [0, 1, 2].map(|index| message["files"][index]["media_type"].clone());
+    assert_eq!(types, ["video/3gpp", "audio/amr", "image/tiff"]);
+    let downloaded = download(&message["files"][0]["url"]).await.bytes().await.expect("the video downloads");
+    assert_eq!(&downloaded[..], video);
+}
+
+async fn customer_is_told_when_a_file_is_refused(deskbell: &mut Deployment) {
+    enable_offline_replies(deskbell, json!(["text"])).await;
+    let refusals =
+        || deskbell.texts_to(BORIS).iter().filter(|text| text.body.contains("couldn't open your")).count();
+    // The first is refused by its type, and the second only once it's downloaded.
+    for (count, media_type) in [(1, "image/svg+xml"), (2, "video/mp4")] {
+        deliver_sms(deskbell, NewInbound { media: vec![media(media_type, b"<svg/>")], ..sms(BORIS, "Look") })
+            .await;
+        wait_until("the customer is told", SOON, async || refusals() == count).await;
+    }
+    deliver_sms(deskbell, sms(BORIS, "It's a leak")).await;
+    wait_until("the text is stored", SOON, async || deskbell.database().count("messages").await == 3).await;
+    deskbell.wait_until_settled().await;
+    assert_eq!(
+        (refusals(), deskbell.texts_to(BORIS).len()),
+        (2, 2),
+        "no receipt claims that the file arrived"
+    );
 }
 
 async fn disabling_attachments_blocks_widget_and_mms_files(deskbell: &mut Deployment) {

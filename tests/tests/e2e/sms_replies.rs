@@ -84,7 +84,7 @@ async fn non_replies_are_not_forwarded(deskbell: &mut Deployment) {
     }
     deliver_sms(
         deskbell,
-        NewInbound { media: vec![media("audio/amr", b"#!AMR")], ..sms(OWNER, "This one?") },
+        NewInbound { media: vec![media("application/zip", b"PK")], ..sms(OWNER, "This one?") },
     )
     .await;
     let notice = deskbell.wait_for_texts(OWNER, 3).await.remove(2);

@@ -33,7 +33,7 @@ const setting = (name: string, from: unknown, to: unknown) =>
 test("describes a removed file by its kind, if recorded", () => {
   const removed = (detail: object) =>
     summaries(entry("conversation.remove_file", detail, { customer: "Maria" }));
-  expect(removed({ kind: "document" })).toEqual(["Dana removed a PDF from the chat with Maria"]);
+  expect(removed({ kind: "document" })).toEqual(["Dana removed a file from the chat with Maria"]);
   expect(removed({})).toEqual(["Dana removed a file from the chat with Maria"]);
 });
 

@@ -57,7 +57,7 @@ export const draftAttachments = (page: Page) =>
 
 export async function chooseFiles(page: Page, ...files: TestFile[]): Promise<void> {
   const chooser = page.waitForEvent("filechooser");
-  await page.getByRole("button", { name: "Photo or PDF" }).click();
+  await page.getByRole("button", { name: "Photo, video, or file" }).click();
   await (await chooser).setFiles(files);
 }
 

@@ -46,7 +46,7 @@ test("files can be picked, dropped, or pasted, and sent without text", { tag: "@
   await page.goto(`${server.url}/inbox/${id}`);
   await chooseFiles(page, sink, { name: "page.jpg", mimeType: "image/jpeg", buffer: Buffer.from("<html>") });
   await expect(
-    page.getByText("page.jpg: This file type isn't supported. Choose a photo or PDF."),
+    page.getByText("page.jpg: This file type isn't supported. Choose a photo, video, audio file, or PDF."),
   ).toBeVisible();
   await dispatchFile(page.getByRole("link", { name: "Maria" }), "drop", PDF);
   await dispatchFile(page.getByRole("log"), "drop", PDF);
@@ -125,8 +125,8 @@ test("failed files can be retried or removed individually", async ({ page, serve
   await failure("Couldn't send this photo. File storage is full")
     .getByRole("button", { name: "Try again" })
     .click();
-  await failure("Couldn't send this PDF").getByRole("button", { name: "Remove" }).click();
-  await expect(page.getByRole("log")).toContainText("The PDF didn't upload.");
+  await failure("Couldn't send this file").getByRole("button", { name: "Remove" }).click();
+  await expect(page.getByRole("log")).toContainText("The file didn't upload.");
   await expect.poll(() => fileStates(db, id)).toEqual(["photo here", "document coming", "photo here"]);
   await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
@@ -159,7 +159,7 @@ test("files attach from the + menu on mobile and are cleared on logout", async (
   await page.goto(`${server.url}/inbox/${db.startChat("Maria", "Hello?").id}`);
   await page.getByRole("button", { name: "Photo, voice, quick replies, note" }).click();
   const chooser = page.waitForEvent("filechooser");
-  await page.getByRole("menuitem", { name: "Photo or PDF" }).click();
+  await page.getByRole("menuitem", { name: "Photo, video, or file" }).click();
   await (await chooser).setFiles(PDF);
   await expect(draftAttachments(page)).toHaveCount(1);
   expect(await countStoredFiles(page)).toBe(1);

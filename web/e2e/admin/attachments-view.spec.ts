@@ -18,7 +18,7 @@ test("photo uploads, loads, and is removed without layout shift", async ({ page,
   db.files.addVisitorFiles(id, "", [{ kind: "document" }], 61);
   await page.goto(`${server.url}/inbox/${id}`);
   const log = page.getByRole("log");
-  await expect(log).toContainText("The PDF didn't upload. Ask for it again.");
+  await expect(log).toContainText("The file didn't upload. Ask for it again.");
   const [file = ""] = db.files.addVisitorFiles(id, "", [{ kind: "photo" }]);
   await expect(log).toContainText("A photo is uploading…");
   await expect(page.locator("[aria-live=polite] p")).toHaveText("Maria: (photo)");
@@ -122,5 +122,5 @@ test("missing file storage hides attachment buttons and explains why", async ({ 
   await page.getByRole("link", { name: "Maria" }).click();
   await dispatchFile(replyBox(page), "drop", PDF);
   await expect(page.getByText("File storage isn't set up. Contact your")).toBeVisible();
-  await expect(page.getByRole("button", { name: /Photo or PDF|Voice message/ })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: /Photo, video, or file|Voice message/ })).toHaveCount(0);
 });

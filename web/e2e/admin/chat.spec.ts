@@ -222,7 +222,7 @@ test("note is saved once despite a lost response and stays editable", async ({ p
   });
   await page.goto(`${server.url}/inbox/${id}`);
   // This button loads late and shifts the note button.
-  await expect(page.getByRole("button", { name: "Photo or PDF" })).toBeVisible();
+  await expect(page.getByRole("button", { name: "Photo, video, or file" })).toBeVisible();
   const save = page.getByRole("button", { name: "Save note" });
   await noteButton(page).click();
   await noteBox(page).fill("Pays late");

@@ -4,7 +4,13 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { StoredFile } from "@deskbell/api-client";
 import type { FakeChat } from "./chat.ts";
 
-const CONTENT_TYPES = { photo: "image/jpeg", document: "application/pdf", voice: "audio/wav" };
+const CONTENT_TYPES = {
+  photo: "image/jpeg",
+  document: "application/pdf",
+  voice: "audio/wav",
+  video: "video/webm",
+  audio: "audio/wav",
+};
 
 export class FakeFiles {
   /** Accepted uploads. */
@@ -57,12 +63,16 @@ export class FakeFiles {
     const chunks: Buffer[] = [];
     request.on("data", (chunk) => chunks.push(chunk));
     await new Promise((resolve) => request.on("end", resolve));
-    await this.gate;
+    if (chunks.length > 0) await this.gate;
     if (request.headers.authorization !== `Bearer ${this.server.chat.token}`)
       return json(404, { code: "conversation_not_found" });
     const rejection = this.rejections.shift();
     if (rejection) return json(rejection.status, rejection);
     const bytes = Buffer.concat(chunks);
+    if (bytes.length === 0) {
+      file.refused = true;
+      return json(415, { code: "unreadable_file" });
+    }
     this.received.push(bytes);
     this.completeUpload(file, bytes);
     this.server.chat.fileChanged(seq);

@@ -100,3 +100,53 @@ test("photo survives a dropped connection and a reload, and the owner replies wi
   await expect(page.getByRole("img", { name: /^Photo from/ })).toHaveCount(2);
   expect(errors.flat()).toEqual([]);
 });
+
+/** A second of WebM video from the browser's own encoder. */
+async function recordVideo(page: Page): Promise<Buffer> {
+  const bytes = await page.evaluate(async () => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 64, height: 48 });
+    const recorder = new MediaRecorder(canvas.captureStream(), { mimeType: "video/webm" });
+    const drawing = setInterval(() => canvas.getContext("2d")?.fillRect(0, 0, 64 * Math.random(), 48), 50);
+    const { data } = await new Promise<BlobEvent>((resolve) => {
+      recorder.ondataavailable = (event) => event.data.size > 100 && resolve(event);
+      recorder.start(1_000);
+    });
+    clearInterval(drawing);
+    return [...new Uint8Array(await data.arrayBuffer())];
+  });
+  return Buffer.from(bytes);
+}
+
+test("video plays for the customer and the team, and other files download", async ({
+  page,
+  browser,
+  harness,
+}) => {
+  const [[, visitorPage], [, phone]] = [
+    await openIsolatedPage(browser, PHONE),
+    await openIsolatedPage(browser, PHONE),
+  ];
+  const marker = uniqueMarker();
+  await visitorPage.goto(`${harness.config.chat}/chat`);
+  await chooseFiles(
+    visitorPage,
+    await recordVideo(visitorPage),
+    Buffer.from("#!AMR\n"),
+    Buffer.from("II*\0"),
+  );
+  await visitorPage.locator("#body").fill(marker);
+  await clickButton(visitorPage, "Send");
+  await phone.goto(await waitForSmsLink(harness, `(photo, video, audio) ${marker}`));
+  await clickButton(phone, "Open chat");
+  await logIn(page, harness);
+  await page.getByRole("link", { name: marker }).click();
+  for (const viewer of [visitorPage, phone, page]) {
+    await expect(viewer.getByText(/^photo-\w+\.tiff$/)).toBeVisible();
+    await expect(viewer.locator("video")).toHaveJSProperty("videoWidth", 64);
+  }
+  await expectMobileFriendly(phone);
+  await expect(page.getByText("Couldn't play this in the browser.")).toBeVisible();
+  const download = page.waitForEvent("download");
+  await page.getByRole("button", { name: /^Download recording/ }).click();
+  expect((await download).suggestedFilename()).toMatch(/^audio-\w+\.amr$/);
+});

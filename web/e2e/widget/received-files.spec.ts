@@ -23,7 +23,7 @@ test("files appear despite a missed frame and can be removed", async ({ page, se
   server.chat.fileChanged(2);
   await expectPhotoRendered(page.getByRole("link", { name: /^Photo from Dana, \d/ }));
   server.files.completeUpload(pdf, PDF);
-  await visitor.waitFor(page.getByRole("link", { name: /^PDF from Dana.*<b>Offer.pdf/ }));
+  await visitor.waitFor(page.getByRole("link", { name: /^File from Dana.*<b>Offer.pdf/ }));
   await page.clock.fastForward("01:01:00");
   await expect(page.getByText("The voice message didn't come through.")).toBeVisible();
   picture.state = "removed";

@@ -85,7 +85,7 @@ test("rejected file can be retried or removed; its text stays sent", async ({ pa
   await visitor.sendFirstMessage("Both of them");
   await expect(page.getByRole("alert")).toHaveText([
     "Couldn't send this photo. We can't accept files right now. Type a message instead.",
-    "Couldn't send this PDF. This file isn't a supported photo or PDF. Choose another one.",
+    "Couldn't send this file. This file type isn't supported. Choose a photo, video, audio file, or PDF.",
   ]);
   await expect(page.getByText("· Sent")).toBeVisible();
   await page.getByRole("button", { name: "Remove" }).last().click();
@@ -94,19 +94,38 @@ test("rejected file can be retried or removed; its text stays sent", async ({ pa
   await expect(page.getByRole("link", { name: /^Your photo/ })).toBeVisible();
   await expect.poll(() => countStoredFiles(page)).toBe(0);
   await visitor.reload();
-  await expect(page.getByText("The PDF didn't come through.")).toBeVisible();
+  await expect(page.getByText("The file didn't come through.")).toBeVisible();
 });
 
-test("unsupported files, HEIC, and over ten files are rejected before sending", async ({ page, server }) => {
+test("unsupported files and over ten files are rejected before sending", async ({ page, server }) => {
   await chooseFiles(page, Buffer.from("<html>"));
-  await expect(page.getByRole("alert")).toContainText("This file isn't a supported photo or PDF.");
-  await chooseFiles(page, Buffer.from("\0\0\0\x18ftypheic"));
-  await expect(page.getByRole("alert")).toContainText("can't open this HEIC photo");
+  await expect(page.getByRole("alert")).toContainText("This file type isn't supported.");
   await chooseFiles(page, ...Array.from({ length: 11 }, () => PDF));
   await expect(page.getByRole("alert")).toHaveText("You can send up to 10 files at a time.");
   await clickButton(page, "Send");
   await expect.poll(() => server.files.received.length).toBe(10);
   expect(server.chat.log[0]?.files).toHaveLength(10);
+});
+
+test("upload shows progress and can be canceled, and the next file is still sent", async ({
+  page,
+  server,
+}) => {
+  server.files.gate = new Promise(() => {});
+  await chooseFiles(page, Buffer.from("\0\0\0\x10ftypmp42"), Buffer.from("\0\0\0\x10ftypheic"));
+  await clickButton(page, "Send");
+  await expect(page.getByRole("progressbar")).toHaveAttribute("value", "100");
+  await expectAccessible(page);
+  server.files.gate = Promise.resolve();
+  await page.getByRole("button", { name: "Cancel" }).first().click();
+  await expect(page.getByText("The file didn't come through.")).toBeVisible();
+  await expect
+    .poll(() => server.chat.log[0]?.files)
+    .toMatchObject([
+      { kind: "video", refused: true },
+      { kind: "photo", state: "here" },
+    ]);
+  await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
 
 test("files can be dropped and pasted, and copied text pastes as text", async ({ page }) => {
@@ -139,7 +158,7 @@ test("failed chunk shows an error and placeholders, and loses nothing", async ({
   server.chat.addVisitorSms("");
   await expect(page.locator(".bubble")).toHaveText([
     "Hello",
-    /^Photo or PDF · No connection/,
+    /^Photo, video, or file · No connection/,
     "Message from your phone",
   ]);
   await chooseFiles(page, PDF);

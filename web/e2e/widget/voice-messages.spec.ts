@@ -106,6 +106,6 @@ test.describe("without microphone permission", () => {
 
   test("Permissions-Policy can hide the microphone button", async ({ page, server, site, visitor }) => {
     await openWidget({ server, site, visitor }, { "Permissions-Policy": "microphone=()" });
-    await expect(page.locator(".box > .icon")).toHaveAccessibleName("Photo or PDF");
+    await expect(page.locator(".box > .icon")).toHaveAccessibleName("Photo, video, or file");
   });
 });

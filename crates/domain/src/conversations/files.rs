@@ -1,7 +1,8 @@
-//! Attachments: photos, PDFs, and voice messages. A message declares its files and is stored immediately; the
-//! uploads follow.
+//! Attachments: photos, PDFs, voice messages, video, and audio. A message declares its files and is stored
+//! immediately; the uploads follow.
 
 mod signed_url;
+mod stored_json;
 #[cfg(test)]
 mod tests;
 mod text_label;
@@ -17,8 +18,10 @@ pub use signed_url::{FileState, FileUrlSigner, FileView, Grant, GrantError};
 
 pub const FILES_PER_MESSAGE: usize = 10;
 pub const FILE_BYTES_MAX: usize = 25_000_000;
+/// For video and audio. Phones record 1080p at up to 20 Mbit/s, or 75 MB in 30 seconds.
+pub const MEDIA_BYTES_MAX: usize = 100_000_000;
 pub const FILES_PER_CHAT: i64 = 200;
-pub const CHAT_BYTES_MAX: i64 = 100_000_000;
+pub const CHAT_BYTES_MAX: i64 = 500_000_000;
 /// After this long, a pending upload is shown as missing, though it's still accepted.
 pub const UPLOAD_OVERDUE_AFTER: Duration = Duration::from_secs(3_600);
 const NAME_CHARS_MAX: usize = 100;
@@ -29,23 +32,47 @@ const DURATION_MAX_MS: u32 = 125_000;
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
 pub enum FileKind {
-    /// A JPEG, PNG, or GIF image.
+    /// A JPEG, PNG, GIF, or WebP image. HEIC, AVIF, TIFF, and BMP images are declared as photos too, and become
+    /// documents if the server can't convert them.
     Photo,
-    /// A PDF.
+    /// A file to download: a PDF, or an image that the server can't convert.
     Document,
     /// A voice message of up to two minutes, as AAC in MP4 or Opus in WebM.
     Voice,
+    /// An MP4, MOV, 3GP, or WebM video, stored as sent.
+    Video,
+    /// An M4A, MP3, AAC, Ogg, WAV, or AMR file, stored as sent.
+    Audio,
 }
 
-crate::stable_names!(FileKind { Photo = "photo", Document = "document", Voice = "voice" });
+crate::stable_names!(FileKind {
+    Photo = "photo",
+    Document = "document",
+    Voice = "voice",
+    Video = "video",
+    Audio = "audio",
+});
 
 impl FileKind {
-    /// `None` for unsupported MMS media, including audio: browsers can't play the formats phones record.
+    /// What an MMS attachment claims to be. `None` if that type is never accepted.
     pub fn from_mms_type(media_type: &str) -> Option<Self> {
-        match media_type.split(';').next()?.trim().strip_prefix("image/") {
-            Some("jpeg" | "jpg" | "png" | "gif" | "heic" | "heif") => Some(Self::Photo),
-            _ => (media_type == "application/pdf").then_some(Self::Document),
+        let media_type = media_type.split(';').next()?.trim().to_ascii_lowercase();
+        match media_type.split_once('/')? {
+            ("image", subtype) if !subtype.starts_with("svg") => Some(Self::Photo),
+            ("video", _) => Some(Self::Video),
+            ("audio", _) | ("application", "ogg") => Some(Self::Audio),
+            ("application", "pdf" | "octet-stream") => Some(Self::Document),
+            _ => super::vcard::is_vcard_type(&media_type).then_some(Self::Document),
         }
+    }
+
+    pub const fn bytes_max(self) -> usize {
+        if matches!(self, Self::Video | Self::Audio) { MEDIA_BYTES_MAX } else { FILE_BYTES_MAX }
+    }
+
+    /// The kind to store. The previous release offers newer kinds as downloads.
+    pub const fn for_previous_release(self) -> Self {
+        if matches!(self, Self::Video | Self::Audio) { Self::Document } else { self }
     }
 }
 
@@ -71,6 +98,35 @@ pub struct Attachment {
 impl Attachment {
     pub const fn new(id: FileId, kind: FileKind) -> Self {
         Self { id, kind, name: None, duration_ms: None, content: UploadState::Pending }
+    }
+
+    /// How to present the file. Once it's stored, its content takes precedence over the declared kind.
+    pub fn shown_kind(&self) -> FileKind {
+        let UploadState::Stored(stored) = &self.content else { return self.kind };
+        match stored.media_type.split_once('/') {
+            Some(("image", "jpeg")) => FileKind::Photo,
+            Some(("video", _)) => FileKind::Video,
+            Some(("audio", _)) if self.kind == FileKind::Voice => FileKind::Voice,
+            Some(("audio", _)) => FileKind::Audio,
+            _ => FileKind::Document,
+        }
+    }
+
+    /// The name to save the stored file under. The extension always matches the content.
+    pub fn download_name(&self, stored: &StoredFile) -> String {
+        let extension = match &*stored.media_type {
+            "image/jpeg" => "jpg",
+            "audio/mp4" => "m4a",
+            "audio/mpeg" => "mp3",
+            "audio/3gpp" | "video/3gpp" => "3gp",
+            "video/quicktime" => "mov",
+            "text/vcard" => "vcf",
+            other => other.rsplit('/').next().unwrap_or(other),
+        };
+        let noun = if stored.media_type.starts_with("image/") { FileKind::Photo } else { self.shown_kind() };
+        let own_name = self.name.clone().filter(|_| extension == "pdf");
+        own_name
+            .unwrap_or_else(|| format!("{noun}-{:04x}.{extension}", stored.key.as_uuid().as_u128() as u16))
     }
 }
 
@@ -145,19 +201,6 @@ impl Attachments {
             }
         }
         Ok(Self(files))
-    }
-
-    /// The JSON stored in the message's row.
-    pub fn to_json(&self) -> Option<String> {
-        (!self.is_empty()).then(|| serde_json::to_string(&self.0).expect("attachments always serialize"))
-    }
-}
-
-impl TryFrom<Option<String>> for Attachments {
-    type Error = serde_json::Error;
-
-    fn try_from(json: Option<String>) -> Result<Self, Self::Error> {
-        json.map_or(Ok(Vec::new()), |json| serde_json::from_str(&json)).map(Self)
     }
 }
 

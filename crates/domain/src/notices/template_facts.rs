@@ -74,6 +74,8 @@ pub struct ReplyFacts {
     pub is_text_only: bool,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_safety_advice: bool,
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_file_refusal: bool,
 }
 
 impl NoticeFacts {

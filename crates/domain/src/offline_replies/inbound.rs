@@ -6,7 +6,7 @@ use crate::phone::PhoneNumber;
 
 /// Goes before the message, so that staff see it even in a shortened notification.
 pub const OPTED_OUT_PREFIX: &str = "(Opted out of texts)";
-const UNSUPPORTED_ATTACHMENT: &str = "(Sent an attachment that can't be displayed)";
+pub const UNSUPPORTED_ATTACHMENT: &str = "(Sent an attachment that can't be displayed)";
 /// Above the provider's SMS limit and below our message limit.
 const CHARS_MAX: usize = 3_000;
 const NAME_DIGITS: usize = 4;

@@ -7,6 +7,7 @@ use super::{OfflineReplyPolicy, SEND_DEADLINE, SentText};
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::ConversationId;
 use crate::notices::kind::NoticeKind;
+use crate::notices::template_facts::ReplyFacts;
 use crate::time::Timestamp;
 
 #[derive(Debug)]
@@ -54,9 +55,9 @@ impl CustomerChecks<'_> {
         if self.declined.contains(&chat) {
             return Err(DeliveryReason::NoConsent);
         }
-        let is_advice = text.facts.answer.as_ref().is_some_and(|reply| reply.is_safety_advice);
-        if text.kind == NoticeKind::CustomerReceipt && !is_advice {
-            if self.settled.contains(&chat) {
+        let has = |flag: fn(&ReplyFacts) -> bool| text.facts.answer.as_ref().is_some_and(flag);
+        if text.kind == NoticeKind::CustomerReceipt && !has(|reply| reply.is_safety_advice) {
+            if self.settled.contains(&chat) && !has(|reply| reply.is_file_refusal) {
                 return Err(DeliveryReason::Answered);
             }
             check_receipt_limit(&candidate, &self.sent, self.texting.settings)?;

@@ -6,8 +6,9 @@ use std::{fmt, io};
 
 use deskbell_runtime::settings;
 use futures_util::{StreamExt as _, stream};
-use reqwest::header::RANGE;
-use reqwest::{Client, RequestBuilder, Response, StatusCode};
+use reqwest::header::{CONTENT_LENGTH, RANGE};
+use reqwest::redirect::Policy;
+use reqwest::{Body, Client, RequestBuilder, Response, StatusCode};
 use rusty_s3::{Credentials, S3Action as _, UrlStyle};
 use secrecy::ExposeSecret as _;
 
@@ -18,10 +19,14 @@ const SIGNATURE_TTL: Duration = Duration::from_secs(15 * 60);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Applies to each write, delete, and chunk read.
 const TIMEOUT: Duration = Duration::from_secs(60);
+/// A streamed write gets extra time at this rate (2 Mbit/s).
+const BYTES_PER_SECOND_MIN: u64 = 250_000;
 
 #[derive(Debug)]
 pub(super) struct Bucket {
     http: Client,
+    /// Has no read timeout, which would also limit the time to send the body.
+    streaming_http: Client,
     bucket: rusty_s3::Bucket,
     credentials: Credentials,
     prefix: String,
@@ -31,9 +36,10 @@ impl Bucket {
     pub(super) fn open(settings: settings::Bucket) -> anyhow::Result<Self> {
         let settings::Bucket { endpoint, region, name, prefix, access_key, secret_key } = settings;
         deskbell_runtime::tls::install_provider();
-        let http = Client::builder().connect_timeout(CONNECT_TIMEOUT).read_timeout(TIMEOUT).no_proxy();
+        let http = || Client::builder().connect_timeout(CONNECT_TIMEOUT).no_proxy().redirect(Policy::none());
         Ok(Self {
-            http: http.redirect(reqwest::redirect::Policy::none()).build()?,
+            http: http().read_timeout(TIMEOUT).build()?,
+            streaming_http: http().build()?,
             bucket: rusty_s3::Bucket::new(endpoint, UrlStyle::Path, name, region)?,
             credentials: Credentials::new(access_key, secret_key.expose_secret()),
             prefix,
@@ -43,6 +49,14 @@ impl Bucket {
     pub(super) async fn write(&self, name: &str, bytes: Vec<u8>) -> io::Result<()> {
         let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
         send(self.http.put(url).body(bytes).timeout(TIMEOUT)).await.map(drop)
+    }
+
+    pub(super) async fn write_stream(&self, name: &str, chunks: ByteStream, length: u64) -> io::Result<()> {
+        let url = self.bucket.put_object(Some(&self.credentials), &self.key(name)).sign(SIGNATURE_TTL);
+        // S3 rejects chunked encoding.
+        let request =
+            self.streaming_http.put(url).header(CONTENT_LENGTH, length).body(Body::wrap_stream(chunks));
+        send(request.timeout(TIMEOUT + Duration::from_secs(length / BYTES_PER_SECOND_MIN))).await.map(drop)
     }
 
     pub(super) async fn read(&self, name: &str, range: Range<u64>) -> io::Result<ByteStream> {

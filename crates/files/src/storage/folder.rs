@@ -1,5 +1,5 @@
 use std::fs::{self, DirBuilder, File, OpenOptions};
-use std::io::{self, Write as _};
+use std::io::{self, Read};
 use std::ops::Range;
 use std::os::unix::fs::{DirBuilderExt as _, FileExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
@@ -24,10 +24,10 @@ pub(super) fn error_with_path(folder: &Path, error: &io::Error) -> io::Error {
 }
 
 /// No temporary name is needed, since files aren't read until the database marks them as stored.
-pub(super) async fn write(path: PathBuf, bytes: Vec<u8>) -> io::Result<()> {
+pub(super) async fn write(path: PathBuf, mut source: impl Read + Send + 'static) -> io::Result<()> {
     blocking(move || {
         let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path)?;
-        file.write_all(&bytes)?;
+        io::copy(&mut source, &mut file)?;
         file.sync_all()?;
         let _best_effort = path.parent().map(|folder| File::open(folder)?.sync_all());
         Ok(())
@@ -36,7 +36,11 @@ pub(super) async fn write(path: PathBuf, bytes: Vec<u8>) -> io::Result<()> {
 }
 
 pub(super) async fn read(path: PathBuf, range: Range<u64>) -> io::Result<ByteStream> {
-    let (file, end) = (Arc::new(blocking(move || File::open(path)).await?), range.end);
+    Ok(stream(blocking(move || File::open(path)).await?, range))
+}
+
+pub(super) fn stream(file: File, range: Range<u64>) -> ByteStream {
+    let (file, end) = (Arc::new(file), range.end);
     let chunks = stream::iter(range.step_by(CHUNK_BYTES)).then(move |at| {
         let file = Arc::clone(&file);
         blocking(move || {
@@ -44,7 +48,7 @@ pub(super) async fn read(path: PathBuf, range: Range<u64>) -> io::Result<ByteStr
             file.read_exact_at(&mut chunk, at).map(|()| chunk.into())
         })
     });
-    Ok(chunks.boxed())
+    chunks.boxed()
 }
 
 pub(super) async fn delete(path: PathBuf) -> io::Result<()> {

@@ -58,19 +58,19 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Decoded, MediaRejection> {
 
 fn decode_tile(file: &Context<'_>, id: u32, colors: Option<Nclx>) -> Result<RgbImage, MediaRejection> {
     let (props, data) = (file.props(id)?, file.item_data(id)?);
-    let codec = props.hvcc.as_ref().ok_or(MediaRejection::Heic)?;
+    let codec = props.hvcc.as_ref().ok_or(MediaRejection::Unreadable)?;
     let frame = heic_rs::hevc::decode_still(&codec.parameter_sets(), &codec.split_nals(&data)?)?;
     // iPhones omit the color information and use JPEG's defaults.
     let jpeg_colors =
         Nclx { matrix: MatrixCoefficients::Bt601, matrix_code: 6, range: Range::Full, ..Nclx::default() };
     let colors = colors.or(props.nclx).unwrap_or(jpeg_colors);
     let tile = heic_rs::color::convert(&frame, None, colors, PixelLayout::Rgb8, TILE_PIXELS_MAX, None)?;
-    RgbImage::from_raw(tile.width, tile.height, tile.data).ok_or(MediaRejection::Heic)
+    RgbImage::from_raw(tile.width, tile.height, tile.data).ok_or(MediaRejection::Unreadable)
 }
 
 impl From<heic_rs::Error> for MediaRejection {
     fn from(_: heic_rs::Error) -> Self {
-        Self::Heic
+        Self::Unreadable
     }
 }
 

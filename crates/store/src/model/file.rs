@@ -1,4 +1,4 @@
-use deskbell_domain::conversations::files::{Attachment, FileKind, StoredFile, UploadState};
+use deskbell_domain::conversations::files::{Attachment, StoredFile, UploadState};
 use deskbell_domain::{ConversationId, FileId, Timestamp};
 use diesel::prelude::*;
 
@@ -32,12 +32,11 @@ pub struct FileUsage {
     pub bytes: i64,
 }
 
-/// An image or PDF attached to an MMS.
+/// A file attached to an MMS.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Queryable)]
 pub struct MmsFile {
     pub key: FileId,
     pub position: i32,
-    pub kind: FileKind,
     pub is_fetched: bool,
 }
 

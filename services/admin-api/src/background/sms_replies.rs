@@ -5,6 +5,7 @@ mod receipt;
 
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, EventId, Timestamp};
 use deskbell_live::hint;
@@ -30,17 +31,19 @@ pub(super) async fn settle_all(state: &AppState) -> StoreResult<()> {
     for sid in state.store.pending_sms_replies(BATCH).await? {
         result = settle(state, &sid).await.and(result);
     }
-    notify_undelivered_photo(state).await.and(result)
+    notify_undelivered_file(state).await.and(result)
 }
 
-/// Photos are fetched after their text is forwarded, so a failed photo needs a separate receipt.
-async fn notify_undelivered_photo(state: &AppState) -> StoreResult<()> {
+/// Files are fetched after their text is forwarded, so a failed file needs a separate receipt.
+async fn notify_undelivered_file(state: &AppState) -> StoreResult<()> {
     let Some((file, id, seq)) = state.store.next_missed_mms().await? else { return Ok(()) };
     let message = state.store.messages(id, seq - 1, 1).await?.messages.pop();
-    if let Some(sender) = message.and_then(|message| message.recipient_id) {
+    if let Some((sender, message)) = message.and_then(|message| Some((message.recipient_id?, message))) {
+        let is_photo = message.files.iter().all(|file| file.kind == FileKind::Photo);
         let name = state.store.conversation(id).await?.and_then(|chat| chat.name);
         let receipt = format!(
-            "photo not delivered to {}. Send it in the chat:",
+            "{} not delivered to {}. Send it in the chat:",
+            if is_photo { "photo" } else { "file" },
             name.as_deref().unwrap_or("the customer")
         );
         // Using the file key as the event ID makes this idempotent.

@@ -1,17 +1,21 @@
-//! Photos, PDFs and voice messages on a chat's page.
+//! Attachments on a chat's page.
 
 use deskbell_domain::conversations::files::{FileKind, FileState, FileView};
 use maud::{Markup, html};
 
 use super::icons::{CAMERA, MICROPHONE, icon};
 
-const ACCEPT: &str = "image/jpeg,image/png,application/pdf";
+/// Matches `ACCEPT` in `web/files/prepare.js`.
+const ACCEPT: &str =
+    "image/jpeg,image/png,image/gif,image/webp,image/avif,image/tiff,video/*,audio/*,.amr,application/pdf";
 
 /// `from` completes the accessible label, as in "from Maria, 14:02".
 pub(super) fn attachment(file: &FileView, from: &str, is_uploading: bool) -> Markup {
     let (noun, title) = match file.kind {
         FileKind::Photo => ("photo", "Photo"),
-        FileKind::Document => ("PDF", "PDF"),
+        FileKind::Document => ("file", "File"),
+        FileKind::Video => ("video", "Video"),
+        FileKind::Audio => ("recording", "Recording"),
         FileKind::Voice => ("voice message", "Voice message"),
     };
     let is_uploading = is_uploading && !file.refused;
@@ -26,11 +30,21 @@ pub(super) fn attachment(file: &FileView, from: &str, is_uploading: bool) -> Mar
                 img src=[&file.small_url] width=[file.width] height=[file.height] alt=(label) loading="lazy";
             },
             (Some(url), FileKind::Document) => p {
-                a href=(url) { bdi { (file.name.as_deref().unwrap_or("PDF")) } }
+                a href=(url) { bdi { (file.name.as_deref().unwrap_or(title)) } }
                 " (" (format_size(file.bytes.unwrap_or_default())) ")"
             },
             // Audio players show no duration until the metadata has loaded.
             (Some(url), FileKind::Voice) => audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {},
+            (Some(url), FileKind::Video | FileKind::Audio) => {
+                @if file.kind == FileKind::Video {
+                    video id=(file.id) controls playsinline preload="metadata" src=(url) aria-label=(label) {}
+                } @else {
+                    audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {}
+                }
+                a.download href={ (url) "?download" } {
+                    "Download " (noun) " (" (format_size(file.bytes.unwrap_or_default())) ")"
+                }
+            },
         }
     }
 }
@@ -46,7 +60,7 @@ fn format_size(bytes: i64) -> String {
 /// Hidden until the script loads.
 pub(super) fn camera_button() -> Markup {
     html! {
-        input id="chooser" type="file" accept=(ACCEPT) multiple hidden data-reads-heic[deskbell_files::SUPPORTS_HEIC];
+        input id="chooser" type="file" accept=(ACCEPT) multiple hidden;
         button.sign id="camera" type="button" aria-label="Send a photo" hidden { (icon(CAMERA)) }
     }
 }
@@ -60,7 +74,7 @@ pub(super) fn fallback_input() -> Markup {
     html! {
         details id="upload" {
             summary { "Add a photo" }
-            input type="file" name="file" accept=(ACCEPT) multiple aria-label="Photos or PDFs";
+            input type="file" name="file" accept=(ACCEPT) multiple aria-label="Photos, videos, or PDFs";
         }
     }
 }

@@ -1,4 +1,4 @@
-//! `POST /r/chat/{id}/files`: sends a reply with photos and PDFs from a page without JavaScript. Idempotent
+//! `POST /r/chat/{id}/files`: sends a reply with attachments from a page without JavaScript. Idempotent
 //! on `client_message_id`.
 
 use std::time::Duration;
@@ -6,10 +6,10 @@ use std::time::Duration;
 use actix_multipart::Multipart;
 use actix_web::web::Data;
 use actix_web::{HttpResponse, ResponseError as _};
-use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE};
+use deskbell_domain::conversations::files::{Attachment, FILES_PER_MESSAGE, MEDIA_BYTES_MAX};
 use deskbell_domain::conversations::message_input::preview;
 use deskbell_domain::{ClientMessageId, FileId};
-use deskbell_files::{FileError, SpooledFile};
+use deskbell_files::{Expected, FileError, SpooledFile};
 use deskbell_http::Problem;
 use futures_util::StreamExt as _;
 use tokio::time::timeout;
@@ -25,6 +25,7 @@ use crate::state::AppState;
 const READ_TIMEOUT: Duration = Duration::from_secs(30);
 const FILE_NAME_MAX_CHARS: usize = 60;
 const TEXT_BYTES_MAX: usize = 65_536;
+const ANY_FILE: Expected = Expected::Any { hint: None };
 
 #[derive(Default)]
 struct Form {
@@ -84,7 +85,7 @@ impl Form {
                     if let Some(name) = name.filter(|name| !name.is_empty()).map(str::to_owned) {
                         let received = state
                             .files
-                            .receive(&mut field)
+                            .receive(&mut field, MEDIA_BYTES_MAX)
                             .await
                             .map_err(|error| file_problem(&name, error))?;
                         self.files.push((name, received));
@@ -109,8 +110,12 @@ impl Form {
         // would block other uploads.
         for (index, (name, received)) in (0..).zip(&self.files) {
             state.files.check_capacity(Some(chat)).await?;
-            let kind =
-                state.files.sanitize(received, None).await.map_err(|error| file_problem(name, error))?.kind;
+            let kind = state
+                .files
+                .sanitize(received, ANY_FILE)
+                .await
+                .map_err(|error| file_problem(name, error))?
+                .kind;
             let id = FileId::from_uuid(Uuid::from_u128(id.as_u128() ^ index));
             attachments.push(Attachment { name: Some(name.clone()), ..Attachment::new(id, kind) });
         }
@@ -126,7 +131,7 @@ impl Form {
         {
             let location = state.store.announced_file(chat, file.id, None).await?;
             if let Some(location) = location.filter(|location| location.file.content.accepts_upload()) {
-                state.files.save(&location, state.files.sanitize(received, Some(file.kind)).await?).await?;
+                state.files.save(&location, state.files.sanitize(received, ANY_FILE).await?).await?;
             }
         }
         Ok(page)

@@ -59,7 +59,7 @@ pub(crate) struct WidgetInfo {
     contact_first: bool,
     /// Whether customers can send photos, PDFs, and voice messages.
     files_allowed: bool,
-    /// Whether the server accepts HEIC photos.
+    /// Whether the server converts HEIC photos to JPEG. If not, it keeps them as downloads.
     reads_heic: bool,
 }
 

@@ -4,7 +4,7 @@ use actix_web::http::header::ContentLength;
 use actix_web::web::{Data, Header, Path, Payload};
 use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileView};
+use deskbell_domain::conversations::files::{FILE_BYTES_MAX, FileView, MEDIA_BYTES_MAX};
 use deskbell_domain::{ConversationId, FileId};
 use deskbell_files::{FileBytes, FileError, Upload};
 use deskbell_http::{ClientIp, Problem};
@@ -17,7 +17,7 @@ use crate::visitor_auth::VisitorAuth;
 /// Upload a file
 ///
 /// Uploads the contents of a file declared in a message's `files`. Retry until you get a response. Photos and
-/// voice messages are rewritten to remove location, time, and device metadata.
+/// voice messages are rewritten to remove location, time, and device metadata. Other files are stored as sent.
 #[utoipa::path(
     put,
     path = "/api/v1/conversations/{conversation_id}/files/{file_id}",
@@ -45,15 +45,16 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let ((chat, file), network) = (path.into_inner(), client.network());
     let length = length.map_or(FILE_BYTES_MAX, |length| length.0.0);
-    if length > FILE_BYTES_MAX {
-        return Err(FileError::TooLarge.into());
+    if length > MEDIA_BYTES_MAX {
+        return Err(FileError::TooLarge { bytes_max: MEDIA_BYTES_MAX }.into());
     }
     state.limits.count_read(network)?;
     visitor.check(&state.store, chat).await?;
     let has_reply =
         run_query(state.store.conversation(chat)).await?.is_some_and(|chat| chat.first_reply_at.is_some());
     let permit = state.limits.uploads.admit(network, has_reply)?;
-    state.limits.count_file(network, length)?;
+    // Capped, so that a video can be retried a few times on a poor connection.
+    state.limits.count_file(network, length.min(FILE_BYTES_MAX))?;
     let upload = Upload {
         chat,
         file,

@@ -11,6 +11,7 @@ use uuid::Uuid;
 use crate::harness::{Chat, TestApp, TestResponse, message, token};
 
 const PDF: &[u8] = b"%PDF-1.7 0123456789";
+const MP4: &[u8] = b"\0\0\0\x10ftypmp42\0\0\0\0";
 
 fn message_with_files(body: &str, kinds: &[&str]) -> Value {
     let mut request = message(body);
@@ -52,7 +53,7 @@ async fn retried_message_must_have_same_files(app: TestApp) {
     for invalid in [
         message_with_files(" ", &[]),
         message_with_files("Many", &["photo"; 11]),
-        message_with_files("A film", &["video"]),
+        message_with_files("A program", &["executable"]),
     ] {
         app.send(&chat, &invalid).await.assert_problem(422, "invalid_body");
         app.start(&invalid).await.assert_problem(422, "invalid_body");
@@ -80,6 +81,11 @@ async fn upload_must_match_declared_file_and_sender() {
         ("document", &photo(8, 8)),
         ("voice", PDF),
         ("photo", b""),
+        ("photo", MP4),
+        ("video", b"<svg xmlns="),
+        ("audio", b"MZ\x90\0"),
+        ("video", &photo(8, 8)),
+        ("document", b"BEGIN:VCARD"),
     ] {
         start_and_upload(&app, kind, bytes).await.1.assert_problem(415, "unreadable_file");
     }
@@ -137,6 +143,45 @@ async fn file_url_is_sandboxed_supports_ranges_and_expires() {
 }
 
 #[tokio::test]
+async fn video_audio_and_undecodable_images_are_stored_as_sent() {
+    let app = TestApp::on_sqlite().await;
+    for (declared, bytes, kind, media_type, disposition) in [
+        ("video", MP4, "video", "video/mp4", "inline; filename*=UTF-8''video"),
+        ("audio", MP4, "audio", "audio/mp4", "inline; filename*=UTF-8''audio"),
+        ("video", b"#!AMR\n", "audio", "audio/amr", "inline; filename*=UTF-8''audio"),
+        (
+            "photo",
+            b"\0\0\0\x10ftypavif\0\0\0\0",
+            "document",
+            "image/avif",
+            "attachment; filename*=UTF-8''photo",
+        ),
+    ] {
+        let file = start_and_upload(&app, declared, bytes).await.1.json();
+        assert_eq!((&file["kind"], &file["media_type"]), (&kind.into(), &media_type.into()));
+        let download = app.get(download_path(&file)).await;
+        assert_eq!(
+            (download.text.as_bytes(), download.headers["content-type"].to_str().unwrap()),
+            (bytes, media_type)
+        );
+        assert!(
+            download.headers["content-disposition"].to_str().unwrap().starts_with(disposition),
+            "{media_type}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn first_message_can_have_a_large_video_and_an_empty_body_cancels() {
+    let app = TestApp::on_sqlite().await;
+    let video = [MP4, &vec![0; 80_000_000]].concat();
+    assert_eq!(start_and_upload(&app, "video", &video).await.1.json()["bytes"], video.len());
+    let (chat, canceled) = start_and_upload(&app, "video", b"").await;
+    canceled.assert_problem(415, "unreadable_file");
+    assert_eq!(app.messages(&chat).await[0]["files"][0]["refused"], true);
+}
+
+#[tokio::test]
 async fn file_limits_do_not_block_text_messages() {
     let app = TestApp::with(Database::sqlite(), &[("DESKBELL__FILES__MAX_TOTAL_MB", "1")]).await;
     assert_eq!(start_and_upload(&app, "document", &PDF.repeat(60_000)).await.1.status, 201);
@@ -155,7 +200,7 @@ async fn file_limits_do_not_block_text_messages() {
     let app = TestApp::on_sqlite().await;
     let ((chat, _), more) =
         (start_and_upload(&app, "document", PDF).await, message_with_files("", &["document"]));
-    app.execute("UPDATE files SET bytes = 100000000").await;
+    app.execute("UPDATE files SET bytes = 500000000").await;
     app.send(&chat, &more).await;
     upload(&app, &chat, &more["files"][0], PDF).await.assert_problem(409, "chat_files_full");
     assert_eq!(start_and_upload(&app, "document", PDF).await.1.status, 201, "another chat has room");

@@ -7,6 +7,7 @@ use deskbell_store::model::inbound_sms::InboundSmsOutcome;
 use deskbell_store::model::sms_reply::InboundSms;
 
 use super::{Engine, StepError};
+use crate::mms::MmsContents;
 use crate::providers::ReceivedSms;
 
 /// Older texts are too stale to help a customer.
@@ -22,23 +23,34 @@ fn normalize_number(from: &str) -> String {
 impl Engine {
     /// Processes an inbound SMS. Idempotent.
     pub async fn process_inbound(&self, sms: &ReceivedSms) -> Result<InboundSmsOutcome, StepError> {
+        let provider = self.sms.media();
+        // Polling lists the same messages again and again.
+        if !sms.media.is_empty() && self.store.is_inbound_sms_recorded(&sms.sid).await? {
+            return Ok(InboundSmsOutcome::Ignored);
+        }
+        let contents = MmsContents::inspect(provider.as_deref(), sms).await;
+        let body = sms.body.replace('\0', "");
         let inbound = InboundSms {
             sid: &sms.sid,
             from: &normalize_number(&sms.from),
             to: Some(&*sms.to).filter(|to| *to != self.sender()),
-            body: &sms.body.replace('\0', ""),
-            media: &sms
-                .media
+            body: &contents.append_cards(body),
+            media: &contents
+                .files
                 .iter()
                 .map(|kind| kind.filter(|_| self.options.stores_files))
                 .collect::<Vec<_>>(),
             received_at: sms.received_at,
         };
-        Ok(match sms.keyword {
+        let outcome = match sms.keyword {
             Some(keyword) => self.store.apply_sms_keyword(&inbound, keyword).await?,
             None if self.store.store_inbound_sms(&inbound).await? => InboundSmsOutcome::Stored,
             None => InboundSmsOutcome::Ignored,
-        })
+        };
+        if let Some(provider) = provider.filter(|_| outcome == InboundSmsOutcome::Stored) {
+            contents.delete_cards(&*provider, &sms.sid).await;
+        }
+        Ok(outcome)
     }
 
     /// Fetches inbound SMS whose webhooks were missed. Returns `false` if the provider didn't respond.

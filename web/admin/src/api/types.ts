@@ -12,7 +12,7 @@ export type Assign = Schemas["Assign"];
 export type Counts = Schemas["ConversationCounts"];
 export type FollowUp = Schemas["FollowUp"];
 export type Message = Schemas["Message"];
-/** A photo, a PDF or a voice message. */
+/** An attachment. */
 export type ChatFile = Schemas["File"];
 export type AnnouncedFile = Schemas["AnnouncedFile"];
 export type Note = Schemas["Note"];

@@ -86,6 +86,12 @@ export class AttachmentStore {
     this.#uploads?.retry(id);
   }
 
+  /** Gives up on a file whose message was already sent. */
+  cancel(id: string): void {
+    this.#uploads?.cancel(id);
+    this.setStage([id], "given_up");
+  }
+
   remove(id: string): void {
     this.#put(id, null);
     if (!this.#uploads) this.#openInBackground((uploads) => uploads.remove(id));
@@ -103,7 +109,7 @@ export class AttachmentStore {
 
   async #open(): Promise<Uploads> {
     const { Uploads } = await loadUploads();
-    this.#uploads ??= new Uploads(fileDatabaseName(this.userId), uploadFile, () => this.#onChange());
+    this.#uploads ??= new Uploads(fileDatabaseName(this.userId), uploadTarget, () => this.#onChange());
     return this.#uploads;
   }
 
@@ -140,13 +146,7 @@ export class AttachmentStore {
   }
 }
 
-async function uploadFile(chat: string, { id, blob }: Draft, signal: AbortSignal): Promise<Response> {
-  const headers = { "Content-Type": "application/octet-stream" };
-  const url = `/api/v1/conversations/${chat}/files/${id}`;
-  const response = await fetch(url, { method: "PUT", headers, body: blob, signal });
-  if (response.status === 401) throw new Error("upload paused until the next login");
-  return response;
-}
+const uploadTarget = (chat: string, id: string) => ({ url: `/api/v1/conversations/${chat}/files/${id}` });
 
 export const attachmentStores = new Map<string, AttachmentStore>();
 

@@ -90,6 +90,7 @@ export const FILE_ROUTES = [
       if (rejection) return rejection;
       const row = files.rows.get(file);
       if (!row || row.chat !== id) return problem(404, "file_not_found");
+      if (!(body.bytes as Buffer | undefined)?.length) return problem(415, "unreadable_file");
       files.set(file, body.bytes as Buffer);
       return created({ ...row.file, state: "here" as const });
     },

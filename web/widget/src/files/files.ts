@@ -1,9 +1,10 @@
-/** Entry point for attachments (photos, PDFs, voice messages), loaded on first use. */
+/** Entry point for attachments, loaded on first use. */
 
 import { setJsxFactory } from "../chunk-host.ts";
 import { Context } from "./context.ts";
 import type { FilesModule } from "./contract.ts";
 import css from "./files.css?inline";
+import { MediaPlayers } from "./media-players.tsx";
 import { renderAttachments } from "./message-attachments.tsx";
 import { MetadataCache, POLL_INTERVAL_MS } from "./metadata-cache.ts";
 import { OutgoingFiles } from "./outgoing-files.ts";
@@ -26,8 +27,9 @@ export const start: FilesModule["start"] = (host) => {
   const stored = new MetadataCache(context);
   const pictures = new Thumbnails(context, stored);
   const player = new VoicePlayer(context, stored);
+  const media = new MediaPlayers(context, stored);
   const recorder = new VoiceRecorder(context, outgoing, focus);
-  const services = { context, outgoing, stored, pictures, player, recorder, focus };
+  const services = { context, outgoing, stored, pictures, player, media, recorder, focus };
   setInterval(host.redraw, POLL_INTERVAL_MS / 3);
   for (const type of ["online", "offline"]) window.addEventListener(type, host.redraw);
 
@@ -43,6 +45,7 @@ export const start: FilesModule["start"] = (host) => {
       if (!snapshot.open || snapshot.paused) {
         recorder.stop();
         player.stop();
+        media.pause();
       }
       if (deferred && !outgoing.preparing) {
         deferred = false;
@@ -55,6 +58,7 @@ export const start: FilesModule["start"] = (host) => {
     take: (files) => outgoing.addFiles(files),
     record() {
       player.stop();
+      media.pause();
       void recorder.start();
     },
     tray: () => renderTray(services),

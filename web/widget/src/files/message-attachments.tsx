@@ -1,6 +1,7 @@
 /** Renders a message's attachments and their upload status. */
 import type { AnnouncedFile, StoredFile } from "@deskbell/api-client";
 import type { ComponentChildren } from "preact";
+import type { Draft } from "../../../files/prepare.js";
 import type { Upload } from "../../../files/uploads.js";
 import { formatTime, interpolate } from "../ui/format.ts";
 import type { Strings } from "./context.ts";
@@ -12,11 +13,13 @@ const UPLOAD_TIMEOUT_MS = 3_600_000;
 
 const ERROR_KEYS: Record<string, keyof Strings> = {
   unreadable_file: "not_a_file",
-  heic_unreadable: "heic",
   too_many_pixels: "too_many_pixels",
   body_too_large: "body_too_large",
   chat_files_full: "chat_files_full",
 };
+
+/** The prefix of the strings for a kind of file. */
+const nounOf = ({ kind }: AnnouncedFile) => (kind === "photo" || kind === "voice" ? kind : "file");
 
 export function renderAttachments(
   services: FileServices,
@@ -31,11 +34,12 @@ export function renderAttachments(
   return (
     <div class={isUploading && !from ? "files open" : "files"}>
       {files.map((file) => {
-        const { id, kind, state } = file;
+        const { id, state } = file;
+        const noun = nounOf(file);
         const upload = outgoing.uploads.all.get(id);
         if (state === "removed") {
           services.player.stop(id);
-          return renderPlaceholder(id, strings[`${kind}Removed`]);
+          return renderPlaceholder(id, strings[`${noun}Removed`]);
         }
         if (state === "coming" && !upload) {
           const isLost =
@@ -43,18 +47,13 @@ export function renderAttachments(
           if (!isLost) stored.requestRefresh();
           return renderPlaceholder(
             id,
-            strings[isLost ? (`${kind}Lost` as const) : (`${kind}Coming` as const)],
+            strings[isLost ? (`${noun}Lost` as const) : (`${noun}Coming` as const)],
           );
         }
-        const description = from ? interpolate(strings[`${kind}From`], from) : strings[`${kind}Own`];
+        const description = from ? interpolate(strings[`${noun}From`], from) : strings[`${noun}Own`];
         return (
           <div class="file" key={id}>
-            {renderFile(
-              services,
-              file,
-              upload?.draft.blob,
-              `${description}, ${formatTime(at, snapshot.locale)}`,
-            )}
+            {renderFile(services, file, upload?.draft, `${description}, ${formatTime(at, snapshot.locale)}`)}
             {state === "coming" && upload && renderProgress(services, upload)}
           </div>
         );
@@ -69,17 +68,25 @@ const renderPlaceholder = (id: string, text: string) => (
   </p>
 );
 
-function renderFile(services: FileServices, file: StoredFile, blob: Blob | undefined, label: string) {
-  const { id, kind, name = "PDF", small_url } = file;
+function renderFile(services: FileServices, file: StoredFile, draft: Draft | undefined, label: string) {
+  const { id, kind, url, small_url } = file;
   if (kind === "voice")
-    return services.player.render(file, blob, label, (text) => renderLink(services, file, "", text));
-  if (kind === "photo")
-    return renderLink(services, file, "photo", services.pictures.render(id, blob ?? small_url, label));
-  return renderLink(services, file, "card", [
-    icon("document"),
-    <span class="hidden">{label}: </span>,
-    <bdi>{name}</bdi>,
-  ]);
+    return services.player.render(file, draft?.blob, label, (text) => renderLink(services, file, "", text));
+  const preview = (draft?.name ? undefined : draft?.blob) ?? small_url;
+  if (kind === "photo" && preview)
+    return renderLink(services, file, "photo", services.pictures.render(id, preview, label));
+  const isMedia = url && (kind === "video" || kind === "audio");
+  const name = isMedia ? services.context.strings.download : (file.name ?? draft?.name);
+  return [
+    isMedia && services.media.render(file, label),
+    renderLink(
+      services,
+      file,
+      "card",
+      [icon("document"), <span class="hidden">{label}: </span>, <bdi>{name}</bdi>],
+      isMedia ? "?download" : "",
+    ),
+  ];
 }
 
 function renderLink(
@@ -87,6 +94,7 @@ function renderLink(
   file: StoredFile,
   className: string,
   children: ComponentChildren,
+  query = "",
 ) {
   // Browsers only open tabs during a user gesture, so open it first and set the refreshed URL later.
   const renew = async (event: Event) => {
@@ -96,12 +104,12 @@ function renderLink(
     tab.opener = null;
     await stored.refresh();
     const { url } = stored.get(file);
-    if (url) tab.location.href = url;
+    if (url) tab.location.href = url + query;
     else tab.close();
   };
   if (!file.url?.startsWith("http")) return <span class={className}>{children}</span>;
   return (
-    <a class={className} href={file.url} target="_blank" rel="noopener noreferrer" onClick={renew}>
+    <a class={className} href={file.url + query} target="_blank" rel="noopener noreferrer" onClick={renew}>
       {children}
     </a>
   );
@@ -109,19 +117,37 @@ function renderLink(
 
 function renderProgress(services: FileServices, upload: Upload) {
   const { strings, snapshot } = services.context;
-  const { kind } = upload.draft;
+  const noun = nounOf(upload.draft);
   if (upload.state === "failed") return renderFailure(services, upload);
   if (upload.state === "sent") services.stored.requestRefresh();
   const isOffline = snapshot.offline || !navigator.onLine;
-  return <p class="meta">{strings[isOffline ? (`${kind}Waits` as const) : (`${kind}Sending` as const)]}</p>;
+  const status = strings[isOffline ? (`${noun}Waits` as const) : (`${noun}Sending` as const)];
+  const cancel = () => {
+    services.outgoing.abandon(upload.draft.id);
+    services.focus(".stage .scroll");
+  };
+  return (
+    <p class="meta progress">
+      {status}
+      {upload.state === "sending" && (
+        <progress max={100} value={upload.percent} aria-label={status} aria-live="off" />
+      )}
+      {upload.chat && upload.state !== "sent" && (
+        <button type="button" class="link" onClick={cancel}>
+          {strings.cancel}
+        </button>
+      )}
+    </p>
+  );
 }
 
 function renderFailure(
   { context: { strings, snapshot }, outgoing, focus }: FileServices,
-  { draft: { id, kind }, code = "" }: Upload,
+  { draft, code = "" }: Upload,
 ) {
+  const [id, noun] = [draft.id, nounOf(draft)] as const;
   const phone = snapshot.info?.emergency_phone;
-  const errorKey = kind === "voice" && code === "unreadable_file" ? "unreadableVoice" : ERROR_KEYS[code];
+  const errorKey = noun === "voice" && code === "unreadable_file" ? "unreadableVoice" : ERROR_KEYS[code];
   const [before, after] = strings.offCall.split("%");
   const call = phone && [
     before,
@@ -137,7 +163,7 @@ function renderFailure(
   return (
     <div class="meta trouble" key="failure">
       <p role="alert">
-        {strings[`${kind}Failed`]} {errorKey ? strings[errorKey] : (call ?? strings.off)}
+        {strings[`${noun}Failed`]} {errorKey ? strings[errorKey] : (call ?? strings.off)}
       </p>
       <button type="button" class="link" onClick={withRefocus(() => outgoing.uploads.retry(id))}>
         {strings.retry}

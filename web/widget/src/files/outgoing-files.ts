@@ -1,7 +1,7 @@
 /** Tracks the visitor's files from selection through upload. Files not yet part of a message appear in the tray. */
 import type { AnnouncedFile } from "@deskbell/api-client";
 import { announce, type Draft, FILES_MAX, prepare } from "../../../files/prepare.js";
-import { Uploads } from "../../../files/uploads.js";
+import { type Target, Uploads } from "../../../files/uploads.js";
 import { FILES_KEY, STORAGE_PREFIX } from "../contract.ts";
 import { readStorage, tryOrNull, writeStorage } from "../ports/storage.ts";
 import type { Context, Strings } from "./context.ts";
@@ -15,7 +15,7 @@ export class OutgoingFiles {
   /** Files selected during this page load. For restored files, only the full history shows whether they were sent. */
   #selectedIds = new Set<string>();
   #referencedIds = new Set<string>();
-  /** Failed uploads that the visitor removed but a message still references. Saved under `FILES_KEY`. */
+  /** Uploads that the visitor canceled or removed but a message still references. Saved under `FILES_KEY`. */
   #abandoned: Record<string, true>;
   #queue = Promise.resolve();
   #generation = 0;
@@ -25,7 +25,7 @@ export class OutgoingFiles {
     // Without the key, any stored files belong to a previous visitor.
     if (!saved) tryOrNull(() => indexedDB.deleteDatabase(STORAGE_PREFIX));
     this.#abandoned = saved ?? {};
-    this.uploads = new Uploads(STORAGE_PREFIX, (...args) => this.#put(...args), context.host.redraw);
+    this.uploads = new Uploads(STORAGE_PREFIX, (...args) => this.#getTarget(...args), context.host.redraw);
   }
 
   get drafts(): Draft[] {
@@ -62,9 +62,7 @@ export class OutgoingFiles {
       this.error = undefined;
       this.preparing += 1;
       this.#queue = this.#queue.then(async () => {
-        const result = this.isFull
-          ? "too_many"
-          : await prepare(file, this.context.snapshot.info?.reads_heic).catch(() => "not_a_file" as const);
+        const result = this.isFull ? "too_many" : await prepare(file).catch(() => "not_a_file" as const);
         if (generation !== this.#generation) return;
         if (typeof result === "string") this.error = result;
         else this.addDraft(result);
@@ -95,7 +93,7 @@ export class OutgoingFiles {
   abandon(id: string): void {
     this.#abandoned[id] = true;
     this.#persist();
-    this.uploads.remove(id);
+    this.uploads.cancel(id);
   }
 
   isAbandoned(id: string): boolean {
@@ -114,10 +112,12 @@ export class OutgoingFiles {
     writeStorage(FILES_KEY, JSON.stringify(this.#abandoned));
   }
 
-  async #put(chat: string, { id, blob }: Draft, signal: AbortSignal): Promise<Response> {
-    if (chat !== this.context.snapshot.identity?.conversationId)
-      throw new Error("file belongs to a different chat");
-    const headers = { "Content-Type": "application/octet-stream" };
-    return this.context.fetch(`files/${id}`, { method: "PUT", headers, body: blob, signal });
+  #getTarget(chat: string, id: string): Target | undefined {
+    const { identity, paused } = this.context.snapshot;
+    if (paused || chat !== identity?.conversationId) return undefined;
+    return {
+      url: new URL(`conversations/${chat}/files/${id}`, this.context.host.api),
+      token: identity.token,
+    };
   }
 }

@@ -1,4 +1,5 @@
 import type { Context } from "./context.ts";
+import type { MediaPlayers } from "./media-players.tsx";
 import type { MetadataCache } from "./metadata-cache.ts";
 import type { OutgoingFiles } from "./outgoing-files.ts";
 import type { Thumbnails } from "./thumbnails.tsx";
@@ -12,6 +13,7 @@ export interface FileServices {
   stored: MetadataCache;
   pictures: Thumbnails;
   player: VoicePlayer;
+  media: MediaPlayers;
   recorder: VoiceRecorder;
   /** Moves focus after the next render. */
   focus(selector: string): void;

@@ -45,7 +45,7 @@ function renderTile(
   };
   return (
     <li key={draft.id}>
-      {draft.kind === "photo" ? (
+      {draft.name === undefined ? (
         pictures.render(draft.id, draft.blob, name)
       ) : (
         <span class="picture name" dir="auto">

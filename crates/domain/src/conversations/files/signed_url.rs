@@ -15,18 +15,19 @@ use crate::{Clock, FileId, Timestamp};
 
 const HOUR_S: u64 = 3_600;
 
-/// An attached photo, PDF, or voice message.
+/// An attachment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema), schema(as = File))]
 pub struct FileView {
     /// The file ID declared in the message.
     pub id: FileId,
+    /// The declared kind until the file is uploaded, then the kind of its content.
     pub kind: FileKind,
     pub state: FileState,
     /// True if `state` is `coming` but the upload was rejected, so the sender must retry. Omitted otherwise.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub refused: bool,
-    /// The file name of a PDF. Treat it as untrusted input.
+    /// The file name of a document. Treat it as untrusted input.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub name: Option<String>,
@@ -46,6 +47,10 @@ pub struct FileView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "openapi", schema(nullable = false))]
     pub bytes: Option<i64>,
+    /// The media type of the file at `url`, such as `video/mp4`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "openapi", schema(nullable = false))]
+    pub media_type: Option<String>,
     /// A temporary URL that requires no authentication and is valid for at least an hour. An expired URL
     /// returns 410; fetch the message again for a new one. Add `?download` to make browsers save the file.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -89,16 +94,19 @@ impl FileUrlSigner {
             UploadState::Removed => (FileState::Removed, None),
         };
         let measured = stored.and_then(|stored| stored.duration_ms).map(i64::from);
+        let kind = file.shown_kind();
+        let name = stored.filter(|_| kind == FileKind::Document).map(|stored| file.download_name(stored));
         FileView {
             id: file.id,
-            kind: file.kind,
+            kind,
             state,
             refused: file.content == UploadState::Rejected,
-            name: file.name.clone(),
+            name: name.or_else(|| file.name.clone()),
             duration_ms: measured.or(file.duration_ms.map(i64::from)),
             width: stored.and_then(|stored| stored.width),
             height: stored.and_then(|stored| stored.height),
             bytes: stored.map(|stored| stored.bytes),
+            media_type: stored.map(|stored| stored.media_type.clone()),
             url: stored.map(|stored| self.signed_url(stored, FileVariant::Full)),
             small_url: stored
                 .filter(|stored| stored.small_bytes > 0)

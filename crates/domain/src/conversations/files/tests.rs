@@ -3,7 +3,7 @@ use std::sync::Arc;
 use super::*;
 use crate::conversations::message_input::{BodyError, MessageBody};
 use crate::{Clock as _, ManualClock, SystemClock, Timestamp};
-use FileKind::{Document, Photo, Voice};
+use FileKind::{Audio, Document, Photo, Video, Voice};
 
 fn file(kind: FileKind) -> Attachment {
     Attachment { duration_ms: Some(41_600), ..Attachment::new(FileId::mint(&SystemClock), kind) }
@@ -19,6 +19,7 @@ fn label_precedes_message_text() {
     assert_eq!(files(&[Photo]).with_label("Leak"), "(photo) Leak");
     assert_eq!(files(&[Voice]).with_label(""), "(voice 0:42)");
     assert_eq!(files(&[Document, Photo, Photo, Photo]).with_label(""), "(3 photos, PDF)");
+    assert_eq!(files(&[Audio, Video, Video]).with_label(""), "(2 videos, audio)");
     assert_eq!(files(&[Photo]).with_localized_label("ES-mx", "¿Este?"), "(foto) ¿Este?");
 }
 
@@ -45,6 +46,14 @@ fn file_name_is_sanitized_and_ends_in_pdf() {
         assert_eq!(files[0].name.as_deref(), expected);
         assert_eq!(Attachments::try_from(files.to_json()).unwrap(), files);
     }
+}
+
+#[test]
+fn newer_kinds_are_stored_as_documents_for_the_previous_release() {
+    let files = files(&[Video, Photo, Audio]);
+    let as_read_before: Vec<Attachment> = serde_json::from_str(&files.to_json().unwrap()).unwrap();
+    assert_eq!(as_read_before.iter().map(|file| file.kind).collect::<Vec<_>>(), [Document, Photo, Document]);
+    assert_eq!(Attachments::try_from(files.to_json()).unwrap(), files);
 }
 
 #[test]

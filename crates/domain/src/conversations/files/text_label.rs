@@ -14,12 +14,13 @@ impl Attachments {
         if self.is_empty() {
             return text.to_owned();
         }
-        let [photo, photos, voice] = match &*locale.split('-').next().unwrap_or(locale).to_ascii_lowercase() {
-            "es" | "pt" => ["foto", "fotos", "audio"],
-            "fr" => ["photo", "photos", "message vocal"],
-            "de" => ["Foto", "Fotos", "Sprachnachricht"],
-            "ar" => ["صورة", "صور", "رسالة صوتية"],
-            _ => ["photo", "photos", "voice"],
+        let language = locale.split('-').next().unwrap_or(locale).to_ascii_lowercase();
+        let [photo, photos, video, videos, audio, voice] = match &*language {
+            "es" | "pt" => ["foto", "fotos", "video", "videos", "audio", "audio"],
+            "fr" => ["photo", "photos", "vidéo", "vidéos", "audio", "message vocal"],
+            "de" => ["Foto", "Fotos", "Video", "Videos", "Audio", "Sprachnachricht"],
+            "ar" => ["صورة", "صور", "فيديو", "مقاطع فيديو", "ملف صوتي", "رسالة صوتية"],
+            _ => ["photo", "photos", "video", "videos", "audio", "voice"],
         };
         let of_kind = |kind| self.iter().filter(move |file| file.kind == kind);
         let pluralize = |kind, one: &str, many: &str| match of_kind(kind).count() {
@@ -34,7 +35,9 @@ impl Attachments {
             if seconds > 0 { format!(" {}:{:02}", seconds / 60, seconds % 60) } else { String::new() };
         let parts = [
             pluralize(FileKind::Photo, photo, photos),
+            pluralize(FileKind::Video, video, videos),
             pluralize(FileKind::Document, "PDF", "PDFs"),
+            of_kind(FileKind::Audio).next().map(|_| audio.to_owned()),
             of_kind(FileKind::Voice).next().map(|_| format!("{voice}{length}")),
         ];
         let label = parts.into_iter().flatten().collect::<Vec<_>>().join(", ");

@@ -92,6 +92,19 @@ pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
     )
 }
 
+/// Tells a customer that a file they texted didn't reach the team.
+pub fn file_refusal(business_name: &str, locale: &str) -> String {
+    let refusal = match &*language(locale) {
+        "es" => "No pudimos abrir tu archivo adjunto. Cuéntanos por SMS qué contiene.",
+        "fr" => "Nous n'avons pas pu ouvrir votre pièce jointe. Décrivez-la par SMS.",
+        "de" => "Wir konnten Ihren Anhang nicht öffnen. Bitte beschreiben Sie ihn per SMS.",
+        "pt" => "Falha ao abrir o seu anexo. Descreva-o por SMS.",
+        "ar" => "تعذر فتح المرفق. يرجى وصفه برسالة نصية.",
+        _ => "We couldn't open your attachment. Please describe it in a text.",
+    };
+    format!("{}: {refusal} {}", normalize_keeping_symbols(business_name), Strings::for_locale(locale).stop)
+}
+
 /// Acknowledges a customer's first text.
 pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
     let [received, call] = match &*language(locale) {

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::{Attachment, Attachments, FILES_PER_MESSAGE};
 use deskbell_domain::{ConversationId, FileId, ManualClock, Timestamp};
 use diesel::QueryResult;
@@ -12,7 +13,7 @@ use super::{Conn, attach_all, new_row};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, MmsFile};
 use crate::model::sms_reply::InboundSms;
-use crate::schema::files;
+use crate::schema::{customer_reach, files, messages};
 
 /// How long files are kept before they're attached to a chat.
 const UNATTACHED_TTL: Duration = Duration::from_secs(48 * 3_600);
@@ -70,7 +71,7 @@ pub(crate) async fn lease_mms(
     let mut leased: Vec<MmsFile> =
         diesel::update(files::table.filter(files::fetch_at.le(now)).filter(files::sms_sid.eq(sid)))
             .set(files::fetch_at.eq(until))
-            .returning((files::key, files::position, files::kind, files::media_type.is_not_null()))
+            .returning((files::key, files::position, files::media_type.is_not_null()))
             .get_results(conn)
             .await?;
     leased.sort_by_key(|file| file.position);
@@ -102,6 +103,13 @@ pub(crate) async fn next_missed_mms(conn: &mut Conn) -> QueryResult<Option<(File
 }
 
 pub(crate) async fn settle_missed_mms(conn: &mut Conn, id: ConversationId, seq: i64) -> QueryResult<usize> {
+    // Has the automatic texts planned again, which tells a customer about their file.
+    let is_from_customer =
+        messages::table.find((id, seq)).filter(messages::author.eq(Author::Visitor.as_str()));
+    diesel::update(customer_reach::table.find(id).filter(diesel::dsl::exists(is_from_customer)))
+        .set(customer_reach::has_new_text.eq(true))
+        .execute(conn)
+        .await?;
     let message_files = files::table.filter(files::conversation_id.eq(id).and(files::seq.eq(seq)));
     diesel::update(message_files.filter(files::fetch_at.is_null()))
         .set(files::sms_sid.eq(None::<String>))

@@ -74,6 +74,10 @@ async fn apply_customer_keyword(
     Ok(is_also_message && customer_texts::enqueue(conn, &InboundSms { body, ..*sms }).await?)
 }
 
+pub(crate) async fn is_inbound_sms_recorded(conn: &mut Conn, sid: &str) -> QueryResult<bool> {
+    diesel::select(diesel::dsl::exists(inbound_sms::table.find(sid))).get_result(conn).await
+}
+
 /// Returns whether the text or call is new.
 pub(crate) async fn record_id(conn: &mut Conn, sid: &str, received_at: Timestamp) -> QueryResult<bool> {
     let inserted = diesel::insert_into(inbound_sms::table)

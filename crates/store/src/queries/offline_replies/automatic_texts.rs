@@ -1,16 +1,18 @@
 //! Automatic texts: the receipt for a customer who started a chat by text or asked for texts during a call,
-//! and safety advice.
+//! safety advice, and the notice that a file was refused.
 
 use std::time::Duration;
 
-use deskbell_domain::Clock;
 use deskbell_domain::business::business_hours::is_open;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::conversations::files::UploadState;
 use deskbell_domain::conversations::urgency::hazard_language;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::notices::templates;
-use deskbell_domain::offline_replies::{SEND_DEADLINE, TextConsent};
+use deskbell_domain::offline_replies::{SEND_DEADLINE, TextConsent, UNSUPPORTED_ATTACHMENT};
 use deskbell_domain::phone::Country;
+use deskbell_domain::{Clock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -19,13 +21,17 @@ use super::business::auto_reply_rules;
 use super::conversations::{auto_replies, conversation};
 use super::notices::enqueue::planning_context;
 use super::{Conn, reachability};
-use crate::model::conversation::Conversation;
+use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::schema::{customer_reach, deliveries};
 use crate::sql::SqlJson;
 
 /// No receipt is sent within this time of any other text, so that two auto-responders cannot loop.
 const COOLDOWN: Duration = Duration::from_secs(86_400);
+/// Per chat, within the cooldown.
+const REFUSALS_MAX: usize = 3;
+/// How many of the latest messages to check for refused files.
+const MESSAGES_CHECKED: u16 = 20;
 
 /// Called with the chat locked, after a text has arrived in it.
 pub(crate) async fn plan(
@@ -52,7 +58,11 @@ pub(crate) async fn plan(
         .filter(deliveries::conversation_id.eq(chat.id))
         .filter(deliveries::kind.eq_any(NoticeKind::TO_CUSTOMERS.map(NoticeKind::as_str)))
         .filter(deliveries::created_at.gt(now.minus(COOLDOWN)));
-    let recent: Vec<SqlJson> = recent.select(deliveries::facts).load(conn).await?;
+    let recent: Vec<(Timestamp, SqlJson)> =
+        recent.select((deliveries::created_at, deliveries::facts)).load(conn).await?;
+    let sent_with = |flag: &str| -> Vec<Timestamp> {
+        recent.iter().filter(|(_, facts)| facts.0["answer"][flag] == true).map(|(at, _)| *at).collect()
+    };
     let (rules, _) = auto_reply_rules::auto_reply_rules(conn, default_country).await?;
     let (business, locale) = (&rules.settings.business_name, chat.locale.as_deref().unwrap_or("en"));
     let visitor_texts = auto_replies::recent_visitor_messages(conn, chat, true, now).await?;
@@ -60,33 +70,62 @@ pub(crate) async fn plan(
     let advice = rules
         .safety_advice(&visitor_texts, Some(language), None, now)
         .map(|advice| templates::safety_text(business, language, &advice.text))
-        .filter(|_| recent.iter().all(|facts| facts.0["answer"]["is_safety_advice"] != true));
-    let is_safety_advice = advice.is_some();
-    let expects_text = started_by_text || row.consent() == Some(TextConsent::CallKey);
-    let should_acknowledge =
-        is_waiting && expects_text && recent.is_empty() && rules.settings.acknowledge_texts;
-    if advice.is_none() && !should_acknowledge {
-        return Ok(());
+        .filter(|_| sent_with("is_safety_advice").is_empty());
+    let mut texts = Vec::new();
+    texts.extend(advice.map(|text| (text, ReplyFacts { is_safety_advice: true, ..ReplyFacts::default() })));
+    if has_unreported_refusal(conn, chat, &sent_with("is_file_refusal"), now).await? {
+        let facts = ReplyFacts { is_file_refusal: true, ..ReplyFacts::default() };
+        texts.push((templates::file_refusal(business, locale), facts));
     }
+    let expects_text = started_by_text || row.consent() == Some(TextConsent::CallKey);
+    if texts.is_empty() && is_waiting && expects_text && recent.is_empty() && rules.settings.acknowledge_texts
+    {
+        let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
+        let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
+        texts.push((templates::receipt(business, locale, emergency_phone), ReplyFacts::default()));
+    }
+    if texts.is_empty() { Ok(()) } else { enqueue(conn, (chat, row), texts, clock, default_country).await }
+}
 
+/// Whether the customer recently texted a file that was refused, and hasn't been told since.
+async fn has_unreported_refusal(
+    conn: &mut Conn,
+    chat: &Conversation,
+    reported_at: &[Timestamp],
+    now: Timestamp,
+) -> QueryResult<bool> {
+    if chat.is_blocked || reported_at.len() >= REFUSALS_MAX {
+        return Ok(false);
+    }
+    let since = reported_at.iter().copied().fold(now.minus(SEND_DEADLINE), Ord::max);
+    let after_seq = (chat.last_seq - i64::from(MESSAGES_CHECKED)).max(0);
+    let latest = conversation::messages(conn, chat.id, after_seq, MESSAGES_CHECKED).await?.messages;
+    let is_new_text = |message: &&Message| {
+        message.author == Author::Visitor && message.by_text.is_some() && message.created_at > since
+    };
+    Ok(latest.iter().filter(is_new_text).any(|text| {
+        text.body.ends_with(UNSUPPORTED_ATTACHMENT)
+            || text.files.iter().any(|file| file.content == UploadState::Rejected)
+    }))
+}
+
+async fn enqueue(
+    conn: &mut Conn,
+    (chat, row): (&Conversation, &OfflineReplyRow),
+    texts: Vec<(String, ReplyFacts)>,
+    clock: &dyn Clock,
+    default_country: Country,
+) -> QueryResult<()> {
     let setup = planning_context(conn, default_country).await?;
     if !setup.rules().texts_enabled() {
         return Ok(());
     }
-    let to = reachability::destination(conn, &setup, row.phone.as_deref(), None, row.consent()).await?;
-    let is_closed = !is_open(setup.settings.opening_hours.as_ref(), now);
-    let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
-    let facts = NoticeFacts {
-        preview: advice.unwrap_or_else(|| templates::receipt(business, locale, emergency_phone)),
-        answer: Some(ReplyFacts {
-            is_confirmed: row.confirmed_at.is_some(),
-            answers_a_text: true,
-            is_safety_advice,
-            ..ReplyFacts::default()
-        }),
-        ..NoticeFacts::default()
-    };
-    reachability::enqueue_delivery(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock)
-        .await
-        .map(drop)
+    for (preview, reply) in texts {
+        let to = reachability::destination(conn, &setup, row.phone.as_deref(), None, row.consent()).await?;
+        let reply = ReplyFacts { is_confirmed: row.confirmed_at.is_some(), answers_a_text: true, ..reply };
+        let facts = NoticeFacts { preview, answer: Some(reply), ..NoticeFacts::default() };
+        reachability::enqueue_delivery(conn, chat, (NoticeKind::CustomerReceipt, facts), to, &setup, clock)
+            .await?;
+    }
+    Ok(())
 }

@@ -60,7 +60,7 @@ struct FileStorage {
     max_bytes: i64,
     /// The number of days that deleted data remains in backups, or 0 if Deskbell doesn't create backups.
     backup_days: u16,
-    /// Whether HEIC photos are supported.
+    /// Whether HEIC photos are converted to JPEG. If not, they're kept as downloads.
     reads_heic: bool,
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::files::{FILES_PER_MESSAGE, FileKind};
+use deskbell_domain::conversations::files::FILES_PER_MESSAGE;
 use deskbell_domain::offline_replies::SenderKind;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_twilio::callback::{InboundMessage, OptOutType, opt_out_keyword};
@@ -28,7 +28,7 @@ pub(crate) fn sms_from_webhook(message: InboundMessage, received_at: Timestamp) 
         from: message.from,
         to: message.to,
         body: message.body,
-        media: message.media.iter().map(|(_, media_type)| FileKind::from_mms_type(media_type)).collect(),
+        media: message.media.into_iter().map(|(_, media_type)| Some(media_type)).collect(),
         received_at,
     }
 }
@@ -117,8 +117,7 @@ fn sms_from_list(message: Message) -> Option<ReceivedSms> {
         to: message.to?,
         keyword: opt_out_keyword(&body).map(|word| to_keyword(word, &body)),
         body,
-        // The list omits media types, so assume photos. Other types will show as missing.
-        media: vec![Some(FileKind::Photo); FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
+        media: vec![None; FILES_PER_MESSAGE.min(message.num_media.unwrap_or(0) as usize)],
         received_at: Timestamp::from_micros(message.date_created?.as_microsecond()).plus(TRUNCATION_OFFSET),
     })
 }

@@ -88,7 +88,9 @@ export function pageName(url: string): string {
 
 export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
   photo: "photo",
-  document: "PDF",
+  document: "file",
+  video: "video",
+  audio: "recording",
   voice: "voice message",
 };
 

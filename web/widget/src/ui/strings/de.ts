@@ -56,7 +56,7 @@ export const words: Strings = {
   contact: "Weitere Kontaktmöglichkeiten",
   unread: "% neu",
   tooLong: "% Zeichen zu lang",
-  attach: "Foto oder PDF",
+  attach: "Foto, Video oder Datei",
   voice: "Sprachnachricht",
   filesWait: "Für Fotos und Sprachnachrichten müssen Sie online sein. Bitte lassen Sie diese Seite geöffnet.",
   soundOn: "Ton einschalten",

@@ -54,7 +54,7 @@ export const words = {
   contact: "Contact us another way",
   unread: "% new",
   tooLong: "Over the character limit by %",
-  attach: "Photo or PDF",
+  attach: "Photo, video, or file",
   voice: "Voice message",
   filesWait: "You need to be online to send photos and voice messages. Please keep this page open.",
   soundOn: "Turn sound on",

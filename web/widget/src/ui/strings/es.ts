@@ -56,7 +56,7 @@ export const words: Strings = {
   contact: "Contáctanos de otra forma",
   unread: "% sin leer",
   tooLong: "Caracteres de más: %",
-  attach: "Foto o PDF",
+  attach: "Foto, video o archivo",
   voice: "Mensaje de voz",
   filesWait: "Necesitas conexión para enviar fotos y mensajes de voz. Mantén esta página abierta.",
   soundOn: "Activar sonido",

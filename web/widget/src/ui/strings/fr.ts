@@ -56,7 +56,7 @@ export const words: Strings = {
   contact: "Nous contacter autrement",
   unread: "% à lire",
   tooLong: "Caractères en trop : %",
-  attach: "Photo ou PDF",
+  attach: "Photo, vidéo ou fichier",
   voice: "Message vocal",
   filesWait:
     "Vous devez être en ligne pour envoyer des photos et des messages vocaux. Gardez cette page ouverte.",

@@ -56,7 +56,7 @@ export const words: Strings = {
   contact: "Fale conosco de outra forma",
   unread: "% para ler",
   tooLong: "Caracteres a mais: %",
-  attach: "Foto ou PDF",
+  attach: "Foto, vídeo ou arquivo",
   voice: "Mensagem de voz",
   filesWait: "Você precisa estar online para enviar fotos e mensagens de voz. Mantenha esta página aberta.",
   soundOn: "Ativar som",

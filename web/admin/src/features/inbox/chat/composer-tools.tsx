@@ -24,7 +24,9 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
   if (!useIsPhone())
     return (
       <div className={styles.tools}>
-        {hasPhoto && <IconButton icon="camera" label="Photo or PDF" disabled={isNote} onClick={onPhoto} />}
+        {hasPhoto && (
+          <IconButton icon="camera" label="Photo, video, or file" disabled={isNote} onClick={onPhoto} />
+        )}
         {hasVoice && <IconButton icon="mic" label="Voice message" disabled={isNote} onClick={onVoice} />}
         <IconButton icon="slash" label="Quick replies" onClick={onQuickReplies} />
         <IconButton icon="note" label="Add internal note" aria-pressed={isNote} onClick={toggle} />
@@ -37,7 +39,7 @@ export function ComposerTools({ kind, onKind, onQuickReplies, onPhoto, onVoice }
       className={`${buttonClass("icon")} ${styles.tools}`}
       entries={[
         [
-          hasPhoto && { icon: "camera", label: "Photo or PDF", ...replyOnly, run: onPhoto },
+          hasPhoto && { icon: "camera", label: "Photo, video, or file", ...replyOnly, run: onPhoto },
           hasVoice && {
             icon: "mic",
             label: "Voice message",

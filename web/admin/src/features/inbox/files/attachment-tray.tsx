@@ -89,7 +89,7 @@ function AttachmentPreview({
   const name = draft.name ?? `Photo ${position}`;
   return (
     <>
-      {draft.kind === "photo" ? (
+      {draft.name === undefined ? (
         <img src={url} alt={name} draggable={false} />
       ) : (
         <span className={styles.name}>

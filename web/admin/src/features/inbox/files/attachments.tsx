@@ -1,4 +1,4 @@
-/** The photos, PDFs and voice messages of one message, each with its own state. */
+/** The attachments of one message, each with its own state. */
 import { use } from "react";
 import type { Upload } from "../../../../../files/uploads.js";
 import type { ChatFile } from "../../../api/types.ts";
@@ -13,6 +13,7 @@ import { MenuButton } from "../../../ui/menu-button.tsx";
 import { FILE_NOUNS } from "../strings.ts";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
+import { MediaPlayer } from "./media-player.tsx";
 import { RefreshingImage } from "./refreshing-image.tsx";
 import { fileKindTitle, formatFileSize, uploadErrorMessage } from "./strings.ts";
 import { useFileStore } from "./use-file-store.ts";
@@ -42,7 +43,7 @@ export function Attachments({
         const run = () => open({ removing: file });
         return (
           <div key={file.id} className={styles.file}>
-            <div className={styles.frame} data-kind={file.kind}>
+            <div className={styles.frame} data-kind={upload?.draft.name ? "document" : file.kind}>
               {file.state === "here" || upload ? (
                 <AttachmentContent file={file} {...origin} />
               ) : (
@@ -81,7 +82,8 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
         refresh={isUploaded ? refresh : undefined}
       />
     );
-  if (file.kind === "photo") {
+  const draft = isUploaded ? undefined : fileStore.upload(file.id)?.draft;
+  if (file.kind === "photo" && !draft?.name) {
     const label = from === "You" ? "Your photo" : `Photo from ${from}`;
     const alt = stored ? `${label}, ${formatTime(stored.at)}` : label;
     return (
@@ -99,8 +101,10 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
       </button>
     );
   }
-  const bytes = file.bytes || fileStore.upload(file.id)?.draft.blob.size;
-  return (
+  const isMedia = isUploaded && (file.kind === "video" || file.kind === "audio");
+  const [bytes, name] = [file.bytes || draft?.blob.size, file.name ?? draft?.name];
+  const format = name?.match(/\.(\w{2,4})$/)?.[1]?.toUpperCase();
+  const download = (
     <button
       type="button"
       className={styles.document}
@@ -110,9 +114,17 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
     >
       <Icon name="file" size={24} />
       <span>
-        <bdi>{file.name ?? "Document"}</bdi> <small>PDF{bytes ? ` · ${formatFileSize(bytes)}` : ""}</small>
+        <bdi>{isMedia ? `Download ${FILE_NOUNS[file.kind]}` : (name ?? "Document")}</bdi>{" "}
+        <small>{[format, bytes && formatFileSize(bytes)].filter(Boolean).join(" · ")}</small>
       </span>
     </button>
+  );
+  const label = from === "You" ? `Your ${FILE_NOUNS[file.kind]}` : `${fileKindTitle(file.kind)} from ${from}`;
+  return (
+    <>
+      {isMedia && <MediaPlayer file={file} label={label} refresh={refresh} />}
+      {download}
+    </>
   );
 }
 
@@ -135,7 +147,7 @@ function AttachmentPlaceholder({
   );
 }
 
-function UploadProgress({ upload: { draft, state, code, chat } }: { upload: Upload }) {
+function UploadProgress({ upload: { draft, state, code, chat, percent = 0 } }: { upload: Upload }) {
   const fileStore = useFileStore();
   const isOffline = useIsOffline();
   const noun = FILE_NOUNS[draft.kind];
@@ -148,13 +160,28 @@ function UploadProgress({ upload: { draft, state, code, chat } }: { upload: Uplo
           <Button small variant="quiet" onClick={() => fileStore.retry(draft.id)}>
             Try again
           </Button>
-          <Button small variant="quiet" onClick={() => fileStore.setStage([draft.id], "given_up")}>
+          <Button small variant="quiet" onClick={() => fileStore.cancel(draft.id)}>
             Remove
           </Button>
         </span>
       </p>
     );
-  if (isOffline) return <p className={styles.progress}>We'll send the {noun} when you're back online.</p>;
   // Before the upload starts, the pending message shows the status.
-  return chat ? <p className={styles.progress}>Sending {noun}…</p> : null;
+  if (!chat && !isOffline) return null;
+  return (
+    <p className={styles.progress}>
+      {isOffline ? `We'll send the ${noun} when you're back online.` : `Sending ${noun}…`}
+      {!isOffline && <progress max={100} value={percent} aria-label="Upload progress" />}
+      {chat && (
+        <Button
+          small
+          variant="quiet"
+          aria-label={`Cancel sending ${noun}`}
+          onClick={() => fileStore.cancel(draft.id)}
+        >
+          Cancel
+        </Button>
+      )}
+    </p>
+  );
 }

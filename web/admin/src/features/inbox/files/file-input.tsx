@@ -53,7 +53,7 @@ export function FileInput({ picker, onFiles }: Props) {
           target.value = "";
         }}
       />
-      {isDragOver && <p className={styles.drop}>Drop photos or PDFs here</p>}
+      {isDragOver && <p className={styles.drop}>Drop photos, videos, or PDFs here</p>}
     </>
   );
 }

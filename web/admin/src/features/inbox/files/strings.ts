@@ -5,19 +5,15 @@ import { FILE_NOUNS } from "../strings.ts";
 
 export const TOO_MANY_FILES = "You can attach up to 10 files at a time.";
 export const STORAGE_NOT_CONFIGURED = "File storage isn't set up. Contact your server administrator.";
-const UNSUPPORTED_TYPE = "This file type isn't supported. Choose a photo or PDF.";
-const HEIC = "This photo's format (HEIC) isn't supported. Send a screenshot of it instead.";
 
 /** Client-side validation errors. */
 export const REJECTION_MESSAGES = {
-  not_a_file: UNSUPPORTED_TYPE,
-  too_large: "This file is over 25 MB. Choose a smaller one.",
-  heic: HEIC,
+  not_a_file: "This file type isn't supported. Choose a photo, video, audio file, or PDF.",
+  too_large: "This file is too large. The limit is 100 MB for video and audio, and 25 MB for other files.",
 };
 
 const UPLOAD_ERRORS: Readonly<Record<string, string>> = {
   unreadable_file: "The file is unreadable. Remove it and choose another.",
-  heic_unreadable: HEIC,
   too_many_pixels: "The image is too large. Send a screenshot of it instead.",
   body_too_large: "The file is too large to upload. Choose a smaller one.",
   files_full: "File storage is full. Contact your server administrator.",
@@ -28,7 +24,7 @@ const UPLOAD_ERRORS: Readonly<Record<string, string>> = {
 
 export const uploadErrorMessage = (code = "") => UPLOAD_ERRORS[code] ?? "The server rejected the file.";
 
-/** "Photo", "PDF", "Voice message". */
+/** "Photo", "File", "Voice message". */
 export const fileKindTitle = (kind: ChatFile["kind"]) =>
   FILE_NOUNS[kind].replace(/^./, (first) => first.toUpperCase());
 

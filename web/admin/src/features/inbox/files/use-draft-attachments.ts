@@ -81,7 +81,7 @@ export function useDraftAttachments(chat: string, isReply: boolean) {
       setWarnings(...(files.length > freeSlots ? [TOO_MANY_FILES] : []));
       for (const file of files.slice(0, freeSlots))
         enqueue(chat, file.name, async () => {
-          const draft = await prepare(file, storage?.reads_heic);
+          const draft = await prepare(file);
           if (typeof draft === "string") return `${file.name}: ${REJECTION_MESSAGES[draft]}`;
           await fileStore.add(chat, draft, isReply ? "chosen" : "aside");
         });
