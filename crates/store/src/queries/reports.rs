@@ -108,9 +108,11 @@ pub(crate) async fn text_usage(conn: &mut Conn, period: &Period) -> QueryResult<
         AttemptOutcome::ALL.into_iter().filter(|outcome| outcome.is_free()).map(AttemptOutcome::as_str);
     let [first, end] =
         <[i64; 2]>::from(period.seconds).map(|second| Timestamp::from_micros(second * 1_000_000));
+    // With a join, PostgreSQL would read every delivery instead of only the period's.
+    let provider =
+        deliveries::table.filter(deliveries::id.eq(attempts::delivery_id)).select(deliveries::provider);
     let (messages, segments): (i64, Option<i64>) = attempts::table
-        .inner_join(deliveries::table)
-        .filter(deliveries::provider.ne_all(NON_SMS_PROVIDERS))
+        .filter(provider.single_value().ne_all(NON_SMS_PROVIDERS))
         .filter(attempts::started_at.ge(first).and(attempts::started_at.lt(end)))
         .filter(attempts::outcome.is_null().or(attempts::outcome.ne_all(free)))
         .select((count_star(), sum(attempts::segments)))
