@@ -64,7 +64,7 @@ GRANT SELECT, DELETE ON customer_texts TO chat_api;
 GRANT SELECT, INSERT, UPDATE (reason, since) ON silenced TO chat_api, admin_api, sms_notifier;
 GRANT SELECT ON blocked_numbers TO chat_api, sms_notifier;
 GRANT SELECT, INSERT (conversation_id), UPDATE (
-    rating, rating_words, rated_at, rating_changes, customer_id, customer_name
+    rating, rating_words, rated_at, rating_changes, customer_id, customer_name, was_urgent
 ) ON conversation_extras TO chat_api;
 GRANT SELECT (id, events, off_reason) ON hooks TO chat_api, sms_notifier;
 GRANT INSERT (id, hook_id, address, event, conversation_id, next_at, created_at) ON outgoing TO chat_api, sms_notifier;
@@ -154,8 +154,6 @@ GRANT SELECT, INSERT, DELETE ON setup_codes, recovery_codes, passkey_challenges 
 GRANT SELECT, INSERT, UPDATE (used_at), DELETE ON invitations TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
-GRANT SELECT, INSERT (conversation_id), UPDATE (
-    asked_at, is_question_over, safety_seq, was_urgent
-) ON conversation_extras TO admin_api;
+GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;

@@ -152,6 +152,8 @@ pub(crate) struct Append {
 pub(crate) struct AppendPlan {
     pub(crate) messages: Vec<Message>,
     pub(crate) conversations: Vec<ConversationState>,
+    /// Chats whose `urgent_since` was cleared. Reports still count them as urgent.
+    pub(crate) no_longer_urgent: Vec<ConversationId>,
     pub(crate) events: Vec<OutboxEvent>,
     pub(crate) outcomes: Vec<(usize, Outcome)>,
     pub(crate) created_at: Timestamp,
@@ -173,7 +175,11 @@ pub(crate) fn plan_appends(
     for Append { index, command } in appends {
         let outcome = match states.get_mut(&command.conversation_id) {
             Some(state) if state.token_hash.matches(&command.token_hash) => {
-                plan_append(command, state, &mut known, &mut plan)
+                let was_urgent = state.urgent_since.is_some();
+                let outcome = plan_append(command, state, &mut known, &mut plan);
+                plan.no_longer_urgent
+                    .extend((was_urgent && state.urgent_since.is_none()).then_some(state.id));
+                outcome
             }
             _ => Err(IngestError::NotFound),
         };

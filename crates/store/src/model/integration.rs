@@ -23,7 +23,7 @@ pub struct ConversationExtras {
     pub customer_id: Option<String>,
     pub customer_name: Option<String>,
     pub imported_at: Option<Timestamp>,
-    /// Whether the chat was urgent when a teammate replied or closed it. See [`FullConversation::was_urgent`].
+    /// Set when an emergency ends. See [`FullConversation::was_urgent`].
     ///
     /// [`FullConversation::was_urgent`]: super::export::FullConversation::was_urgent
     pub was_urgent: bool,

@@ -132,6 +132,10 @@ pub(crate) async fn append_optimistically(
         None => Default::default(),
     };
     let plan = plan_appends(vec![append.clone()], states, existing.into_iter().collect());
+    // This needs a second write, and so a transaction.
+    if !plan.no_longer_urgent.is_empty() {
+        return Ok(None);
+    }
     if !plan.messages.is_empty() && write_if_unchanged(conn, &plan, Some(&version), lease_until).await? == 0 {
         return Ok(None);
     }

@@ -2,5 +2,5 @@
 ALTER TABLE conversation_extras ADD COLUMN was_urgent integer NOT NULL DEFAULT 0;
 INSERT INTO conversation_extras (conversation_id, was_urgent)
     SELECT id, 1 FROM conversations
-    WHERE urgent_since IS NOT NULL OR id IN (SELECT conversation_id FROM deliveries WHERE kind = 'urgent_chat')
+    WHERE urgent_since IS NULL AND id IN (SELECT conversation_id FROM deliveries WHERE kind = 'urgent_chat')
     ON CONFLICT (conversation_id) DO UPDATE SET was_urgent = 1;

@@ -7,7 +7,6 @@ use diesel::dsl::case_when;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::integrations::chat_extras;
 use super::offline_replies::{customer_links, reachability, reply_visibility};
 use super::{Conn, blocking, files, lifecycle};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
@@ -212,7 +211,7 @@ async fn insert_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResul
 /// Replying also marks all earlier messages as seen.
 async fn end_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<usize> {
     let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
-    let urgent_since: Option<Timestamp> = diesel::update(row)
+    diesel::update(row)
         .set((
             conversations::status.eq("open"),
             conversations::waiting_since.eq(None::<Timestamp>),
@@ -224,12 +223,8 @@ async fn end_wait(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<us
             conversations::seen_by_agent.eq(seq),
             conversations::unreached_seq.eq(0),
         ))
-        .returning(conversations::urgent_since)
-        .get_result(conn)
+        .execute(conn)
         .await?;
-    if urgent_since.is_some() {
-        chat_extras::mark_was_urgent(conn, reply.conversation_id).await?;
-    }
     let row = conversations::table.filter(conversations::id.eq(reply.conversation_id));
     diesel::update(row.filter(conversations::first_reply_at.is_null()))
         .set(conversations::first_reply_at.eq(Some(reply.now)))

@@ -8,6 +8,7 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
+use super::integrations::chat_extras;
 use super::{
     Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
@@ -143,6 +144,9 @@ async fn append(
     let plan = plan_appends(appends, locked, existing);
     if !plan.messages.is_empty() {
         write_appends(conn, &plan, lease_until).await?;
+    }
+    for id in plan.no_longer_urgent {
+        chat_extras::mark_was_urgent(conn, id).await?;
     }
     committed.outcomes.extend(plan.outcomes);
     committed.events.extend(plan.events);

@@ -8,7 +8,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::business::settings;
-use super::integrations::{chat_extras, enqueue};
+use super::integrations::enqueue;
 use super::offline_replies::undelivered;
 use super::team::{recipients, users};
 use super::{Conn, audit, auto_replies, blocking, conversation};
@@ -291,7 +291,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, locked: &LockedConversati
 
 /// Keeps `waiting_since` and `urgent_since`, so that reopening restores them.
 pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -> QueryResult<usize> {
-    let closed: Vec<Option<Timestamp>> = diesel::update(row(id))
+    let closed = diesel::update(row(id))
         .set((
             dsl::status.eq("closed"),
             dsl::unassigned_due_at.eq(None::<Timestamp>),
@@ -302,14 +302,10 @@ pub(crate) async fn close(conn: &mut Conn, id: ConversationId, now: Timestamp) -
             dsl::closed_at.eq(Some(now)),
             clear_assignment_notice(),
         ))
-        .returning(dsl::urgent_since)
-        .get_results(conn)
+        .execute(conn)
         .await?;
-    if closed.iter().any(Option::is_some) {
-        chat_extras::mark_was_urgent(conn, id).await?;
-    }
     undelivered::mark_handled(conn, id).await?;
-    Ok(closed.len())
+    Ok(closed)
 }
 
 async fn reopen(

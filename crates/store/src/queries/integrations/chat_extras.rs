@@ -37,8 +37,6 @@ pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<u
         .await
 }
 
-/// A customer's message can clear `urgent_since` only after a teammate has handled the chat, so recording it
-/// then keeps this write off the ingest path.
 pub(crate) async fn mark_was_urgent(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
     ensure(conn, id).await?;
     diesel::update(table::table.find(id)).set(table::was_urgent.eq(true)).execute(conn).await
