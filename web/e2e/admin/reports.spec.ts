@@ -119,6 +119,10 @@ test("mobile back button returns from a chat to the drill-down list", async ({ p
   db.startChat("Finn", "Hello");
   await page.setViewportSize({ width: 360, height: 740 });
   await page.goto(`${server.url}/reports`);
+  await page.getByRole("link", { name: "Missed call, chats" }).click();
+  await expect(page.getByRole("list", { name: "Chats" })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole("link", { name: "Missed call, chats" })).toBeInViewport();
   await page.getByRole("link", { name: "got no reply" }).click();
   await page.getByRole("link", { name: /Finn.*No reply/ }).click();
   await page.getByRole("button", { name: "Back to list" }).click();

@@ -29,7 +29,8 @@ export function DateRangeSelect({ search, shown, onChange }: Props & { shown: Da
   while (months.length < MONTHS_LISTED) months.push(addDays(`${months.at(-1)}-01`, -1).slice(0, 7));
   if (search.month && !months.includes(search.month)) months.push(search.month);
   const choose = (value: string) => {
-    if (value === "custom") onChange({ range: `${shown?.from ?? today}..${shown?.to ?? today}` });
+    if (value === "custom")
+      onChange({ range: `${shown?.from ?? addDays(today, -29)}..${shown?.to ?? today}` });
     else onChange(months.includes(value) ? { month: value } : { days: Number(value) });
   };
   return (

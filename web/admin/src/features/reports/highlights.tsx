@@ -82,7 +82,7 @@ function SlowestHours({ report }: Props) {
   return (
     <li>
       <MetricLink count={chats} filter={{ weekday, hour }} className={styles.fact}>
-        <b>{cellName(weekday, hour)}</b> had the most slow chats
+        <b>{cellName(weekday, hour)}</b> had the slowest replies
       </MetricLink>
       <MetricLink count={slow} filter={{ weekday, hour, slow: true }} className={styles.more}>
         {formatCount(slow)} of {formatCount(chats)} waited over 15 minutes.

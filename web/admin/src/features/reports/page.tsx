@@ -23,6 +23,7 @@ import { countByWait, formatShare } from "./stats.ts";
 import { FAST_WAITS, formatDateRange } from "./strings.ts";
 import { Trend } from "./trend.tsx";
 import type { Interval, Report } from "./types.ts";
+import { useRestoredScroll } from "./use-restored-scroll.ts";
 
 const route = getRouteApi("/shell/reports");
 
@@ -92,6 +93,7 @@ function ReportBody({
   report: Report;
   onIntervalChange: (interval: Interval) => void;
 }) {
+  useRestoredScroll();
   const { chats, previous } = report;
   const quick = countByWait(report, "minute", "five_minutes");
   const earlier = formatDateRange(previous, { year: "numeric" });
