@@ -136,12 +136,23 @@ async fn video_audio_and_cards_reach_the_chat(deskbell: &mut Deployment) {
     assert_eq!(types, ["video/3gpp", "audio/amr", "image/tiff"]);
     let downloaded = download(&message["files"][0]["url"]).await.bytes().await.expect("the video downloads");
     assert_eq!(&downloaded[..], video);
+
+    let card = vec![media("text/vcard", b"BEGIN:VCARD\r\nFN:Ada\r\nEND:VCARD\r\n")];
+    deliver_sms(deskbell, NewInbound { media: card, ..sms(BORIS, "Please stop") }).await;
+    let stored_card = async || {
+        Some(admin.get(&path).await["messages"][1].clone()).filter(|text| text["files"][0]["state"] == "here")
+    };
+    let message = eventually("the card is stored as a file", SOON, stored_card).await;
+    assert_eq!(
+        (&message["body"], &message["files"][0]["media_type"]),
+        (&json!("(Opted out of texts) Please stop"), &json!("text/vcard"))
+    );
 }
 
 async fn customer_is_told_when_a_file_is_refused(deskbell: &mut Deployment) {
     enable_offline_replies(deskbell, json!(["text"])).await;
     let refusals =
-        || deskbell.texts_to(BORIS).iter().filter(|text| text.body.contains("couldn't open your")).count();
+        || deskbell.texts_to(BORIS).iter().filter(|text| text.body.contains("couldn't open a file")).count();
     // The first is refused by its type, and the second only once it's downloaded.
     for (count, media_type) in [(1, "image/svg+xml"), (2, "video/mp4")] {
         deliver_sms(deskbell, NewInbound { media: vec![media(media_type, b"<svg/>")], ..sms(BORIS, "Look") })

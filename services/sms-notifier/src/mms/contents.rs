@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use deskbell_domain::conversations::files::FileKind;
 use deskbell_domain::conversations::vcard;
+use deskbell_domain::offline_replies::is_opt_out_request;
 use tokio::time::{sleep, timeout};
 
 use crate::providers::{MmsMedia, ReceivedSms};
@@ -26,7 +27,7 @@ impl MmsContents {
     pub(crate) async fn inspect(provider: Option<&dyn MmsMedia>, sms: &ReceivedSms) -> Self {
         let needs_lookup =
             sms.media.iter().any(|media_type| media_type.as_deref().is_none_or(vcard::is_vcard_type));
-        if let Some(provider) = provider.filter(|_| needs_lookup) {
+        if let Some(provider) = provider.filter(|_| needs_lookup && !is_command(&sms.body)) {
             let retried = async {
                 loop {
                     match Self::look_up(provider, sms).await {
@@ -84,4 +85,9 @@ impl MmsContents {
             tracing::warn!(sms.sid = sid, "failed to delete a contact card from the provider");
         }
     }
+}
+
+/// An opt-out, or a teammate's choice of chat. Added text would change its meaning, so its cards stay files.
+fn is_command(body: &str) -> bool {
+    is_opt_out_request(body) || (body.contains(char::is_numeric) && !body.contains(char::is_alphabetic))
 }

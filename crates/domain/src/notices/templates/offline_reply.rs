@@ -93,27 +93,39 @@ pub fn safety_text(business_name: &str, locale: &str, advice: &str) -> String {
 }
 
 /// Tells a customer that a file they texted didn't reach the team.
-pub fn file_refusal(business_name: &str, locale: &str) -> String {
+pub fn file_refusal(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
     let refusal = match &*language(locale) {
-        "es" => "No pudimos abrir tu archivo adjunto. Cuéntanos por SMS qué contiene.",
-        "fr" => "Nous n'avons pas pu ouvrir votre pièce jointe. Décrivez-la par SMS.",
-        "de" => "Wir konnten Ihren Anhang nicht öffnen. Bitte beschreiben Sie ihn per SMS.",
-        "pt" => "Falha ao abrir o seu anexo. Descreva-o por SMS.",
-        "ar" => "تعذر فتح المرفق. يرجى وصفه برسالة نصية.",
-        _ => "We couldn't open your attachment. Please describe it in a text.",
+        "es" => "No pudimos abrir un archivo que enviaste. Cuéntanos por SMS qué contiene.",
+        "fr" => "Nous n'avons pas pu ouvrir un de vos fichiers. Décrivez-le par SMS.",
+        "de" => "Wir konnten eine Ihrer Dateien nicht öffnen. Bitte beschreiben Sie sie per SMS.",
+        "pt" => "Falha ao abrir um dos seus arquivos. Descreva-o por SMS.",
+        "ar" => "تعذر فتح أحد ملفاتك. يرجى وصفه برسالة نصية.",
+        _ => "We couldn't open a file you sent. Please describe it in a text.",
     };
-    format!("{}: {refusal} {}", normalize_keeping_symbols(business_name), Strings::for_locale(locale).stop)
+    automatic_text(business_name, locale, refusal, emergency_phone)
 }
 
 /// Acknowledges a customer's first text.
 pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>) -> String {
-    let [received, call] = match &*language(locale) {
-        "es" => ["¡Gracias! Responderemos por SMS.", "¿Es urgente? Llama al"],
-        "fr" => ["Merci ! Nous vous répondrons par SMS.", "Une urgence ? Appelez le"],
-        "de" => ["Danke! Wir melden uns per SMS.", "Notfall? Rufen Sie an:"],
-        "pt" => ["Obrigado! Responderemos por SMS.", "É urgente? Ligue para"],
-        "ar" => ["شكرًا! سنرد برسالة نصية.", "للطوارئ اتصل على"],
-        _ => ["Thanks! We'll text you back.", "Emergency? Call"],
+    let received = match &*language(locale) {
+        "es" => "¡Gracias! Responderemos por SMS.",
+        "fr" => "Merci ! Nous vous répondrons par SMS.",
+        "de" => "Danke! Wir melden uns per SMS.",
+        "pt" => "Obrigado! Responderemos por SMS.",
+        "ar" => "شكرًا! سنرد برسالة نصية.",
+        _ => "Thanks! We'll text you back.",
+    };
+    automatic_text(business_name, locale, received, emergency_phone)
+}
+
+fn automatic_text(business_name: &str, locale: &str, message: &str, emergency_phone: Option<&str>) -> String {
+    let call = match &*language(locale) {
+        "es" => "¿Es urgente? Llama al",
+        "fr" => "Une urgence ? Appelez le",
+        "de" => "Notfall? Rufen Sie an:",
+        "pt" => "É urgente? Ligue para",
+        "ar" => "للطوارئ اتصل على",
+        _ => "Emergency? Call",
     };
     // In Arabic text the number's digit groups would otherwise be shown in reverse order.
     let mark = if gsm7::is_gsm7(call) { String::new() } else { crate::sms::LEFT_TO_RIGHT.to_string() };
@@ -121,7 +133,7 @@ pub fn receipt(business_name: &str, locale: &str, emergency_phone: Option<&str>)
         .map(|phone| format!("{call} {mark}{}. ", normalize_keeping_symbols(phone)))
         .unwrap_or_default();
     format!(
-        "{}: {received} {emergency}{}",
+        "{}: {message} {emergency}{}",
         normalize_keeping_symbols(business_name),
         Strings::for_locale(locale).stop
     )

@@ -71,17 +71,17 @@ pub(crate) async fn plan(
         .safety_advice(&visitor_texts, Some(language), None, now)
         .map(|advice| templates::safety_text(business, language, &advice.text))
         .filter(|_| sent_with("is_safety_advice").is_empty());
+    let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
+    let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
     let mut texts = Vec::new();
     texts.extend(advice.map(|text| (text, ReplyFacts { is_safety_advice: true, ..ReplyFacts::default() })));
     if has_unreported_refusal(conn, chat, &sent_with("is_file_refusal"), now).await? {
         let facts = ReplyFacts { is_file_refusal: true, ..ReplyFacts::default() };
-        texts.push((templates::file_refusal(business, locale), facts));
+        texts.push((templates::file_refusal(business, locale, emergency_phone), facts));
     }
     let expects_text = started_by_text || row.consent() == Some(TextConsent::CallKey);
     if texts.is_empty() && is_waiting && expects_text && recent.is_empty() && rules.settings.acknowledge_texts
     {
-        let is_closed = !is_open(rules.settings.opening_hours.as_ref(), now);
-        let emergency_phone = rules.site.emergency_phone.as_deref().filter(|_| is_closed);
         texts.push((templates::receipt(business, locale, emergency_phone), ReplyFacts::default()));
     }
     if texts.is_empty() { Ok(()) } else { enqueue(conn, (chat, row), texts, clock, default_country).await }
