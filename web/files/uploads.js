@@ -8,9 +8,10 @@ import { BYTES_MAX } from "./prepare.js";
  * @property {Draft} draft
  * @property {number} at When it was queued.
  * @property {"waiting" | "sending" | "failed" | "sent"} state
+ * @property {number} [failures] Attempts that got no response.
  * @property {number} [percent] How much of the current attempt has been sent.
  * @property {string | undefined} [chat] Set once the server has stored the file's message.
- * @property {string | undefined} [code] The server's error code, or `body_too_large` for a proxy's 413.
+ * @property {string | undefined} [code] The server's error code, `body_too_large` for a proxy's 413, or `interrupted`.
  */
 /** @typedef {{ url: string | URL, token?: string }} Target */
 /** @typedef {(chat: string, id: string) => Target | undefined} GetTarget Returns nothing to postpone the upload. */
@@ -19,6 +20,8 @@ import { BYTES_MAX } from "./prepare.js";
 const RETENTION_MS = 7 * 86_400_000;
 const RETRY_MIN_MS = 1_000;
 const RETRY_MAX_MS = 30_000;
+/** For large files. A proxy's cross-origin 413 and a file that was moved both look like a network error. */
+const FAILURES_MAX = 5;
 /** One minute plus the transfer time at 16 kbit/s. */
 const timeoutMs = (/** @type {Blob} */ blob) => 60_000 + blob.size / 2;
 
@@ -75,7 +78,7 @@ export class Uploads {
   /** @param {string} id */
   retry(id) {
     const upload = this.all.get(id);
-    if (upload?.state === "failed") upload.state = "waiting";
+    if (upload?.state === "failed") Object.assign(upload, { state: "waiting", failures: 0 });
     void this.#send();
   }
 
@@ -117,12 +120,15 @@ export class Uploads {
     upload.percent = 0;
     this.#changed();
     const { id, blob } = upload.draft;
-    const result = await put(this.#getTarget(upload.chat, id), blob, request.signal, (percent) => {
+    const target = this.#getTarget(upload.chat, id);
+    const result = await put(target, blob, request.signal, (percent) => {
       if (percent === upload.percent) return;
       upload.percent = percent;
       this.#changed();
     });
-    const outcome = classify(result);
+    if (target && !result.status && navigator.onLine) upload.failures = (upload.failures ?? 0) + 1;
+    const isHopeless = !result.status && blob.size > BYTES_MAX && (upload.failures ?? 0) >= FAILURES_MAX;
+    const outcome = isHopeless ? { state: "failed", code: "interrupted" } : classify(result);
     Object.assign(upload, outcome, { percent: 0 });
     clearTimeout(this.#timer);
     this.#request = undefined;

@@ -128,6 +128,23 @@ test("upload shows progress and can be canceled, and the next file is still sent
   await expect.poll(() => countStoredFiles(page)).toBe(0);
 });
 
+test("large video that a proxy keeps refusing stops blocking other files", async ({ page, server }) => {
+  await page.clock.install();
+  const video = Buffer.concat([Buffer.from("\0\0\0\x10ftypmp42"), Buffer.alloc(25_000_000)]);
+  let refusedUrl: string | undefined;
+  await page.route(/conversations.*\/files\//, (route) => {
+    refusedUrl ??= route.request().url();
+    return route.request().url() === refusedUrl ? route.abort() : route.continue();
+  });
+  await chooseFiles(page, video, PDF);
+  await clickButton(page, "Send");
+  await expect(async () => {
+    await page.clock.runFor(8_000);
+    expect(server.files.received).toEqual([PDF]);
+  }).toPass({ intervals: [200] });
+  await expect(page.getByRole("alert")).toContainText("The upload keeps failing.");
+});
+
 test("files can be dropped and pasted, and copied text pastes as text", async ({ page }) => {
   const canceled = await page.locator("#body").evaluate((field) => {
     const dispatchTransfer = (type: string, isText = false) => {

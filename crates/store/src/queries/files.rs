@@ -148,7 +148,13 @@ pub(crate) async fn attach_file(
         .filter(files::conversation_id.eq(place.conversation_id))
         .filter(files::seq.eq(place.seq).and(files::position.eq(place.position)))
         .filter(files::refused_at.is_not_null().and(files::media_type.is_null()));
-    diesel::update(rejection).set(files::conversation_id.eq(None::<ConversationId>)).execute(conn).await?;
+    // A rejection that came after this upload began is a cancellation, so it stays.
+    if place.file.content == UploadState::Rejected {
+        diesel::update(rejection)
+            .set(files::conversation_id.eq(None::<ConversationId>))
+            .execute(conn)
+            .await?;
+    }
     match attach_all(conn, vec![key], (place.conversation_id, place.seq), now).await {
         Err(DatabaseError(UniqueViolation | ForeignKeyViolation, _)) => {
             release(conn, vec![key]).await.map(|()| false)

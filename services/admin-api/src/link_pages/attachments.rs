@@ -42,7 +42,7 @@ pub(super) fn attachment(file: &FileView, from: &str, is_uploading: bool) -> Mar
                     audio id=(file.id) controls preload="metadata" src=(url) aria-label=(label) {}
                 }
                 a.download href={ (url) "?download" } {
-                    "Download " (noun) " (" (format_size(file.bytes.unwrap_or_default())) ")"
+                    "Won't play? Download it (" (format_size(file.bytes.unwrap_or_default())) ")"
                 }
             },
         }

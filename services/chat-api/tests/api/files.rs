@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use deskbell_domain::{Clock as _, FileId};
+use deskbell_store::model::file::FileMetadata;
 use deskbell_testkit::in_process_service::Database;
 use deskbell_testkit::photo;
 use reqwest::Method;
@@ -179,6 +181,20 @@ async fn first_message_can_have_a_large_video_and_an_empty_body_cancels() {
     let (chat, canceled) = start_and_upload(&app, "video", b"").await;
     canceled.assert_problem(415, "unreadable_file");
     assert_eq!(app.messages(&chat).await[0]["files"][0]["refused"], true);
+}
+
+#[tokio::test]
+async fn cancel_discards_an_upload_that_is_still_running() {
+    let app = TestApp::on_sqlite().await;
+    let request = message_with_files("", &["video"]);
+    let (chat, file) = (app.start_chat(&request).await, &request["files"][0]);
+    let (id, key) = (file["id"].as_str().unwrap().parse().unwrap(), FileId::mint(&*app.clock));
+    let running = app.store.announced_file(chat.id.parse().unwrap(), id, None).await.unwrap().unwrap();
+    let facts = FileMetadata { media_type: Some("video/mp4".to_owned()), ..FileMetadata::default() };
+    app.store.begin_file(key, &running, &facts, app.clock.now()).await.unwrap();
+    upload(&app, &chat, file, b"").await;
+    assert!(!app.store.attach_file(key, &running, app.clock.now()).await.unwrap());
+    assert_eq!(upload(&app, &chat, file, MP4).await.status, 201, "a new attempt is accepted");
 }
 
 #[tokio::test]

@@ -1,5 +1,6 @@
 /** Plays video and audio with the browser's own player. */
 import type { StoredFile } from "@deskbell/api-client";
+import type { TargetedEvent } from "preact";
 import type { Context } from "./context.ts";
 import type { MetadataCache } from "./metadata-cache.ts";
 
@@ -23,8 +24,24 @@ export class MediaPlayers {
       this.#urls.set(file.id, url === src ? "" : url);
       this.context.host.redraw();
     };
+    // Without the video codec, some browsers play only the sound.
+    const checkPicture = ({ currentTarget }: TargetedEvent<HTMLVideoElement>) => {
+      if (currentTarget.videoWidth !== 0) return;
+      this.#urls.set(file.id, "");
+      this.context.host.redraw();
+    };
     const Player = file.kind === "video" ? "video" : ("audio" as "video");
-    return <Player src={src} controls playsInline preload="metadata" aria-label={label} onError={recover} />;
+    return (
+      <Player
+        src={src}
+        controls
+        playsInline
+        preload="metadata"
+        aria-label={label}
+        onError={recover}
+        onLoadedMetadata={checkPicture}
+      />
+    );
   }
 
   pause(): void {

@@ -14,6 +14,7 @@ const UPLOAD_TIMEOUT_MS = 3_600_000;
 const ERROR_KEYS: Record<string, keyof Strings> = {
   unreadable_file: "not_a_file",
   too_many_pixels: "too_many_pixels",
+  interrupted: "interrupted",
   body_too_large: "body_too_large",
   chat_files_full: "chat_files_full",
 };

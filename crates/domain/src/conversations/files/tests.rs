@@ -20,6 +20,9 @@ fn label_precedes_message_text() {
     assert_eq!(files(&[Voice]).with_label(""), "(voice 0:42)");
     assert_eq!(files(&[Document, Photo, Photo, Photo]).with_label(""), "(3 photos, PDF)");
     assert_eq!(files(&[Audio, Video, Video]).with_label(""), "(2 videos, audio)");
+    let mut canceled = files(&[Video]);
+    canceled[0].content = UploadState::Rejected;
+    assert_eq!([canceled.with_label("Look"), canceled.with_label("")], ["Look", "(video)"]);
     assert_eq!(files(&[Photo]).with_localized_label("ES-mx", "¿Este?"), "(foto) ¿Este?");
 }
 

@@ -1,7 +1,7 @@
 //! Describes attachments in text-only channels: `(photo) Water under the sink`. The label comes first so it
 //! survives truncation.
 
-use super::{Attachment, Attachments, FileKind};
+use super::{Attachment, Attachments, FileKind, UploadState};
 
 impl Attachments {
     /// For staff, in English.
@@ -11,7 +11,9 @@ impl Attachments {
 
     /// For a customer, in one of the widget's languages.
     pub fn with_localized_label(&self, locale: &str, text: &str) -> String {
-        if self.is_empty() {
+        // Files that will never arrive are left out, unless there's nothing else to say.
+        let is_listed = |file: &&Attachment| text.is_empty() || file.content != UploadState::Rejected;
+        if !self.iter().any(|file| is_listed(&file)) {
             return text.to_owned();
         }
         let language = locale.split('-').next().unwrap_or(locale).to_ascii_lowercase();
@@ -22,7 +24,7 @@ impl Attachments {
             "ar" => ["صورة", "صور", "فيديو", "مقاطع فيديو", "ملف صوتي", "رسالة صوتية"],
             _ => ["photo", "photos", "video", "videos", "audio", "voice"],
         };
-        let of_kind = |kind| self.iter().filter(move |file| file.kind == kind);
+        let of_kind = |kind| self.iter().filter(is_listed).filter(move |file| file.kind == kind);
         let pluralize = |kind, one: &str, many: &str| match of_kind(kind).count() {
             0 => None,
             1 => Some(one.to_owned()),

@@ -14,7 +14,7 @@ export const strings = {
   fileFrom: "Arquivo de %",
   voiceFrom: "Mensagem de voz de %",
   photoSending: "Enviando a foto…",
-  fileSending: "Enviando o arquivo…",
+  fileSending: "Enviando o arquivo… Mantenha esta página aberta.",
   voiceSending: "Enviando a mensagem de voz…",
   photoWaits: "A foto será enviada quando a conexão voltar.",
   fileWaits: "O arquivo será enviado quando a conexão voltar.",
@@ -35,6 +35,7 @@ export const strings = {
   too_large:
     "Este arquivo é muito grande. O limite é de 100 MB para vídeo e áudio, e de 25 MB para os demais.",
   body_too_large: "Este arquivo é muito grande. Escolha um menor.",
+  interrupted: "O envio continua falhando. Tente de novo ou envie um vídeo mais curto.",
   too_many_pixels: "A imagem é muito grande. Envie uma captura de tela dela.",
   too_many: "Você pode enviar até 10 arquivos por vez.",
   chat_files_full: "Este chat atingiu o limite de arquivos. Digite uma mensagem.",

@@ -115,7 +115,15 @@ function AttachmentContent({ file, from, stored }: AttachmentSource & { file: Ch
       <Icon name="file" size={24} />
       <span>
         <bdi>{isMedia ? `Download ${FILE_NOUNS[file.kind]}` : (name ?? "Document")}</bdi>{" "}
-        <small>{[format, bytes && formatFileSize(bytes)].filter(Boolean).join(" · ")}</small>
+        <small>
+          {[
+            format,
+            bytes && formatFileSize(bytes),
+            file.media_type?.startsWith("image/") && "Download to view",
+          ]
+            .filter(Boolean)
+            .join(" · ")}
+        </small>
       </span>
     </button>
   );
