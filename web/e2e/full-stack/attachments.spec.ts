@@ -120,7 +120,7 @@ async function recordVideo(page: Page): Promise<Buffer> {
 test("video plays for the customer and the team, and other files download", async ({
   page,
   browser,
-  harness,
+  freshHarness: harness,
 }) => {
   const [[, visitorPage], [, phone]] = [
     await openIsolatedPage(browser, PHONE),
