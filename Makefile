@@ -42,7 +42,7 @@ rules: ## Check formatting and project rules, plus licenses, the Caddyfile, and 
 advisories: ## Check dependencies for known vulnerabilities (cargo-deny downloads the advisory database)
 	cargo deny check advisories
 
-bench: setup ## Run the benchmarks (SEED_STACK=DIR adds the Node.js baseline; ARGS=--help lists options)
+bench: setup ## Benchmark Deskbell against a Node.js baseline (ARGS=--help lists options)
 	@scripts/bench.sh $(ARGS)
 
 chaos: setup ## Run the long crash tests, which kill each process at every step (ARGS is passed to the test runner)

@@ -1,21 +1,14 @@
 #!/usr/bin/env bash
-# Benchmarks release builds of the services against dedicated PostgreSQL and RabbitMQ servers.
-# SEED_STACK=folder also benchmarks a copy of that stack, in alternating runs. Arguments are passed to the benchmark
-# runner (see --help).
+# Benchmarks Deskbell and the Node.js baseline against dedicated PostgreSQL and RabbitMQ servers. Arguments are passed to
+# the benchmark runner (see --help). Set PROFILE=profiling for a faster build that keeps symbols.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-cargo build --release --bin chat-api --bin sms-notifier --bin admin-api --bin deskbell-bench --bin websocket-echo --bin deskbell \
+command -v npm >/dev/null || { echo "The benchmarks need Node.js and npm." >&2; exit 1; }
+profile=${PROFILE:-release}
+scripts/web.sh >&2
+npm ci --prefix bench/baseline --silent
+cargo build --profile "$profile" --bins \
   --package deskbell --package deskbell-chat-api --package deskbell-sms-notifier --package deskbell-admin-api --package deskbell-bench
 
-peer=()
-if [ -n "${SEED_STACK:-}" ]; then
-  command -v npm >/dev/null || { echo "SEED_STACK requires Node.js and npm." >&2; exit 1; }
-  copy=$(mktemp -d)
-  trap 'rm -rf "$copy"' EXIT
-  cp -R "$SEED_STACK/peer" "$copy/peer"
-  npm ci --prefix "$copy/peer" --no-audit --no-fund --silent
-  peer=(--seed-peer "$copy/peer")
-fi
-
-target/release/deskbell-bench "${peer[@]}" "$@"
+"${CARGO_TARGET_DIR:-target}/$profile/deskbell-bench" "$@"

@@ -37,6 +37,7 @@ part rust "$with_servers" "${runner[@]}" --workspace || true
 if [ "$DESKBELL_TEST_SUITE" = all ]; then DESKBELL_IS_BUILT=1 part fuzz "$with_servers" scripts/fuzz.sh || true; fi
 if command -v npm >/dev/null; then
   part web-units npm run units --prefix web || true
+  part baseline sh -c 'npm ci --prefix bench/baseline --silent && npm run lint --prefix bench/baseline' || true
   part browsers scripts/test-web.sh || true
 fi
 finish

@@ -40,6 +40,18 @@ impl Connection {
         Ok(self.stream.write_all(head).await?)
     }
 
+    /// Returns the response body, or fails unless the status is 2xx.
+    pub async fn expect_success(&mut self, request: &str) -> Result<&[u8]> {
+        let Response { status, head, body } = self.exchange(request.as_bytes()).await?;
+        ensure!(
+            (200..300).contains(&status),
+            "{} returned {head}{}",
+            request.lines().next().unwrap_or_default(),
+            String::from_utf8_lossy(body)
+        );
+        Ok(body)
+    }
+
     pub async fn exchange(&mut self, request: &[u8]) -> Result<Response<'_>> {
         self.received.clear();
         self.stream.write_all(request).await?;
@@ -81,8 +93,13 @@ pub fn message_size(received: &[u8]) -> Result<Option<MessageSize>> {
 }
 
 pub fn post_json(path: &str, host: SocketAddr, json: &str) -> String {
+    post(path, host, "", json)
+}
+
+pub fn post(path: &str, host: SocketAddr, headers: &str, json: &str) -> String {
     format!(
-        "POST {path} HTTP/1.1\r\nHost: {host}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{json}",
+        "POST {path} HTTP/1.1\r\nHost: {host}\r\n{headers}Content-Type: application/json\r\n\
+         Content-Length: {}\r\n\r\n{json}",
         json.len()
     )
 }

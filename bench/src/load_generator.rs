@@ -5,7 +5,7 @@ use std::net::SocketAddr;
 use std::rc::Rc;
 use std::time::{Duration, Instant};
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use tokio::task::{JoinHandle, spawn_local};
 use tokio::time::{MissedTickBehavior, interval, sleep};
 
@@ -90,24 +90,13 @@ impl ClosedLoop {
                 return Ok(());
             }
             self.next.set(number + 1);
-            send(&mut connection, &self.request, number).await?;
+            connection.expect_success(&(self.request)(number)).await?;
             let end = Instant::now();
             if end >= self.from && self.until.is_none_or(|until| end < until) {
                 self.latencies.borrow_mut().record(end - start);
             }
         }
     }
-}
-
-async fn send(connection: &mut Connection, request: &RequestFactory, number: u64) -> Result<()> {
-    let response = connection.exchange(request(number).as_bytes()).await?;
-    ensure!(
-        (200..300).contains(&response.status),
-        "message {number} returned {} {}",
-        response.head,
-        String::from_utf8_lossy(response.body)
-    );
-    Ok(())
 }
 
 /// Sends at `rate` per second without waiting for responses. Calls `on_scheduled` with each message's
@@ -133,7 +122,7 @@ pub async fn open_loop(
                 Some(connection) => connection,
                 None => Connection::open(address).await?,
             };
-            send(&mut connection, &request, number).await?;
+            connection.expect_success(&request(number)).await?;
             idle.borrow_mut().push(connection);
             anyhow::Ok(())
         }));

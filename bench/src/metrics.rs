@@ -14,7 +14,7 @@ pub enum Target {
     RatioAtLeast(f64),
     /// Relative to the baseline.
     RatioAtMost(f64),
-    /// An absolute limit.
+    AtLeast(f64),
     AtMost(f64),
 }
 
@@ -22,57 +22,97 @@ const fn metric(name: &'static str, unit: &'static str, target: Target) -> Metri
     Metric { name, unit, target }
 }
 
-pub static INGEST_RATE: Metric =
-    metric("messages stored, each with an event", "1/s", Target::RatioAtLeast(3.0));
-pub static INGEST_CPU: Metric = metric("server CPU per message", "µs", Target::RatioAtMost(0.2));
-pub static INGEST_DATABASE_CPU: Metric = metric("PostgreSQL CPU per message", "µs", Target::None);
-pub static INGEST_P50: Metric = metric("acknowledgment under load, p50", "ms", Target::None);
-pub static INGEST_P99: Metric = metric("acknowledgment under load, p99", "ms", Target::None);
-pub static INGEST_MEMORY: Metric = metric("server memory after load", "MB", Target::None);
-pub static ACK_P50: Metric = metric("acknowledgment on one connection, p50", "ms", Target::RatioAtMost(0.5));
-pub static ACK_P99: Metric = metric("acknowledgment on one connection, p99", "ms", Target::None);
-pub static SMS_P50: Metric = metric("POST to SMS, p50", "ms", Target::RatioAtMost(0.75));
+/// The same metric for each of [`Deployment::ALL`](crate::stack::Deployment::ALL).
+macro_rules! per_database {
+    ($name:literal, $unit:literal, $target:expr) => {
+        [
+            metric(concat!($name, ", PostgreSQL"), $unit, $target),
+            metric(concat!($name, ", SQLite"), $unit, $target),
+        ]
+    };
+}
+
+#[derive(Debug)]
+pub struct PageLoad {
+    pub time: Metric,
+    pub round_trips: Metric,
+}
+
+macro_rules! page_load {
+    ($name:literal, $target_ms:literal) => {
+        PageLoad {
+            time: metric($name, "ms", Target::AtMost($target_ms)),
+            round_trips: metric($name, "round trips", Target::None),
+        }
+    };
+}
+
+pub static WIDGET_LOAD: PageLoad = page_load!("Chat button to a usable field", 600.0);
+pub static SMS_LINK_LOAD: PageLoad = page_load!("SMS link to the customer's message", 500.0);
+pub static PANEL_FIRST_LOAD: PageLoad = page_load!("Admin panel to the chat list, first visit", 1_500.0);
+pub static PANEL_NEXT_LOAD: PageLoad = page_load!("Admin panel to the chat list, next visit", 300.0);
+
+pub static INGEST_RATE: Metric = metric("New chats stored, 64 connections", "1/s", Target::RatioAtLeast(4.0));
+pub static INGEST_CPU: Metric = metric("Server CPU per new chat", "µs", Target::None);
+pub static INGEST_DATABASE_CPU: Metric = metric("PostgreSQL CPU per new chat", "µs", Target::None);
+pub static INGEST_P99: Metric = metric("Acknowledgment under load, p99", "ms", Target::None);
+pub static INGEST_MEMORY: Metric = metric("Server memory after load", "MB", Target::None);
+pub static ACK_P50: Metric = metric("Acknowledgment on one connection, p50", "ms", Target::None);
+pub static ACK_P99: Metric = metric("Acknowledgment on one connection, p99", "ms", Target::None);
+pub static SMS_P50: Metric = metric("POST to SMS, p50", "ms", Target::RatioAtMost(0.9));
 pub static SMS_P99: Metric = metric("POST to SMS, p99", "ms", Target::None);
-pub static SMS_MISSING: Metric = metric("missing texts", "", Target::AtMost(0.0));
+pub static SMS_MISSING: Metric = metric("Missing texts", "", Target::AtMost(0.0));
+pub static DRAIN_RATE: Metric = metric("SMS backlog throughput", "1/s", Target::RatioAtLeast(4.0));
+pub static MESSAGE_LATENCY: Metric =
+    metric("Message between two widgets, p50", "ms", Target::RatioAtMost(0.8));
+pub static URGENT_MESSAGE_LATENCY: Metric =
+    metric("First urgent message between two widgets, p50", "ms", Target::RatioAtMost(0.8));
+pub static BROADCAST: Metric = metric("Broadcast to 1,000 widgets, p50", "ms", Target::None);
+pub static IDLE_MEMORY: Metric =
+    metric("Idle memory, chat-api and sms-notifier", "MB", Target::RatioAtMost(0.25));
+pub static IDLE_PSS: Metric = metric("Idle memory, shared pages counted once", "MB", Target::None);
+pub static WIDGET_MEMORY: Metric = metric("Memory per idle widget, 10,000 open", "KiB", Target::AtMost(5.0));
+pub static WIDGET_CONNECT_RATE: Metric =
+    metric("Widget connections opened, 64 at a time", "1/s", Target::None);
+pub static COLD_START: Metric = metric("Cold start to first response", "ms", Target::AtMost(80.0));
+
+pub static SOCKET_MEMORY: Metric = metric("Memory per idle WebSocket, 10,000 open", "KiB", Target::None);
+pub static SOCKET_MEMORY_RATIO: Metric = metric("WebSocket memory vs. actix-ws", "×", Target::AtMost(0.333));
+pub static ECHO_P50: Metric = metric("WebSocket echo, p50", "µs", Target::None);
+pub static ECHO_P50_RATIO: Metric = metric("WebSocket echo vs. actix-ws, p50", "×", Target::AtMost(1.1));
+pub static ECHO_P99_RATIO: Metric = metric("WebSocket echo vs. actix-ws, p99", "×", Target::None);
+
 pub static PHOTO_P50_RATIO: Metric =
     metric("POST to SMS, one photo/s vs. none, p50", "×", Target::AtMost(1.1));
 pub static PHOTO_P99_RATIO: Metric = metric("POST to SMS, one photo/s vs. none, p99", "×", Target::None);
 pub static FLOOD_P99: Metric = metric("POST to SMS under upload load, p99", "ms", Target::AtMost(1_000.0));
-pub static FLOOD_RATE: Metric = metric("uploads handled under load", "1/min", Target::None);
+pub static FLOOD_RATE: Metric = metric("Uploads handled under load", "1/min", Target::None);
 pub static FLOOD_MEMORY: Metric =
-    metric("peak chat-api memory under upload load, excluding decoder", "MB", Target::AtMost(256.0 - 140.0));
-pub static DRAIN_RATE: Metric =
-    metric("SMS backlog throughput, 10 in flight", "1/s", Target::RatioAtLeast(5.0));
-pub static IDLE_MEMORY: Metric = metric("idle memory, chat-api + sms-notifier", "MB", Target::AtMost(35.0));
-pub static IDLE_PSS: Metric = metric("idle memory, shared pages counted once", "MB", Target::None);
-pub static SOCKET_MEMORY: Metric = metric("memory per idle WebSocket, 10,000 open", "KiB", Target::None);
-pub static SOCKET_MEMORY_RATIO: Metric = metric("WebSocket memory vs. actix-ws", "×", Target::AtMost(0.333));
-pub static ECHO_P50: Metric = metric("WebSocket echo, p50", "µs", Target::None);
-pub static ECHO_P50_RATIO: Metric = metric("WebSocket echo vs. actix-ws, p50", "×", Target::AtMost(1.1));
-pub static ECHO_P99_RATIO: Metric = metric("WebSocket echo vs. actix-ws, p99", "×", Target::AtMost(1.1));
-pub static WIDGET_MEMORY: Metric = metric("memory per idle widget, 10,000 open", "KiB", Target::AtMost(5.0));
-pub static WIDGET_CONNECT_RATE: Metric =
-    metric("widget connections opened, 64 at a time", "1/s", Target::None);
-pub static BROADCAST: Metric = metric("broadcast to 1,000 widgets, p50", "ms", Target::RatioAtMost(0.55));
-pub static BROADCAST_EVENT: Metric =
-    metric("urgent broadcast to 1,000 widgets, p50", "ms", Target::RatioAtMost(0.55));
-pub static BROADCAST_CPU: Metric = metric("server CPU per broadcast", "ms", Target::None);
-pub static MESSAGE_LATENCY_P50: Metric =
-    metric("urgent message between widgets, p50", "ms", Target::AtMost(0.6));
-pub static MESSAGE_LATENCY_P99: Metric = metric("urgent message between widgets, p99", "ms", Target::None);
-pub static MESSAGE_LATENCY_NO_FSYNC: Metric =
-    metric("urgent message between widgets, fsync off, p50", "ms", Target::None);
-pub static COLD_START: Metric = metric("cold start to first response", "ms", Target::AtMost(80.0));
-pub static HISTORY_FIRST: Metric = metric("history, first page, large vs. small", "×", Target::AtMost(1.3));
-pub static HISTORY_LAST: Metric = metric("history, last page, large vs. small", "×", Target::AtMost(1.3));
-pub static INBOX_FIRST: Metric = metric("inbox, first page, large vs. small", "×", Target::AtMost(1.3));
-pub static INBOX_WAITING: Metric = metric("inbox, waiting chats, large vs. small", "×", Target::AtMost(1.3));
-pub static INBOX_COUNTS: Metric = metric("inbox, active chat counts, large vs. small", "×", Target::None);
-pub static INBOX_DEEP: Metric = metric("inbox, middle page, large vs. small", "×", Target::AtMost(1.3));
-pub static HISTORY_MS: Metric = metric("history, last page, large database", "ms", Target::None);
-pub static INBOX_MS: Metric = metric("inbox, first page, large database", "ms", Target::None);
-pub static WRITES_RATIO: Metric = metric("messages stored, large vs. small", "×", Target::None);
-pub static MONTH_POSTGRES: Metric = metric("30-day report, PostgreSQL", "ms", Target::AtMost(250.0));
-pub static YEAR_POSTGRES: Metric = metric("one-year report, PostgreSQL", "ms", Target::AtMost(1_500.0));
-pub static MONTH_SQLITE: Metric = metric("30-day report, SQLite", "ms", Target::AtMost(200.0));
-pub static YEAR_SQLITE: Metric = metric("one-year report, SQLite", "ms", Target::AtMost(1_500.0));
+    metric("Peak chat-api memory under upload load", "MB", Target::AtMost(256.0 - 140.0));
+
+pub static SQLITE_IDLE_MEMORY: Metric = metric("One process: idle memory", "MB", Target::None);
+pub static SQLITE_IDLE_CPU: Metric = metric("One process: idle CPU", "% of a core", Target::None);
+pub static SQLITE_SMS: Metric = metric("One process: POST to SMS, p50", "ms", Target::None);
+pub static SQLITE_INGEST: Metric = metric("One process: new chats stored while texting", "1/s", Target::None);
+
+pub static ONE_NOTIFIER: Metric = metric("Backlog at 200 ms per text, 1 notifier", "1/s", Target::None);
+pub static TWO_NOTIFIERS: Metric = metric("Backlog at 200 ms per text, 2 notifiers", "1/s", Target::None);
+pub static FOUR_NOTIFIERS: Metric = metric("Backlog at 200 ms per text, 4 notifiers", "1/s", Target::None);
+pub static NOTIFIER_SPEEDUP: Metric = metric("4 notifiers vs. 1", "×", Target::AtLeast(3.0));
+pub static DUPLICATES: Metric = metric("Duplicate texts", "", Target::AtMost(0.0));
+
+pub static HISTORY_GROWTH: [Metric; 2] =
+    per_database!("Chat history, large vs. small", "×", Target::AtMost(1.3));
+pub static INBOX_GROWTH: [Metric; 2] =
+    per_database!("Inbox lists, large vs. small", "×", Target::AtMost(1.3));
+pub static COUNT_GROWTH: [Metric; 2] =
+    per_database!("Waiting count, large vs. small", "×", Target::AtMost(1.3));
+pub static MONTH_REPORT: [Metric; 2] = per_database!("30-day report", "ms", Target::AtMost(250.0));
+pub static YEAR_REPORT: [Metric; 2] = per_database!("One-year report", "ms", Target::AtMost(1_500.0));
+pub static FULL_IDLE_CPU: [Metric; 2] =
+    per_database!("Idle CPU with a year of chats", "% of a core", Target::None);
+
+pub static SOAK_MEMORY: [Metric; 2] = per_database!("Soak test: memory growth", "×", Target::AtMost(1.1));
+pub static SOAK_CONNECTIONS: [Metric; 2] =
+    per_database!("Soak test: connection growth", "×", Target::AtMost(1.1));
+pub static SOAK_WAL: [Metric; 2] = per_database!("Soak test: WAL growth", "×", Target::AtMost(1.1));

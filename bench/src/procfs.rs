@@ -37,6 +37,12 @@ pub fn peak_memory(pid: u32) -> Result<u64> {
     status(pid, "VmHWM:")
 }
 
+pub fn open_sockets(pid: u32) -> Result<u32> {
+    let targets =
+        fs::read_dir(format!("/proc/{pid}/fd"))?.filter_map(|fd| fs::read_link(fd.ok()?.path()).ok());
+    Ok(targets.filter(|target| target.to_string_lossy().starts_with("socket:")).count().try_into()?)
+}
+
 fn status(pid: u32, name: &str) -> Result<u64> {
     let text = fs::read_to_string(format!("/proc/{pid}/status"))?;
     let field = text.lines().find_map(|line| line.strip_prefix(name)?.split_whitespace().next());

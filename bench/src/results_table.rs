@@ -55,11 +55,10 @@ impl Row {
         let ratio = self.ratio();
         match self.metric.target {
             Target::None => (String::new(), None),
-            Target::RatioAtLeast(target) => (format!("≥ {target} ×"), ratio.map(|ratio| ratio >= target)),
-            Target::RatioAtMost(target) => (format!("≤ {target} ×"), ratio.map(|ratio| ratio <= target)),
-            Target::AtMost(target) => {
-                (format!("≤ {target} {}", self.metric.unit), Some(median(&self.ours) <= target))
-            }
+            Target::RatioAtLeast(target) => (format!("ratio ≥ {target}"), ratio.map(|ratio| ratio >= target)),
+            Target::RatioAtMost(target) => (format!("ratio ≤ {target}"), ratio.map(|ratio| ratio <= target)),
+            Target::AtLeast(target) => (format!("≥ {target}"), Some(median(&self.ours) >= target)),
+            Target::AtMost(target) => (format!("≤ {target}"), Some(median(&self.ours) <= target)),
         }
     }
 }
@@ -73,7 +72,11 @@ impl fmt::Display for Report {
             let mark = met.map_or("", |met| if met { "✓" } else { "✗" });
             let baseline =
                 if row.baseline.is_empty() { String::new() } else { format_value(median(&row.baseline)) };
-            let ratio = row.ratio().map(|ratio| format!("{ratio:.3}")).unwrap_or_default();
+            let ratio = row
+                .ratio()
+                .filter(|ratio| ratio.is_finite())
+                .map(|ratio| format!("{ratio:.2}"))
+                .unwrap_or_default();
             let (name, unit, ours) = (row.metric.name, row.metric.unit, format_value(median(&row.ours)));
             writeln!(f, "| {name} | {unit} | {ours} | {baseline} | {ratio} | {target} | {mark} |")?;
         }
@@ -84,7 +87,7 @@ impl fmt::Display for Report {
 /// About three significant digits.
 fn format_value(value: f64) -> String {
     match value.abs() {
-        size if size >= 100.0 => format!("{value:.0}"),
+        size if size >= 100.0 || size.fract() == 0.0 => format!("{value:.0}"),
         size if size >= 10.0 => format!("{value:.1}"),
         _ => format!("{value:.2}"),
     }

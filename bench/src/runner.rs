@@ -2,12 +2,12 @@ use std::io::Write as _;
 use std::path::PathBuf;
 
 use anyhow::Result;
-use clap::Parser;
+use clap::{Parser, ValueEnum as _};
 
 use crate::connection_holder;
 use crate::results_table::Report;
 use crate::scenario::{Bench, Scenario};
-use crate::servers::Servers;
+use crate::servers::{NO_CHECKPOINTS, Servers};
 use crate::stack::{BaselineStack, Deskbell, Stack};
 
 /// Benchmarks Deskbell against temporary PostgreSQL and RabbitMQ servers on loopback ports.
@@ -40,9 +40,15 @@ pub struct Options {
     /// Number of widgets that receive each broadcast.
     #[arg(long, default_value_t = 1_000)]
     pub audience: usize,
-    /// Directory containing the Node.js baseline server, with its dependencies installed.
+    /// Duration of the soak test.
+    #[arg(long, default_value_t = 30)]
+    pub soak_minutes: u32,
+    /// Skips the Node.js baseline.
     #[arg(long)]
-    pub seed_peer: Option<PathBuf>,
+    pub no_baseline: bool,
+    /// Directory containing the baseline, with its dependencies installed.
+    #[arg(long, alias = "seed-peer", default_value = "bench/baseline")]
+    pub baseline: PathBuf,
     /// Runs as the child process that holds idle connections.
     #[arg(long, hide = true)]
     pub hold_windows: bool,
@@ -53,11 +59,13 @@ pub async fn run(options: Options) -> Result<()> {
         return connection_holder::run_child().await;
     }
     let mut stacks = vec![Stack::Deskbell(Deskbell::locate())];
-    stacks.extend(options.seed_peer.clone().map(|folder| Stack::Baseline(BaselineStack::new(folder))));
-    let scenarios = if options.only.is_empty() { Scenario::ALL.to_vec() } else { options.only.clone() };
+    if !options.no_baseline {
+        stacks.push(Stack::Baseline(BaselineStack::new(options.baseline.clone())));
+    }
+    let scenarios = if options.only.is_empty() { Scenario::value_variants() } else { &options.only }.to_vec();
 
     eprintln!("starting PostgreSQL and RabbitMQ");
-    let bench = Bench { servers: Servers::start()?, options };
+    let bench = Bench { servers: Servers::start(NO_CHECKPOINTS)?, options };
     let mut report = Report::default();
     for scenario in scenarios {
         for round in 1..=scenario.runs(&bench) {

@@ -5,10 +5,13 @@ mod idle_memory;
 mod idle_widgets;
 mod ingest;
 mod message_latency;
+mod one_process;
+mod page_loads;
 mod pagination;
 mod queue_drain;
 mod reports;
 mod sms_latency;
+mod soak;
 mod uploads;
 mod websockets;
 
@@ -28,83 +31,81 @@ pub struct Bench {
     pub options: Options,
 }
 
-/// A benchmark workload.
+/// The benchmark workloads, in report order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Scenario {
+    /// Page loads in Chromium on a slow network.
+    Browser,
     /// Maximum message throughput.
     Ingest,
     /// Acknowledgment latency on one connection.
     Acknowledge,
     /// Latency from the customer's POST to the SMS.
     Sms,
-    /// POST-to-SMS latency under light and heavy upload load.
-    Photos,
     /// Throughput when sending a backlog of texts.
     Drain,
-    /// Idle memory use.
-    Idle,
-    /// WebSocket memory and echo latency, compared with actix-ws.
-    Sockets,
-    /// Memory use and connection rate with many idle widgets.
-    Windows,
-    /// Latency of one message to many widgets.
-    Broadcast,
     /// Latency from one widget to another.
     Across,
+    /// Latency of one message to many widgets.
+    Broadcast,
+    /// Idle memory use.
+    Idle,
+    /// Memory use and connection rate with many idle widgets.
+    Windows,
     /// Time from cold start to first response.
     Start,
-    /// Pagination latency in a small and a large database.
+    /// WebSocket memory and echo latency, compared with actix-ws.
+    Sockets,
+    /// POST-to-SMS latency under light and heavy upload load.
+    Photos,
+    /// Idle cost, SMS latency, and throughput of one process on SQLite.
+    Sqlite,
+    /// Backlog throughput with one, two, and four notifiers.
+    Notifiers,
+    /// Page latency in a small and a large database.
     Pages,
-    /// Report latency with a year of chats.
-    Numbers,
+    /// Report latency and idle CPU use with a year of chats.
+    #[value(alias = "numbers")]
+    Reports,
+    /// Memory, connections, and WAL size during a long mixed load.
+    Soak,
 }
 
 impl Scenario {
-    /// In report order.
-    pub const ALL: [Self; 13] = [
-        Self::Ingest,
-        Self::Acknowledge,
-        Self::Sms,
-        Self::Photos,
-        Self::Drain,
-        Self::Idle,
-        Self::Sockets,
-        Self::Windows,
-        Self::Broadcast,
-        Self::Across,
-        Self::Start,
-        Self::Pages,
-        Self::Numbers,
-    ];
-
     /// Runs per stack.
     pub const fn runs(self, bench: &Bench) -> usize {
         match self {
-            // These fill their databases once, and repeat their reads themselves.
-            Self::Pages | Self::Numbers => 1,
+            // These take minutes, and either repeat their measurements themselves or hardly vary.
+            Self::Notifiers | Self::Pages | Self::Reports | Self::Soak => 1,
             _ => bench.options.runs,
         }
     }
 
     pub const fn applies_to(self, stack: &Stack) -> bool {
-        stack.is_deskbell() || !matches!(self, Self::Photos | Self::Sockets | Self::Pages | Self::Numbers)
+        use Scenario::{Browser, Notifiers, Pages, Photos, Reports, Soak, Sockets, Sqlite};
+        stack.is_deskbell()
+            || !matches!(self, Browser | Sockets | Photos | Sqlite | Notifiers | Pages | Reports | Soak)
     }
 
     pub async fn run(self, bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         match self {
+            Self::Browser => page_loads::run(bench, stack).await,
             Self::Ingest => ingest::run(bench, stack).await,
             Self::Acknowledge => ack_latency::run(bench, stack).await,
             Self::Sms => sms_latency::run(bench, stack).await,
-            Self::Photos => uploads::run(bench, stack).await,
             Self::Drain => queue_drain::run(bench, stack).await,
-            Self::Idle => idle_memory::run(bench, stack).await,
-            Self::Sockets => websockets::run(bench).await,
-            Self::Windows => idle_widgets::run(bench, stack).await,
-            Self::Broadcast => broadcast::run(bench, stack).await,
             Self::Across => message_latency::run(bench, stack).await,
+            Self::Broadcast => broadcast::run(bench, stack).await,
+            Self::Idle => idle_memory::run(bench, stack).await,
+            Self::Windows => idle_widgets::run(bench, stack).await,
             Self::Start => cold_start::run(bench, stack).await,
-            Self::Pages => pagination::run(bench, stack).await,
-            Self::Numbers => reports::run(bench, stack).await,
+            Self::Sockets => websockets::run(bench).await,
+            Self::Photos => uploads::run(bench, stack).await,
+            Self::Sqlite => one_process::run(bench, stack).await,
+            Self::Notifiers => queue_drain::run_scaled_out(bench, stack).await,
+            Self::Pages => pagination::run(bench).await,
+            Self::Reports => reports::run(bench).await,
+            Self::Soak => soak::run(bench, stack).await,
         }
     }
 }

@@ -2,6 +2,7 @@
 
 mod baseline;
 mod deskbell;
+mod installation;
 mod service;
 
 use std::net::SocketAddr;
@@ -10,6 +11,7 @@ use anyhow::Result;
 
 pub use baseline::BaselineStack;
 pub use deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, uuid};
+pub use installation::{Deployment, Installation, Running};
 pub use service::{ReadinessProbe, Service, ServiceSpec, free_address};
 
 use crate::load_generator::RequestFactory;
@@ -20,7 +22,7 @@ use crate::widget_client::Handshake;
 /// The message body, after its tag. Contains no urgent keyword.
 const TEXT: &str = "Hello, my kitchen tap wants to be replaced, can someone come on Thursday?";
 
-/// An urgent message raises an event even in an existing conversation.
+/// Both stacks raise an event for a conversation's first urgent message. Only the baseline does for later ones.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Urgency {
     Normal,
@@ -48,8 +50,8 @@ impl Stack {
     /// Creates the schema and one owner who gets every notice.
     pub async fn prepare(&self, sandbox: &Sandbox) -> Result<()> {
         match self {
-            Self::Deskbell(_) => deskbell::prepare(sandbox).await,
-            // The baseline creates its tables at startup and reads its recipients from the environment.
+            Self::Deskbell(_) => deskbell::prepare(sandbox.database.url()).await,
+            // The baseline creates its tables at startup and has a fixed recipient.
             Self::Baseline(_) => Ok(()),
         }
     }
@@ -68,7 +70,7 @@ impl Stack {
         }
     }
 
-    /// Builds requests whose message is stored, with an event, before the response.
+    /// Builds requests that start a conversation. Its message is stored, with an event, before the response.
     pub fn request(&self, server: SocketAddr) -> RequestFactory {
         match self {
             Self::Deskbell(_) => deskbell::request(server),
@@ -76,15 +78,7 @@ impl Stack {
         }
     }
 
-    /// Builds the request that starts conversation `number`.
-    pub fn start_chat_request(&self, server: SocketAddr, number: u64) -> String {
-        match self {
-            Self::Deskbell(_) => deskbell::request(server)(number),
-            Self::Baseline(_) => baseline::start_chat_request(server, number),
-        }
-    }
-
-    /// Parses the response to [`Self::start_chat_request`].
+    /// Parses the response to a [`Self::request`].
     pub fn parse_chat(&self, number: u64, response: &[u8]) -> Result<Chat> {
         match self {
             Self::Deskbell(_) => deskbell::parse_chat(response),

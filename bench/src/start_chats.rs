@@ -19,8 +19,8 @@ pub struct Chat {
 
 /// Starts `count` conversations, each with a first message.
 pub async fn start_many(stack: &Stack, server: SocketAddr, count: u64) -> Result<Vec<Chat>> {
-    let pending: Vec<(u64, String)> =
-        (0..count).map(|number| (number, stack.start_chat_request(server, number))).collect();
+    let request = stack.request(server);
+    let pending: Vec<(u64, String)> = (0..count).map(|number| (number, request(number))).collect();
     let pending = Rc::new(RefCell::new(pending));
     let workers: Vec<_> = (0..CONNECTIONS)
         .map(|_| {

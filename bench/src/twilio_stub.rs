@@ -1,10 +1,10 @@
-//! A minimal stub of Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. Accepts every message
-//! immediately and records its tag and arrival time.
+//! A minimal stub of Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. Accepts every message and records
+//! its arrival time.
 
 use std::cell::Cell;
 use std::net::SocketAddr;
 use std::rc::Rc;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::Result;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
@@ -15,12 +15,19 @@ use tokio::task::{AbortHandle, spawn_local};
 use crate::http_client::message_size;
 use crate::message_tag;
 
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug)]
 pub struct Arrival {
-    /// `None` if the text has no tag.
-    pub number: Option<u64>,
+    /// The request's form-encoded body.
+    pub form: Vec<u8>,
     /// When the whole request had been read.
     pub at: Instant,
+}
+
+impl Arrival {
+    /// `None` if the text has no tag.
+    pub fn number(&self) -> Option<u64> {
+        message_tag::find(&self.form)
+    }
 }
 
 /// Stops listening on drop.
@@ -32,11 +39,16 @@ pub struct SmsSink {
 }
 
 impl SmsSink {
+    /// Responds immediately.
     pub async fn listen() -> Result<Self> {
+        Self::responding_after(Duration::ZERO).await
+    }
+
+    pub async fn responding_after(delay: Duration) -> Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
         let (sender, arrivals) = unbounded_channel();
-        let accept_task = spawn_local(accept(listener, sender)).abort_handle();
+        let accept_task = spawn_local(accept(listener, sender, delay)).abort_handle();
         Ok(Self { address, arrivals, accept_task })
     }
 }
@@ -47,13 +59,13 @@ impl Drop for SmsSink {
     }
 }
 
-async fn accept(listener: TcpListener, arrivals: UnboundedSender<Arrival>) {
+async fn accept(listener: TcpListener, arrivals: UnboundedSender<Arrival>, delay: Duration) {
     let next_sid = Rc::new(Cell::new(1_u64));
     while let Ok((stream, _)) = listener.accept().await {
         let (arrivals, next_sid) = (arrivals.clone(), Rc::clone(&next_sid));
         spawn_local(async move {
             // An error only means that the client has disconnected.
-            let _disconnected = serve(stream, &arrivals, &next_sid).await;
+            let _disconnected = serve(stream, &arrivals, &next_sid, delay).await;
         });
     }
 }
@@ -62,15 +74,25 @@ async fn serve(
     mut stream: TcpStream,
     arrivals: &UnboundedSender<Arrival>,
     next_sid: &Cell<u64>,
+    delay: Duration,
 ) -> Result<()> {
     stream.set_nodelay(true)?;
     let mut received = Vec::with_capacity(4096);
     while stream.read_buf(&mut received).await? > 0 {
         while let Some(size) = message_size(&received)? {
             let end = size.head + size.body;
-            let number = message_tag::find(&received[size.head..end]);
-            let _ignored = arrivals.send(Arrival { number, at: Instant::now() });
+            let is_text = received.starts_with(b"POST ");
+            let arrival = Arrival { form: received[size.head..end].to_vec(), at: Instant::now() };
             received.drain(..end);
+            if !is_text {
+                // A status lookup, or a check for incoming texts.
+                stream.write_all(b"HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n").await?;
+                continue;
+            }
+            let _ignored = arrivals.send(arrival);
+            if !delay.is_zero() {
+                tokio::time::sleep(delay).await;
+            }
             stream.write_all(created_response(next_sid.replace(next_sid.get() + 1)).as_bytes()).await?;
         }
     }

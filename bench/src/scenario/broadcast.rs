@@ -13,13 +13,12 @@ use super::{Bench, Sample};
 use crate::latency_stats::Latencies;
 use crate::message_tag;
 use crate::metrics;
-use crate::procfs::cpu_time;
 use crate::stack::{Stack, Urgency};
 use crate::start_chats;
 use crate::widget_client::WidgetClient;
 
-/// Message count and urgency of each phase; the first is the warm-up.
-const PHASES: [(u32, Urgency); 3] = [(20, Urgency::Normal), (60, Urgency::Normal), (60, Urgency::Urgent)];
+const WARMUP_MESSAGES: u64 = 20;
+const MESSAGES: u64 = 60;
 /// Pause between messages, so that they do not overlap and stay under the frame rate limit.
 const PAUSE: Duration = Duration::from_millis(80);
 const RECEIVE_TIMEOUT: Duration = Duration::from_secs(20);
@@ -47,25 +46,17 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     }
     let mut author = WidgetClient::open(server.address, &stack.handshake(&chat)).await?;
     sleep(SETTLE).await;
-    let mut numbers = 1_u64..;
-    let (mut medians, mut used) = (Vec::new(), Vec::new());
-    for (count, urgency) in PHASES {
-        let before = cpu_time(server.pid());
-        let mut latencies = Latencies::default();
-        for number in numbers.by_ref().take(count as usize) {
-            let text = stack.message_frame(&chat, number, urgency);
-            latencies.record(audience.time_broadcast(&mut author, number, &text).await?);
-            sleep(PAUSE).await;
+    let mut latencies = Latencies::default();
+    for number in 1..=WARMUP_MESSAGES + MESSAGES {
+        let text = stack.message_frame(&chat, number, Urgency::Normal);
+        let latency = audience.time_broadcast(&mut author, number, &text).await?;
+        if number > WARMUP_MESSAGES {
+            latencies.record(latency);
         }
-        medians.push(latencies.quantile_ms(0.5));
-        used.push((cpu_time(server.pid()) - before).as_secs_f64() * 1000.0 / f64::from(count));
+        sleep(PAUSE).await;
     }
     server.stop();
-    Ok(vec![
-        (&metrics::BROADCAST, medians[1]),
-        (&metrics::BROADCAST_EVENT, medians[2]),
-        (&metrics::BROADCAST_CPU, used[1]),
-    ])
+    Ok(vec![(&metrics::BROADCAST, latencies.quantile_ms(0.5))])
 }
 
 impl Audience {

@@ -1,4 +1,4 @@
-//! Throughput and server cost of storing messages, each with an event, from many customers at once.
+//! Throughput and server cost of starting chats, each with an event, from many customers at once.
 
 use std::time::Duration;
 
@@ -8,26 +8,14 @@ use super::{Bench, Sample};
 use crate::load_generator::{LoadResult, StopAfter, closed_loop};
 use crate::metrics;
 use crate::procfs::{cpu_time, memory};
-use crate::servers::Sandbox;
-use crate::stack::{Service, Stack};
+use crate::stack::Stack;
 
 pub(super) const WARMUP: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;
     stack.prepare(&sandbox).await?;
-    let (samples, server) = measure(bench, stack, &sandbox).await?;
-    server.stop();
-    Ok(samples)
-}
-
-/// Starts the chat server, applies load, and leaves the server running.
-pub(super) async fn measure(
-    bench: &Bench,
-    stack: &Stack,
-    sandbox: &Sandbox,
-) -> Result<(Vec<Sample>, Service)> {
-    let server = stack.chat(sandbox).start().await?;
+    let server = stack.chat(&sandbox).start().await?;
     let used = || [Some(server.pid()), bench.servers.postgres_pid()].map(|pid| pid.map(cpu_time));
     let mut before = [None, None];
     let load = closed_loop(
@@ -44,11 +32,11 @@ pub(super) async fn measure(
         (&metrics::INGEST_RATE, load.per_second()),
         (&metrics::INGEST_CPU, cpu_per_message(before[0], after[0], &load)),
         (&metrics::INGEST_DATABASE_CPU, cpu_per_message(before[1], after[1], &load)),
-        (&metrics::INGEST_P50, load.latencies.quantile_ms(0.50)),
         (&metrics::INGEST_P99, load.latencies.quantile_ms(0.99)),
         (&metrics::INGEST_MEMORY, super::idle_memory::megabytes(memory(server.pid())?.resident)),
     ];
-    Ok((samples, server))
+    server.stop();
+    Ok(samples)
 }
 
 /// In microseconds.

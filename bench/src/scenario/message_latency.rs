@@ -1,4 +1,5 @@
-//! Latency between two widgets in one conversation, including storing the message and its event.
+//! Latency between two widgets in one conversation, including storing the message. Both stacks raise an event for a
+//! conversation's first urgent message, and none for an ordinary one.
 
 use std::time::{Duration, Instant};
 
@@ -14,7 +15,9 @@ use crate::start_chats::{self, Chat};
 use crate::widget_client::WidgetClient;
 
 /// The pairs take turns, because frames are rate-limited per client.
-const PAIRS: u64 = 128;
+const PAIRS: u64 = 400;
+/// Pairs whose urgent messages only warm up the server.
+const WARMUP_PAIRS: usize = 100;
 const WARMUP: Duration = Duration::from_secs(2);
 const RECEIVE_TIMEOUT: Duration = Duration::from_secs(20);
 /// The baseline accepts a connection before adding it to its room.
@@ -39,40 +42,43 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
         pairs.push(Pair { chat, sender, receiver });
     }
     sleep(SETTLE).await;
+    let mut numbers = PAIRS..;
+    measure(stack, &mut pairs, &mut numbers, Urgency::Normal, WARMUP).await?;
     let duration = Duration::from_secs(bench.options.seconds);
-    let mut numbers = 0..;
-    measure(stack, &mut pairs, &mut numbers, WARMUP).await?;
-    let flushed = measure(stack, &mut pairs, &mut numbers, duration).await?;
-    bench.servers.set_fsync(false).await?;
-    let unflushed = measure(stack, &mut pairs, &mut numbers, duration).await;
-    bench.servers.set_fsync(true).await?;
+    let ordinary = measure(stack, &mut pairs, &mut numbers, Urgency::Normal, duration).await?;
+    let (warmup, timed) = pairs.split_at_mut(WARMUP_PAIRS);
+    measure(stack, warmup, &mut numbers, Urgency::Urgent, Duration::ZERO).await?;
+    let urgent = measure(stack, timed, &mut numbers, Urgency::Urgent, Duration::ZERO).await?;
     server.stop();
     Ok(vec![
-        (&metrics::MESSAGE_LATENCY_P50, flushed.quantile_ms(0.50)),
-        (&metrics::MESSAGE_LATENCY_P99, flushed.quantile_ms(0.99)),
-        (&metrics::MESSAGE_LATENCY_NO_FSYNC, unflushed?.quantile_ms(0.50)),
+        (&metrics::MESSAGE_LATENCY, ordinary.quantile_ms(0.50)),
+        (&metrics::URGENT_MESSAGE_LATENCY, urgent.quantile_ms(0.50)),
     ])
 }
 
+/// Sends one message per pair, and repeats that until `duration` has passed.
 async fn measure(
     stack: &Stack,
     pairs: &mut [Pair],
     numbers: &mut impl Iterator<Item = u64>,
+    urgency: Urgency,
     duration: Duration,
 ) -> Result<Latencies> {
     let mut latencies = Latencies::default();
     let until = Instant::now() + duration;
-    while Instant::now() < until {
+    loop {
         for (Pair { chat, sender, receiver }, number) in pairs.iter_mut().zip(&mut *numbers) {
-            let text = stack.message_frame(chat, number, Urgency::Urgent);
+            let text = stack.message_frame(chat, number, urgency);
             let start = Instant::now();
             sender.send_text(&text).await?;
             timeout(RECEIVE_TIMEOUT, wait_for_message(receiver, number)).await??;
             latencies.record(start.elapsed());
             sender.wait_for_ack().await?;
         }
+        if Instant::now() >= until {
+            return Ok(latencies);
+        }
     }
-    Ok(latencies)
 }
 
 async fn wait_for_message(receiver: &mut WidgetClient, number: u64) -> Result<()> {

@@ -1,99 +1,63 @@
-//! Latency of 30-day and one-year reports on both databases. Each chat has four messages and one notification.
+//! Report latency and idle CPU use with a year of chats. Each chat has four messages and one notification.
 
 use std::time::Instant;
 
 use anyhow::{Context as _, Result, ensure};
-use deskbell_store::{Store, StoreOptions};
-use diesel::connection::SimpleConnection as _;
-use diesel::{Connection as _, SqliteConnection};
 use serde_json::Value;
 
-use super::pagination::reader::log_in;
+use super::one_process::idle_cpu_percent;
 use super::{Bench, Sample};
-use crate::http_client::{Connection, get};
 use crate::latency_stats::median;
-use crate::metrics::{MONTH_POSTGRES, MONTH_SQLITE, YEAR_POSTGRES, YEAR_SQLITE};
-use crate::stack::{ServiceSpec, Stack};
+use crate::metrics;
+use crate::sql_dialect::with_numbers;
+use crate::stack::{Deployment, Installation};
+use crate::staff_client::StaffClient;
 
 const READS: usize = 7;
 /// Just under a year, so retention deletes nothing during the run.
 const SPAN_SECONDS: u64 = 363 * 86_400;
 
-/// Database-specific SQL for the ID of row `n`, a 32-byte hash, and the time `s` seconds from now.
-struct Dialect {
-    id: &'static str,
-    bytes: &'static str,
-    at: fn(&str) -> String,
-}
-
-const POSTGRES: Dialect = Dialect {
-    id: "('01900000-0000-7000-8000-' || lpad(to_hex(n), 12, '0'))::uuid",
-    bytes: "sha256(n::text::bytea)",
-    at: |s| format!("now() + ({s}) * interval '1 second'"),
-};
-const SQLITE: Dialect = Dialect {
-    id: "unhex(printf('01900000000070008000%012x', n))",
-    bytes: "randomblob(32)",
-    at: |s| format!("(unixepoch() + {s}) * 1000000"),
-};
-
-pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
-    let Stack::Deskbell(deskbell) = stack else { return Ok(Vec::new()) };
+pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
     let chats = bench.options.sizes.last().context("--sizes takes two numbers")? / 4;
-    eprintln!("filling both databases with {chats} chats");
-    let sandbox = bench.servers.sandbox()?;
-    stack.prepare(&sandbox).await?;
-    for statement in
-        seed_statements(&POSTGRES, chats).iter().map(String::as_str).chain(["VACUUM ANALYZE", "CHECKPOINT"])
-    {
-        sandbox.database.execute(statement)?;
+    let mut samples = Vec::new();
+    for (index, deployment) in Deployment::ALL.into_iter().enumerate() {
+        eprintln!("filling a {deployment:?} database with {chats} chats");
+        let installation = Installation::create(&bench.servers, deployment).await?;
+        installation.seed(&seed_statements(deployment, chats))?;
+        let running = installation.start().await?;
+        let mut staff = StaffClient::log_in(running.admin).await?;
+        samples.push((&metrics::MONTH_REPORT[index], median_ms(&mut staff, 30, None).await?));
+        samples.push((&metrics::YEAR_REPORT[index], median_ms(&mut staff, 365, Some(chats)).await?));
+        let database = bench.servers.postgres_pid().filter(|_| deployment == Deployment::Postgres);
+        let pids: Vec<u32> = running.pids().chain(database).collect();
+        samples.push((&metrics::FULL_IDLE_CPU[index], idle_cpu_percent(&pids).await));
     }
-    let [month, year] = measure(deskbell.admin(&sandbox), chats).await?;
-    let mut samples = vec![(&MONTH_POSTGRES, month), (&YEAR_POSTGRES, year)];
-
-    let folder = tempfile::tempdir()?;
-    let file = folder.path().join("deskbell.sqlite").display().to_string();
-    Store::open(&StoreOptions::new(format!("sqlite://{file}")))?.migrate().await?;
-    SqliteConnection::establish(&file)?.batch_execute(&seed_statements(&SQLITE, chats).join(";"))?;
-    let [month, year] = measure(deskbell.on_sqlite(&sandbox, &format!("sqlite://{file}")), chats).await?;
-    samples.extend([(&MONTH_SQLITE, month), (&YEAR_SQLITE, year)]);
     Ok(samples)
 }
 
-async fn measure(launch: ServiceSpec, chats: u64) -> Result<[f64; 2]> {
-    let service = launch.start().await?;
-    let mut admin = Connection::open(service.address).await.map(|connection| (service, connection))?;
-    let cookie = format!("Cookie: {}\r\n", log_in(&mut admin).await?);
-    let mut medians = [0.0; 2];
-    for (days, median_ms) in [30, 365].into_iter().zip(&mut medians) {
-        let (request, mut times) =
-            (get(&format!("/api/v1/numbers?days={days}"), admin.0.address, &cookie), Vec::new());
-        for _ in 0..READS {
-            let start = Instant::now();
-            let numbers: Value = serde_json::from_slice(admin.1.exchange(request.as_bytes()).await?.body)?;
-            times.push(start.elapsed().as_secs_f64() * 1_000.0);
-            ensure!(
-                days == 30 || (numbers["chats"] == chats && numbers["texts"]["segments"] == chats),
-                "report totals are incorrect: {numbers}"
-            );
-        }
-        *median_ms = median(&times);
+async fn median_ms(staff: &mut StaffClient, days: u32, expected_chats: Option<u64>) -> Result<f64> {
+    let mut times = Vec::new();
+    for _ in 0..READS {
+        let start = Instant::now();
+        let report: Value = serde_json::from_slice(staff.get(&format!("numbers?days={days}")).await?)?;
+        times.push(start.elapsed().as_secs_f64() * 1_000.0);
+        ensure!(
+            expected_chats
+                .is_none_or(|chats| report["chats"] == chats && report["texts"]["segments"] == chats),
+            "report totals are incorrect: {report}"
+        );
     }
-    Ok(medians)
+    Ok(median(&times))
 }
 
 /// One chat in ten has no reply, one in five has a rating, one in seven came by text, and one in eleven is urgent.
 /// Five teammates reply, after an auto-reply in a third of the chats.
-fn seed_statements(Dialect { id, bytes, at }: &Dialect, chats: u64) -> [String; 5] {
-    let numbers = format!(
-        "WITH RECURSIVE numbers (n) AS (SELECT CAST(1 AS bigint) UNION ALL SELECT n + 1 FROM numbers WHERE n < {chats})"
-    );
+fn seed_statements(sql: Deployment, chats: u64) -> [String; 5] {
+    let (numbers, bytes) = (with_numbers(chats), sql.bytes(&[1; 32]));
     let ago = format!("(n - {chats}) * {SPAN_SECONDS} / {chats} - 7200");
-    let id_of =
-        |number: &str| id.replace("(n)", &format!("({number})")).replace(", n)", &format!(", {number})"));
-    let (message_id, teammate) = (id_of("seq"), id_of("1 + n / 10 % 5"));
+    let (id, message_id, teammate) = (sql.id("n"), sql.id("seq"), sql.id("1 + n / 10 % 5"));
     let (is_auto, is_reply) = ("seq = 2 AND n % 3 = 0", "seq % 2 = 0 AND n % 10 > 0");
-    let (began, answered) = (at(&ago), at(&format!("{ago} + 1 + n * n % 2000")));
+    let (began, answered) = (sql.time(&ago), sql.time(&format!("{ago} + 1 + n * n % 2000")));
     [
         format!(
             "{numbers} INSERT INTO conversations (id, start_client_message_id, token_hash, status, name, known_email, known_phone, \

@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 use std::collections::HashMap;
+use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
@@ -26,11 +27,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let server = stack.chat(&sandbox).start().await?;
     let notifier = stack.notifier(&sandbox, sink.address).start().await?;
 
-    let request = stack.request(server.address);
     let count = bench.options.rate * bench.options.seconds;
-    let timed = WARMUP_MESSAGES..WARMUP_MESSAGES + count;
-    measure(&mut sink, &server, &request, 0..WARMUP_MESSAGES, WARMUP_RATE).await?;
-    let latencies = measure(&mut sink, &server, &request, timed, bench.options.rate).await?;
+    let latencies = measure_after_warmup(bench, &mut sink, server.address, stack).await?;
     warn_if_missing(&latencies, count, &notifier);
     notifier.stop();
     server.stop();
@@ -42,9 +40,21 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     ])
 }
 
+pub(super) async fn measure_after_warmup(
+    bench: &Bench,
+    sink: &mut SmsSink,
+    server: SocketAddr,
+    stack: &Stack,
+) -> Result<Latencies> {
+    let (request, rate) = (stack.request(server), bench.options.rate);
+    measure(sink, server, &request, 0..WARMUP_MESSAGES, WARMUP_RATE).await?;
+    measure(sink, server, &request, WARMUP_MESSAGES..WARMUP_MESSAGES + rate * bench.options.seconds, rate)
+        .await
+}
+
 pub(super) async fn measure(
     sink: &mut SmsSink,
-    server: &Service,
+    server: SocketAddr,
     request: &RequestFactory,
     numbers: std::ops::Range<u64>,
     rate: u64,
@@ -52,13 +62,13 @@ pub(super) async fn measure(
     let count = usize::try_from(numbers.end - numbers.start)?;
     let due: RefCell<HashMap<u64, Instant>> = RefCell::default();
     let mut latencies = Latencies::default();
-    let send = open_loop(server.address, request.clone(), numbers, rate, |number, at| {
+    let send = open_loop(server, request.clone(), numbers, rate, |number, at| {
         due.borrow_mut().insert(number, at);
     });
     let collect = async {
         while latencies.count() < count {
             let Some(arrival) = sink.arrivals.recv().await else { break };
-            let due = arrival.number.and_then(|number| due.borrow_mut().remove(&number));
+            let due = arrival.number().and_then(|number| due.borrow_mut().remove(&number));
             if let Some(due) = due {
                 latencies.record(arrival.at.saturating_duration_since(due));
             }

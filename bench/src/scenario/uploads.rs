@@ -20,30 +20,33 @@ use crate::{metrics, procfs};
 
 const SENDERS: usize = 10;
 
-struct Upload {
+pub(super) struct Upload {
     kind: &'static str,
     bytes: Vec<u8>,
     expected_status: u16,
 }
 
+impl Upload {
+    /// A photo as the widget resizes it.
+    pub(super) fn resized_photo() -> Self {
+        Self { kind: "photo", bytes: photo(2_048, 1_536), expected_status: 201 }
+    }
+}
+
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
-    let (resized, heavy) =
-        (Upload { kind: "photo", bytes: photo(2_048, 1_536), expected_status: 201 }, Rc::new(heavy()));
+    let (resized, heavy) = (Upload::resized_photo(), Rc::new(heavy()));
     let (sandbox, folder, mut sink) =
         (bench.servers.sandbox()?, tempfile::tempdir()?, SmsSink::listen().await?);
     stack.prepare(&sandbox).await?;
     let mut chat = stack.chat(&sandbox);
-    chat.command
-        .env("DESKBELL__FILES__STORE", folder.path())
-        .env("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "0")
-        .env("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "0");
+    chat.command.env("DESKBELL__FILES__STORE", folder.path());
     let (server, notifier) = (chat.start().await?, stack.notifier(&sandbox, sink.address).start().await?);
     let (address, rate, mut last) = (server.address, bench.options.rate, 0);
     let request = stack.request(address);
     let mut measure_texts = async |seconds: u64| {
         let (first, count) = (last, seconds * rate);
         last += count;
-        let latencies = measure(&mut sink, &server, &request, first..last, rate).await?;
+        let latencies = measure(&mut sink, address, &request, first..last, rate).await?;
         ensure!(latencies.count() as u64 == count, "{} of {count} texts arrived", latencies.count());
         Ok(latencies)
     };
@@ -107,7 +110,8 @@ async fn stop(senders: &mut JoinSet<Result<()>>) -> Result<()> {
     ended.unwrap_or(Ok(Ok(())))?
 }
 
-async fn send(server: SocketAddr, Upload { kind, bytes, expected_status }: &Upload) -> Result<()> {
+/// Starts a chat with one file.
+pub(super) async fn send(server: SocketAddr, Upload { kind, bytes, expected_status }: &Upload) -> Result<()> {
     let (mut connection, id) = (Connection::open(server).await?, uuid(rand::random()));
     let message =
         format!(r#"{{"client_message_id":"{id}","body":"","files":[{{"id":"{id}","kind":"{kind}"}}]}}"#);

@@ -14,9 +14,6 @@ use crate::servers::Sandbox;
 use crate::start_chats::Chat;
 use crate::widget_client::Handshake;
 
-/// Messages are spread across this many visitors. All are urgent, so each raises an event.
-const VISITORS: u64 = 2_000;
-
 #[derive(Debug)]
 pub struct BaselineStack {
     folder: PathBuf,
@@ -34,8 +31,7 @@ impl BaselineStack {
 
     pub(super) fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
         let mut launch = self.launch(sandbox, "src/notifier.js", ReadinessProbe::LogLine("ready"));
-        // `SMS_LEDGER` records each text before sending it, which any notifier must do to avoid duplicates.
-        launch.command.env("TWILIO_BASE_URL", format!("http://{twilio}")).env("SMS_LEDGER", "1");
+        launch.command.env("TWILIO_API_BASE_URL", format!("http://{twilio}"));
         launch
     }
 
@@ -52,19 +48,11 @@ impl BaselineStack {
     }
 }
 
+/// A new conversation for each message.
 pub(super) fn request(server: SocketAddr) -> RequestFactory {
     Rc::new(move |number| {
-        let visitor = scatter(number) % VISITORS;
-        let json = format!(
-            r#"{{"visitorId":"visitor-{visitor}","name":"Visitor {visitor}","body":"{} {TEXT}","urgent":true}}"#,
-            message_tag::encode(number)
-        );
-        post_json("/api/chat/messages", server, &json)
+        post_json("/api/chat/messages", server, &message(&chat_for(number), number, Urgency::Normal))
     })
-}
-
-pub(super) fn start_chat_request(server: SocketAddr, number: u64) -> String {
-    post_json("/api/chat/messages", server, &message(&chat_for(number), number, Urgency::Normal))
 }
 
 pub(super) fn chat_for(number: u64) -> Chat {
@@ -72,7 +60,7 @@ pub(super) fn chat_for(number: u64) -> Chat {
 }
 
 pub(super) fn handshake(chat: &Chat) -> Handshake {
-    Handshake::SocketIo { auth: format!(r#"{{"role":"visitor","visitorId":"{}"}}"#, chat.id) }
+    Handshake::SocketIo { auth: format!(r#"{{"visitorId":"{}"}}"#, chat.id) }
 }
 
 /// Packet type 42 with acknowledgment ID 0.
@@ -83,12 +71,4 @@ pub(super) fn message_frame(chat: &Chat, number: u64, urgency: Urgency) -> Strin
 fn message(chat: &Chat, number: u64, urgency: Urgency) -> String {
     let (visitor, tag, urgent) = (&chat.id, message_tag::encode(number), urgency == Urgency::Urgent);
     format!(r#"{{"visitorId":"{visitor}","name":"{visitor}","body":"{tag} {TEXT}","urgent":{urgent}}}"#)
-}
-
-/// SplitMix64: spreads consecutive numbers evenly.
-const fn scatter(number: u64) -> u64 {
-    let mut z = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
-    z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
-    z = (z ^ (z >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
-    z ^ (z >> 31)
 }

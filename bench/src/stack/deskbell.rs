@@ -52,38 +52,12 @@ impl Deskbell {
 
     pub(super) fn notifier(&self, sandbox: &Sandbox, twilio: SocketAddr) -> ServiceSpec {
         let mut launch = self.launch(sandbox, "sms-notifier", "SMS_NOTIFIER_BIND");
-        launch
-            .command
-            .env("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000")
-            .env("TWILIO_AUTH_TOKEN", "token")
-            .env("TWILIO_PHONE_NUMBER", "+15005550006")
-            .env("TWILIO_API_BASE_URL", format!("http://{twilio}"))
-            .env("DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND", SEGMENTS_PER_SECOND)
-            .env("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN", "0");
+        use_twilio_stub(&mut launch.command, twilio);
         launch
     }
 
-    pub fn admin(&self, sandbox: &Sandbox) -> ServiceSpec {
-        let mut launch = self.launch(sandbox, "admin-api", "ADMIN_API_BIND");
-        launch.command.env("ADMIN_EMAIL", ADMIN_EMAIL).env("ADMIN_PASSWORD", ADMIN_PASSWORD);
-        launch
-    }
-
-    /// Runs all three services in one process.
-    pub fn on_sqlite(&self, sandbox: &Sandbox, url: &str) -> ServiceSpec {
-        let mut launch = self.launch(sandbox, "deskbell", "ADMIN_API_BIND");
-        let others = ["CHAT_API_BIND", "SMS_NOTIFIER_BIND"].map(|bind| (bind, free_address().to_string()));
-        launch
-            .command
-            .env("DATABASE_URL", url)
-            .env("AMQP_URL", "memory:")
-            .env("DESKBELL__BACKUP__DAYS", "0")
-            .envs(others);
-        launch.command.env("ADMIN_EMAIL", ADMIN_EMAIL).env("ADMIN_PASSWORD", ADMIN_PASSWORD);
-        launch
-    }
-
-    fn launch(&self, sandbox: &Sandbox, name: &'static str, bind: &str) -> ServiceSpec {
+    /// Runs the program `name`, which listens on the address in the variable `bind`.
+    pub(super) fn launch(&self, sandbox: &Sandbox, name: &'static str, bind: &str) -> ServiceSpec {
         let address = free_address();
         let mut command = Command::new(self.folder.join(name));
         command
@@ -96,6 +70,9 @@ impl Deskbell {
             .env("DESKBELL__CHAT_API__MESSAGES_PER_VISITOR_PER_MINUTE", RATE_LIMIT)
             .env("DESKBELL__CHAT_API__LIVE_CONNECTIONS_PER_IP", MAX_CONNECTIONS)
             .env("DESKBELL__CHAT_API__READS_PER_IP_PER_MINUTE", RATE_LIMIT)
+            .env("DESKBELL__CHAT_API__URGENT_MARKS_PER_HOUR", "0")
+            .env("DESKBELL__CHAT_API__FILES_PER_IP_PER_HOUR", "0")
+            .env("DESKBELL__CHAT_API__FILE_MB_PER_IP_PER_DAY", "0")
             .env("DESKBELL__ADMIN_API__REQUESTS_PER_IP_PER_MINUTE", RATE_LIMIT);
         ServiceSpec {
             command,
@@ -107,8 +84,18 @@ impl Deskbell {
     }
 }
 
-pub(super) async fn prepare(sandbox: &Sandbox) -> Result<()> {
-    let store = Store::open(&StoreOptions::new(sandbox.database.url()))?;
+pub(super) fn use_twilio_stub(command: &mut Command, twilio: SocketAddr) {
+    command
+        .env("TWILIO_ACCOUNT_SID", "AC00000000000000000000000000000000")
+        .env("TWILIO_AUTH_TOKEN", "token")
+        .env("TWILIO_PHONE_NUMBER", "+15005550006")
+        .env("TWILIO_API_BASE_URL", format!("http://{twilio}"))
+        .env("DESKBELL__NOTIFIER__SEGMENTS_PER_SECOND", SEGMENTS_PER_SECOND)
+        .env("DESKBELL__NOTIFIER__CHAT_TEXTS_PER_10_MIN", "0");
+}
+
+pub(super) async fn prepare(database_url: &str) -> Result<()> {
+    let store = Store::open(&StoreOptions::new(database_url))?;
     store.migrate().await?;
     let now = SystemClock.now();
     store.seed_auto_replies(&AutoReplySettings::all(false), now).await?;

@@ -72,6 +72,10 @@ impl ServiceSpec {
 }
 
 impl Service {
+    pub async fn wait_until_ready(name: &str, address: SocketAddr) {
+        wait_until(name, READY_TIMEOUT, || responds_ok(address, "/readyz")).await;
+    }
+
     pub fn pid(&self) -> u32 {
         self.process.id()
     }

@@ -1,0 +1,117 @@
+//! A complete Deskbell installation, as three services on PostgreSQL or one process on SQLite.
+
+use std::net::SocketAddr;
+use std::path::PathBuf;
+
+use anyhow::Result;
+use diesel::connection::SimpleConnection as _;
+use diesel::{Connection as _, SqliteConnection};
+use tempfile::TempDir;
+
+use super::deskbell::{ADMIN_EMAIL, ADMIN_PASSWORD, Deskbell, prepare, use_twilio_stub};
+use super::service::{Service, free_address};
+use crate::servers::{Sandbox, Servers};
+use crate::twilio_stub::SmsSink;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Deployment {
+    Postgres,
+    Sqlite,
+}
+
+impl Deployment {
+    pub const ALL: [Self; 2] = [Self::Postgres, Self::Sqlite];
+}
+
+/// Its data is deleted on drop.
+#[derive(Debug)]
+pub struct Installation {
+    pub deployment: Deployment,
+    /// The address that browsers use for the admin panel, if it's behind a proxy.
+    pub admin_proxy: Option<SocketAddr>,
+    sandbox: Sandbox,
+    folder: TempDir,
+}
+
+/// Killed on drop.
+#[derive(Debug)]
+pub struct Running {
+    pub chat: SocketAddr,
+    pub admin: SocketAddr,
+    pub twilio: SmsSink,
+    services: Vec<Service>,
+}
+
+impl Installation {
+    /// Creates the schema and one owner who gets every notice.
+    pub async fn create(servers: &Servers, deployment: Deployment) -> Result<Self> {
+        let (sandbox, folder) = (servers.sandbox()?, tempfile::tempdir()?);
+        let installation = Self { deployment, admin_proxy: None, sandbox, folder };
+        prepare(&installation.database_url()).await?;
+        Ok(installation)
+    }
+
+    pub fn sqlite_file(&self) -> PathBuf {
+        self.folder.path().join("deskbell.sqlite")
+    }
+
+    fn database_url(&self) -> String {
+        match self.deployment {
+            Deployment::Postgres => self.sandbox.database.url().to_owned(),
+            Deployment::Sqlite => format!("sqlite://{}", self.sqlite_file().display()),
+        }
+    }
+
+    /// Runs SQL that inserts test data, then leaves the database as its background maintenance would.
+    pub fn seed(&self, statements: &[String]) -> Result<()> {
+        if self.deployment == Deployment::Sqlite {
+            let mut connection = SqliteConnection::establish(&self.sqlite_file().display().to_string())?;
+            return Ok(connection.batch_execute(&statements.join(";"))?);
+        }
+        let mut statements = statements.iter().map(String::as_str).chain(["VACUUM ANALYZE", "CHECKPOINT"]);
+        statements.try_for_each(|statement| self.sandbox.database.execute(statement))
+    }
+
+    /// The first start also creates the admin account.
+    pub async fn start(&self) -> Result<Running> {
+        let (deskbell, twilio) = (Deskbell::locate(), SmsSink::listen().await?);
+        let (chat, notifier, admin) = (free_address(), free_address(), free_address());
+        let programs: &[_] = match self.deployment {
+            Deployment::Postgres => &[("admin-api", admin), ("sms-notifier", notifier), ("chat-api", chat)],
+            Deployment::Sqlite => &[("deskbell", chat)],
+        };
+        let mut services = Vec::new();
+        for &(name, address) in programs {
+            let mut launch = deskbell.launch(&self.sandbox, name, "CHAT_API_BIND");
+            launch.address = address;
+            use_twilio_stub(&mut launch.command, twilio.address);
+            launch
+                .command
+                .env("CHAT_API_BIND", chat.to_string())
+                .env("SMS_NOTIFIER_BIND", notifier.to_string())
+                .env("ADMIN_API_BIND", admin.to_string())
+                .env("PUBLIC_ADMIN_URL", format!("http://{}", self.admin_proxy.unwrap_or(admin)))
+                .env("ADMIN_EMAIL", ADMIN_EMAIL)
+                .env("ADMIN_PASSWORD", ADMIN_PASSWORD)
+                .env("DATABASE_URL", self.database_url())
+                .env("DESKBELL__FILES__STORE", self.folder.path().join("files"))
+                .env("DESKBELL__BACKUP__DAYS", "0");
+            if self.deployment == Deployment::Sqlite {
+                launch.command.env("AMQP_URL", "memory:");
+            }
+            services.push(launch.start().await?);
+        }
+        Service::wait_until_ready("admin-api", admin).await;
+        Ok(Running { chat, admin, twilio, services })
+    }
+}
+
+impl Running {
+    pub fn pids(&self) -> impl Iterator<Item = u32> {
+        self.services.iter().map(Service::pid)
+    }
+
+    pub fn stop(self) {
+        self.services.into_iter().for_each(Service::stop);
+    }
+}
