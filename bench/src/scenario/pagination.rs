@@ -24,6 +24,7 @@ const INBOX: &[Page] = &[
     Page::Inbox("needs_answer=true&order=waiting&assignee=me"),
     Page::Inbox("needs_answer=false&assignee=me"),
     Page::Inbox("needs_answer=true&order=waiting&assignee=none"),
+    Page::Inbox("needs_answer=true&order=waiting&assignee=none&urgent=true"),
     Page::Inbox("needs_answer=false&assignee=none"),
     Page::Inbox("status=closed"),
     Page::MiddleOfInbox,

@@ -87,8 +87,10 @@ methods! {
     pub read conversations_by_ids(ids: &[ConversationId]) -> Vec<Conversation> => list;
     pub read previews(ids: &[ConversationId]) -> HashMap<ConversationId, Preview> => list;
     pub read first_message_previews(ids: &[ConversationId]) -> Vec<(ConversationId, String)> => list;
-    /// Excludes closed conversations.
+    /// Reads every conversation that isn't closed.
     pub read conversation_counts(user: UserId) -> ConversationCounts => list;
+    /// The number of conversations that need a reply. Stops counting at `limit`.
+    pub read waiting_count(limit: u16) -> i64 => list;
 
     /// Returns the secret of the day ending at `ends_at`, storing `new` if that day has none yet.
     pub change daily_secret(ends_at: Timestamp, new: DailySecret) -> DailySecret => network_quotas;

@@ -116,6 +116,7 @@ api! {
     // Conversations.
     User:          conversations::list,
     User:          conversations::count,
+    User:          conversations::count_waiting,
     User:          conversations::show,
     Admin:         conversations::delete,
     User:          conversations::list_same_customer,

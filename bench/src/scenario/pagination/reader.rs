@@ -59,7 +59,7 @@ impl PageReader {
                 Page::MiddleOfInbox => {
                     self.staff.get(&inbox(&format!("cursor={}", self.middle_cursor))).await
                 }
-                Page::WaitingCount => self.staff.get("conversations/counts").await,
+                Page::WaitingCount => self.staff.get("conversations/waiting-count").await,
             }?;
             times.record(start.elapsed());
         }

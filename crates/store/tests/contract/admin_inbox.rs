@@ -123,6 +123,8 @@ async fn claimed_chat_needs_reply_until_replied_to(db: Db) {
     assert_eq!(list_by(false, ConversationOrder::Recent).await, [answered.conversation_id]);
     let counts = db.store.conversation_counts(ann).await.unwrap();
     assert_eq!((counts.waiting, counts.answered), (2, 1));
+    assert_eq!(db.store.waiting_count(3).await.unwrap(), 2);
+    assert_eq!(db.store.waiting_count(1).await.unwrap(), 1);
 }
 
 async fn phone_search_ignores_formatting(db: Db) {

@@ -322,6 +322,7 @@ async fn undelivered_chat_needs_reply_until_handled(db: Db) {
         services.admin.conversation_counts(UserId::mint(&services.db.clock)).await.unwrap().waiting,
         2
     );
+    assert_eq!(services.admin.waiting_count(100).await.unwrap(), 2);
     let stored = services.admin.settings().await.unwrap();
     services.db.save_settings(&stored.settings, stored.version).await.unwrap();
     assert_eq!(services.notifier.reschedule(services.db.now()).await.unwrap(), 0);

@@ -6,6 +6,7 @@ pub(crate) mod block;
 pub(crate) mod claim;
 pub(crate) mod close;
 pub(crate) mod count;
+pub(crate) mod count_waiting;
 pub(crate) mod delete;
 pub(crate) mod edit_contact;
 pub(crate) mod email_transcript;

@@ -47,6 +47,7 @@ async fn claim_by_link_assigns_chat_to_linked_user(app: TestApp) {
         assert_eq!(mine["conversations"].as_array().unwrap().len(), chats);
         assert_eq!(user.get("/api/v1/conversations/counts").await.ok(200)["mine"], chats);
     }
+    assert_eq!(bert.get("/api/v1/conversations/waiting-count").await.ok(200)["waiting"], 1);
     let path = format!("/api/v1/conversations/{}", chat.id);
     let conversation = bert.get(&path).await.ok(200);
     assert_eq!((&conversation["assignee"]["name"], &conversation["taker"]), (&json!("Ada"), &Value::Null));

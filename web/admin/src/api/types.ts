@@ -9,7 +9,6 @@ export type ConversationStatus = Schemas["ConversationStatus"];
 export type ConversationPage = Schemas["ConversationPage"];
 export type EditContact = Schemas["EditContact"];
 export type Assign = Schemas["Assign"];
-export type Counts = Schemas["ConversationCounts"];
 export type FollowUp = Schemas["FollowUp"];
 export type Message = Schemas["Message"];
 /** An attachment. */

@@ -1,20 +1,18 @@
 /** Shows the number of chats that need a reply in the sidebar, the tab title, and the app badge. */
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
-import { countsQuery } from "../conversations/queries.ts";
+import { formatWaitingCount, waitingCountQuery } from "../conversations/queries.ts";
 import { useTitleCount } from "../ui/page-title.ts";
 import styles from "./waiting-count.module.css";
 
-const MAX_COUNT = 99;
-
 export function WaitingCount() {
-  const waiting = useQuery(countsQuery).data?.waiting ?? 0;
-  useTitleCount(waiting);
+  const waiting = useQuery(waitingCountQuery).data ?? 0;
+  useTitleCount(waiting > 0 ? formatWaitingCount(waiting) : "");
   useAppBadge(waiting);
   if (waiting === 0) return null;
   return (
     <span className={styles.count}>
-      {waiting > MAX_COUNT ? `${MAX_COUNT}+` : waiting}
+      {formatWaitingCount(waiting)}
       <span className="unseen"> waiting for a reply</span>
     </span>
   );

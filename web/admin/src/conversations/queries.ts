@@ -1,7 +1,7 @@
 /** Inbox queries. */
 import { infiniteQueryOptions, keepPreviousData, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../api/client.ts";
-import type { Conversation, ConversationPage, Counts, FollowUp, QuickReplies } from "../api/types.ts";
+import type { Conversation, ConversationPage, FollowUp, QuickReplies } from "../api/types.ts";
 import type { Filter } from "./filter-and-sort.ts";
 
 const PAGE_SIZE = 50;
@@ -21,10 +21,14 @@ export const listQuery = (filter: Filter) =>
     placeholderData: keepPreviousData,
   });
 
-export const countsQuery = queryOptions({
+/** The server stops counting at 100. */
+export const waitingCountQuery = queryOptions({
   queryKey: ["counts"],
-  queryFn: ({ signal }) => unwrap<Counts>(api.GET("/api/v1/conversations/counts", { signal })),
+  queryFn: async ({ signal }) =>
+    (await unwrap(api.GET("/api/v1/conversations/waiting-count", { signal }))).waiting,
 });
+
+export const formatWaitingCount = (count: number) => (count > 99 ? "99+" : String(count));
 
 export const followUpsQuery = queryOptions({
   queryKey: ["follow-ups"],

@@ -2,11 +2,11 @@
 import { useEffect } from "react";
 
 let name = "";
-let count = 0;
+let count = "";
 
 function updateTitle(): void {
   const page = name ? `${name} · Deskbell` : "Deskbell";
-  document.title = count > 0 ? `(${count}) ${page}` : page;
+  document.title = count ? `(${count}) ${page}` : page;
 }
 
 export function usePageTitle(title: string): void {
@@ -20,12 +20,12 @@ export function usePageTitle(title: string): void {
   }, [title]);
 }
 
-export function useTitleCount(next: number): void {
+export function useTitleCount(next: string): void {
   useEffect(() => {
     count = next;
     updateTitle();
     return () => {
-      count = 0;
+      count = "";
       updateTitle();
     };
   }, [next]);

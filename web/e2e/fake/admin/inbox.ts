@@ -33,16 +33,11 @@ export const INBOX_ROUTES = [
     const next_cursor = end < rows.length ? String(end) : null;
     return ok({ conversations: rows.slice(from, end), next_cursor });
   }),
-  route("GET", "/conversations/counts", ({ db }) => {
-    const all = [...db.conversations.values()].filter(({ status }) => status !== "closed");
-    const count = (predicate: (conversation: StoredConversation) => boolean) => all.filter(predicate).length;
-    return ok({
-      waiting: count(({ waiting_since }) => waiting_since !== null),
-      answered: count(({ waiting_since }) => waiting_since === null),
-      mine: count(({ assignee }) => assignee?.id === db.me.id),
-      unassigned: count(({ assignee }) => assignee === null),
-      urgent: count(({ urgent_since }) => urgent_since !== null),
-    });
+  route("GET", "/conversations/waiting-count", ({ db }) => {
+    const waiting = [...db.conversations.values()].filter(
+      ({ status, waiting_since }) => status !== "closed" && waiting_since !== null,
+    );
+    return ok({ waiting: Math.min(waiting.length, 100) });
   }),
   route("GET", "/conversations/{id}", ({ db, params }) => {
     const conversation = db.conversations.get(params.id ?? "");

@@ -8,14 +8,13 @@ use deskbell_domain::{ConversationId, RecipientId, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
-use diesel::sql_types::Bool;
+use diesel::sql_types::{BigInt, Bool};
 use diesel_async::RunQueryDsl;
-use uuid::Uuid;
 
 use super::files::{self, MessageContent};
 use super::search::SearchScope;
 use super::team::recipients;
-use super::{Conn, reports};
+use super::{Conn, reports, uuid_sql};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
@@ -30,6 +29,12 @@ const NEEDS_REPLY: &str = "conversations.waiting_since IS NOT NULL AND conversat
 /// Staff replied, but the reply wasn't delivered.
 const ONLY_UNDELIVERED: &str = "conversations.unreached_seq > 0 AND conversations.unreached_seq > conversations.seen_by_visitor \
     AND conversations.waiting_since IS NULL AND conversations.status <> 'closed'";
+
+/// The ID of a chat's assignee, or of the phone that claimed it by link, or else [`NO_OWNER`]. A claim by link only
+/// counts while the chat is open. Two indexes are on this exact expression.
+const OWNER: &str = "coalesce(conversations.assignee_id, \
+    CASE WHEN conversations.status = 'open' THEN conversations.taker_id END, '00000000-0000-0000-0000-000000000000')";
+const NO_OWNER: &str = "'00000000-0000-0000-0000-000000000000'";
 
 #[derive(Clone, Copy)]
 enum WaitKind {
@@ -56,14 +61,25 @@ pub(crate) async fn conversations(
         Some(text) => SearchScope::ALL.into_iter().map(|scope| Some((scope, text))).collect(),
         None => vec![None],
     };
-    let only_waiting = filter.needs_reply == Some(true) || filter.order == ConversationOrder::Waiting;
-    let waits: &[_] =
-        if only_waiting { &[Some(WaitKind::Unanswered), Some(WaitKind::Undelivered)] } else { &[None] };
+    let waits: &[_] = if filter.urgent {
+        &[Some(WaitKind::Unanswered)]
+    } else if filter.needs_reply == Some(true) || filter.order == ConversationOrder::Waiting {
+        &[Some(WaitKind::Unanswered), Some(WaitKind::Undelivered)]
+    } else {
+        &[None]
+    };
+    let owners = match filter.assignee {
+        Some(Some(user)) => owner_ids(conn, user).await?.into_iter().map(Some).collect(),
+        Some(None) => vec![Some(NO_OWNER.to_owned())],
+        None => vec![None],
+    };
     // One query per combination, so that each uses its own index. Their pages are merged below.
     let mut found = Vec::new();
     for search in searches {
         for wait in waits {
-            found.extend(page(conn, filter, search, *wait, limit).await?);
+            for owner in &owners {
+                found.extend(page(conn, filter, search, *wait, owner.as_deref(), limit).await?);
+            }
         }
     }
     found.sort_by(|one, next| {
@@ -83,6 +99,7 @@ async fn page(
     filter: &ConversationFilter,
     search: Option<(SearchScope, &String)>,
     wait: Option<WaitKind>,
+    owner: Option<&str>,
     limit: u16,
 ) -> QueryResult<Vec<Conversation>> {
     let mut query = conversations::table.select(Conversation::as_select()).into_boxed();
@@ -93,18 +110,15 @@ async fn page(
         query = query.filter(sql::<Bool>(wait.sql().0));
     }
     if filter.needs_reply == Some(false) {
-        query = query.filter(conversations::status.eq("open")).filter(is_answered());
+        query = query.filter(sql::<Bool>("conversations.status = 'open'")).filter(is_answered());
     }
-    query = match filter.assignee {
-        Some(Some(user)) => query.filter(is_assigned_to(user, recipient_id_or_nil(conn, user).await?)),
-        Some(None) => query.filter(conversations::assignee_id.is_null()).filter(is_not_claimed_by_link()),
-        None => query,
-    };
     if filter.urgent {
-        query = query
-            .filter(conversations::urgent_since.is_not_null())
-            .filter(conversations::waiting_since.is_not_null())
-            .filter(conversations::status.eq_any(["waiting", "open"]));
+        query = query.filter(conversations::urgent_since.is_not_null());
+    }
+    if let Some(owner) = owner {
+        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
+        let suffix = if filter.urgent { " IS TRUE" } else { "" };
+        query = query.filter(sql::<Bool>(&format!("({OWNER} = {owner}){suffix}")));
     }
     if let Some(counted) = &filter.report_filter {
         query = query.filter(reports::condition(counted));
@@ -140,38 +154,21 @@ fn is_answered() -> _ {
         .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
 }
 
-/// A claim by link only counts while the conversation is open.
-#[diesel::dsl::auto_type(no_type_alias)]
-fn is_not_claimed_by_link() -> _ {
-    conversations::taker_id.is_null().or(conversations::status.ne("open"))
-}
-
-/// Assigned to the user, or claimed by link from their phone.
-#[diesel::dsl::auto_type(no_type_alias)]
-fn is_assigned_to(user: UserId, phone: RecipientId) -> _ {
-    let by_phone = conversations::taker_id.assume_not_null().eq(phone);
-    conversations::assignee_id
-        .assume_not_null()
-        .eq(user)
-        .or(conversations::assignee_id.is_null().and(conversations::status.eq("open")).and(by_phone))
-}
-
-/// Returns the user's recipient ID, or the nil UUID, which matches no rows.
-async fn recipient_id_or_nil(conn: &mut Conn, user: UserId) -> QueryResult<RecipientId> {
-    let phone = recipients::id_by_user(conn, user).await?;
-    Ok(phone.unwrap_or(RecipientId::from_uuid(Uuid::nil())))
+/// SQL literals for the IDs that own a user's chats: their account's, and their phone's.
+async fn owner_ids(conn: &mut Conn, user: UserId) -> QueryResult<Vec<String>> {
+    let phone = recipients::id_by_user(conn, user).await?.map(RecipientId::as_uuid);
+    Ok(std::iter::once(user.as_uuid()).chain(phone).map(uuid_sql).collect())
 }
 
 pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
-    let phone = recipient_id_or_nil(conn, user).await?;
+    let is_mine = format!("{OWNER} IN ({})", owner_ids(conn, user).await?.join(", "));
     let (waiting, answered, mine, unassigned, urgent) = conversations::table
         .filter(conversations::status.eq_any(["waiting", "open"]))
         .select((
             count(conversations::id).aggregate_filter(not(is_answered())),
             count(conversations::id).aggregate_filter(is_answered()),
-            count(conversations::id).aggregate_filter(is_assigned_to(user, phone)),
-            count(conversations::id)
-                .aggregate_filter(conversations::assignee_id.is_null().and(is_not_claimed_by_link())),
+            count(conversations::id).aggregate_filter(sql::<Bool>(&is_mine)),
+            count(conversations::id).aggregate_filter(sql::<Bool>(&format!("{OWNER} = {NO_OWNER}"))),
             count(conversations::id).aggregate_filter(
                 conversations::urgent_since.is_not_null().and(conversations::waiting_since.is_not_null()),
             ),
@@ -179,6 +176,19 @@ pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryR
         .first(conn)
         .await?;
     Ok(ConversationCounts { waiting, answered, mine, unassigned, urgent })
+}
+
+pub(crate) async fn waiting_count(conn: &mut Conn, limit: u16) -> QueryResult<i64> {
+    // Without the sort order, PostgreSQL may look for the waiting chats among all the closed ones.
+    let count = |wait: WaitKind| {
+        let (condition, since) = wait.sql();
+        format!(
+            "(SELECT count(*) FROM (SELECT 1 FROM conversations WHERE {condition} ORDER BY {since} LIMIT {limit}) AS waits)"
+        )
+    };
+    let both = format!("{} + {}", count(WaitKind::Unanswered), count(WaitKind::Undelivered));
+    let total: i64 = diesel::select(sql::<BigInt>(&both)).get_result(conn).await?;
+    Ok(total.min(limit.into()))
 }
 
 pub(crate) async fn conversations_by_ids(

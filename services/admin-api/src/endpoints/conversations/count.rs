@@ -21,6 +21,9 @@ pub(crate) struct ConversationCounts {
 }
 
 /// Count chats
+///
+/// The counts are exact, so the request takes longer the more chats are open. To poll for waiting chats, use
+/// `GET /api/v1/conversations/waiting-count`.
 #[utoipa::path(get, path = "/api/v1/conversations/counts", operation_id = "count_conversations", tag = "conversations",
     responses((status = 200, description = "Chat counts, excluding closed chats.", body = ConversationCounts))
 )]

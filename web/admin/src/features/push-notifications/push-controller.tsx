@@ -4,7 +4,7 @@ import { useRouter } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { queryClient } from "../../app/query-client.ts";
 import { useMe } from "../../app/session.ts";
-import { countsQuery } from "../../conversations/queries.ts";
+import { waitingCountQuery } from "../../conversations/queries.ts";
 import { markUserActive } from "../../ui/idle-detection.ts";
 import { toast } from "../../ui/toast.tsx";
 import { platform } from "./platform.ts";
@@ -39,8 +39,8 @@ function useSubscriptionSync(userId: string): void {
         () => undefined,
       );
       // A push may have left a stale count on the app badge.
-      const counts = queryClient.getQueryData(countsQuery.queryKey);
-      if (counts) navigator.setAppBadge?.(counts.waiting).catch(() => undefined);
+      const waiting = queryClient.getQueryData(waitingCountQuery.queryKey);
+      if (waiting !== undefined) navigator.setAppBadge?.(waiting).catch(() => undefined);
     };
     sync();
     // Preload now, before an upgrade removes this release's chunk.

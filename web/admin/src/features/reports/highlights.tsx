@@ -1,7 +1,7 @@
 /** Four key metrics: unanswered chats, ratings, slowest hours, and text costs. */
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { countsQuery } from "../../conversations/queries.ts";
+import { formatWaitingCount, waitingCountQuery } from "../../conversations/queries.ts";
 import { formatTotal, pluralize } from "../notifications/strings.ts";
 import styles from "./highlights.module.css";
 import { MetricLink } from "./metric-link.tsx";
@@ -15,7 +15,7 @@ interface Props {
 }
 
 export function Highlights({ report }: Props) {
-  const inboxCount = useQuery(countsQuery).data?.waiting ?? 0;
+  const inboxCount = useQuery(waitingCountQuery).data ?? 0;
   return (
     <>
       <ul className={styles.facts}>
@@ -26,8 +26,8 @@ export function Highlights({ report }: Props) {
       </ul>
       {inboxCount > report.waiting && (
         <small className={styles.note}>
-          Live Chat shows {formatCount(inboxCount)} waiting because it also counts follow-up questions and
-          chats from other dates.
+          Live Chat shows {formatWaitingCount(inboxCount)} waiting because it also counts follow-up questions
+          and chats from other dates.
         </small>
       )}
     </>

@@ -4,6 +4,7 @@ import { useVirtualizer } from "@tanstack/react-virtual";
 import { lazy, useEffect, useRef } from "react";
 import type { Conversation } from "../../../api/types.ts";
 import { NEEDS_REPLY } from "../../../conversations/filter-and-sort.ts";
+import { formatWaitingCount } from "../../../conversations/queries.ts";
 import { EmptyState } from "../../../ui/empty-state.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
@@ -88,7 +89,8 @@ function buildListItems({ sections, waiting }: Inbox): readonly ListItem[] {
     const chats = part.conversations.map((conversation): ListItem => {
       return { kind: "chat", key: conversation.id, conversation };
     });
-    const title = part.title === NEEDS_REPLY && waiting ? `${NEEDS_REPLY} (${waiting})` : part.title;
+    const title =
+      part.title === NEEDS_REPLY && waiting ? `${NEEDS_REPLY} (${formatWaitingCount(waiting)})` : part.title;
     const items: ListItem[] =
       title === previousTitle ? [] : [{ kind: "title", key: `title:${index}`, title }];
     previousTitle = title;

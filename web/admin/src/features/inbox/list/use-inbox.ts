@@ -11,7 +11,7 @@ import {
   REPLIED,
   type View,
 } from "../../../conversations/filter-and-sort.ts";
-import { countsQuery, followUpsQuery, listQuery } from "../../../conversations/queries.ts";
+import { followUpsQuery, listQuery, waitingCountQuery } from "../../../conversations/queries.ts";
 import { waitingQuery } from "../../../live/chat-notifications.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 
@@ -43,7 +43,7 @@ export function useInbox(): Inbox {
     useInfiniteQuery({ ...listQuery(second?.filter ?? {}), enabled: second !== undefined }),
     useInfiniteQuery({ ...listQuery(third?.filter ?? {}), enabled: third !== undefined }),
   ];
-  const { data: counts } = useQuery(countsQuery);
+  const { data: waitingCount } = useQuery(waitingCountQuery);
   const isMainView = !q && (view === "all" || view === "mine");
   const offered = useOfferedChats(isMainView || (!q && view === "nobodys"));
   // Deduplicate: a chat that gets a reply between two fetches briefly appears in both lists.
@@ -81,7 +81,7 @@ export function useInbox(): Inbox {
     q,
     sections,
     conversations: sections.flatMap((section) => section.conversations),
-    waiting: view === "all" && !q ? counts?.waiting : undefined,
+    waiting: view === "all" && !q ? waitingCount : undefined,
     state: failed ? "failed" : loading ? "loading" : "ready",
     error: failed?.error ?? null,
   };
