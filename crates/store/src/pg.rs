@@ -192,6 +192,11 @@ where
         .collect()
 }
 
+/// Lets the current transaction commit without waiting for the disk. Any later, ordinary commit makes it durable.
+pub(crate) async fn commit_without_flush(conn: &mut impl queries::PipelinedConn) -> QueryResult<()> {
+    Statement::default().sql("SET LOCAL synchronous_commit = off").execute(conn).await.map(drop)
+}
+
 /// Commits asynchronously. If a database crash loses the mark, the event is published again and its consumers
 /// deduplicate it.
 pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {

@@ -284,6 +284,11 @@ pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, V
     Ok((applied?, known_versions::<diesel::sqlite::Sqlite>(&MIGRATIONS)))
 }
 
+/// No-op: SQLite can't change its durability within a transaction.
+pub(crate) async fn commit_without_flush(_: &mut Conn) -> QueryResult<()> {
+    Ok(())
+}
+
 pub(crate) async fn mark_published(conn: &mut Conn, ids: &[EventId], now: Timestamp) -> QueryResult<()> {
     let mark = diesel::update(outbox::table).filter(outbox::id.eq_any(ids)).set(outbox::published_at.eq(now));
     diesel_async::RunQueryDsl::execute(mark, conn).await.map(drop)

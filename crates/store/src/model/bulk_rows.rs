@@ -17,7 +17,8 @@ use super::delivery::Attempt;
 use super::event::OutboxEvent;
 use crate::ingest::{ConversationState, StartConversation};
 use crate::schema::{
-    attempts, conversations, deliveries, inbox, link_chats, links, messages, outbox, visitor_presence,
+    attempts, conversations, deliveries, emergencies, inbox, link_chats, links, messages, outbox,
+    visitor_presence,
 };
 use crate::sql::SqlJson;
 
@@ -200,6 +201,15 @@ row! {
     PresenceInsert in visitor_presence {
         conversation_id: ConversationId,
         online_until: Timestamp,
+    }
+}
+
+row! {
+    #[derive(Insertable)]
+    UrgentMarkInsert in emergencies {
+        message_id: MessageId,
+        network: i64,
+        raised_at: Timestamp,
     }
 }
 

@@ -7,7 +7,8 @@ use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
+use super::{Conn, PipelinedConn, commit_without_flush};
+use crate::model::bulk_rows::UrgentMarkInsert;
 use crate::model::conversation::NewUrgentMark;
 use crate::schema::{daily_secrets, emergencies};
 
@@ -37,44 +38,48 @@ pub(crate) async fn purge_urgent_marks(conn: &mut Conn, before: Timestamp) -> Qu
     purge_batch!(conn, emergencies::message_id as MessageId, emergencies::raised_at.lt(before))
 }
 
+/// The message is committed next, which also flushes this transaction to disk.
 pub(crate) async fn record_urgent_mark(
     conn: &mut Conn,
     NewUrgentMark { message_id, shares, per_hour, now }: &NewUrgentMark,
 ) -> QueryResult<UrgentQuotaUsage> {
+    let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
+    let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
+    // This many recent rows are enough to tell whether any quota is exhausted.
+    let limit = shares.iter().map(|share| share.multiplier.saturating_mul((*per_hour).max(1))).max();
+    let limit = i64::from(limit.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
     in_transaction!(conn, async |conn| {
-        // Serialize callers, or concurrent ones would all see the quota as unused.
-        let _lock: Vec<Timestamp> =
-            locked!(daily_secrets::table.select(daily_secrets::ends_at)).load(conn).await?;
-        let networks: Vec<_> = shares.iter().map(|share| share.network).collect();
-        let reserves: Vec<_> = shares.iter().map(|share| share.network.reserve_key()).collect();
-        // This many recent rows are enough to tell whether any quota is exhausted.
-        let limit = shares.iter().map(|share| share.multiplier.saturating_mul((*per_hour).max(1))).max();
-        let limit =
-            i64::from(limit.unwrap_or(0)).saturating_mul(i64::try_from(shares.len()).unwrap_or(i64::MAX));
-        let raised = [latest(conn, &networks, limit).await?, latest(conn, &reserves, limit).await?].concat();
-        let usage = UrgentQuotaUsage::from_history(&raised, shares, *per_hour, *now);
+        let ((), _lock, in_networks, in_reserves) = run_all!(
+            conn,
+            commit_without_flush(conn),
+            // Serialize callers, or concurrent ones would all see the quota as unused.
+            locked!(daily_secrets::table.select(daily_secrets::ends_at)).load::<Timestamp>(conn),
+            latest(conn, &networks, limit),
+            latest(conn, &reserves, limit),
+        )?;
+        let usage =
+            UrgentQuotaUsage::from_history(&[in_networks, in_reserves].concat(), shares, *per_hour, *now);
         let counted = match usage {
             UrgentQuotaUsage::Untouched => [networks, reserves].concat(),
             UrgentQuotaUsage::Begun => networks,
-            UrgentQuotaUsage::UsedUp => Vec::new(),
+            UrgentQuotaUsage::UsedUp => return Ok(usage),
         };
-        for key in counted {
-            diesel::insert_into(emergencies::table)
-                .values((
-                    emergencies::message_id.eq(*message_id),
-                    emergencies::network.eq(key.as_number()),
-                    emergencies::raised_at.eq(*now),
-                ))
-                .execute(conn)
-                .await?;
-        }
+        let rows: Vec<_> = counted
+            .into_iter()
+            .map(|key| UrgentMarkInsert {
+                message_id: *message_id,
+                network: key.as_number(),
+                raised_at: *now,
+            })
+            .collect();
+        insert_rows!(conn, emergencies::table, rows, emergencies::message_id as MessageId)?;
         Ok(usage)
     })
     .await
 }
 
 async fn latest(
-    conn: &mut Conn,
+    conn: &mut impl PipelinedConn,
     keys: &[NetworkHash],
     limit: i64,
 ) -> QueryResult<Vec<(NetworkHash, Timestamp)>> {
