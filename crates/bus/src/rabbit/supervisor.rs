@@ -10,7 +10,7 @@ use lapin::types::FieldTable;
 use lapin::uri::AMQPUri;
 use lapin::{BasicProperties, Channel, Connection, ConnectionProperties, Event};
 use tokio::sync::{broadcast, mpsc, watch};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tokio_util::sync::CancellationToken;
 
 use super::declare;
@@ -31,6 +31,8 @@ const HEARTBEAT_S: u16 = 10;
 const FRAME_MAX: u32 = 16 * 1024;
 const CLOSE_TIMEOUT: Duration = Duration::from_secs(2);
 const HINT_TIMEOUT: Duration = Duration::from_secs(1);
+/// Hints that follow others this closely wait and share a message, which leaves the broker free for events.
+const HINT_INTERVAL: Duration = Duration::from_millis(5);
 
 pub(super) struct SessionSenders {
     pub(super) connections: watch::Sender<Option<Arc<OpenConnection>>>,
@@ -149,8 +151,12 @@ impl Supervisor {
     }
 
     async fn run_event_loop(&mut self, session: &mut Session) -> String {
-        let mut to_send = Vec::with_capacity(HINTS_MAX);
+        let (mut to_send, mut send_at) = (Vec::with_capacity(HINTS_MAX), Instant::now());
         loop {
+            let pending_hints = async {
+                sleep_until(send_at).await;
+                self.hints_to_send.recv_many(&mut to_send, HINTS_MAX).await
+            };
             tokio::select! {
                 () = self.closed.cancelled() => return "the bus was closed".to_owned(),
                 reason = session.link.failure() => return reason,
@@ -163,7 +169,10 @@ impl Supervisor {
                     Some(hints) => hints.into_iter().for_each(|hint| drop(self.senders.hints.send(hint))),
                     None => return "the connection was closed".to_owned(),
                 },
-                1.. = self.hints_to_send.recv_many(&mut to_send, HINTS_MAX) => {
+                count @ 1.. = pending_hints => {
+                    if count < HINTS_MAX {
+                        send_at = Instant::now() + HINT_INTERVAL;
+                    }
                     self.send_hints(&session.live, &to_send).await;
                     to_send.clear();
                 }
