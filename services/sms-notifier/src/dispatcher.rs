@@ -14,6 +14,8 @@ use crate::engine::{CompletedAttempt, Engine};
 /// Maximum completed requests waiting to be recorded. Senders block when the queue is full.
 const SETTLE_QUEUE_MAX: usize = 256;
 const SETTLE_BATCH_MAX: usize = 64;
+/// The pause after a partial batch of outcomes. During a backlog, it saves two of every three transactions.
+const SETTLE_PAUSE: Duration = Duration::from_millis(10);
 /// How long events wait for slots before being recorded unclaimed. The urgent lane then picks up urgent
 /// notices.
 const SLOT_WAIT_TIMEOUT: Duration = Duration::from_millis(20);
@@ -170,6 +172,9 @@ async fn settle(engine: Engine, mut queue: mpsc::Receiver<CompletedAttempt>) {
                 "failed to record request results; retrying"
             );
             tokio::time::sleep(RETRY_DELAY).await;
+        }
+        if batch.len() < SETTLE_BATCH_MAX && queue.len() < SETTLE_BATCH_MAX {
+            tokio::time::sleep(SETTLE_PAUSE).await;
         }
         batch.clear();
     }
