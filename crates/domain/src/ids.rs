@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
-use uuid::{NoContext, Uuid};
+use uuid::Uuid;
 
 use crate::time::{Clock, Timestamp};
 
@@ -23,9 +23,7 @@ macro_rules! ids {
 
         impl $name {
             pub fn mint(clock: &dyn Clock) -> Self {
-                let millis = clock.now().as_unix_millis();
-                let nanos = u32::try_from(millis % 1_000).expect("below 1,000") * 1_000_000;
-                Self(Uuid::new_v7(uuid::Timestamp::from_unix(NoContext, millis / 1_000, nanos)))
+                Self(uuid::Builder::from_unix_timestamp_millis(clock.now().as_unix_millis(), &rand::random()).into_uuid())
             }
 
             /// The lowest ID that can be minted at `instant`: a lower bound for finding newer IDs.

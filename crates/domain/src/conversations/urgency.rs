@@ -53,6 +53,8 @@ struct Matcher {
     /// A prefilter that finds every rule's required substrings in one pass.
     needles: AhoCorasick,
     rules: Vec<Candidate>,
+    /// For each prefilter pattern, the indexes of the rules whose first row contains it.
+    rules_by_needle: Vec<Vec<usize>>,
 }
 
 struct Candidate {
@@ -153,11 +155,15 @@ impl Matcher {
                 rules.push(Candidate { word: word.clone(), needles: needles.collect(), rule });
             }
         }
+        let mut rules_by_needle = vec![Vec::new(); numbers.len()];
+        for (index, rule) in rules.iter().enumerate() {
+            rule.needles.iter().take(1).flatten().for_each(|needle| rules_by_needle[*needle].push(index));
+        }
         let mut needles: Vec<_> = numbers.into_iter().collect();
         needles.sort_unstable_by_key(|(_, number)| *number);
         let needles = AhoCorasick::new(needles.into_iter().map(|(needle, _)| needle))
             .expect("a few thousand short patterns are far below the automaton's limits");
-        Self { needles, rules }
+        Self { needles, rules, rules_by_needle }
     }
 
     /// The first matching phrase for which `accepts` returns true.
@@ -176,14 +182,19 @@ impl Matcher {
             Cow::Borrowed(_) => String::new(),
         };
         let mut is_present = vec![false; self.needles.patterns_len()];
+        let mut is_possible: Vec<bool> = self.rules.iter().map(|rule| rule.needles.is_empty()).collect();
         for text in [&simplified, &without_digraphs] {
-            self.needles.find_overlapping_iter(text).for_each(|needle| is_present[needle.pattern()] = true);
+            for needle in self.needles.find_overlapping_iter(text).map(|found| found.pattern()) {
+                is_present[needle] = true;
+                self.rules_by_needle[needle].iter().for_each(|rule| is_possible[*rule] = true);
+            }
         }
         let parts = LazyCell::new(|| Clauses::parse(text));
         let passes_prefilter = |candidate: &&Candidate| {
             candidate.needles.iter().all(|row| row.iter().any(|needle| is_present[*needle]))
         };
-        let mut candidates = self.rules.iter().filter(passes_prefilter).filter(|rule| accepts(rule));
+        let possible = self.rules.iter().zip(is_possible).filter_map(|(rule, is)| is.then_some(rule));
+        let mut candidates = possible.filter(passes_prefilter).filter(|rule| accepts(rule));
         let can_wait = |candidate: &Candidate| {
             candidate.rule.is_built_in()
                 && false_positives::can_wait(&simplified, default_keywords::is_hazard(&candidate.word))

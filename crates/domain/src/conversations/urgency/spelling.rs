@@ -43,6 +43,7 @@ fn correction(word: &str) -> Option<&'static str> {
     let is_near = |keyword: &&str| {
         keyword.as_bytes().first() == word.as_bytes().first()
             && keyword.len().abs_diff(word.len()) <= 1
+            && shares_start_or_end(word, keyword)
             && strsim::osa_distance(word, keyword) == 1
     };
     let is_real = || WORDS.contains(&word) || NOT_TYPOS.split(' ').any(|real| real == word);
@@ -55,4 +56,9 @@ fn correction(word: &str) -> Option<&'static str> {
                 && keyword.strip_suffix('s') != Some(word)
         })
     })
+}
+
+/// A cheap prefilter. Keywords have at least five letters, so one typo leaves the first two or the last one intact.
+fn shares_start_or_end(word: &str, keyword: &str) -> bool {
+    word.get(..2) == keyword.get(..2) || word.as_bytes().last() == keyword.as_bytes().last()
 }
