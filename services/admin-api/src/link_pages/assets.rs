@@ -1,20 +1,46 @@
 //! The stylesheet and scripts of the link pages.
 
+use std::sync::LazyLock;
+
 use actix_web::HttpResponse;
 use actix_web::http::header;
 use actix_web::web::Path;
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
+use sha2::{Digest as _, Sha256};
 
-const STYLESHEET: &str = concat!(
-    include_str!("../../../../web/tokens/tokens.css"),
-    include_str!("../../../../web/link-pages/page.css"),
-    include_str!("../../../../web/link-pages/chat.css"),
-    include_str!("../../../../web/link-pages/files.css")
-);
+/// Pages include their CSS, which saves a round trip on the way from a text to its chat.
+pub(super) struct InlineStyle {
+    pub(super) css: &'static str,
+    /// The Content Security Policy source that allows this CSS and no other.
+    pub(super) hash: String,
+}
+
+impl InlineStyle {
+    fn new(css: &'static str) -> Self {
+        Self { css, hash: format!("sha256-{}", BASE64_STANDARD.encode(Sha256::digest(css))) }
+    }
+}
+
+pub(super) static BASE_STYLE: LazyLock<InlineStyle> = LazyLock::new(|| {
+    InlineStyle::new(concat!(
+        include_str!("../../../../web/tokens/tokens.css"),
+        include_str!("../../../../web/link-pages/page.css"),
+    ))
+});
+pub(super) static CHAT_STYLE: LazyLock<InlineStyle> = LazyLock::new(|| {
+    InlineStyle::new(concat!(
+        include_str!("../../../../web/tokens/tokens.css"),
+        include_str!("../../../../web/link-pages/page.css"),
+        include_str!("../../../../web/link-pages/chat.css"),
+        include_str!("../../../../web/link-pages/files.css")
+    ))
+});
 const CHAT_SCRIPT: &str = include_str!("../../../../web/link-pages/page.js");
 const LIST_SCRIPT: &str = include_str!("../../../../web/link-pages/chats.js");
 
 pub(crate) async fn stylesheet() -> HttpResponse {
-    asset("text/css; charset=utf-8", STYLESHEET)
+    asset("text/css; charset=utf-8", CHAT_STYLE.css)
 }
 
 pub(crate) async fn chat_script() -> HttpResponse {

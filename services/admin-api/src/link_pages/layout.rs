@@ -4,23 +4,23 @@ use actix_web::cookie::Cookie;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Markup, PreEscaped, html};
 
+use super::assets::{BASE_STYLE, CHAT_STYLE, InlineStyle};
 use crate::site_config::SiteConfig;
 
 /// Appended to [`POLICY`] for live pages. Their scripts never turn text into markup.
 const LIVE_POLICY: &str =
     "; script-src 'self'; connect-src 'self'; require-trusted-types-for 'script'; trusted-types 'none'";
 
-const POLICY: &str =
-    "default-src 'none'; style-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
+const POLICY: &str = "default-src 'none'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
 /// With `no-referrer`, browsers would send `Origin: null` with our own forms, which would fail the origin
 /// check. `same-origin` still hides the URL from other sites.
 const REFERRER_POLICY: &str = "same-origin";
 
 pub(super) fn page(status: StatusCode, title: &str, content: &Markup) -> HttpResponse {
-    respond(status, POLICY, document(title, &html! { main.door { (content) } }))
+    respond(status, POLICY, &BASE_STYLE, title, &html! { main.door { (content) } })
 }
 
 pub(super) fn chat_page(
@@ -30,15 +30,15 @@ pub(super) fn chat_page(
     content: &Markup,
 ) -> HttpResponse {
     let body = html! { main.chat { (content) } script src="/assets/page.js" defer {} };
-    respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.media_csp()), document(title, &body))
+    respond(status, &format!("{POLICY}{LIVE_POLICY}; {}", site.media_csp()), &CHAT_STYLE, title, &body)
 }
 
 pub(super) fn list_page(title: &str, content: &Markup) -> HttpResponse {
     let body = html! { main { (content) } script src="/assets/chats.js" defer {} };
-    respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), document(title, &body))
+    respond(StatusCode::OK, &format!("{POLICY}{LIVE_POLICY}"), &CHAT_STYLE, title, &body)
 }
 
-fn document(title: &str, body: &Markup) -> Markup {
+fn document(style: &InlineStyle, title: &str, body: &Markup) -> Markup {
     html! {
         (DOCTYPE)
         html lang="en" {
@@ -48,20 +48,26 @@ fn document(title: &str, body: &Markup) -> Markup {
                 meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content";
                 meta name="robots" content="noindex, nofollow, noarchive";
                 title { (title) }
-                link rel="stylesheet" href="/assets/page.css";
+                style { (PreEscaped(style.css)) }
             }
             body { (body) }
         }
     }
 }
 
-fn respond(status: StatusCode, policy: &str, document: Markup) -> HttpResponse {
+fn respond(
+    status: StatusCode,
+    policy: &str,
+    style: &InlineStyle,
+    title: &str,
+    body: &Markup,
+) -> HttpResponse {
     HttpResponse::build(status)
         .insert_header((header::CONTENT_TYPE, "text/html; charset=utf-8"))
-        .insert_header((header::CONTENT_SECURITY_POLICY, policy))
+        .insert_header((header::CONTENT_SECURITY_POLICY, format!("{policy}; style-src '{}'", style.hash)))
         .insert_header((header::REFERRER_POLICY, REFERRER_POLICY))
         .insert_header((header::CACHE_CONTROL, "no-store"))
-        .body(document.into_string())
+        .body(document(style, title, body).into_string())
 }
 
 pub(super) fn see_other(path: &str) -> HttpResponse {

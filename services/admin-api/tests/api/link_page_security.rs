@@ -1,7 +1,10 @@
 //! Escaping and security headers of the link pages.
 
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_store::Visitor;
+use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
 
 use crate::access::add_recipient;
@@ -25,13 +28,18 @@ const XSS_PAYLOADS: [&str; 14] = [
     "&lt;script&gt;alert(1)&lt;/script&gt;",
 ];
 
+fn inline_css(page: &str) -> &str {
+    page.split("<style>").nth(1).and_then(|rest| rest.split("</style>").next()).expect("the page has its CSS")
+}
+
 /// Asserts that the page has only elements and attributes from our templates.
 fn assert_no_injected_markup(page: &str, payload: &str) {
-    const ALLOWED_TAGS: [&str; 35] = [
-        "!DOCTYPE", "html", "head", "meta", "title", "link", "body", "main", "h1", "h2", "p", "a", "dl",
-        "dt", "dd", "ol", "li", "span", "time", "form", "input", "label", "textarea", "div", "button", "br",
-        "em", "bdi", "details", "header", "script", "strong", "summary", "svg", "path",
+    const ALLOWED_TAGS: [&str; 34] = [
+        "!DOCTYPE", "html", "head", "meta", "title", "body", "main", "h1", "h2", "p", "a", "dl", "dt", "dd",
+        "ol", "li", "span", "time", "form", "input", "label", "textarea", "div", "button", "br", "em", "bdi",
+        "details", "header", "script", "strong", "summary", "svg", "path",
     ];
+    let page = page.replacen(&format!("<style>{}</style>", inline_css(page)), "", 1);
     for tag in page.split('<').skip(1) {
         let name: String =
             tag.trim_start_matches('/').chars().take_while(|c| c.is_alphanumeric() || *c == '!').collect();
@@ -93,8 +101,9 @@ async fn pages_have_strict_csp_and_are_not_cached(app: TestApp) {
         [landing_page, client.get(&chat.page("")).await, client.get("/r/x").await, client.get("/r/x/y").await]
     {
         let policy = page.header("content-security-policy");
-        for rule in ["default-src 'none'", "style-src 'self'", "form-action 'self'", "frame-ancestors 'none'"]
-        {
+        let css_hash = BASE64_STANDARD.encode(Sha256::digest(inline_css(&page.text)));
+        let only_this_css = format!("style-src 'sha256-{css_hash}'");
+        for rule in ["default-src 'none'", &only_this_css, "form-action 'self'", "frame-ancestors 'none'"] {
             assert!(policy.contains(rule), "{policy}");
         }
         let scripts = policy.split("; ").find(|rule| rule.starts_with("script-src"));
