@@ -16,6 +16,8 @@ export default defineConfig({
     modulePreload: { polyfill: false },
     reportCompressedSize: false,
     manifest: "assets/manifest.json",
+    // One file for everything that Live Chat needs. As dozens of shared chunks, it takes many more round trips.
+    rolldownOptions: { output: { codeSplitting: { groups: [{ name: "app", tags: ["$initial"] }] } } },
   },
   server: { proxy: { "/api": { ...proxyOptions, ws: true }, "/r/": proxyOptions, "/docs": proxyOptions } },
 });

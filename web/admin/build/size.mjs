@@ -4,12 +4,6 @@ import { gzipSync } from "node:zlib";
 
 const dist = new URL("../dist/", import.meta.url);
 const chunks = JSON.parse(await readFile(new URL("assets/manifest.json", dist), "utf8"));
-const FIRST_ROUTE = [
-  "index.html",
-  "src/app/shell.tsx",
-  "src/features/inbox/page.tsx",
-  "src/features/inbox/no-chat-selected.tsx",
-];
 
 const files = new Set(["index.html"]);
 function visit(key) {
@@ -20,7 +14,7 @@ function visit(key) {
   for (const css of chunk.css ?? []) files.add(css);
   for (const next of chunk.imports ?? []) visit(next);
 }
-for (const key of FIRST_ROUTE) visit(key);
+visit("index.html");
 
 export async function measureFirstRoute() {
   const sizes = await Promise.all(

@@ -1,3 +1,6 @@
+// First, so that component styles override these.
+import "../../tokens/tokens.css";
+import "./ui/base.css";
 import { CSPProvider } from "@base-ui/react/csp-provider";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { RouterProvider } from "@tanstack/react-router";
@@ -15,8 +18,6 @@ import { watchTheme } from "./app/theme.ts";
 import { watchForUpdates } from "./app/update-prompt.ts";
 import { ChunkLoadError } from "./ui/lazy-import.tsx";
 import { ToastProvider } from "./ui/toast.tsx";
-import "../../tokens/tokens.css";
-import "./ui/base.css";
 
 patchDomForTranslation();
 ignoreKeysDuringComposition();

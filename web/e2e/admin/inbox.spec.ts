@@ -295,3 +295,18 @@ test("tablet layout fits the customer's name and the actions", async ({ page, se
     expect(await name.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
   }
 });
+
+test("chat lists are requested without waiting for the session", async ({ page, server, db }) => {
+  db.startChat("Maria", "Hello?");
+  const listRequested = page.waitForRequest(/\/api\/v1\/conversations\?needs_answer=true/);
+  await page.route("**/api/v1/me", (route) => listRequested.then(() => route.continue()));
+  await page.goto(server.url);
+  await expect(page.getByRole("link", { name: "Maria" })).toBeVisible();
+});
+
+test("more than 99 waiting chats are counted as 99+", async ({ page, server, db }) => {
+  for (let number = 0; number < 101; number++) db.startChat(`Customer ${number}`, "Hello?");
+  await page.goto(server.url);
+  await expect(page.getByText("Needs reply (99+)")).toBeVisible();
+  await expect(page).toHaveTitle(/^\(99\+\) /);
+});

@@ -1,4 +1,4 @@
-/** Admin panel routes. Pages are lazy-loaded. */
+/** Admin panel routes. Pages other than Live Chat are lazy-loaded. */
 import {
   createRootRoute,
   createRoute,
@@ -10,6 +10,8 @@ import {
 import { quickRepliesQuery } from "../conversations/queries.ts";
 import { auditQuery } from "../features/audit/queries.ts";
 import { healthQuery } from "../features/health/queries.ts";
+import { NoChatSelected } from "../features/inbox/no-chat-selected.tsx";
+import { InboxPage } from "../features/inbox/page.tsx";
 import { parseInboxSearch } from "../features/inbox/search-params.ts";
 import { postChatQuery } from "../features/integrations/post-chat-query.ts";
 import { recipientsQuery, sendersQuery, settingsQuery } from "../features/notifications/queries.ts";
@@ -28,6 +30,7 @@ import { findRedirect } from "./legacy-redirects.ts";
 import { queryClient } from "./query-client.ts";
 import { NotFound, RouteError, RoutePending } from "./route-fallbacks.tsx";
 import { redirectIfLoggedIn, requireAdmin, requireSession } from "./session.ts";
+import { Shell } from "./shell.tsx";
 
 /**
  * Only provides types for links. Pages do the validation, which keeps it and its strings out of the initial bundle.
@@ -80,7 +83,7 @@ const shell = createRoute({
   beforeLoad: requireSession,
   // Settings determine date formats, but the app still opens if they fail to load.
   loader: () => queryClient.prefetchQuery({ ...settingsQuery, retry: false }),
-  component: lazyPage(() => import("./shell.tsx"), "Shell"),
+  component: Shell,
 });
 
 const home = createRoute({
@@ -95,12 +98,12 @@ const inbox = createRoute({
   getParentRoute: () => shell,
   path: "/inbox",
   validateSearch: parseInboxSearch,
-  component: lazyPage(() => import("../features/inbox/page.tsx"), "InboxPage"),
+  component: InboxPage,
 });
 const noChat = createRoute({
   getParentRoute: () => inbox,
   path: "/",
-  component: lazyPage(() => import("../features/inbox/no-chat-selected.tsx"), "NoChatSelected"),
+  component: NoChatSelected,
 });
 const chat = createRoute({
   getParentRoute: () => inbox,

@@ -14,7 +14,10 @@ export async function redirectToLogin(router: AnyRouter, queries: QueryClient): 
 /** Checks every failed query and mutation for an expired session. */
 export function watchSessionExpiry(router: AnyRouter, queries: QueryClient): void {
   const handleError = (error: unknown, key?: unknown) => {
-    if (Problem.is(error, "unauthorized") && key !== "me") void redirectToLogin(router, queries);
+    // Without a user, `requireSession` redirects instead.
+    const hadSession = queries.getQueryData(["me"]) !== undefined;
+    if (Problem.is(error, "unauthorized") && key !== "me" && hadSession)
+      void redirectToLogin(router, queries);
   };
   queries.getQueryCache().subscribe(({ type, query }) => {
     if (type === "updated" && query.state.status === "error")

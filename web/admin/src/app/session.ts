@@ -1,10 +1,11 @@
 /** The current user and route guards. */
 import { queryOptions, useSuspenseQuery } from "@tanstack/react-query";
-import { redirect } from "@tanstack/react-router";
+import { type ParsedLocation, redirect } from "@tanstack/react-router";
 import { api, unwrap } from "../api/client.ts";
 import { Problem } from "../api/problem.ts";
 import type { Me } from "../api/types.ts";
 import { isInstalled, loadOffline } from "../offline/lazy.ts";
+import { prefetchFirstScreen } from "./first-screen.ts";
 import { queryClient } from "./query-client.ts";
 
 export const meQuery = queryOptions({
@@ -19,9 +20,10 @@ export function useMe(): Me {
 }
 
 /** Redirects to the login page if there's no session, and returns after login. */
-export async function requireSession({ location }: { location: { href: string } }): Promise<void> {
+export async function requireSession({ location }: { location: ParsedLocation }): Promise<void> {
   if (isInstalled() && !queryClient.getQueryData(meQuery.queryKey))
     await (await loadOffline()).restoreOfflineSession();
+  prefetchFirstScreen(location);
   try {
     // Fail fast when offline.
     await queryClient.ensureQueryData(navigator.onLine ? meQuery : { ...meQuery, retry: false });
