@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
-# Installs the `make package` output in a minimal Debian system, sends a chat, then reinstalls and purges it. Needs
-# root.
-# Uses the host's Debian release and mirror unless SUITE and MIRROR are set.
+# Installs the `make package` output in a minimal Debian system, sends a chat with a photo, then reinstalls and purges
+# it. Needs root. Uses the host's Debian release and mirror unless SUITE and MIRROR are set.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -34,8 +33,8 @@ trap 'exit 1' INT TERM
 in_chroot() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin chroot $root "$@"; }
 unit_setting() { sed -n "s/^$1=//p" $root/usr/lib/systemd/system/deskbell.service; }
 get() { curl --silent --fail --noproxy '*' --max-time 5 "$@"; }
-responds_with() { # responds_with URL TEXT [CURL_OPTIONS…]
-  [[ $(get "$1" "${@:3}") == *"$2"* ]]
+responds_with() { # responds_with URL TEXT
+  [[ $(get "$1") == *"$2"* ]]
 }
 check() { # check DESCRIPTION COMMAND…
   "${@:2}" || fail "$(tail -n 20 $root/tmp/*.log)"$'\n'"FAILED: $1"
@@ -80,8 +79,7 @@ for service in $chat $admin; do check "$service becomes ready" eventually respon
 check 'the admin panel is not a placeholder' responds_with $admin/ '<div id="root">'
 check 'the widget is served' get --output /dev/null $chat/widget.js
 check 'the widget is not a placeholder' not responds_with $chat/widget.js 'built without'
-check 'a new chat is accepted' responds_with $chat/api/v1/conversations visitor_token --header 'Content-Type: application/json' \
-  --data '{"client_message_id": "7d0c1f0e-5b1a-4c56-9d3e-2f6a8b4c1e90", "name": "Ada", "body": "My sink drips."}'
+check 'a chat with a photo is accepted' scripts/send-photo.sh http://$chat 'My sink drips.'
 check 'the text arrives' eventually responds_with $twilio/control/messages 'My sink drips'
 check 'the service stops in time' in_chroot start-stop-daemon --stop --pidfile /run/deskbell.pid --retry "TERM/$(unit_setting TimeoutStopSec)"
 check 'root can create a backup' in_chroot deskbell backup /tmp/copy.sqlite
