@@ -20,7 +20,7 @@ pub struct Options {
     #[arg(long, default_value_t = 3)]
     pub runs: usize,
     /// Duration of each timed run, excluding warm-up.
-    #[arg(long, default_value_t = 10)]
+    #[arg(long, default_value_t = 5)]
     pub seconds: u64,
     /// Number of connections writing concurrently.
     #[arg(long, default_value_t = 64)]
