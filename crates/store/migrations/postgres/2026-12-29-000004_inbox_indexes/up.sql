@@ -1,3 +1,8 @@
+-- First, because it takes the strongest lock. Upgrading a weaker one could deadlock with a new message.
+DROP INDEX conversations_by_assignee;
+CREATE INDEX conversations_by_assignee ON conversations (assignee_id, last_message_at DESC, id DESC)
+    WHERE assignee_id IS NOT NULL;
+
 -- Each inbox view reads only its own chats. The expression is the chat's owner, and must match `OWNER` in
 -- queries/conversations/list.rs.
 CREATE INDEX conversations_open_by_owner ON conversations (
@@ -10,6 +15,3 @@ CREATE INDEX conversations_waiting_by_owner ON conversations (
 ) WHERE waiting_since IS NOT NULL AND status <> 'closed';
 CREATE INDEX conversations_waiting_urgent ON conversations (waiting_since, id)
     WHERE waiting_since IS NOT NULL AND status <> 'closed' AND urgent_since IS NOT NULL;
-
-DROP INDEX conversations_by_assignee;
-CREATE INDEX conversations_by_assignee ON conversations (assignee_id, status) WHERE assignee_id IS NOT NULL;
