@@ -68,11 +68,7 @@ pub(crate) async fn conversations(
     } else {
         &[None]
     };
-    let owners = match filter.assignee {
-        Some(Some(user)) => owner_ids(conn, user).await?.into_iter().map(Some).collect(),
-        Some(None) => vec![Some(NO_OWNER.to_owned())],
-        None => vec![None],
-    };
+    let owners = owner_conditions(conn, filter, waits[0].is_some()).await?;
     // One query per combination, so that each uses its own index. Their pages are merged below.
     let mut found = Vec::new();
     for search in searches {
@@ -116,9 +112,7 @@ async fn page(
         query = query.filter(conversations::urgent_since.is_not_null());
     }
     if let Some(owner) = owner {
-        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
-        let suffix = if filter.urgent { " IS TRUE" } else { "" };
-        query = query.filter(sql::<Bool>(&format!("({OWNER} = {owner}){suffix}")));
+        query = query.filter(sql::<Bool>(owner));
     }
     if let Some(counted) = &filter.report_filter {
         query = query.filter(reports::condition(counted));
@@ -154,10 +148,33 @@ fn is_answered() -> _ {
         .and(conversations::unreached_seq.le(conversations::seen_by_visitor))
 }
 
-/// SQL literals for the IDs that own a user's chats: their account's, and their phone's.
+/// SQL literals for the IDs that own a user's chats: their account's first, then their phone's, if any.
 async fn owner_ids(conn: &mut Conn, user: UserId) -> QueryResult<Vec<String>> {
     let phone = recipients::id_by_user(conn, user).await?.map(RecipientId::as_uuid);
     Ok(std::iter::once(user.as_uuid()).chain(phone).map(uuid_sql).collect())
+}
+
+/// One SQL condition for each owner that the assignee filter matches, written so that it uses the best index.
+async fn owner_conditions(
+    conn: &mut Conn,
+    filter: &ConversationFilter,
+    only_waiting: bool,
+) -> QueryResult<Vec<Option<String>>> {
+    let Some(assignee) = filter.assignee else { return Ok(vec![None]) };
+    let owners = match assignee {
+        Some(user) => owner_ids(conn, user).await?,
+        None => vec![NO_OWNER.to_owned()],
+    };
+    let may_be_closed = !only_waiting && filter.needs_reply != Some(false);
+    let condition = |(index, owner): (usize, &String)| match index {
+        // `IS TRUE` keeps SQLite from preferring the owner's index to the much smaller one of urgent chats.
+        _ if filter.urgent => format!("({OWNER} = {owner}) IS TRUE"),
+        // The owner's indexes leave out closed chats. Those can have an assignee, but no claim by phone.
+        0 if may_be_closed && assignee.is_some() => format!("conversations.assignee_id = {owner}"),
+        1 if may_be_closed => format!("{OWNER} = {owner} AND conversations.status = 'open'"),
+        _ => format!("{OWNER} = {owner}"),
+    };
+    Ok(owners.iter().enumerate().map(condition).map(Some).collect())
 }
 
 pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryResult<ConversationCounts> {
