@@ -2,12 +2,13 @@
 
 mod connection;
 mod ingest;
+mod statement_thread;
 
-use connection::StatementThread;
 pub(crate) use connection::{Conn, PooledConnection, transaction};
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
+use statement_thread::StatementThread;
 
 use std::fs::OpenOptions;
 use std::os::unix::fs::{MetadataExt as _, OpenOptionsExt as _, fchown};
@@ -146,8 +147,7 @@ const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
 const READERS: usize = 4;
 /// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous). `secure_delete` overwrites deleted rows.
 const SETUP_SQL: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
-                      PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA cache_size = -8000; \
-                      PRAGMA secure_delete = ON;";
+                      PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA secure_delete = ON;";
 
 const SETUP_TIMEOUT: Duration = Duration::from_secs(5);
 const SETUP_RETRY_INTERVAL: Duration = Duration::from_millis(10);

@@ -5,50 +5,16 @@
 //! the statement and discard its connection. The pool opens a new one, and SQLite rolls back any open
 //! transaction when the old one closes.
 
-use std::error::Error;
 use std::ops::{Deref, DerefMut};
 
 use diesel::SqliteConnection;
 use diesel::connection::{AnsiTransactionManager, TransactionManager as _};
 use diesel_async::pooled_connection::deadpool::{Object, Pool, PoolError};
-use diesel_async::sync_connection_wrapper::{SpawnBlocking, SyncConnectionWrapper};
-use futures_util::future::BoxFuture;
-use futures_util::{FutureExt as _, TryFutureExt as _};
+use diesel_async::sync_connection_wrapper::SyncConnectionWrapper;
+
+use super::statement_thread::StatementThread;
 
 pub(crate) type Conn = SyncConnectionWrapper<SqliteConnection, StatementThread>;
-
-pub(crate) enum StatementThread {
-    /// Tokio's blocking pool.
-    Blocking,
-    /// The calling thread, for in-memory databases: there is no disk to wait for, and a thread switch takes as
-    /// long as most statements.
-    Inline,
-}
-
-impl SpawnBlocking for StatementThread {
-    fn spawn_blocking<'a, R>(
-        &mut self,
-        task: impl FnOnce() -> R + Send + 'static,
-    ) -> BoxFuture<'a, Result<R, Box<dyn Error + Send + Sync + 'static>>>
-    where
-        R: Send + 'static,
-    {
-        // Box the task so Tokio's task machinery isn't monomorphized for each query.
-        let task: Box<dyn FnOnce() -> R + Send> = Box::new(task);
-        match self {
-            Self::Blocking => tokio::task::spawn_blocking(task).map_err(Into::into).boxed(),
-            Self::Inline => {
-                let result = task();
-                // Yield between statements, as the blocking pool would.
-                tokio::task::yield_now().map(|()| Ok(result)).boxed()
-            }
-        }
-    }
-
-    fn get_runtime() -> Self {
-        Self::Blocking
-    }
-}
 
 /// Takes the write lock up front, so that the transaction cannot fail midway because of a concurrent write.
 pub(crate) async fn transaction<T, E, W>(conn: &mut Conn, work: W) -> Result<T, E>
