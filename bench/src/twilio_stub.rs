@@ -1,5 +1,5 @@
-//! A minimal stub of Twilio's `POST /2010-04-01/Accounts/{sid}/Messages.json`. Accepts every message and records
-//! its arrival time.
+//! A minimal stub of Twilio's Messages API. Accepts every message, records its arrival time, and reports it as
+//! delivered.
 
 use std::cell::Cell;
 use std::net::SocketAddr;
@@ -81,14 +81,12 @@ async fn serve(
     while stream.read_buf(&mut received).await? > 0 {
         while let Some(size) = message_size(&received)? {
             let end = size.head + size.body;
-            let is_text = received.starts_with(b"POST ");
-            let arrival = Arrival { form: received[size.head..end].to_vec(), at: Instant::now() };
-            received.drain(..end);
-            if !is_text {
-                // A status lookup, or a check for incoming texts.
-                stream.write_all(b"HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\n\r\n").await?;
+            let request: Vec<u8> = received.drain(..end).collect();
+            if !request.starts_with(b"POST ") {
+                stream.write_all(lookup_response(&request).as_bytes()).await?;
                 continue;
             }
+            let arrival = Arrival { form: request[size.head..].to_vec(), at: Instant::now() };
             let _ignored = arrivals.send(arrival);
             if !delay.is_zero() {
                 tokio::time::sleep(delay).await;
@@ -100,11 +98,27 @@ async fn serve(
 }
 
 fn created_response(sid: u64) -> String {
-    let json = format!(
-        r#"{{"sid":"SM{sid:032x}","status":"queued","error_code":null,"error_message":null,"num_segments":"1"}}"#
-    );
+    response("201 Created", &message(&format!("SM{sid:032x}"), "queued"))
+}
+
+/// Answers a status lookup, or a check for incoming texts.
+fn lookup_response(request: &[u8]) -> String {
+    let request = String::from_utf8_lossy(request);
+    match request.split_once("/Messages/").and_then(|(_, rest)| rest.split_once(".json")) {
+        Some((sid, _)) => response("200 OK", &message(sid, "delivered")),
+        None => response("200 OK", r#"{"messages":[],"next_page_uri":null}"#),
+    }
+}
+
+fn message(sid: &str, status: &str) -> String {
     format!(
-        "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{json}",
+        r#"{{"sid":"{sid}","status":"{status}","error_code":null,"error_message":null,"num_segments":"1"}}"#
+    )
+}
+
+fn response(status: &str, json: &str) -> String {
+    format!(
+        "HTTP/1.1 {status}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{json}",
         json.len()
     )
 }
