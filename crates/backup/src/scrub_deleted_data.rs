@@ -12,6 +12,7 @@ use crate::Lock;
 
 /// Customers' messages wait during the rewrite, and time out after five seconds.
 const DATABASE_BYTES_MAX: u64 = 100_000_000;
+/// Must match the condition of the partial index `audit_deletions`.
 const LATEST_DELETION: &str =
     "SELECT coalesce(max(at), 0) FROM audit WHERE action IN ('conversation.delete', 'customer.delete')";
 

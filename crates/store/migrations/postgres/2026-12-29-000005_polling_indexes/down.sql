@@ -1,0 +1,2 @@
+DROP INDEX audit_deletions;
+DROP INDEX inbox_by_event;
