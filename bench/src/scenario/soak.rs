@@ -21,8 +21,8 @@ const READINGS: usize = 60;
 const AFTER_WARMUP: std::ops::Range<usize> = 20..30;
 const END: std::ops::Range<usize> = 50..60;
 
-/// Memory in MB, open connections, and the size of the write-ahead log in MB.
-type Reading = [f64; 3];
+/// Memory in MB, open connections, the size of the write-ahead log in MB, and CPU use in percent of a core.
+type Reading = [f64; 4];
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     // With its default settings, PostgreSQL runs checkpoints and recycles its log.
@@ -32,7 +32,8 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let readings = tokio::try_join!(on(Deployment::Postgres), on(Deployment::Sqlite))?;
     let mut samples = Vec::new();
     for (index, readings) in <[_; 2]>::from(readings).iter().enumerate() {
-        let growth = [&metrics::SOAK_MEMORY, &metrics::SOAK_CONNECTIONS, &metrics::SOAK_WAL];
+        let growth =
+            [&metrics::SOAK_MEMORY, &metrics::SOAK_CONNECTIONS, &metrics::SOAK_WAL, &metrics::SOAK_CPU];
         for (resource, metrics) in growth.into_iter().enumerate() {
             let values: Vec<f64> = readings.iter().map(|reading| reading[resource]).collect();
             samples.push((&metrics[index], median(&values[END]) / median(&values[AFTER_WARMUP])));
@@ -50,23 +51,26 @@ async fn soak(
     let installation = Installation::create(servers, deployment).await?;
     let mut running = installation.start().await?;
     let pids: Vec<u32> = running.pids().collect();
-    let wal = match deployment {
-        // The server's working directory is its data directory.
-        Deployment::Postgres => PathBuf::from(format!(
-            "/proc/{}/cwd/pg_wal",
-            servers.postgres_pid().context("PostgreSQL has stopped")?
-        )),
-        Deployment::Sqlite => installation.sqlite_file().with_extension("sqlite-wal"),
+    let (wal, database) = match deployment {
+        Deployment::Postgres => {
+            let pid = servers.postgres_pid().context("PostgreSQL has stopped")?;
+            // The server's working directory is its data directory.
+            (PathBuf::from(format!("/proc/{pid}/cwd/pg_wal")), Some(pid))
+        }
+        Deployment::Sqlite => (installation.sqlite_file().with_extension("sqlite-wal"), None),
     };
+    let cpu_time = || pids.iter().copied().chain(database).map(procfs::cpu_time).sum::<Duration>();
     let watch = async {
-        let mut readings = Vec::new();
+        let (mut readings, interval) = (Vec::new(), duration / u32::try_from(READINGS)?);
         while readings.len() < READINGS {
-            sleep(duration / u32::try_from(READINGS)?).await;
-            let reading @ [memory, connections, wal] = read(&pids, &wal)?;
+            let before = cpu_time();
+            sleep(interval).await;
+            let cpu = 100.0 * cpu_time().saturating_sub(before).div_duration_f64(interval);
+            let [memory, connections, wal] = read(&pids, &wal)?;
             eprintln!(
-                "{deployment:?}: {memory:.1} MB of memory, {connections} connections, {wal:.1} MB of WAL"
+                "{deployment:?}: {memory:.1} MB of memory, {connections} connections, {wal:.1} MB of WAL, {cpu:.1}% CPU"
             );
-            readings.push(reading);
+            readings.push([memory, connections, wal, cpu]);
         }
         anyhow::Ok(readings)
     };
@@ -74,7 +78,7 @@ async fn soak(
     Ok(readings)
 }
 
-fn read(pids: &[u32], wal: &Path) -> Result<Reading> {
+fn read(pids: &[u32], wal: &Path) -> Result<[f64; 3]> {
     let (mut memory, mut connections) = (0, 0);
     for pid in pids {
         memory += procfs::memory(*pid)?.resident;
