@@ -11,6 +11,7 @@ if [ -z "${DESKBELL_TEST_POSTGRES_URL:-}" ]; then
 fi
 PATH=$PWD/target/debug:$PWD/target/servers/bin:$PATH
 release=$PWD/tests/releases/$1
+export DESKBELL__FILES__STORE=$release/files
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
@@ -20,7 +21,7 @@ admin() { # admin PATH CURL_OPTIONS…
 
 seed_demo_data() { # seed_demo_data DATABASE_URL
   (cd "$work" && DATABASE_URL=$1 deskbell migrate >/dev/null)
-  DESKBELL__FILES__STORE=$release/files DEMO_DATABASE_URL=$1 scripts/demo.sh >"$work/log" 2>&1 &
+  DEMO_DATABASE_URL=$1 scripts/demo.sh >"$work/log" 2>&1 &
   local demo=$!
   until grep --quiet 'the demo is ready' "$work/log"; do
     kill -0 $demo || { cat "$work/log" >&2; exit 1; }
