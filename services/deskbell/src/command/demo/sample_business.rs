@@ -30,7 +30,7 @@ pub(super) const RECIPIENTS: [DemoRecipient; 4] = [
         number: "+14155552674",
         verified: true,
         types: Some(&["urgent_chat", "offline_hours"]),
-        sms_outcome: Some((&["failed"], 30_034)),
+        sms_outcome: Some((&["failed"], 30_004)),
     },
     DemoRecipient {
         name: "Tom (new)",
@@ -79,3 +79,22 @@ pub(super) const FIRST_NAMES: [&str; 12] =
     ["Aisha", "Ben", "Chloe", "Diego", "Elena", "Frank", "Gwen", "Hiro", "Irene", "Jamal", "Kate", "Luis"];
 pub(super) const LAST_NAMES: [&str; 10] =
     ["Adams", "Chen", "Davis", "Garcia", "Ito", "Miller", "Nguyen", "Okafor", "Rossi", "Walker"];
+
+#[cfg(test)]
+mod tests {
+    use deskbell_twilio::{ErrorClass, explain};
+
+    use super::*;
+
+    /// An account-wide error would raise the health alarm whenever that phone is the last one texted.
+    #[test]
+    fn simulated_failures_only_affect_one_phone() {
+        for (_, code) in RECIPIENTS.iter().filter_map(|recipient| recipient.sms_outcome) {
+            let class = explain(code).class;
+            assert!(
+                matches!(class, ErrorClass::PermanentRecipient | ErrorClass::PermanentRequest),
+                "{code} is {class:?}"
+            );
+        }
+    }
+}
