@@ -1,5 +1,6 @@
 //! Middleware for every request: a trace id, problem bodies for bare errors, security headers, metrics, a log line.
 
+mod disconnect;
 mod log;
 mod metrics;
 mod unread_body;
@@ -74,8 +75,9 @@ where
         request.extensions_mut().insert(trace);
         let metrics = Rc::clone(&self.metrics);
         let held = UnreadBody::hold(&mut request);
+        let must_finish = disconnect::must_finish(&request);
         let pending = self.service.call(request);
-        Box::pin(async move {
+        let handled = async move {
             let mut response = pending.await?.map_into_boxed_body();
             let status = response.status();
             if status.is_client_error() || status.is_server_error() {
@@ -98,7 +100,8 @@ where
                 Some(held) => response.map_body(|_, body| held.attach_to(body)),
                 None => response,
             })
-        })
+        };
+        if must_finish { disconnect::detach(handled) } else { Box::pin(handled) }
     }
 }
 

@@ -4,6 +4,7 @@
 
 mod bodies;
 mod client_ip;
+mod disconnects;
 mod listener;
 mod log;
 mod origins;
