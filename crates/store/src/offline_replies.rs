@@ -2,7 +2,6 @@
 
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::incoming_calls::CallState;
-use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
@@ -25,9 +24,6 @@ methods! {
     /// Queues the call to be posted as missed. Idempotent.
     pub change start_call(call: Call<'_>, state: CallState, now: Timestamp) -> () => incoming_calls;
     pub change record_call_event(call: Call<'_>, event: CallEvent<'_>, now: Timestamp) -> () => incoming_calls;
-
-    /// Does nothing if the chat has no number or already has a record, so a retry can't undo a later choice.
-    pub change record_first_consent(id: ConversationId, consent: TextConsent, now: Timestamp) -> () => consent;
 
     /// Customers' texts and due calls not yet added to a chat, oldest first.
     pub read inbound_texts(now: Timestamp, limit: i64) -> Vec<InboundText> => customer_texts;

@@ -9,7 +9,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::sms_replies::is_automatic;
 use deskbell_domain::incoming_calls::CallState;
-use deskbell_domain::offline_replies::sms_sender_name;
+use deskbell_domain::offline_replies::{TextConsent, sms_sender_name};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_http::{Problem, RequestTrace};
 use deskbell_store::Visitor;
@@ -71,6 +71,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
                 name: Some(sms_sender_name(&text.phone)),
                 phone: Some(text.phone.clone()),
                 locale: state.settings.site().widget.locale.clone(),
+                consent: (text.is_call() && text.consent_at.is_none()).then_some(TextConsent::CallDeclined),
                 ..Visitor::default()
             };
             create_conversation(

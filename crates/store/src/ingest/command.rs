@@ -5,7 +5,9 @@ use std::sync::Arc;
 use deskbell_domain::conversations::auto_replies;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
+use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::notices::reminders::{should_raise_urgent, stays_urgent};
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, EventId, GroupId, MessageId, Timestamp};
 use diesel::prelude::*;
@@ -51,6 +53,9 @@ pub struct Visitor {
     pub locale: Option<String>,
     /// Derived from the page URL or the message text.
     pub group_id: Option<GroupId>,
+    /// Applies to `phone`.
+    pub consent: Option<TextConsent>,
+    pub verified: Option<VerifiedCustomer>,
 }
 
 #[derive(Clone, Debug)]
@@ -275,6 +280,10 @@ fn start_wait(state: &mut ConversationState, now: Timestamp, auto_due_at: Option
 }
 
 impl StartConversation {
+    pub(crate) const fn has_consent_or_identity(&self) -> bool {
+        self.visitor.consent.is_some() || self.visitor.verified.is_some()
+    }
+
     pub(crate) fn by_text(&self) -> Option<TextPrivacy> {
         (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
     }

@@ -31,6 +31,8 @@ async fn first_message_creates_waiting_conversation(db: Db) {
     let command = StartConversation {
         visitor: Visitor {
             group_id: None,
+            consent: None,
+            verified: None,
             name: Some("Zoë".to_owned()),
             email: Some("zoe@example.com".to_owned()),
             phone: Some("0151 23".to_owned()),

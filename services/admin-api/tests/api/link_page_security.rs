@@ -69,6 +69,8 @@ async fn user_input_is_escaped(app: TestApp) {
     for payload in XSS_PAYLOADS {
         let visitor = Visitor {
             group_id: None,
+            consent: None,
+            verified: None,
             name: Some(payload.to_owned()),
             email: Some(payload.to_owned()),
             phone: Some(payload.to_owned()),

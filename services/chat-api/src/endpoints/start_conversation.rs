@@ -15,7 +15,6 @@ use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::VisitorToken;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use deskbell_http::{ClientIp, JsonBody, Problem, RequestTrace};
-use deskbell_live::hint::{self, ConversationActivity};
 use deskbell_store::Visitor;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -25,7 +24,6 @@ use super::message_view::MessageView;
 use crate::field_errors::FieldErrors;
 use crate::first_message::{FirstMessage, create_conversation};
 use crate::openapi::{MessageProblems, OriginProblem};
-use crate::problems::run_query;
 use crate::state::AppState;
 use crate::store_message::StoredMessage;
 use crate::urgent_chat_limits::Source;
@@ -136,12 +134,12 @@ impl FirstMessage {
 fn visitor(request: StartConversationRequest) -> Visitor {
     let StartConversationRequest { name, email, phone, page_url, locale, .. } = request;
     Visitor {
-        group_id: None,
         name: name.and_then(|typed| CustomerName::new(&typed)).map(CustomerName::into_string),
         email: email.and_then(|typed| ContactEmail::new(&typed)).map(ContactEmail::into_string),
         phone: phone.and_then(|typed| ContactPhone::new(&typed)).map(ContactPhone::into_string),
         page_url: page_url.and_then(|url| PageUrl::parse(&url).ok()).map(PageUrl::into_string),
         locale: locale.and_then(|tag| Locale::parse(&tag.replace('_', "-")).ok()).map(Locale::into_string),
+        ..Visitor::default()
     }
 }
 
@@ -194,7 +192,8 @@ pub(crate) async fn handle(
         (request.name, request.email, request.phone) =
             (name.or(request.name), email.or(request.email), phone.or(request.phone));
     }
-    let (first, token): (FirstMessage, VisitorToken) = request.try_into()?;
+    let (mut first, token): (FirstMessage, VisitorToken) = request.try_into()?;
+    first.visitor = Visitor { consent, verified, ..first.visitor };
     state
         .limits
         .count_stored(client.network(), first.stored_strings().chain(first.files.to_json().as_deref()))?;
@@ -204,15 +203,6 @@ pub(crate) async fn handle(
         state.limits.refund_conversation(client.network());
     }
     let StoredMessage { message, status } = result?;
-    // If either of these fails, the client's retry runs it again.
-    if let Some(consent) = consent {
-        run_query(state.store.record_first_consent(message.conversation_id, consent, state.clock.now()))
-            .await?;
-    }
-    if let Some(customer) = &verified {
-        run_query(state.store.set_verified_customer(message.conversation_id, customer)).await?;
-        hint::publish_activity(&state.bus, message.conversation_id, ConversationActivity::Changed);
-    }
     Ok(HttpResponse::build(status).json(StartConversationResponse {
         conversation_id: message.conversation_id,
         visitor_token,

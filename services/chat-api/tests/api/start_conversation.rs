@@ -106,3 +106,18 @@ on_each_database!(
     client_can_supply_token,
     message_body_round_trips_unchanged,
 );
+
+#[tokio::test]
+async fn chat_is_never_saved_without_its_consent_record() {
+    let app = TestApp::on_sqlite().await;
+    let mut request = message("Please don't text me");
+    (request["phone"], request["sms_consent"]) = ("+14155550101".into(), false.into());
+    app.execute(
+        "CREATE TRIGGER fail BEFORE INSERT ON customer_reach BEGIN SELECT RAISE(ABORT, 'crash'); END",
+    )
+    .await;
+    assert!(app.start(&request).await.status >= 500);
+    assert_eq!(app.conversation_count().await, 0);
+    app.execute("DROP TRIGGER fail").await;
+    app.start_chat(&request).await;
+}

@@ -9,6 +9,7 @@ use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::integrations::chat_extras;
+use super::offline_replies::consent;
 use super::{
     Conn, STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
@@ -23,7 +24,10 @@ use crate::schema::{conversations, messages};
 /// lone append waits for the lock instead.
 pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<CommittedBatch> {
     let Batch { starts, appends, lease_until } = batch;
-    if appends.is_empty() && STARTS_ARE_ONE_STATEMENT {
+    if appends.is_empty()
+        && STARTS_ARE_ONE_STATEMENT
+        && !starts.iter().any(|(_, start)| start.has_consent_or_identity())
+    {
         let mut committed = CommittedBatch::default();
         start(conn, &starts, lease_until, &mut committed).await?;
         return Ok(committed);
@@ -37,6 +41,7 @@ pub(crate) async fn commit_batch(conn: &mut Conn, batch: Batch) -> QueryResult<C
         let mut committed = CommittedBatch::default();
         if !starts.is_empty() {
             start(conn, &starts, lease_until, &mut committed).await?;
+            record_consent_and_identity(conn, &starts, &committed).await?;
         }
         if !appends.is_empty() {
             let is_alone = starts.is_empty() && appends.len() == 1;
@@ -78,6 +83,28 @@ async fn start(
     committed.events.extend(events);
     if !repeated.is_empty() {
         resolve_duplicates(conn, &repeated, committed).await?;
+    }
+    Ok(())
+}
+
+/// Includes repeats, which may carry what their first attempt didn't.
+async fn record_consent_and_identity(
+    conn: &mut Conn,
+    starts: &[(usize, StartConversation)],
+    committed: &CommittedBatch,
+) -> QueryResult<()> {
+    for (index, start) in starts.iter().filter(|(_, start)| start.has_consent_or_identity()) {
+        let outcome = committed.outcomes.iter().find(|(other, _)| other == index);
+        let Some((_, Ok(IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)))) = outcome
+        else {
+            continue;
+        };
+        if let Some(choice) = start.visitor.consent {
+            consent::record_first(conn, message.conversation_id, choice, start.now).await?;
+        }
+        if let Some(customer) = &start.visitor.verified {
+            chat_extras::write_verified_customer(conn, message.conversation_id, customer).await?;
+        }
     }
     Ok(())
 }

@@ -90,15 +90,19 @@ pub(crate) async fn set_verified_customer(
     id: ConversationId,
     customer: &VerifiedCustomer,
 ) -> QueryResult<bool> {
-    in_transaction!(conn, async |conn| {
-        if !lifecycle::lock(conn, id).await? {
-            return Ok(false);
-        }
-        ensure(conn, id).await?;
-        let is_unset_or_same = table::customer_id.is_null().or(table::customer_id.eq(&customer.id));
-        let identity = (table::customer_id.eq(&customer.id), table::customer_name.eq(&customer.name));
-        Ok(diesel::update(table::table.find(id).filter(is_unset_or_same)).set(identity).execute(conn).await?
-            > 0)
-    })
-    .await
+    in_transaction!(conn, async |conn| write_verified_customer(conn, id, customer).await).await
+}
+
+pub(crate) async fn write_verified_customer(
+    conn: &mut Conn,
+    id: ConversationId,
+    customer: &VerifiedCustomer,
+) -> QueryResult<bool> {
+    if !lifecycle::lock(conn, id).await? {
+        return Ok(false);
+    }
+    ensure(conn, id).await?;
+    let is_unset_or_same = table::customer_id.is_null().or(table::customer_id.eq(&customer.id));
+    let identity = (table::customer_id.eq(&customer.id), table::customer_name.eq(&customer.name));
+    Ok(diesel::update(table::table.find(id).filter(is_unset_or_same)).set(identity).execute(conn).await? > 0)
 }

@@ -25,20 +25,18 @@ pub(crate) async fn record(
     diesel::update(reachability::row(id)).set(proof).execute(conn).await.map(drop)
 }
 
-pub(crate) async fn record_first_consent(
+/// Does nothing if the chat has no number or already has a record, so a retry can't undo a later choice.
+pub(crate) async fn record_first(
     conn: &mut Conn,
     id: ConversationId,
     consent: TextConsent,
     now: Timestamp,
 ) -> QueryResult<()> {
-    in_transaction!(conn, async |conn| {
-        let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(()) };
-        match chat.phone.filter(|_| row.consent().is_none() && row.confirmed_at.is_none()) {
-            Some(phone) => record(conn, id, &phone, consent, now).await,
-            None => Ok(()),
-        }
-    })
-    .await
+    let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(()) };
+    match chat.phone.filter(|_| row.consent().is_none() && row.confirmed_at.is_none()) {
+        Some(phone) => record(conn, id, &phone, consent, now).await,
+        None => Ok(()),
+    }
 }
 
 /// Someone who texts the business expects a reply by text. The chat must be locked.

@@ -1,6 +1,7 @@
 //! Customers who leave the consent checkbox empty.
 
 use super::*;
+use crate::fixtures::{retried_start, start};
 
 on_both_databases![
     declined_customer_is_not_texted_until_they_agree,
@@ -33,7 +34,10 @@ impl Services {
 
 async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
     let services = Services::new(db).await;
-    let chat = services.declined_chat().await;
+    let mut chat = start(&services.db, "My tap drips");
+    (chat.visitor.phone, chat.visitor.consent) =
+        (Some(BORIS.to_owned()), Some(TextConsent::CheckboxDeclined));
+    services.chat.start_conversation(chat.clone()).await.unwrap();
     let id = chat.conversation_id;
     services.change_as_staff(id, &phone_change(OTHER)).await;
     services.send_reply(&chat, "At ten").await;
@@ -49,7 +53,7 @@ async fn declined_customer_is_not_texted_until_they_agree(db: Db) {
 
     services.submit_checkbox(id, true).await;
     // A retried first message must not undo the later choice.
-    services.chat.record_first_consent(id, TextConsent::CheckboxDeclined, services.db.now()).await.unwrap();
+    services.chat.start_conversation(retried_start(&services.db.clock, &chat)).await.unwrap();
     services.change_as_staff(id, &phone_change(OTHER)).await;
     services.send_reply(&chat, "At eleven").await;
     assert_eq!(services.claim_texts().await[0].delivery.phone, OTHER);
