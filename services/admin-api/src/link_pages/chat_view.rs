@@ -56,10 +56,6 @@ pub(super) async fn show(
     let id = holder.conversation_id;
     let store = &state.store;
     let conversation = store.conversation(id).await?.ok_or_else(no_such_conversation)?;
-    if is_visible {
-        mark_seen(state, &conversation).await?;
-        on_view(state, id, Assignee::Recipient(holder.recipient_id), conversation.last_seq).await;
-    }
     let earlier = (conversation.last_seq - i64::from(MESSAGES_MAX)).max(0);
     let messages = store.messages(id, earlier, MESSAGES_MAX).await?.messages;
     let online_until = store.visitors_online_until(&[id]).await?;
@@ -85,6 +81,11 @@ pub(super) async fn show(
         conversation,
         messages,
     };
+    // Last, so that a page that fails to load cancels no notification.
+    if is_visible {
+        mark_seen(state, &chat.conversation).await?;
+        on_view(state, id, Assignee::Recipient(holder.recipient_id), chat.conversation.last_seq).await;
+    }
     Ok(chat_page(&state.site, status, &format!("Chat with {}", chat.customer()), &chat.render(draft)))
 }
 

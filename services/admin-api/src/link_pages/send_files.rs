@@ -34,6 +34,8 @@ struct Form {
     quick_reply: Option<String>,
     /// Pairs of file name and upload.
     files: Vec<(String, SpooledFile)>,
+    /// The reply is saved before its files.
+    is_reply_sent: bool,
 }
 
 pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Multipart) -> HttpResponse {
@@ -49,10 +51,12 @@ pub(crate) async fn handle(state: Data<AppState>, holder: LinkHolder, fields: Mu
     if let Some(cause) = problem.cause() {
         tracing::error!(error = deskbell_runtime::exit::format_chain(cause), "failed to store file");
     }
-    let (text, error_message) = (
-        parse_form::normalize_newlines(&form.body.unwrap_or_default()),
-        format!("Not sent. {}", problem.detail()),
-    );
+    let (text, outcome) = if form.is_reply_sent {
+        (String::new(), "Your message was sent, but an attachment wasn't.")
+    } else {
+        (parse_form::normalize_newlines(&form.body.unwrap_or_default()), "Not sent.")
+    };
+    let error_message = format!("{outcome} {}", problem.detail());
     let page =
         show(&state, holder, problem.status_code(), Draft { text: &text, error: Some(&error_message) }, true);
     page.await.unwrap_or_else(|problem| problem_page(&problem))
@@ -102,7 +106,7 @@ impl Form {
         Ok(())
     }
 
-    async fn send(&self, state: &AppState, holder: LinkHolder) -> Result<HttpResponse, Problem> {
+    async fn send(&mut self, state: &AppState, holder: LinkHolder) -> Result<HttpResponse, Problem> {
         let id: Uuid =
             self.client_message_id.as_ref().and_then(|id| id.parse().ok()).ok_or_else(parse_form::invalid)?;
         let (chat, mut attachments) = (holder.conversation_id, Vec::new());
@@ -126,9 +130,8 @@ impl Form {
             quick_reply: self.quick_reply.clone(),
         };
         let page = submit(state, holder, reply).await?;
-        for (file, (_, received)) in
-            attachments.iter().zip(&self.files).filter(|_| page.status().is_redirection())
-        {
+        self.is_reply_sent = page.status().is_redirection();
+        for (file, (_, received)) in attachments.iter().zip(&self.files).filter(|_| self.is_reply_sent) {
             let location = state.store.announced_file(chat, file.id, None).await?;
             if let Some(location) = location.filter(|location| location.file.content.accepts_upload()) {
                 state.files.save(&location, state.files.sanitize(received, ANY_FILE).await?).await?;
