@@ -12,6 +12,7 @@ use anyhow::Context as _;
 use deskbell_domain::FileId;
 use deskbell_domain::conversations::files::FileVariant;
 use deskbell_domain::diesel_mappings::Id;
+use deskbell_runtime::disk_space::DiskSpace;
 use diesel::RunQueryDsl as _;
 use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool};
@@ -95,6 +96,7 @@ fn link_or_copy(name: &str, from: &[&Path], to: &Path, on_created: impl Fn(&File
     let (mut sources, target) = (from.iter().map(|folder| folder.join(name)), to.join(name));
     if !sources.clone().any(|source| fs::hard_link(source, &target).is_ok()) {
         let Some(source) = sources.find(|source| source.exists()) else { return Ok(false) };
+        DiskSpace::at(to)?.require(source.metadata()?.len())?;
         // Named like an attachment, so the next run cleans it up if this one is killed.
         let temp_path = to.join(FileVariant::Full.object_name(FileId::from_uuid(Default::default())));
         fs::copy(source, &temp_path).inspect_err(|_| drop(fs::remove_file(&temp_path)))?;

@@ -58,6 +58,11 @@ impl SqliteFile {
         path.into()
     }
 
+    /// The most that a copy can take.
+    fn total_bytes(&self) -> io::Result<u64> {
+        Ok(fs::metadata(&self.path)?.len() + self.wal_bytes())
+    }
+
     fn wal_bytes(&self) -> u64 {
         fs::metadata(self.with_suffix("-wal")).map_or(0, |log| log.len())
     }

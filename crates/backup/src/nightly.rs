@@ -6,7 +6,8 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use anyhow::{Context as _, ensure};
+use anyhow::Context as _;
+use deskbell_runtime::disk_space::DiskSpace;
 use jiff::civil::Date;
 use jiff::{SignedDuration, ZonedDateTime};
 
@@ -74,14 +75,12 @@ impl NightlyBackups {
             .with_context(|| format!("couldn't create {folder}"))?;
         // Prune future-dated backups (from a bad clock) first.
         older.sort_by_key(|backup| Reverse((backup.day < today, backup.day)));
-        let bytes = fs::metadata(&self.database.path)?.len() + self.database.wal_bytes();
-        let disk = rustix::fs::statvfs(&self.folder)?;
+        let bytes = self.database.total_bytes()?;
+        if DiskSpace::at(&self.folder)?.require(bytes).is_err() {
+            self.remove_expired(&mut older, today)?;
+        }
         let sizes: Vec<u64> = older.iter().map(|backup| backup.bytes).collect();
-        let free = disk.f_bavail.saturating_mul(disk.f_frsize);
-        ensure!(
-            free / 2 >= bytes,
-            "not enough disk space in {folder}; free space must be at least twice the database size"
-        );
+        let free = DiskSpace::at(&self.folder)?.free_bytes;
         let path = self.folder.join(self.name_for(today));
         // On a different disk, link attachments from the previous backup instead of copying them again.
         let last = older.first().map(|last| SqliteFile::new(&last.path).files_dir());
@@ -95,6 +94,19 @@ impl NightlyBackups {
         }
         self.remove_orphaned_files()?;
         Ok(Some((path, counts?)))
+    }
+
+    /// Keeps the rotation going while no new backup fits, or deleted attachments would never free their space. The
+    /// newest backup always stays.
+    fn remove_expired(&self, backups: &mut Vec<Backup>, today: Date) -> std::io::Result<()> {
+        let is_expired =
+            |backup: &mut Backup| today.duration_since(backup.day).as_hours() / 24 >= self.days as i64;
+        while backups.len() > 1
+            && let Some(expired) = backups.pop_if(is_expired)
+        {
+            fs::remove_file(expired.path)?;
+        }
+        self.remove_orphaned_files()
     }
 
     /// Removes the attachment folders of deleted or unfinished backups.

@@ -5,6 +5,7 @@ use std::io::Read as _;
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
+use deskbell_runtime::disk_space::DiskSpace;
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{RunQueryDsl as _, SqliteConnection, sql_query};
@@ -42,6 +43,11 @@ impl SqliteFile {
             !to.exists() || to.is_backup()?,
             "{display_path} already exists and isn't a backup; choose a different file"
         );
+        remove_abandoned(to.folder());
+        // A missing folder gets a clearer error below.
+        if let Ok(disk) = DiskSpace::at(to.folder()) {
+            disk.require(self.total_bytes()?)?;
+        }
         let snapshot = self
             .connect("mode=rw")
             .and_then(|mut source| Snapshot::take(&mut source, &to))

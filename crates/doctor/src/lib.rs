@@ -7,6 +7,7 @@ mod backups;
 mod calls;
 mod check;
 mod database_contents;
+mod disk;
 mod email;
 mod files;
 mod integrations;
@@ -24,6 +25,7 @@ pub use integrations::check_integrations;
 pub use offline_replies::check_text_consent;
 pub use twilio::{REGISTRATION, awaits_registration};
 
+use std::path::PathBuf;
 use std::time::Duration;
 
 use deskbell_backup::SqliteFile;
@@ -57,6 +59,7 @@ pub struct Doctor {
     backup: BackupSettings,
     file_location: Option<FileLocation>,
     file_bytes_max: i64,
+    disk_paths: Vec<PathBuf>,
     default_country: Country,
     warnings: Vec<SettingsWarning>,
     needs_broker: bool,
@@ -77,6 +80,7 @@ impl Doctor {
             backup: settings.backup.clone(),
             file_location: settings.file_location(),
             file_bytes_max: settings.files.max_total_bytes(),
+            disk_paths: disk::watched_paths(settings),
             default_country: settings.notifications.default_country(),
             warnings: settings.warnings(),
             needs_broker: !settings.bus.is_memory(),
@@ -101,6 +105,7 @@ impl Doctor {
         checks.extend(self.check_clock(store).await);
         checks.extend(self.check_backup(store, now));
         checks.push(self.check_files(store).await);
+        checks.extend(self.check_disk());
         checks.push(self.check_broker(bus).await);
         checks.extend(self.check_settings());
         checks.extend(self.check_sms().await);

@@ -32,7 +32,7 @@ pub enum FileError {
     #[error("We can't process this file right now. Try again in a moment.")]
     Decoder(#[source] io::Error),
     #[error("Couldn't save this file. Try again in a moment.")]
-    Storage(#[from] io::Error),
+    Storage(#[source] io::Error),
     #[error("Couldn't save this file. Try again in a moment.")]
     Database(#[from] StoreError),
 }
@@ -48,7 +48,17 @@ impl FileError {
                 | Self::Full
                 | Self::ChatFull
                 | Self::OverQuota
-        ) || matches!(self, Self::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull)
+        )
+    }
+}
+
+impl From<io::Error> for FileError {
+    fn from(error: io::Error) -> Self {
+        if error.kind() != io::ErrorKind::StorageFull {
+            return Self::Storage(error);
+        }
+        tracing::warn!(error = %error, "rejected an attachment; free up disk space");
+        Self::Full
     }
 }
 
@@ -66,10 +76,6 @@ impl From<FileError> for Problem {
             FileError::ChatFull | FileError::OverQuota => (StatusCode::CONFLICT, "chat_files_full"),
             FileError::Full => (StatusCode::SERVICE_UNAVAILABLE, "files_full"),
             FileError::Busy | FileError::Decoder(_) => (StatusCode::SERVICE_UNAVAILABLE, "overloaded"),
-            // Retrying won't help when the disk is full.
-            FileError::Storage(cause) if cause.kind() == io::ErrorKind::StorageFull => {
-                (StatusCode::SERVICE_UNAVAILABLE, "files_full")
-            }
             FileError::Storage(_) | FileError::Database(_) => {
                 (StatusCode::SERVICE_UNAVAILABLE, "storage_unavailable")
             }

@@ -92,7 +92,7 @@ impl Files {
         let clock = &*self.addresses.clock;
         let key = FileId::mint(clock);
         self.store.begin_file(key, placement, &file.facts(), clock.now()).await?;
-        file.write(self.storage()?, key).await?;
+        self.write(file, key).await?;
         let is_attached = self.store.attach_file(key, placement, clock.now()).await?;
         self.publish_update(placement.conversation_id, placement.seq);
         Ok(is_attached)
@@ -104,7 +104,7 @@ impl Files {
         let received = self.spool(bytes).await?;
         let file = self.sanitize(&received, Expected::Any { hint: Some(hint) }).await?;
         let facts = file.facts();
-        file.write(self.storage()?, key).await?;
+        self.write(file, key).await?;
         match self.store.record_mms_fetched(key, &facts).await? {
             Some((Some(chat), Some(seq))) => self.publish_update(chat, seq),
             Some(_) => {}
@@ -131,6 +131,15 @@ impl Files {
             }
         }
         Ok(())
+    }
+
+    /// Leaves no thumbnail behind if the photo doesn't fit.
+    async fn write(&self, file: PreparedFile, key: FileId) -> Result<(), FileError> {
+        let written = file.write(self.storage()?, key).await.map_err(FileError::from);
+        if matches!(written, Err(FileError::Full)) {
+            self.delete(key).await?;
+        }
+        written
     }
 
     async fn delete(&self, key: FileId) -> Result<(), FileError> {

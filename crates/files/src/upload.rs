@@ -11,6 +11,7 @@ use bytes::Bytes;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::MEDIA_BYTES_MAX;
 use deskbell_domain::{ConversationId, FileId};
+use deskbell_runtime::disk_space::SpaceCheckedWriter;
 use deskbell_store::model::file::MessageFile;
 use futures_util::future::OptionFuture;
 use futures_util::{Stream, StreamExt as _};
@@ -116,7 +117,9 @@ impl Files {
     /// Moves a downloaded file out of memory.
     pub(crate) async fn spool(&self, bytes: Vec<u8>) -> Result<SpooledFile, FileError> {
         let (storage, length) = (self.storage()?.clone(), bytes.len());
-        let write = move || storage.temp_file().and_then(|mut file| file.write_all(&bytes).map(|()| file));
+        let write = move || {
+            storage.temp_file().and_then(|file| SpaceCheckedWriter(&file).write_all(&bytes).map(|()| file))
+        };
         Ok(SpooledFile { file: blocking(write).await?, bytes: length, _disk_permit: None })
     }
 
@@ -131,8 +134,8 @@ impl Files {
         let mut disk_permit = DISK_QUOTA.try_acquire_many(0).map_err(|_| FileError::Busy)?;
         let bytes = read_chunks(body, bytes_max, async |chunk| {
             disk_permit.merge(DISK_QUOTA.try_acquire_many(chunk.len() as u32).map_err(|_| FileError::Busy)?);
-            let mut file = file.try_clone()?;
-            Ok(blocking(move || file.write_all(&chunk)).await?)
+            let file = file.try_clone()?;
+            Ok(blocking(move || SpaceCheckedWriter(&file).write_all(&chunk)).await?)
         })
         .await?;
         Ok(SpooledFile { file, bytes, _disk_permit: Some(disk_permit) })

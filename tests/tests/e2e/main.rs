@@ -16,6 +16,7 @@ mod email;
 mod erase_customer;
 mod external_publisher;
 mod first_run;
+mod full_disk;
 mod idle_connections;
 mod import;
 mod incoming_calls;

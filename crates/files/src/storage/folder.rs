@@ -1,10 +1,11 @@
 use std::fs::{self, DirBuilder, File, OpenOptions};
-use std::io::{self, Read};
+use std::io::{self, BufReader, Read};
 use std::ops::Range;
 use std::os::unix::fs::{DirBuilderExt as _, FileExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use deskbell_runtime::disk_space::SpaceCheckedWriter;
 use futures_util::{StreamExt as _, stream};
 
 use super::{ByteStream, blocking};
@@ -24,11 +25,12 @@ pub(super) fn error_with_path(folder: &Path, error: &io::Error) -> io::Error {
 }
 
 /// No temporary name is needed, since files aren't read until the database marks them as stored.
-pub(super) async fn write(path: PathBuf, mut source: impl Read + Send + 'static) -> io::Result<()> {
+pub(super) async fn write(path: PathBuf, source: impl Read + Send + 'static) -> io::Result<()> {
     blocking(move || {
-        let mut file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path)?;
-        io::copy(&mut source, &mut file)?;
-        file.sync_all()?;
+        let file = OpenOptions::new().write(true).create(true).truncate(true).mode(0o600).open(&path)?;
+        io::copy(&mut BufReader::with_capacity(CHUNK_BYTES, source), &mut SpaceCheckedWriter(&file))
+            .and_then(|_| file.sync_all())
+            .inspect_err(|_| drop(fs::remove_file(&path)))?;
         let _best_effort = path.parent().map(|folder| File::open(folder)?.sync_all());
         Ok(())
     })

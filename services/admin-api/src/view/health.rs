@@ -43,6 +43,7 @@ enum Component {
     Connections,
     Registration,
     TwilioNumbers,
+    Disk,
 }
 
 /// The status of a system component.
@@ -319,6 +320,10 @@ impl HealthItem {
 
     pub(crate) fn for_files(check: &Check) -> Self {
         from_check(Component::Files, check)
+    }
+
+    pub(crate) fn for_disk(check: &Check) -> Self {
+        from_check(Component::Disk, check)
     }
 
     pub(crate) fn for_backup(check: &Check) -> Self {

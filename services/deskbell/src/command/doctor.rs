@@ -55,6 +55,7 @@ pub(super) async fn execute(
         }
         Err(check) => vec![check.clone()],
     };
+    checks.extend(doctor.check_disk());
     checks.push(check_broker(&doctor, settings).await);
     checks.extend(doctor.check_settings());
     if is_running {

@@ -148,7 +148,9 @@ async fn twilio_checks(state: &AppState) -> Result<Vec<Check>, Problem> {
 async fn optional_items(state: &AppState, now: Timestamp) -> Result<Vec<HealthItem>, Problem> {
     let (store, doctor) = (&state.store, &state.site.doctor);
     let push = Some(doctor.check_push(store).await).filter(|check| check.status != Status::Ok);
+    let disk = doctor.check_disk().filter(|check| check.status != Status::Ok);
     let items = [
+        disk.as_ref().map(HealthItem::for_disk),
         push.as_ref().map(HealthItem::for_push),
         deskbell_doctor::check_chat_numbers(store, now).await?.as_ref().map(HealthItem::for_chat_numbers),
         doctor.check_backup(store, now).as_ref().map(HealthItem::for_backup),

@@ -4,6 +4,7 @@
 use std::time::{Duration, Instant};
 
 use deskbell_domain::Timestamp;
+use deskbell_runtime::disk_space::DiskSpace;
 use deskbell_store::model::export::FullConversation;
 use deskbell_store::{Store, StoreResult};
 
@@ -31,7 +32,11 @@ pub(super) async fn write_chats(
     store: &Store,
     mut chats: Vec<FullConversation>,
     now: Timestamp,
-) -> StoreResult<usize> {
+) -> anyhow::Result<usize> {
+    if let Some(database) = store.file() {
+        let text = chats.iter().flat_map(|chat| &chat.messages).map(|message| message.body.len() as u64);
+        DiskSpace::at(database)?.require(text.sum())?;
+    }
     let split =
         |chat: &mut FullConversation| chat.messages.split_off(MESSAGE_BATCH_SIZE.min(chat.messages.len()));
     let remaining: Vec<_> = chats.iter_mut().map(split).collect();

@@ -18,6 +18,7 @@ export function toSeverity(status: string): Severity {
 
 const COMPONENT_NAMES: Readonly<Record<string, string>> = {
   database: "Database",
+  disk: "Disk space",
   broker: "Message queue",
   sms: "Texts",
   alerts: "Push notifications",
