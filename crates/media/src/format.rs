@@ -59,6 +59,7 @@ impl Format {
             _ if head
                 .strip_prefix(b"\xef\xbb\xbf")
                 .unwrap_or(head)
+                .trim_ascii_start()
                 .to_ascii_uppercase()
                 .starts_with(b"BEGIN:VCARD") =>
             {

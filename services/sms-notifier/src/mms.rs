@@ -51,7 +51,7 @@ impl MmsFetcher {
     async fn fetch(&self, sid: &str, files: &[MmsFile]) -> anyhow::Result<()> {
         let mut listed = self.media.list(sid).await?;
         let is_complete = listed.len() >= files.len();
-        // Cards come last, because they have no file if they became text.
+        // Cards come last, because the previous release queued no file for them.
         listed.sort_by_key(|(_, content_type)| is_vcard_type(content_type));
         let supported = listed
             .into_iter()

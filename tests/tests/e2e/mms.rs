@@ -17,6 +17,7 @@ e2e_tests! {
     unreadable_photos_notify_owner_once,
     customer_mms_is_visible_only_to_staff,
     video_audio_and_cards_reach_the_chat,
+    card_is_kept_and_its_words_trigger_nothing,
     customer_is_told_when_a_file_is_refused,
     disabling_attachments_blocks_widget_and_mms_files,
 }
@@ -131,7 +132,7 @@ async fn video_audio_and_cards_reach_the_chat(deskbell: &mut Deployment) {
     let chat = admin.get("/api/v1/conversations").await["conversations"][0]["id"].clone();
     let path = format!("/api/v1/conversations/{}/messages", chat.as_str().expect("the chat exists"));
     let message = admin.get(&path).await["messages"][0].clone();
-    assert_eq!(message["body"], format!("Here\n(Location) {map}"));
+    assert_eq!(message["body"], format!("Here\n(Location)\u{a0}{map}"));
     let types = [0, 1, 2].map(|index| message["files"][index]["media_type"].clone());
     assert_eq!(types, ["video/3gpp", "audio/amr", "image/tiff"]);
     let downloaded = download(&message["files"][0]["url"]).await.bytes().await.expect("the video downloads");
@@ -147,6 +148,31 @@ async fn video_audio_and_cards_reach_the_chat(deskbell: &mut Deployment) {
         (&message["body"], &message["files"][0]["media_type"]),
         (&json!("(Opted out of texts) Please stop"), &json!("text/vcard"))
     );
+}
+
+async fn card_is_kept_and_its_words_trigger_nothing(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    let card =
+        b"BEGIN:VCARD\r\nFN:Gas Leak Emergency\r\nORG:Unsubscribe\r\nNOTE:Gate code 4411\r\nEND:VCARD\r\n";
+    let with_card = |text| NewInbound { media: vec![media("text/vcard", card)], ..sms(BORIS, text) };
+    deliver_sms(deskbell, with_card("")).await;
+    let notification = deskbell.first_text(OWNER).await.body;
+    assert!(notification.contains("New chat from Phone 0101: (Contact) Gas Leak"), "{notification}");
+    let receipt = deskbell.first_text(BORIS).await.body;
+    assert!(receipt.contains("We'll text you back"), "no opt-out and no safety advice: {receipt}");
+
+    let is_deleted = async || deskbell.twilio.messages().iter().all(|message| message.media == 0);
+    wait_until("the card is deleted from Twilio", SOON, is_deleted).await;
+    assert_eq!(deskbell.files(), [card]);
+    let chat = admin.get("/api/v1/conversations").await["conversations"][0]["id"].clone();
+    let path = format!("/api/v1/conversations/{}/messages", chat.as_str().expect("the chat exists"));
+    let message = admin.get(&path).await["messages"][0].clone();
+    assert!(message["body"].to_string().contains("Gate code 4411"), "{message}");
+    assert_eq!(download(&message["files"][0]["url"]).await.status(), 200);
+
+    deliver_sms(deskbell, with_card("(Location) basement, burst pipe")).await;
+    let is_urgent = async || deskbell.texts_to(OWNER).iter().any(|text| text.body.contains("URGENT"));
+    wait_until("the customer's own words make the chat urgent", SOON, is_urgent).await;
 }
 
 async fn customer_is_told_when_a_file_is_refused(deskbell: &mut Deployment) {
@@ -189,5 +215,11 @@ async fn disabling_attachments_blocks_widget_and_mms_files(deskbell: &mut Deploy
     deskbell.first_text(OWNER).await;
     deliver_sms(deskbell, NewInbound { media: vec![picture(10)], ..sms(BORIS, "") }).await;
     assert!(deskbell.wait_for_texts(OWNER, 2).await[1].body.contains("Sent an attachment"));
+    let card = vec![media("text/vcard", b"BEGIN:VCARD\r\nFN:Ada\r\nEND:VCARD\r\n")];
+    deliver_sms(deskbell, NewInbound { media: card, ..sms("+14155550102", "") }).await;
+    let notification = deskbell.wait_for_texts(OWNER, 3).await.remove(2).body;
+    assert!(notification.contains("(Contact) Ada") && !notification.contains("(Sent"), "{notification}");
+    let at_twilio: usize = deskbell.twilio.messages().iter().map(|message| message.media).sum();
+    assert_eq!(at_twilio, 2, "Twilio keeps the only copies");
     assert_eq!(deskbell.database().count("files WHERE refused_at IS NULL").await, 0);
 }

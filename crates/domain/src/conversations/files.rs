@@ -1,6 +1,7 @@
 //! Attachments: photos, PDFs, voice messages, video, and audio. A message declares its files and is stored
 //! immediately; the uploads follow.
 
+mod mms;
 mod signed_url;
 mod stored_json;
 #[cfg(test)]
@@ -14,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::message_input::single_line;
 use crate::FileId;
 
+pub use mms::MmsPart;
 pub use signed_url::{FileState, FileUrlSigner, FileView, Grant, GrantError};
 
 pub const FILES_PER_MESSAGE: usize = 10;
@@ -124,7 +126,7 @@ impl Attachment {
             other => other.rsplit('/').next().unwrap_or(other),
         };
         let noun = if stored.media_type.starts_with("image/") { FileKind::Photo } else { self.shown_kind() };
-        let own_name = self.name.clone().filter(|_| extension == "pdf");
+        let own_name = self.name.clone().filter(|name| name.ends_with(extension));
         own_name
             .unwrap_or_else(|| format!("{noun}-{:04x}.{extension}", stored.key.as_uuid().as_u128() as u16))
     }

@@ -79,6 +79,7 @@ const THANKS_WORDS_MAX: usize = 6;
 
 /// Whether a message says the emergency is over, or only says thanks. Such messages don't wake anyone.
 pub fn is_all_clear(text: &str) -> bool {
+    let text = super::vcard::without_summaries(text);
     let simplified = simplify(text);
     let contains_any =
         |phrases: &[&str]| phrases.iter().any(|phrase| simplified.contains(&format!(" {phrase} ")));

@@ -21,6 +21,7 @@ mod phone_auto_replies;
 mod reactions;
 mod router;
 
+use crate::conversations::vcard::without_summaries;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -42,7 +43,7 @@ pub enum ReplyContent<'a> {
 
 pub fn parse<'a>(body: &'a str, business_name: &str) -> ReplyContent<'a> {
     let text = body.trim();
-    if text.is_empty() || phone_auto_replies::should_ignore(text, business_name) {
+    if text.is_empty() || phone_auto_replies::should_ignore(without_summaries(text), business_name) {
         return ReplyContent::Empty;
     }
     parse_choice::parse_lone_digit(text)

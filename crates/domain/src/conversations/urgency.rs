@@ -168,6 +168,7 @@ impl Matcher {
 
     /// The first matching phrase for which `accepts` returns true.
     fn find(&self, text: &str, accepts: impl Fn(&str) -> bool) -> Option<&str> {
+        let text = super::vcard::without_summaries(text);
         self.find_as_spelled(text, |candidate| accepts(&candidate.word)).or_else(|| {
             self.find_as_spelled(&spelling::correct_typos(text)?, |candidate| {
                 candidate.rule.is_built_in() && accepts(&candidate.word)

@@ -1,12 +1,17 @@
-//! Turns a vCard into message text. Phones use vCards to share both contacts and locations by MMS.
+//! Summarizes a vCard as message text. Phones use vCards to share both contacts and locations by MMS.
+
+mod properties;
 
 use percent_encoding::percent_decode_str;
 
-use super::message_input::single_line;
+use super::message_input::preview;
 
+/// Each ends in a no-break space, which tells it apart from the same words typed by a customer.
+const CONTACT_LABEL: &str = "(Contact)\u{a0}";
+const LOCATION_LABEL: &str = "(Location)\u{a0}";
 const CARDS_MAX: usize = 5;
-const DETAILS_MAX: usize = 8;
-const DETAIL_CHARS_MAX: usize = 100;
+const DETAIL_CHARS_MAX: usize = 300;
+const CARD_CHARS_MAX: usize = 800;
 
 pub fn is_vcard_type(media_type: &str) -> bool {
     let media_type = media_type.to_ascii_lowercase();
@@ -16,93 +21,53 @@ pub fn is_vcard_type(media_type: &str) -> bool {
 }
 
 /// One line per card, such as `(Contact) Ada Example, +1 415 555 0123`. `None` if no card has anything to show.
-pub fn to_text(file: &str) -> Option<String> {
-    let (mut cards, mut card) = (Vec::new(), Card::default());
-    for line in unfold(file) {
-        let Some((head, value)) = line.split_once(':') else { continue };
-        let head = head.to_ascii_uppercase();
-        // Apple groups properties, as in `item1.URL;type=pref`.
-        let name = head.split(';').next().and_then(|name| name.rsplit('.').next()).unwrap_or_default();
-        match name {
-            "END" => cards.extend(std::mem::take(&mut card).into_text()),
-            _ if head.contains("QUOTED-PRINTABLE") => card.add(name, &decode_quoted_printable(value)),
-            _ => card.add(name, value),
-        }
-    }
-    cards.truncate(CARDS_MAX);
-    (!cards.is_empty()).then(|| cards.join("\n"))
+pub fn summarize(file: &[u8]) -> Option<String> {
+    let properties = properties::read(file);
+    let cards = properties.split(|(name, _)| name == "END").filter_map(summarize_card);
+    cards.take(CARDS_MAX).reduce(|all, card| format!("{all}\n{card}"))
 }
 
-#[derive(Default)]
-struct Card {
-    full_name: Option<String>,
-    structured_name: Option<String>,
-    details: Vec<String>,
-    has_contact_method: bool,
-    position: Option<(f64, f64)>,
+/// What the sender wrote, without the card summaries that follow it. A card for "Emergency Plumbing" is no emergency.
+pub fn without_summaries(message: &str) -> &str {
+    let start = [CONTACT_LABEL, LOCATION_LABEL].iter().filter_map(|label| message.find(label)).min();
+    start.map_or(message, |start| &message[..start])
 }
 
-impl Card {
-    fn add(&mut self, property: &str, value: &str) {
-        match property {
-            "FN" => self.full_name = join_parts(value.split(';'), " "),
-            // The family name comes first.
-            "N" => {
-                self.structured_name =
-                    join_parts(value.split(';').take(2).collect::<Vec<_>>().into_iter().rev(), " ");
-            }
-            "TEL" | "EMAIL" | "ORG" | "ADR" => {
-                self.has_contact_method |= matches!(property, "TEL" | "EMAIL");
-                self.details.extend(join_parts(value.trim_start_matches("tel:").split(';'), ", "));
-            }
-            "GEO" => self.position = coordinates(value.trim_start_matches("geo:")).or(self.position),
-            "URL" => self.position = self.position.or_else(|| coordinates_in_url(value)),
-            _ => {}
-        }
-    }
+fn summarize_card(card: &[(String, String)]) -> Option<String> {
+    let values = |wanted: &'static str| {
+        card.iter().filter(move |(name, _)| name == wanted).map(|(_, value)| value.as_str())
+    };
+    // The family name comes first.
+    let structured_name = || {
+        let mut parts = values("N").next()?.split(';');
+        let family = parts.next();
+        join_parts(parts.next().into_iter().chain(family), " ")
+    };
+    let name = values("FN").find_map(|name| join_parts(name.split(';'), " ")).or_else(structured_name);
+    let address = if values("ADR").next().is_some() { "ADR" } else { "LABEL" };
+    // What a technician needs most comes first, in case the line is cut.
+    let others = [address, "NOTE", "TEL", "EMAIL", "ORG"].into_iter().flat_map(values);
+    let others = others.filter_map(|value| join_parts(value.trim_start_matches("tel:").split(';'), ", "));
+    let mut details: Vec<String> = name.into_iter().chain(others).collect();
+    details.dedup();
 
-    /// The map link is built from the coordinates, so a card can't disguise another link as one.
-    fn into_text(self) -> Option<String> {
-        let label =
-            if self.position.is_some() && !self.has_contact_method { "(Location)" } else { "(Contact)" };
-        let mut details: Vec<String> =
-            self.full_name.or(self.structured_name).into_iter().chain(self.details).collect();
-        details.dedup();
-        details.truncate(DETAILS_MAX);
-        let link =
-            self.position.map(|(north, east)| format!("https://maps.google.com/?q={north:.6},{east:.6}"));
-        let parts: Vec<String> =
-            (!details.is_empty()).then(|| details.join(", ")).into_iter().chain(link).collect();
-        (!parts.is_empty()).then(|| format!("{label} {}", parts.join(" ")))
-    }
-}
-
-/// A line continues if the next starts with whitespace, or if it's quoted-printable and ends with `=`.
-fn unfold(file: &str) -> Vec<String> {
-    let (mut lines, mut is_quoted) = (Vec::<String>::new(), false);
-    for line in file.split(['\r', '\n']).filter(|line| !line.is_empty()) {
-        match (lines.last_mut(), line.strip_prefix([' ', '\t'])) {
-            (Some(last), _) if is_quoted && last.ends_with('=') => last.replace_range(last.len() - 1.., line),
-            (Some(last), Some(rest)) => last.push_str(rest),
-            _ => {
-                is_quoted = line.to_ascii_uppercase().contains("QUOTED-PRINTABLE");
-                lines.push(line.to_owned());
-            }
-        }
-    }
-    lines
-}
-
-fn decode_quoted_printable(value: &str) -> String {
-    percent_decode_str(&value.replace('%', "%25").replace('=', "%")).decode_utf8_lossy().into_owned()
+    let position = values("GEO")
+        .find_map(|value| coordinates(value.trim_start_matches("geo:")))
+        .or_else(|| values("URL").find_map(coordinates_in_url));
+    let map = position
+        .map(|(north, east)| format!("https://maps.google.com/?q={north:.6},{east:.6}"))
+        .or_else(|| values("URL").find(|url| url.contains("maps")).map(str::to_owned));
+    let is_location = map.is_some() && values("TEL").chain(values("EMAIL")).next().is_none();
+    let link = map.as_deref().or_else(|| values("URL").next()).unwrap_or_default().replace('\\', "");
+    let text =
+        format!("{} {}", preview(&details.join(", "), CARD_CHARS_MAX), preview(&link, DETAIL_CHARS_MAX));
+    let label = if is_location { LOCATION_LABEL } else { CONTACT_LABEL };
+    (!text.trim().is_empty()).then(|| format!("{label}{}", text.trim()))
 }
 
 fn join_parts<'a>(parts: impl Iterator<Item = &'a str>, separator: &str) -> Option<String> {
-    let clean = |part: &str| {
-        single_line(&part.replace("\\n", " ").replace('\\', "")).collect::<String>().trim().to_owned()
-    };
-    let parts: Vec<String> = parts.map(clean).filter(|part| !part.is_empty()).collect();
-    (!parts.is_empty()).then(|| parts.join(separator).chars().take(DETAIL_CHARS_MAX).collect())
+    let parts: Vec<&str> = parts.map(str::trim).filter(|part| !part.is_empty()).collect();
+    (!parts.is_empty()).then(|| preview(&parts.join(separator), DETAIL_CHARS_MAX))
 }
 
 /// Reads Apple Maps and Google Maps links.
@@ -123,6 +88,11 @@ fn coordinates(text: &str) -> Option<(f64, f64)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn summary(properties: &[u8]) -> Option<String> {
+        let file = [b"BEGIN:VCARD\r\nVERSION:2.1\r\n", properties, b"\r\nEND:VCARD\r\n"].concat();
+        summarize(&file).map(|text| text.replace('\u{a0}', " "))
+    }
 
     #[test]
     fn cards_become_one_line_each() {
@@ -146,15 +116,52 @@ mod tests {
             ),
             (
                 "FN:Ada\nURL:https://example.com/?q=NaN,inf\nEND:VCARD\nBEGIN:VCARD\nfn:Ben\0",
-                Some("(Contact) Ada\n(Contact) Ben".to_owned()),
+                Some("(Contact) Ada https://example.com/?q=NaN,inf\n(Contact) Ben".to_owned()),
             ),
             ("GEO:91;0", None),
         ] {
-            assert_eq!(
-                to_text(&format!("BEGIN:VCARD\r\nVERSION:3.0\r\n{properties}\r\nEND:VCARD\r\n")),
-                expected
-            );
+            assert_eq!(summary(properties.as_bytes()), expected);
         }
-        assert_eq!(to_text("<html>"), None);
+        assert_eq!(summarize(b"<html>"), None);
+    }
+
+    #[test]
+    fn old_encodings_and_malformed_lines_lose_nothing() {
+        for properties in [
+            &b"FN;CHARSET=Windows-1252:Ren\xe9e\r\nTEL:555"[..],
+            b"FN;CHARSET=Windows-1252;QUOTED-PRINTABLE:Ren=E9e\r\nTEL:555",
+            b"FN;ENCODING=QUOTED-PRINTABLE:Ren=C3=A9e=\r\n\r\nTEL:555",
+            b"FN;ENCODING=QUOTED-PRINTABLE:Ren=C3=A9e=\r\nTEL;CELL:555",
+            b"FN:Ren\xc3\xa9e\rno colon\rTEL:555",
+        ] {
+            assert_eq!(summary(properties).unwrap(), "(Contact) Renée, 555", "{}", properties.escape_ascii());
+        }
+    }
+
+    #[test]
+    fn address_note_and_map_link_survive_a_long_card() {
+        let phones = (0..200).map(|number| format!("TEL:555 {number}")).collect::<Vec<_>>().join("\n");
+        let card = format!("{phones}\nADR:;;1 Main St\nNOTE:Gate code 4411\nURL:https\\://maps.example/x7");
+        let text = summary(card.as_bytes()).unwrap();
+        assert!(text.starts_with("(Contact) 1 Main St, Gate code 4411, 555 0"), "{text}");
+        assert!(text.ends_with("... https://maps.example/x7"), "{text}");
+    }
+
+    #[test]
+    fn card_is_never_mistaken_for_a_reaction() {
+        use crate::conversations::sms_replies::{ReplyContent, parse};
+
+        let card = summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc").unwrap();
+        for text in [format!("Here's our electrician\n{card}"), card] {
+            assert_eq!(parse(&text, "Acme"), ReplyContent::Text(&text));
+        }
+    }
+
+    #[test]
+    fn only_the_start_of_a_huge_file_is_read() {
+        for filler in ["X:\n", "a\n", ";", " a"] {
+            let card = format!("FN:Ada\nX{}\nTEL:555", filler.repeat(1_600_000));
+            assert_eq!(summary(card.as_bytes()).unwrap(), "(Contact) Ada");
+        }
     }
 }

@@ -2,6 +2,7 @@
 //!
 //! A whole clause has to match, so "Can you stop by later?" and "Don't text me after 9" are ordinary messages.
 
+use crate::conversations::vcard::without_summaries;
 use crate::text::simplify::simplify;
 
 /// Words that don't change a request's meaning. All lists are in the form that [`simplify`] produces.
@@ -39,6 +40,7 @@ const CLAUSE_BREAKS: [&str; 6] = [" and ", " - ", " or i", " me i ", " me we ", 
 const CONDITIONS: &str = "if when unless until after before while tonight today tomorrow";
 
 pub fn is_opt_out_request(text: &str) -> bool {
+    let text = without_summaries(text);
     let plain = strip_words("", text);
     if is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, strip_any(REASONS, &plain).unwrap_or(&plain))) {
         return true;

@@ -1,6 +1,6 @@
 //! Recipients' SMS replies.
 
-use deskbell_domain::conversations::files::{Attachments, FileKind};
+use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
@@ -22,8 +22,7 @@ pub struct InboundSms<'a> {
     pub to: Option<&'a str>,
     /// May be empty. Must not contain NUL, which PostgreSQL rejects.
     pub body: &'a str,
-    /// One entry per attachment; `None` for an unsupported type.
-    pub media: &'a [Option<FileKind>],
+    pub media: &'a [MmsPart],
     pub received_at: Timestamp,
 }
 

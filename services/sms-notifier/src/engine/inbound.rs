@@ -35,22 +35,14 @@ impl Engine {
             from: &normalize_number(&sms.from),
             to: Some(&*sms.to).filter(|to| *to != self.sender()),
             body: &contents.append_cards(body),
-            media: &contents
-                .files
-                .iter()
-                .map(|kind| kind.filter(|_| self.options.stores_files))
-                .collect::<Vec<_>>(),
+            media: &contents.into_parts(self.options.stores_files),
             received_at: sms.received_at,
         };
-        let outcome = match sms.keyword {
+        Ok(match sms.keyword {
             Some(keyword) => self.store.apply_sms_keyword(&inbound, keyword).await?,
             None if self.store.store_inbound_sms(&inbound).await? => InboundSmsOutcome::Stored,
             None => InboundSmsOutcome::Ignored,
-        };
-        if let Some(provider) = provider.filter(|_| outcome == InboundSmsOutcome::Stored) {
-            contents.delete_cards(&*provider, &sms.sid).await;
-        }
-        Ok(outcome)
+        })
     }
 
     /// Fetches inbound SMS whose webhooks were missed. Returns `false` if the provider didn't respond.

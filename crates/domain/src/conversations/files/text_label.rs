@@ -2,6 +2,7 @@
 //! survives truncation.
 
 use super::{Attachment, Attachments, FileKind, UploadState};
+use crate::conversations::vcard::without_summaries;
 
 impl Attachments {
     /// For staff, in English.
@@ -11,8 +12,12 @@ impl Attachments {
 
     /// For a customer, in one of the widget's languages.
     pub fn with_localized_label(&self, locale: &str, text: &str) -> String {
+        let has_card_summary = without_summaries(text) != text;
         // Files that will never arrive are left out, unless there's nothing else to say.
-        let is_listed = |file: &&Attachment| text.is_empty() || file.content != UploadState::Rejected;
+        let is_listed = |file: &&Attachment| {
+            text.is_empty()
+                || !(file.content == UploadState::Rejected || (file.is_card() && has_card_summary))
+        };
         if !self.iter().any(|file| is_listed(&file)) {
             return text.to_owned();
         }
@@ -24,7 +29,8 @@ impl Attachments {
             "ar" => ["صورة", "صور", "فيديو", "مقاطع فيديو", "ملف صوتي", "رسالة صوتية"],
             _ => ["photo", "photos", "video", "videos", "audio", "voice"],
         };
-        let of_kind = |kind| self.iter().filter(is_listed).filter(move |file| file.kind == kind);
+        let of_kind =
+            |kind| self.iter().filter(is_listed).filter(move |file| file.kind == kind && !file.is_card());
         let pluralize = |kind, one: &str, many: &str| match of_kind(kind).count() {
             0 => None,
             1 => Some(one.to_owned()),
@@ -39,6 +45,7 @@ impl Attachments {
             pluralize(FileKind::Photo, photo, photos),
             pluralize(FileKind::Video, video, videos),
             pluralize(FileKind::Document, "PDF", "PDFs"),
+            self.iter().filter(is_listed).any(Attachment::is_card).then(|| "vCard".to_owned()),
             of_kind(FileKind::Audio).next().map(|_| audio.to_owned()),
             of_kind(FileKind::Voice).next().map(|_| format!("{voice}{length}")),
         ];

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::reactions::{self, QUOTES, Reaction};
+use crate::conversations::vcard::without_summaries;
 use crate::notices::first_message::detect_urgency;
 use crate::settings::NotificationSettings;
 
@@ -51,6 +52,7 @@ const AUTO_REPLY_WINDOW: Duration = Duration::from_secs(20);
 /// Whether a customer's phone generated this reply, `elapsed` after our text. False when in doubt, since an
 /// extra notice is better than a missed one. Also false for negative reactions, which need a reply.
 pub fn is_automatic(text: &str, settings: &NotificationSettings, elapsed: Duration) -> bool {
+    let text = without_summaries(text);
     if let Some(reaction) = reactions::parse(text) {
         return reaction == Reaction::Neutral;
     }

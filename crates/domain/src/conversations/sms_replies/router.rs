@@ -9,6 +9,7 @@ use super::{
     Choice, NotifiedChat, Question, ReplyAction, ReplyContent, ReplyContext, name_matching, parse_choice,
     phone_auto_replies,
 };
+use crate::conversations::vcard::without_summaries;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
@@ -98,6 +99,7 @@ impl ReplyRouter<'_> {
 
     /// Whether the text may be automatic, or a question for a teammate.
     fn may_be_unintended(&self, text: &str) -> bool {
+        let text = without_summaries(text);
         phone_auto_replies::is_likely_unintended(text)
             || self.teammates.iter().any(|name| name_matching::is_question_to(text, name))
     }
@@ -166,6 +168,7 @@ impl ReplyRouter<'_> {
     /// Whether the text names a customer other than `chosen`, or starts with another option's number: "2:
     /// yes".
     fn is_for_another(&self, text: &str, chosen: ConversationId) -> bool {
+        let text = without_summaries(text);
         // A single held reply follows the choice, unless it addresses someone else: "Anna, a tap is 80".
         let addressee =
             text.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::files::{Attachment, Attachments, FILES_PER_MESSAGE};
+use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::{ConversationId, FileId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -20,10 +20,7 @@ const UNATTACHED_TTL: Duration = Duration::from_secs(48 * 3_600);
 
 /// For MMS, the attachment ID is also the storage key.
 pub(crate) fn attachments_for(sms: &InboundSms<'_>) -> Attachments {
-    let clock = ManualClock::new(sms.received_at);
-    let kinds = sms.media.iter().flatten().take(FILES_PER_MESSAGE);
-    Attachments::parse(kinds.map(|kind| Attachment::new(FileId::mint(&clock), *kind)).collect())
-        .unwrap_or_default()
+    Attachments::for_mms(sms.media, &ManualClock::new(sms.received_at))
 }
 
 pub(crate) async fn insert_pending(

@@ -1,7 +1,7 @@
 //! Inbound SMS. The id is recorded in the transaction that acts on the SMS.
 
 use deskbell_domain::Timestamp;
-use deskbell_domain::conversations::files::Attachments;
+use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::{OPTED_OUT_PREFIX, is_opt_out_request};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -105,7 +105,7 @@ async fn add_reply(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResult<bool> {
         Some(to) if chat_numbers::touch(conn, sender, to, sms.received_at).await? => Some(to),
         _ => None,
     };
-    let has_other_media = sms.media.contains(&None);
+    let has_other_media = sms.media.contains(&MmsPart::Unsupported);
     let files = if has_other_media { Attachments::default() } else { mms::attachments_for(sms) };
     mms::insert_pending(conn, sms, &files).await?;
     let inserted = diesel::insert_into(sms_answers::table)

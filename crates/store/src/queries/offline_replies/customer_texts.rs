@@ -32,7 +32,11 @@ pub(crate) async fn enqueue(conn: &mut Conn, sms: &InboundSms<'_>) -> QueryResul
     let accepts_files = !sms.media.is_empty()
         && !widget_settings::widget_settings_section(conn).await?.0.widget.refuses_files;
     let attachments = if accepts_files { files::mms::attachments_for(sms) } else { Attachments::default() };
-    let has_others = attachments.len() < sms.media.len();
+    let has_others = if accepts_files {
+        attachments.len() < sms.media.len()
+    } else {
+        sms.media.iter().any(|part| part.needs_file())
+    };
     let Some(body) = message_from_sms(sms.from, sms.body, &attachments, has_others) else { return Ok(false) };
     let listed = recipients::table.filter(recipients::phone.eq(sms.from));
     if diesel::select(diesel::dsl::exists(listed)).get_result(conn).await? {
