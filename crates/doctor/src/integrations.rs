@@ -26,7 +26,8 @@ pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Op
     let tokens = store.api_tokens().await?;
     let (issues, mut remedies): (Vec<String>, Vec<&str>) = webhooks
         .iter()
-        .filter_map(disabled_webhook)
+        .filter_map(exposing_webhook)
+        .chain(webhooks.iter().filter_map(disabled_webhook))
         .chain(webhooks.iter().filter_map(|webhook| failing_webhook(webhook, now)))
         .chain(
             transcript_error
@@ -42,6 +43,18 @@ pub async fn check_integrations(store: &Store, now: Timestamp) -> StoreResult<Op
 
 /// A finding and its remedy.
 type Issue<'a> = (String, &'a str);
+
+fn exposing_webhook(webhook: &Webhook) -> Option<Issue<'_>> {
+    (webhook.off_reason.is_none() && webhook.exposes_chats()).then(|| {
+        (
+            format!(
+                "the webhook for {} publishes whole chats, with customers' contact details",
+                webhook.host()
+            ),
+            "In Settings > Integrations, change the webhook's format to Plain text.",
+        )
+    })
+}
 
 fn disabled_webhook(webhook: &Webhook) -> Option<Issue<'_>> {
     let reason = match webhook.off_reason? {

@@ -14,6 +14,7 @@ use super::webhook_auth::WebhookAuth;
 use crate::conversations::message_input::preview;
 use crate::ids::{OutboundJobId, WebhookId};
 use crate::sms::disable_links::unlink;
+use crate::text::clean_input::is_invisible;
 use crate::time::Timestamp;
 
 pub const WEBHOOKS_MAX: i64 = 10;
@@ -82,6 +83,18 @@ pub enum WebhookFormat {
     AdaptiveCard,
 }
 
+impl WebhookFormat {
+    /// The format that a URL's host needs. ntfy publishes a request's body as it is, often to a public topic.
+    pub fn required_by(url: &str) -> Option<Self> {
+        url::Url::parse(url)
+            .ok()?
+            .host_str()?
+            .split(['.', '-'])
+            .any(|word| word == "ntfy")
+            .then_some(Self::Text)
+    }
+}
+
 /// Stored as one JSON document.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -139,6 +152,11 @@ impl Webhook {
         self.off_reason.is_none().then(|| *self.off_reason.insert(reason))
     }
 
+    /// Whether whole chats go to a host that publishes them.
+    pub fn exposes_chats(&self) -> bool {
+        self.options.format == WebhookFormat::Json && WebhookFormat::required_by(&self.url).is_some()
+    }
+
     /// The only JSON field sent to Slack, Google Chat, or Discord, which keeps customer details out of them.
     pub fn chat_service_field(&self) -> Option<&'static str> {
         let host = self.host();
@@ -172,9 +190,9 @@ pub fn parse_retry_after(header: &str, now: Timestamp) -> Option<Timestamp> {
     Some(now.plus(wait.min(RETRY_DELAY_MAX)))
 }
 
-/// Reduces untrusted text to one line that can't create links or mentions.
+/// Reduces untrusted text to one line that can't create links or mentions, or reorder the words around it.
 pub fn sanitize_for_chat_service(text: &str, chars_max: usize) -> String {
-    let plain = unlink(&preview(text, chars_max));
+    let plain = unlink(&preview(&text.replace(is_invisible, ""), chars_max));
     plain.replace('@', "@\u{200b}").replace('<', "‹").replace('>', "›").replace("](", "] (")
 }
 
@@ -239,6 +257,14 @@ mod tests {
     }
 
     #[test]
+    fn ntfy_hosts_require_plain_text() {
+        for url in ["https://ntfy.sh/a", "https://NTFY.sh./a", "https://my-ntfy.example.com:8443/a"] {
+            assert_eq!(WebhookFormat::required_by(url), Some(WebhookFormat::Text), "{url}");
+        }
+        assert_eq!(WebhookFormat::required_by("https://rentfy.example/ntfy.sh"), None);
+    }
+
+    #[test]
     fn chat_service_field_depends_on_url() {
         for (url, field) in [
             ("https://hooks.slack.com/services/T/B/x", Some("text")),
@@ -249,6 +275,12 @@ mod tests {
         ] {
             assert_eq!(webhook(url).chat_service_field(), field, "{url}");
         }
+    }
+
+    #[test]
+    fn sanitizing_removes_direction_overrides() {
+        assert_eq!(sanitize_for_chat_service("Pay \u{202e}001$\u{2067} now", 200), "Pay 001$ now");
+        assert!(!sanitize_for_chat_service("evil\u{202c}.example/x", 200).contains("evil.example"));
     }
 
     #[test]

@@ -20,6 +20,9 @@ pub(crate) struct WebhookView {
     /// Whether the endpoint receives only a one-sentence summary. Applies to Slack, Discord, and Google Chat,
     /// and to every format but `json`.
     sentence_only: bool,
+    /// Whether whole chats are published to an ntfy topic. To stop that, set `format` to `text`.
+    #[schema(required = false)]
+    exposes_chats: bool,
     #[schema(required = false)]
     format: WebhookFormat,
     #[schema(required = false)]
@@ -47,6 +50,7 @@ impl WebhookView {
             id: webhook.id,
             sentence_only: webhook.chat_service_field().is_some()
                 || webhook.options.format != WebhookFormat::Json,
+            exposes_chats: webhook.exposes_chats(),
             format: webhook.options.format,
             auth: match webhook.options.auth {
                 WebhookAuth::None => AuthView::None,

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use deskbell_domain::integrations::webhooks;
 use deskbell_domain::{Clock as _, SystemClock};
+use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_testkit::{WebhookReceiver, WebhookRequest, wait_until};
 use reqwest::header::HeaderMap;
 use serde_json::{Value, json};
@@ -225,4 +227,24 @@ on_each_database! {
     five_days_of_failures_disable_webhook_and_notify_owner,
     slow_webhook_does_not_block_others_and_deleting_chat_purges_jobs,
     private_address_is_rejected_and_test_event_uses_real_delivery,
+}
+
+#[tokio::test]
+async fn ntfy_webhook_with_json_format_gets_a_warning() {
+    let app = TestApp::on_sqlite().await;
+    let (path, _) = create_webhook(&app, &WebhookReceiver::start().await).await;
+    // The API would look up the host.
+    let id = app.store.webhooks().await.unwrap()[0].id;
+    let edit = |webhook: &mut webhooks::Webhook| {
+        "https://ntfy.example/chats".clone_into(&mut webhook.url);
+        AuditEntry::new(&SystemClock, "test", "hook.update")
+    };
+    app.store.edit_webhook(id, &edit).await.unwrap();
+    let admin = app.admin().await;
+    for (change, is_exposed) in [(json!({ "on": true }), true), (json!({ "format": "text" }), false)] {
+        let webhook = admin.patch(&path, change).await.ok(200);
+        let health = admin.get("/api/v1/health").await.ok(200).to_string();
+        assert_eq!(health.contains("ntfy.example publishes whole chats"), is_exposed, "{health}");
+        assert_eq!(webhook["exposes_chats"], is_exposed);
+    }
 }

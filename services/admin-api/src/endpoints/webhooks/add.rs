@@ -28,8 +28,9 @@ pub(crate) struct NewWebhook {
     /// The events to subscribe to. At least one is required.
     #[validate(length(min = 1))]
     events: BTreeSet<WebhookEvent>,
-    #[serde(default)]
-    format: WebhookFormat,
+    /// Defaults to `text` for an ntfy host, and `json` otherwise.
+    #[schema(nullable = false)]
+    format: Option<WebhookFormat>,
     #[serde(default)]
     auth: WebhookAuth,
 }
@@ -45,15 +46,17 @@ pub(crate) async fn handle(
 ) -> Result<HttpResponse, Problem> {
     let now = state.now();
     admin.require_recent_auth(now)?;
+    let url = super::validate_url(&state, &body.url).await?;
+    let format = body.format.or_else(|| WebhookFormat::required_by(&url)).unwrap_or_default();
     let webhook = Webhook {
         id: WebhookId::mint(&*state.clock),
-        url: super::validate_url(&state, &body.url).await?,
+        url,
         events: body.events.into_iter().collect(),
         secrets: Secrets::default().rotate(SECRET_PREFIX, &mut rand::rng(), now),
         failing_since: None,
         off_reason: None,
         created_at: now,
-        options: RequestOptions { format: body.format, auth: super::validate_auth(body.auth)? },
+        options: RequestOptions { format, auth: super::validate_auth(body.auth)? },
         paused_until: None,
     };
     if state.store.webhooks().await?.iter().any(|existing| existing.url == webhook.url) {

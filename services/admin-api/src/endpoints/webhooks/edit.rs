@@ -25,6 +25,7 @@ pub(crate) struct EditWebhook {
     events: Option<BTreeSet<WebhookEvent>>,
     /// Whether the webhook is enabled. Events that occur while it's disabled aren't sent later.
     on: Option<bool>,
+    /// Defaults to `text` if `url` changes to an ntfy URL.
     #[schema(nullable = false)]
     format: Option<WebhookFormat>,
     /// Required if the webhook has credentials and `url` moves it to another host.
@@ -59,8 +60,9 @@ pub(crate) async fn handle(
     if body.format.is_some_and(|format| format != existing.options.format) {
         admin.require_recent_auth(state.now())?;
     }
+    let format = body.format.or_else(|| WebhookFormat::required_by(url.as_ref()?));
     let edit = |webhook: &mut Webhook| {
-        webhook.options.format = body.format.unwrap_or(webhook.options.format);
+        webhook.options.format = format.unwrap_or(webhook.options.format);
         if let Some(auth) = &auth {
             webhook.options.auth = auth.clone();
         }

@@ -20,9 +20,13 @@ import {
   WebhookAuthFields,
 } from "./webhook-auth-fields.tsx";
 
-type Format = NonNullable<Webhook["format"]>;
+type Format = NonNullable<Webhook["format"]> | "automatic";
 
 const FORMATS: Readonly<Record<Format, { name: string; hint: string }>> = {
+  automatic: {
+    name: "Choose from the URL",
+    hint: "ntfy.sh, Slack, Discord, and Google Chat get a one-line summary. Other endpoints get the full chat.",
+  },
   json: {
     name: "JSON",
     hint: "Slack, Discord, and Google Chat get a one-line summary. Other endpoints get the full chat.",
@@ -44,12 +48,19 @@ interface Props {
 export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const [url, setUrl] = useState(webhook?.url ?? "");
   const [events, setEvents] = useState<WebhookEvent[]>(webhook?.events ?? ["chat.started", "chat.closed"]);
-  const [format, setFormat] = useState<Format>(webhook?.format ?? "json");
+  const [format, setFormat] = useState<Format>(webhook?.format ?? "automatic");
   const [auth, setAuth] = useState(toAuthDraft(webhook?.auth));
   const keepsAuth = isAuthUnchanged(auth, webhook?.auth);
+  // Otherwise the server chooses, in case the URL is now an ntfy topic.
+  const isFormatChanged = format !== "automatic" && format !== webhook?.format;
   const save = useMutation({
     mutationFn: () => {
-      const body = { url: url.trim(), events, format, ...(!keepsAuth && { auth: toAuth(auth) }) };
+      const body = {
+        url: url.trim(),
+        events,
+        ...(isFormatChanged && { format }),
+        ...(!keepsAuth && { auth: toAuth(auth) }),
+      };
       if (!webhook) return unwrap<Webhook>(api.POST("/api/v1/hooks", { body }));
       return unwrap<Webhook>(api.PATCH("/api/v1/hooks/{id}", { params: { path: { id: webhook.id } }, body }));
     },
@@ -87,11 +98,13 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
           value={format}
           onChange={({ target }) => setFormat(target.value as Format)}
         >
-          {Object.entries(FORMATS).map(([id, { name }]) => (
-            <option key={id} value={id}>
-              {name}
-            </option>
-          ))}
+          {Object.entries(FORMATS)
+            .filter(([id]) => !webhook || id !== "automatic")
+            .map(([id, { name }]) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
         </SelectField>
         <WebhookAuthFields value={auth} isUnchanged={keepsAuth} errorOf={errorOf} onChange={setAuth} />
         <CheckboxGroup label="Events" error={errorOf("events")}>

@@ -81,6 +81,12 @@ export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {
             {DISABLED_REASONS[off_reason]}
           </Notice>
         )}
+        {webhook.exposes_chats && (
+          <Notice kind="warning">
+            This webhook publishes whole chats to ntfy, including phone numbers and email addresses. Edit it
+            and change the format to Plain text.
+          </Notice>
+        )}
         {!off_reason && failing_since && (
           <Notice kind="warning">
             <p>
