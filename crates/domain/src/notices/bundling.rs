@@ -18,6 +18,8 @@ use crate::time::Timestamp;
 
 /// The sliding window in which notices are counted.
 pub const WINDOW: Duration = Duration::from_secs(10 * 60);
+/// Recent notices read per phone: enough to detect a flood.
+pub const LOOK_BACK_MAX: usize = 100;
 /// Held-back notices created within this time of each other are sent as one text.
 pub const BATCH_DELAY: Duration = Duration::from_secs(1);
 /// The limit for emergencies, as a multiple of `texts_max`.
@@ -104,7 +106,7 @@ impl FloodRules {
         (until > now).then_some(until)
     }
 
-    fn exceeds_limit<'a>(
+    pub(super) fn exceeds_limit<'a>(
         self,
         notice: &FloodFingerprint,
         earlier: impl Iterator<Item = &'a FloodFingerprint>,

@@ -6,7 +6,7 @@ use std::time::Duration;
 use super::{Bundle, can_be_bundled};
 use crate::delivery::{Delivery, DeliveryState};
 use crate::ids::{ConversationId, DeliveryId, RecipientId};
-use crate::notices::bundling::{FloodFingerprint, FloodLane, FloodRules};
+use crate::notices::bundling::{FloodFingerprint, FloodLane, FloodRules, LOOK_BACK_MAX};
 use crate::settings::NotificationSettings;
 use crate::time::Timestamp;
 
@@ -15,7 +15,7 @@ pub struct RecentTexts {
     rules: FloodRules,
     /// Recent notices, whether sent or held back.
     notices: HashMap<(RecipientId, FloodLane), BTreeMap<DeliveryId, FloodFingerprint>>,
-    /// When a phone last got a held-back text, keyed by urgency.
+    /// When a phone last got a text that flood control held back, keyed by urgency.
     last_bundle_at: HashMap<(RecipientId, bool), Timestamp>,
     /// The texts that are assumed to have arrived: whether each was urgent, and when it was sent.
     arrived: HashMap<DeliveryId, (bool, Timestamp)>,
@@ -32,9 +32,13 @@ impl RecentTexts {
         for delivery in notices {
             recent.track(delivery);
         }
+        let phones: HashSet<_> = notices.iter().map(|notice| notice.recipient_id).collect();
+        let is_look_back_full = notices.len() >= phones.len().max(1) * LOOK_BACK_MAX;
         for (text, at) in texts.iter().filter(|(text, _)| text.kind.rules().lane.is_some()) {
             let is_urgent = text.kind.is_urgent();
-            if let Some(recipient) = text.recipient_id.filter(|_| can_be_bundled(text)) {
+            // Backlogs and quiet hours delay texts too. Only a flood fills the whole look-back.
+            let is_summary = can_be_bundled(text) && (is_look_back_full || recent.was_over_limit(text, *at));
+            if let Some(recipient) = text.recipient_id.filter(|_| is_summary) {
                 recent.last_bundle_at.insert((recipient, is_urgent), *at);
             }
             if !matches!(text.state, Ready | Failed | Undelivered | Unknown) {
@@ -102,6 +106,17 @@ impl RecentTexts {
         let earlier = notices.filter(|(id, _)| !own.contains(*id)).map(|(_, fingerprint)| fingerprint);
         let last_bundle_at = self.last_bundle_at.get(&(recipient, delivery.kind.is_urgent())).copied();
         self.rules.held_until(&fingerprint, earlier, (last_bundle_at, can_be_bundled(delivery)), now)
+    }
+
+    fn was_over_limit(&self, text: &Delivery, sent_at: Timestamp) -> bool {
+        let (Some(recipient), Some(fingerprint)) =
+            (text.recipient_id, FloodFingerprint::for_notice(text.kind, &text.facts))
+        else {
+            return false;
+        };
+        let notices = self.notices.get(&(recipient, fingerprint.lane())).into_iter().flatten();
+        let earlier = notices.filter(|(id, _)| **id != text.id && **id < DeliveryId::lowest_at(sent_at));
+        self.rules.exceeds_limit(&fingerprint, earlier.map(|(_, fingerprint)| fingerprint))
     }
 
     fn track(&mut self, delivery: &Delivery) {

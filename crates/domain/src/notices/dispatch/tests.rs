@@ -184,3 +184,22 @@ fn first_marked_urgent_chat_from_network_uses_reserve() {
         assert_eq!(fixture.dispatch().0.len(), texts, "{emergency_share:?}");
     }
 }
+
+#[test]
+fn only_a_text_that_flood_control_held_delays_the_next_summary() {
+    let seconds = Duration::from_secs;
+    let wait_after = |earlier: &[(NoticeKind, Duration, Duration)]| {
+        let mut notices = Fixture::new(&[earlier, &[(NEW, Duration::ZERO, Duration::ZERO)]].concat()).due;
+        notices.iter_mut().for_each(|notice| notice.facts.preview = "Same words".to_owned());
+        let next = Bundle { delivery: notices.pop().unwrap(), others: Vec::new() };
+        let texts: Vec<_> = notices.iter().map(|text| (text.clone(), text.due_at)).collect();
+        let mut recent = RecentTexts::new(FloodRules { texts_max: 10 }, &notices, &texts);
+        recent.held_until(&next, NOW).unwrap().since(NOW).as_secs()
+    };
+    let (on_time, delayed) = ((NEW, seconds(60), Duration::ZERO), (NEW, seconds(11), seconds(1)));
+    let reminder = (NoticeKind::Chat(NoticeType::UnassignedChat), seconds(11), seconds(1));
+    assert_eq!(wait_after(&[delayed]), 1, "after a late first notification");
+    assert_eq!(wait_after(&[(NEW, seconds(300), seconds(290))]), 1, "after quiet hours");
+    assert_eq!(wait_after(&[on_time, reminder]), 1, "after a reminder");
+    assert_eq!(wait_after(&[on_time, delayed]), 110, "after a summary");
+}

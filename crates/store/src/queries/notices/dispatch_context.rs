@@ -3,7 +3,7 @@
 use std::collections::{BTreeSet, HashSet};
 
 use deskbell_domain::delivery::{AttemptOutcome, CALL, Delivery, DeliveryReason, DeliveryState};
-use deskbell_domain::notices::bundling::WINDOW;
+use deskbell_domain::notices::bundling::{LOOK_BACK_MAX, WINDOW};
 use deskbell_domain::notices::call_limits::{CALL_LIMIT_WINDOW, RecentCalls};
 use deskbell_domain::notices::dispatch::{
     ClaimRequest, FirstUrgentChats, LatestNotices, RecentTexts, RecheckContext, can_be_bundled, is_fresh,
@@ -26,9 +26,6 @@ const BUNDLED_MAX: i64 = 1_000;
 /// Reasons a notice is deferred for bundling.
 pub(crate) const DEFERRED_REASONS: [&str; 2] =
     [DeliveryReason::ManyChats.as_str(), DeliveryReason::DailyCap.as_str()];
-
-/// Recent notices read per phone: enough to detect a flood.
-const LOOK_BACK_MAX: usize = 100;
 
 /// States of a notice that has reached or is expected to reach its recipient.
 const ACTIVE_STATES: [&str; 7] =
