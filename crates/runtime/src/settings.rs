@@ -177,6 +177,12 @@ impl Settings {
         };
         settings.public.default_to_bind_addresses(layers, &settings.chat_api, &settings.admin_api);
         sms_provider::check(&settings, layers);
+        // These stop only the first start, but they shouldn't be a surprise once the other problems are fixed.
+        if layers.has_problems() {
+            for (key, detail) in settings.notifications.parse_numbers().1 {
+                layers.report(key, detail);
+            }
+        }
         Some(settings)
     }
 
@@ -190,26 +196,26 @@ impl Settings {
 
     /// Rejects SQLite and the in-process bus, which several processes cannot share.
     pub fn require_servers(&self) -> Result<(), SettingsError> {
-        if self.database.is_sqlite() {
-            return Err(SettingsError::missing(
-                "database.url",
-                "running services separately requires PostgreSQL, such as \
-                 postgres://user:password@host/database (to use SQLite, run `deskbell` with no command)",
-            ));
+        let database = self.database.is_sqlite().then_some((
+            "database.url",
+            "running services separately requires PostgreSQL, such as \
+             postgres://user:password@host/database (to use SQLite, run `deskbell` with no command)",
+        ));
+        let bus = self.bus.is_memory().then_some((
+            "bus.url",
+            "running services separately requires RabbitMQ, such as \
+             amqp://user:password@host:5672/%2f (to run without it, use `deskbell` with no command)",
+        ));
+        if database.or(bus).is_none() {
+            Ok(())
+        } else {
+            Err(SettingsError::missing(database.into_iter().chain(bus)))
         }
-        if self.bus.is_memory() {
-            return Err(SettingsError::missing(
-                "bus.url",
-                "running services separately requires RabbitMQ, such as \
-                 amqp://user:password@host:5672/%2f (to run without it, use `deskbell` with no command)",
-            ));
-        }
-        Ok(())
     }
 
     /// The configured provider, or a dry run if there is no account or notifications are off. Fails on incomplete credentials.
     pub fn sms_provider(&self) -> Result<SmsProviderSettings, SettingsError> {
-        sms_provider::choose(self).map_err(|missing| SettingsError::missing(missing.key, missing.detail))
+        sms_provider::choose(self).map_err(SettingsError::missing)
     }
 }
 

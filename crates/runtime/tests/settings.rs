@@ -258,6 +258,38 @@ fn seed_recipients_are_checked_against_numbering_plans() {
 }
 
 #[test]
+fn all_invalid_settings_are_reported_together() {
+    let names = |error: SettingsError| {
+        let mut names: Vec<_> = error.problems().iter().map(|problem| problem.name.clone()).collect();
+        names.sort();
+        names.join(" ")
+    };
+    let numbers = "OWNER_PHONE_NUMBER=+1234567890\nMANAGER_PHONE_NUMBERS=+1234567890,+1987654321\n";
+    let bad_numbers = "MANAGER_PHONE_NUMBERS MANAGER_PHONE_NUMBERS OWNER_PHONE_NUMBER";
+    assert_eq!(
+        names(load_with_dotenv(numbers, &[]).unwrap().notifications.seed_recipients().unwrap_err()),
+        bad_numbers
+    );
+
+    let placeholders = [
+        ("TWILIO_ACCOUNT_SID", "your_sid"),
+        ("TWILIO_AUTH_TOKEN", "your_token"),
+        ("TWILIO_PHONE_NUMBER", "+1234567890"),
+    ];
+    let error = load_with_dotenv(numbers, &placeholders).unwrap_err();
+    assert!(error.to_string().contains("leave all TWILIO_ settings empty"), "{error}");
+    assert_eq!(names(error), format!("{bad_numbers} TWILIO_ACCOUNT_SID"));
+
+    let incomplete =
+        [("TWILIO_ACCOUNT_SID", ACCOUNT), ("TWILIO_API_KEY_SID", API_KEY), ("TWILIO_CALL_NUMBER", "?")];
+    assert_eq!(
+        names(load(&incomplete).unwrap_err()),
+        "TWILIO_API_KEY_SECRET TWILIO_AUTH_TOKEN TWILIO_CALL_NUMBER TWILIO_PHONE_NUMBER"
+    );
+    assert_eq!(names(load(&[]).unwrap().require_servers().unwrap_err()), "AMQP_URL DATABASE_URL");
+}
+
+#[test]
 fn incomplete_credentials_report_missing_setting() {
     let token = ("TWILIO_AUTH_TOKEN", "token");
     let account = ("TWILIO_ACCOUNT_SID", ACCOUNT);

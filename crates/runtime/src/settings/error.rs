@@ -24,23 +24,25 @@ impl SettingsError {
         Self { problems }
     }
 
-    pub(super) fn missing(key: &str, detail: impl Into<String>) -> Self {
-        Self::single(key, Origin::Default.to_string(), detail.into())
+    /// Takes pairs of key and detail.
+    pub(super) fn missing<'a>(problems: impl IntoIterator<Item = (&'a str, &'a str)>) -> Self {
+        let problem = |(key, detail): (_, &str)| problem(key, Origin::Default.to_string(), detail.to_owned());
+        Self::new(problems.into_iter().map(problem).collect())
     }
 
-    /// For a problem found after loading, when the value's origin is no longer known.
-    pub(super) fn invalid(key: &str, detail: impl Into<String>) -> Self {
-        Self::single(key, key.to_owned(), detail.into())
-    }
-
-    fn single(key: &str, origin: String, detail: String) -> Self {
-        Self::new(vec![SettingProblem { name: environment_name(key).into_owned(), origin, detail }])
+    /// For problems found after loading, when the values' origins are no longer known.
+    pub(super) fn invalid(problems: Vec<(&str, String)>) -> Self {
+        Self::new(problems.into_iter().map(|(key, detail)| problem(key, key.to_owned(), detail)).collect())
     }
 
     /// In section order.
     pub fn problems(&self) -> &[SettingProblem] {
         &self.problems
     }
+}
+
+fn problem(key: &str, origin: String, detail: String) -> SettingProblem {
+    SettingProblem { name: environment_name(key).into_owned(), origin, detail }
 }
 
 impl std::error::Error for SettingsError {}

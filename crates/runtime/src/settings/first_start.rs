@@ -65,21 +65,30 @@ impl FirstStartSettings {
     /// Fails if a number is in no numbering plan or cannot be texted. Loading the settings checks only their shape,
     /// because the numbering plans are slow to load and only the first start needs them.
     pub fn seed_recipients(&self) -> Result<SeedRecipients, SettingsError> {
-        let country = self.default_country();
-        let parse = |number: &String| PhoneNumber::parse(number, country);
-        let owner = self.owner_phone_number.as_ref().map(parse).transpose();
-        let managers = self.manager_phone_numbers.iter().enumerate().map(|(index, number)| {
-            parse(number).map_err(|error| {
-                let detail = nth_number(index, &error.to_string());
-                SettingsError::invalid("notifications.manager_phone_numbers", detail)
-            })
-        });
-        Ok(SeedRecipients {
-            owner: owner.map_err(|error| {
-                SettingsError::invalid("notifications.owner_phone_number", error.to_string())
-            })?,
-            managers: managers.collect::<Result<_, _>>()?,
-        })
+        let (recipients, problems) = self.parse_numbers();
+        if problems.is_empty() { Ok(recipients) } else { Err(SettingsError::invalid(problems)) }
+    }
+
+    /// Also returns the key and problem of each invalid number, unless its shape was already reported.
+    pub(super) fn parse_numbers(&self) -> (SeedRecipients, Vec<(&'static str, String)>) {
+        let (country, mut problems) = (self.default_country(), Vec::new());
+        let mut parse = |key, number: &str, index: Option<usize>| {
+            let parsed = PhoneNumber::parse(number, country).map_err(|error| error.to_string());
+            if let Err(detail) = &parsed
+                && looks_like_a_number(number)
+            {
+                problems.push((key, index.map_or_else(|| detail.clone(), |index| nth_number(index, detail))));
+            }
+            parsed.ok()
+        };
+        let owner = self
+            .owner_phone_number
+            .as_ref()
+            .and_then(|number| parse("notifications.owner_phone_number", number, None));
+        let managers = self.manager_phone_numbers.iter().enumerate();
+        let managers = managers
+            .filter_map(|(index, number)| parse("notifications.manager_phone_numbers", number, Some(index)));
+        (SeedRecipients { owner, managers: managers.collect() }, problems)
     }
 }
 

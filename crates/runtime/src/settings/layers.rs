@@ -225,6 +225,10 @@ impl Layers {
         self.problems.push(SettingProblem { name: origin.name_of(key), origin: origin.to_string(), detail });
     }
 
+    pub(super) const fn has_problems(&self) -> bool {
+        !self.problems.is_empty()
+    }
+
     pub(super) fn finish(self) -> Result<(), SettingsError> {
         if self.problems.is_empty() { Ok(()) } else { Err(SettingsError::new(self.problems)) }
     }

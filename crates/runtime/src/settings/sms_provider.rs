@@ -152,19 +152,17 @@ fn is_sender_id(text: &str) -> bool {
         && text.chars().all(|c| c.is_ascii_alphanumeric() || " +-_&".contains(c))
 }
 
-pub(super) struct MissingSetting {
-    pub(super) key: &'static str,
-    pub(super) detail: &'static str,
-}
+/// A key, and what's wrong with it.
+type MissingSetting = (&'static str, &'static str);
 
 /// Reports an incomplete or contradictory set of credentials.
 pub(super) fn check(settings: &Settings, layers: &mut Layers) {
-    let country = settings.notifications.configured_country();
-    if settings.sms.twilio.phone_number.as_ref().is_some_and(|text| SmsSender::parse(text, country).is_none())
-    {
-        layers.report("twilio.phone_number", SENDER_EXPECTED);
-    } else if let Err(missing) = choose(settings) {
-        layers.report(missing.key, missing.detail);
+    let mut problems = choose(settings).err().unwrap_or_default();
+    // An invalid number is reported even if it isn't in use.
+    problems
+        .extend(phone_number(settings).and_then(Result::err).filter(|problem| !problems.contains(problem)));
+    for (key, detail) in problems {
+        layers.report(key, detail);
     }
     if settings.sms.twilio.request_timeout_ms >= settings.notifier.lease_ms {
         let detail = format!(
@@ -176,66 +174,76 @@ pub(super) fn check(settings: &Settings, layers: &mut Layers) {
     }
 }
 
-pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, MissingSetting> {
+pub(super) fn choose(settings: &Settings) -> Result<SmsProviderSettings, Vec<MissingSetting>> {
+    let twilio = &settings.sms.twilio;
     if !settings.notifications.enabled {
         return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::Disabled });
     }
-    let twilio = &settings.sms.twilio;
-    let (account_sid, auth_token) = match (&twilio.account_sid, &twilio.auth_token) {
-        (Some(account_sid), Some(auth_token)) => (account_sid.clone(), auth_token.clone()),
-        (Some(_), None) => {
-            return missing(
-                "twilio.auth_token",
-                "required when TWILIO_ACCOUNT_SID is set; Twilio signs callbacks with it even if you \
-                 use an API key",
-            );
+    if twilio.account_sid.is_none() && twilio.auth_token.is_none() && twilio.api_key_sid.is_none() {
+        return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount });
+    }
+    let account_sid = twilio
+        .account_sid
+        .clone()
+        .ok_or(("twilio.account_sid", "required when TWILIO_AUTH_TOKEN or TWILIO_API_KEY_SID is set"));
+    let auth_token = twilio.auth_token.clone().ok_or((
+        "twilio.auth_token",
+        "required when TWILIO_ACCOUNT_SID is set; Twilio signs callbacks with it even if you use an API key",
+    ));
+    let sender = sender(settings);
+    let chat_numbers = chat_numbers(settings, sender.as_ref().ok());
+    match (account_sid, auth_token, api_key(twilio), sender, chat_numbers, call_number(settings)) {
+        (Ok(account_sid), Ok(auth_token), Ok(api_key), Ok(sender), Ok(chat_numbers), Ok(call_number)) => {
+            Ok(SmsProviderSettings::Twilio(Box::new(TwilioAccount {
+                account_sid,
+                auth_token,
+                api_key,
+                chat_numbers,
+                call_number: call_number.or_else(|| sender.e164_number()),
+                sender,
+                api_base_url: twilio.api_base_url.clone(),
+                request_timeout: twilio.request_timeout(),
+            })))
         }
-        (None, Some(_)) => return missing("twilio.account_sid", "required when TWILIO_AUTH_TOKEN is set"),
-        (None, None) if twilio.api_key_sid.is_some() => {
-            return missing("twilio.account_sid", "required when TWILIO_API_KEY_SID is set");
+        (sid, token, key, sender, chat, call) => {
+            let problems = [sid.err(), token.err(), key.err(), sender.err(), chat.err(), call.err()];
+            Err(problems.into_iter().flatten().collect())
         }
-        (None, None) => return Ok(SmsProviderSettings::DryRun { reason: DryRunReason::NoAccount }),
-    };
-    let api_key = match (&twilio.api_key_sid, &twilio.api_key_secret) {
-        (Some(sid), Some(secret)) => Some(TwilioApiKey { sid: sid.clone(), secret: secret.clone() }),
-        (Some(_), None) => {
-            return missing("twilio.api_key_secret", "required when TWILIO_API_KEY_SID is set");
-        }
-        (None, Some(_)) => {
-            return missing("twilio.api_key_sid", "required when TWILIO_API_KEY_SECRET is set");
-        }
-        (None, None) => None,
-    };
-    let sender = match (&twilio.messaging_service_sid, &twilio.phone_number) {
-        (Some(sid), _) => SmsSender::MessagingService(sid.clone()),
-        (None, Some(text)) => match SmsSender::parse(text, settings.notifications.configured_country()) {
-            Some(sender) => sender,
-            None => return missing("twilio.phone_number", SENDER_EXPECTED),
-        },
-        (None, None) => {
-            return missing(
-                "twilio.phone_number",
-                "a sender is required; set this to your Twilio number, or set TWILIO_MESSAGING_SERVICE_SID",
-            );
-        }
-    };
-    Ok(SmsProviderSettings::Twilio(Box::new(TwilioAccount {
-        account_sid,
-        auth_token,
-        api_key,
-        chat_numbers: chat_numbers(settings, &sender)?,
-        call_number: call_number(settings, &sender)?,
-        sender,
-        api_base_url: twilio.api_base_url.clone(),
-        request_timeout: twilio.request_timeout(),
-    })))
+    }
 }
 
-fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, MissingSetting> {
+fn api_key(twilio: &TwilioSettings) -> Result<Option<TwilioApiKey>, MissingSetting> {
+    match (&twilio.api_key_sid, &twilio.api_key_secret) {
+        (Some(sid), Some(secret)) => Ok(Some(TwilioApiKey { sid: sid.clone(), secret: secret.clone() })),
+        (Some(_), None) => missing("twilio.api_key_secret", "required when TWILIO_API_KEY_SID is set"),
+        (None, Some(_)) => missing("twilio.api_key_sid", "required when TWILIO_API_KEY_SECRET is set"),
+        (None, None) => Ok(None),
+    }
+}
+
+fn sender(settings: &Settings) -> Result<SmsSender, MissingSetting> {
+    if let Some(sid) = &settings.sms.twilio.messaging_service_sid {
+        return Ok(SmsSender::MessagingService(sid.clone()));
+    }
+    phone_number(settings).unwrap_or(missing(
+        "twilio.phone_number",
+        "a sender is required; set this to your Twilio number, or set TWILIO_MESSAGING_SERVICE_SID",
+    ))
+}
+
+fn phone_number(settings: &Settings) -> Option<Result<SmsSender, MissingSetting>> {
+    let sender = SmsSender::parse(
+        settings.sms.twilio.phone_number.as_ref()?,
+        settings.notifications.configured_country(),
+    );
+    Some(sender.ok_or(("twilio.phone_number", SENDER_EXPECTED)))
+}
+
+fn chat_numbers(settings: &Settings, sender: Option<&SmsSender>) -> Result<Vec<String>, MissingSetting> {
     const KEY: &str = "twilio.chat_numbers";
     let mut numbers = Vec::new();
     for raw in settings.sms.twilio.chat_numbers.iter().flat_map(|list| list.split_terminator([';', '\n'])) {
-        let SmsSender::PhoneNumber(main) = sender else {
+        let Some(SmsSender::PhoneNumber(main)) = sender else {
             return missing(
                 KEY,
                 "requires a number in TWILIO_PHONE_NUMBER and can't be used with \
@@ -251,8 +259,8 @@ fn chat_numbers(settings: &Settings, sender: &SmsSender) -> Result<Vec<String>, 
     Ok(numbers)
 }
 
-fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>, MissingSetting> {
-    let Some(raw) = &settings.sms.twilio.call_number else { return Ok(sender.e164_number()) };
+fn call_number(settings: &Settings) -> Result<Option<String>, MissingSetting> {
+    let Some(raw) = &settings.sms.twilio.call_number else { return Ok(None) };
     let parsed = SmsSender::parse(raw, settings.notifications.configured_country());
     match parsed.as_ref().and_then(SmsSender::e164_number) {
         Some(number) => Ok(Some(number)),
@@ -261,5 +269,5 @@ fn call_number(settings: &Settings, sender: &SmsSender) -> Result<Option<String>
 }
 
 fn missing<T>(key: &'static str, detail: &'static str) -> Result<T, MissingSetting> {
-    Err(MissingSetting { key, detail })
+    Err((key, detail))
 }

@@ -61,8 +61,8 @@ fn check_sid(check: &mut Validator<'_>, key: &str, prefix: &str, value: Option<&
         key,
         is_valid && !digits.is_empty(),
         format!(
-            "expected {prefix} followed by 32 hexadecimal digits, as shown in the Twilio Console; leave \
-             it empty to try Deskbell without an account"
+            "expected {prefix} followed by 32 hexadecimal digits, as shown in the Twilio Console. To try \
+             Deskbell without an account, leave all TWILIO_ settings empty"
         ),
     );
 }
