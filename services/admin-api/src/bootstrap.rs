@@ -26,6 +26,8 @@ use crate::audit::Actor;
 use crate::credentials::email_and_name::EmailAddress;
 use crate::credentials::passwords::{NewPassword, Passwords};
 
+/// The name of the recipient from `OWNER_PHONE_NUMBER`, until its user enters their own.
+const OWNER_PLACEHOLDER: &str = "Owner";
 const DEFAULT_EMAIL: &str = "admin@localhost";
 /// Excludes look-alike characters. A 20-character password has 115 bits of entropy.
 const PASSWORD_ALPHABET: &[u8] = b"abcdefghjkmnpqrstuvwxyzABCDEFGHJKMNPQRSTUVWXYZ23456789";
@@ -118,6 +120,19 @@ pub(crate) async fn link_owner_phone(store: &Store, clock: &dyn Clock, admin: Us
         "linked the owner's phone to the first admin; to undo this, edit the recipient under Mobile Notifications"
     );
     Ok(())
+}
+
+/// Replaces the placeholder name of a user's phone, so that they don't appear as two people.
+pub(crate) async fn name_owner_phone(store: &Store, clock: &dyn Clock, user: &User) -> StoreResult<()> {
+    let phone = store.recipient_for_user(user.id).await?;
+    let Some(phone) = phone.filter(|phone| phone.name == OWNER_PLACEHOLDER) else { return Ok(()) };
+    let rename = |recipient: &mut Recipient| {
+        recipient.name.clone_from(&user.name);
+        let detail = json!({ "name": { "from": OWNER_PLACEHOLDER, "to": user.name } });
+        let target = format!("recipient:{}", recipient.id);
+        audit::entry(clock, &Actor::user(user.id, &user.email), "recipient.update", target, detail)
+    };
+    store.edit_recipient(phone.id, &rename, clock.now()).await.map(drop)
 }
 
 /// Each process logs its own code. All recent codes are valid until one is used, so any process's log will do.
@@ -217,7 +232,7 @@ fn initial_recipients(numbers: SeedRecipients, clock: &dyn Clock) -> Vec<Recipie
         }
         let count = recipients.iter().filter(|existing| existing.role == role).count();
         let name = match (role, count) {
-            (RecipientRole::Owner, _) => "Owner".to_owned(),
+            (RecipientRole::Owner, _) => OWNER_PLACEHOLDER.to_owned(),
             (RecipientRole::Manager, before) => format!("Manager {}", before + 1),
         };
         recipients.push(Recipient {

@@ -112,3 +112,15 @@ async fn code_attempts_are_rate_limited() {
     }
     app.anonymous().post(PATH, setup_body(&valid)).await.assert_problem(429, "too_many_requests");
 }
+
+#[tokio::test]
+async fn owner_phone_takes_the_name_from_setup_or_the_profile() {
+    let phone = [("OWNER_PHONE_NUMBER", "+14155552671")];
+    let app = TestApp::with(Database::sqlite(), &[&NO_ADMIN_ENV[..], &phone].concat()).await;
+    app.anonymous().post(PATH, setup_body(&create_setup_code(&app).await)).await.ok(204);
+    assert_eq!(app.store.recipients().await.unwrap()[0].name, "Olga Owner");
+
+    let app = TestApp::with(Database::sqlite(), &phone).await;
+    app.admin().await.put("/api/v1/me", json!({ "name": "Dana" })).await.ok(200);
+    assert_eq!(app.store.recipients().await.unwrap()[0].name, "Dana");
+}

@@ -7,12 +7,12 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use validator::Validate;
 
-use crate::audit;
 use crate::credentials::email_and_name::PersonName;
 use crate::principal::CurrentUser;
 use crate::problems::no_such_user;
 use crate::state::AppState;
 use crate::view::current_user::Me;
+use crate::{audit, bootstrap};
 
 /// The profile fields to update.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -40,7 +40,10 @@ pub(crate) async fn handle(
         state.audit_entry(&actor, "user.update", audit::user_target(edited.id), detail)
     };
     match state.store.edit_user(user.id, &edit).await? {
-        UserEditOutcome::Done(edited) => user.name = edited.name,
+        UserEditOutcome::Done(edited) => {
+            bootstrap::name_owner_phone(&state.store, &*state.clock, &edited).await?;
+            user.name = edited.name;
+        }
         UserEditOutcome::NotFound | UserEditOutcome::LastAdmin => return Err(no_such_user()),
     }
     hint::publish_team_changed(&state.bus);

@@ -114,6 +114,7 @@ pub(crate) async fn handle(
     hint::publish_settings_changed(&state.bus);
     tracing::info!("created the first user");
     bootstrap::link_owner_phone(&state.store, &*state.clock, user.id).await?;
+    bootstrap::name_owner_phone(&state.store, &*state.clock, &user).await?;
     sessions::begin(&state, &request, client, &user, LoginMethod::Link).await
 }
 
