@@ -95,6 +95,8 @@ async fn import_is_complete_idempotent_and_sends_no_notices(new: TestApp) {
     for (broken, expected_error) in [
         (whole_lines, "the file is incomplete"),
         (&whole_lines[..whole_lines.len() - 9], "the file is incomplete"),
+        (r#" [{"type":"deskbell"}]"#, "is a JSON array"),
+        ("{\r\n}", "is indented JSON"),
         ("a,b\n", "isn't a full Deskbell export"),
         (r#"{"type":"deskbell","format":"1"}"#, "must be the number 1"),
         (r#"{"type":"deskbell","format":1,"exported_at":5}"#, "line 1: invalid type"),

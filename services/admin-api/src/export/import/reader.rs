@@ -117,8 +117,24 @@ fn header_problem(bytes: &[u8], error: &serde_json::Error) -> String {
     match serde_json::from_slice::<Value>(bytes).ok().filter(|line| line["type"] == "deskbell") {
         Some(line) if line["format"].is_u64() => format!("line 1: {error}"),
         Some(_) => format!("line 1: \"format\" must be the number {FORMAT}, without quotes"),
-        None => NOT_AN_EXPORT.to_owned(),
+        None => wrong_format(bytes).map_or_else(|| NOT_AN_EXPORT.to_owned(), str::to_owned),
     }
+}
+
+fn wrong_format(first_line: &[u8]) -> Option<&'static str> {
+    Some(match first_line.trim_ascii() {
+        [b'[', ..] => {
+            "this file is a JSON array, but an import needs JSON Lines, with one object per line. Download a full \
+             export from Settings > Integrations > Export data, or convert your own file with: jq -c '.[]'"
+        }
+        b"{" => {
+            "this file is indented JSON, but an import needs one object per line. Convert it with: jq -c ."
+        }
+        [0xff, 0xfe, ..] | [0xfe, 0xff, ..] => "this file is UTF-16; save it as UTF-8",
+        [0x1f, 0x8b, ..] | [b'P', b'K', 3, 4, ..] => "this file is compressed; extract it first",
+        line if line.starts_with(b"SQLite format 3") => "this file is a backup; use `deskbell restore`",
+        _ => return None,
+    })
 }
 
 /// Returns the names of non-empty fields in `input` that parsing discarded.
