@@ -1,6 +1,7 @@
 //! Carrier registration: US A2P 10DLC campaigns and toll-free verifications.
 
 use serde::Deserialize;
+use serde_json::Value;
 
 use crate::message::lenient;
 use crate::number::unless_empty;
@@ -57,6 +58,20 @@ pub(crate) struct Verification {
     status: Option<String>,
     #[serde(default, deserialize_with = "unless_empty")]
     rejection_reason: Option<String>,
+    /// Twilio's schema doesn't define these items.
+    #[serde(default, deserialize_with = "lenient")]
+    rejection_reasons: Option<Vec<Value>>,
+}
+
+impl Verification {
+    fn explanation(self) -> Option<String> {
+        let describe = |item: Value| {
+            let text = [&item["reason"], &item["description"], &item].into_iter().find_map(Value::as_str);
+            text.map_or_else(|| item.to_string(), |text| text.trim_end_matches('.').to_owned())
+        };
+        let reasons = self.rejection_reasons.into_iter().flatten().map(describe);
+        reasons.reduce(|all, next| format!("{all}; {next}")).or(self.rejection_reason)
+    }
 }
 
 impl From<Verification> for Registration {
@@ -64,7 +79,7 @@ impl From<Verification> for Registration {
         match verification.status.as_deref() {
             Some("TWILIO_APPROVED") => Self::Approved,
             Some("PENDING_REVIEW" | "IN_REVIEW") => Self::InReview,
-            Some("TWILIO_REJECTED") => Self::Rejected(verification.rejection_reason),
+            Some("TWILIO_REJECTED") => Self::Rejected(verification.explanation()),
             _ => Self::Unknown,
         }
     }
@@ -75,6 +90,20 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn toll_free_rejection_lists_every_reason() {
+        for (reasons, expected) in [
+            (json!([{ "code": 30_513, "reason": "A." }, { "description": "B" }, "C"]), "A; B; C"),
+            (json!([{ "code": 30_513 }]), r#"{"code":30513}"#),
+            (json!([]), "Summary"),
+            (json!(null), "Summary"),
+        ] {
+            let json = json!({ "status": "TWILIO_REJECTED", "rejection_reason": "Summary", "rejection_reasons": reasons });
+            let verification: Verification = serde_json::from_value(json).unwrap();
+            assert_eq!(Registration::from(verification), Registration::Rejected(Some(expected.to_owned())));
+        }
+    }
 
     #[test]
     fn best_campaign_decides_the_status() {

@@ -16,21 +16,20 @@ const GUIDE: &str = "The answers for Twilio's form are in docs/twilio-setup.md."
 pub(super) async fn check(client: &Client, inventory: &Inventory) -> Option<Check> {
     let senders = inventory.numbers.iter().filter(|number| number.sms_setting.is_some());
     let statuses = senders.map(async |number| Some((status(client, inventory, number).await?, &number.e164)));
+    let statuses = join_all(statuses).await.into_iter().flatten();
     let (status, number) =
-        join_all(statuses).await.into_iter().flatten().min_by_key(|(status, _)| status.clone())?;
+        statuses.min_by_key(|(status, number)| (is_local_in("CA", number), status.clone()))?;
     Some(describe(number, status))
 }
 
 async fn status(client: &Client, inventory: &Inventory, number: &Number) -> Option<Registration> {
-    let is_us =
-        PhoneNumber::from_e164_stored(&number.e164).ok()?.country().is_some_and(|it| it.code() == "US");
     let status = match (&number.config, inventory.service_of(number)) {
         (Ok(None), _) => return None,
         (Ok(Some(config)), _) if is_toll_free(&number.e164) => {
             client.toll_free_status(&config.sid).await.ok()
         }
         _ if is_toll_free(&number.e164) => None,
-        _ if !is_us => return None,
+        _ if !is_local_in("US", &number.e164) && !is_local_in("CA", &number.e164) => return None,
         (_, Ok(Some(service))) => client.campaign_status(&service.config.sid).await.ok(),
         (_, Ok(None)) => Some(Registration::NotRegistered),
         (_, Err(_)) => None,
@@ -43,6 +42,11 @@ pub fn awaits_registration(check: &Check) -> bool {
     check.remedy.as_ref().is_some_and(|remedy| remedy.contains(MEANWHILE))
 }
 
+fn is_local_in(country: &str, number: &str) -> bool {
+    let actual = PhoneNumber::from_e164_stored(number).ok().and_then(|number| number.country());
+    !is_toll_free(number) && actual.is_some_and(|actual| actual.code() == country)
+}
+
 fn is_toll_free(number: &str) -> bool {
     TOLL_FREE_PREFIXES.iter().any(|prefix| number.starts_with(prefix))
 }
@@ -51,6 +55,11 @@ fn describe(number: &str, status: Registration) -> Check {
     let kind = if is_toll_free(number) { "toll-free verification" } else { "A2P 10DLC campaign" };
     match status {
         Registration::Approved => Check::ok(REGISTRATION, format!("the {kind} for {number} is approved")),
+        // The requirement depends on the recipient's country, and most Canadian businesses never text the US.
+        _ if is_local_in("CA", number) => Check::ok(
+            REGISTRATION,
+            format!("no approved {kind} was found for {number}, which needs one to text US phones"),
+        ),
         Registration::InReview => Check::warning(
             REGISTRATION,
             format!(
@@ -75,5 +84,22 @@ fn describe(number: &str, status: Registration) -> Check {
         .with_remedy(
             "Deskbell still tries to send texts. Check the status in the Twilio Console, or send a test.",
         ),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Status;
+
+    #[test]
+    fn unregistered_canadian_number_is_explained_without_an_alarm() {
+        let [canadian, us, toll_free] = ["+14165550123", "+14155550123", "+18885550123"]
+            .map(|number| describe(number, Registration::NotRegistered));
+        assert_eq!(
+            [canadian.status, us.status, toll_free.status],
+            [Status::Ok, Status::Failed, Status::Failed]
+        );
+        assert!(canadian.title.contains("to text US phones") && !awaits_registration(&canadian));
     }
 }

@@ -194,6 +194,9 @@ impl NumberReview<'_> {
              sender's webhook\"."
         );
         let problem = match Target::of(service.config.inbound_request_url.as_deref(), expected.as_deref()) {
+            Target::Deskbell if service.config.inbound_method.as_deref() == Some("GET") => {
+                "passes incoming texts with GET instead of POST, so they reach Deskbell a few minutes late"
+            }
             Target::Deskbell => return vec![self.texts_arrive().into()],
             Target::Other(url) => {
                 let title = format!(

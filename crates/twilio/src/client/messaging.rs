@@ -18,6 +18,8 @@ pub struct MessagingService {
     /// If this is unset and the service doesn't defer to its numbers, Twilio discards incoming texts.
     #[serde(default, deserialize_with = "unless_empty")]
     pub inbound_request_url: Option<String>,
+    /// `GET` or `POST`.
+    pub inbound_method: Option<String>,
     /// Whether each number's own webhook overrides `inbound_request_url`.
     pub use_inbound_webhook_on_number: Option<bool>,
 }

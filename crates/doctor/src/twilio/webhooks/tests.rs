@@ -28,6 +28,7 @@ fn service(inbound_url: &str, defers: bool, numbers: &[&str]) -> Service {
         config: MessagingService {
             sid: "MG1".to_owned(),
             inbound_request_url: set(inbound_url),
+            inbound_method: set("POST"),
             use_inbound_webhook_on_number: Some(defers),
         },
         numbers: Page { items: numbers.iter().map(ToString::to_string).collect(), has_more: false },
@@ -84,6 +85,8 @@ fn calls_that_go_elsewhere_are_left_alone() {
 
 #[test]
 fn service_that_takes_over_texts_is_fixed_unless_shared() {
+    let mut uses_get = service(INBOUND, false, &[NUMBER]);
+    uses_get.config.inbound_method = set("GET");
     for (index, (sms_url, service, expected)) in [
         (INBOUND, service("", true, &[NUMBER]), (Passed, 0)),
         (INBOUND, service("", false, &["+14155550199"]), (Passed, 0)),
@@ -91,6 +94,7 @@ fn service_that_takes_over_texts_is_fixed_unless_shared() {
         (INBOUND, service("", false, &[NUMBER]), (Failed, 1)),
         (DEMO, service("", false, &[NUMBER]), (Failed, 2)),
         (INBOUND, service("", false, &[NUMBER, "+14155550199"]), (Failed, 0)),
+        (INBOUND, uses_get, (Failed, 1)),
         (INBOUND, service(FOREIGN, false, &[NUMBER]), (Warning, 0)),
     ]
     .into_iter()
