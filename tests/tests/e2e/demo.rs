@@ -26,9 +26,12 @@ async fn demo_seeds_chats_and_deliveries() {
     for figure in ["/previous/stats/chats", "/teammates/1/urgent/chats", "/sources/2/stats/chats"] {
         assert!(report.pointer(figure).and_then(Value::as_u64) > Some(0), "{figure}: {report:#}");
     }
-    for step in ["delivered", "failed", "not_sent"] {
+    for (step, is_empty) in [("delivered", false), ("failed", true)] {
         let log = admin.get(&format!("/api/v1/notifications/deliveries?step={step}")).await;
-        assert!(log["deliveries"].as_array().is_some_and(|found| !found.is_empty()), "{step}: {log:#}");
+        assert!(
+            log["deliveries"].as_array().is_some_and(|found| found.is_empty() == is_empty),
+            "{step}: {log:#}"
+        );
     }
     assert!(deskbell.texts_to(OWNER).len() > 10, "owner received texts");
     // On a busy machine, a text that just became due may briefly count as late.

@@ -24,7 +24,6 @@ pub(super) struct DemoClient {
     http: Client,
     chat_api: String,
     admin_api: String,
-    twilio: String,
     email: String,
     password: String,
     owner_cookie: String,
@@ -41,7 +40,6 @@ impl DemoClient {
             http: Client::builder().no_proxy().timeout(REQUEST_TIMEOUT).build()?,
             chat_api: format!("http://127.0.0.1:{}", settings.chat_api.bind.port()),
             admin_api: format!("http://127.0.0.1:{}", settings.admin_api.bind.port()),
-            twilio: settings.sms.twilio.api_base_url.as_str().trim_end_matches('/').to_owned(),
             email: email.clone(),
             password: password.expose_secret().to_owned(),
             owner_cookie: String::new(),
@@ -110,24 +108,6 @@ impl DemoClient {
     pub(super) async fn load_widget(&self, page: &str) -> anyhow::Result<()> {
         let loader = self.http.get(format!("{}/widget.js", self.chat_api));
         loader.header(REFERER, page).send().await?.error_for_status()?;
-        Ok(())
-    }
-
-    /// Sets the outcome that the Twilio simulator reports for a number.
-    pub(super) async fn set_sms_outcome(
-        &self,
-        number: &str,
-        statuses: &[&str],
-        code: u32,
-    ) -> anyhow::Result<()> {
-        let rule = json!({ "outcome": { "statuses": statuses, "error_code": code } });
-        let rules = format!("{}/control/recipients/{}", self.twilio, number.replace('+', "%2B"));
-        let result = self.http.put(rules).json(&rule).send().await;
-        // Without the simulator, texts are only logged and never fail.
-        if let Err(error) = result.and_then(reqwest::Response::error_for_status) {
-            tracing::info!(error = %error, "failed to reach the Twilio simulator; skipping simulated \
-                 delivery failures");
-        }
         Ok(())
     }
 

@@ -1,45 +1,7 @@
 //! Bright Homes, the demo's home repair business. Its conversations are in `chats.txt`.
 
-/// A recipient other than the owner.
-pub(super) struct DemoRecipient {
-    pub(super) name: &'static str,
-    pub(super) number: &'static str,
-    pub(super) verified: bool,
-    pub(super) types: Option<&'static [&'static str]>,
-    /// The statuses and error code that the Twilio simulator reports.
-    pub(super) sms_outcome: Option<(&'static [&'static str], u32)>,
-}
-
-pub(super) const RECIPIENTS: [DemoRecipient; 4] = [
-    DemoRecipient {
-        name: "Sofia Reyes",
-        number: "+14155552672",
-        verified: true,
-        types: None,
-        sms_outcome: None,
-    },
-    DemoRecipient {
-        name: "Shop",
-        number: "+14155552673",
-        verified: true,
-        types: Some(&["new_chat", "urgent_chat"]),
-        sms_outcome: Some((&["sent", "undelivered"], 30_006)),
-    },
-    DemoRecipient {
-        name: "After-hours line",
-        number: "+14155552674",
-        verified: true,
-        types: Some(&["urgent_chat", "offline_hours"]),
-        sms_outcome: Some((&["failed"], 30_004)),
-    },
-    DemoRecipient {
-        name: "Tom (new)",
-        number: "+14155552675",
-        verified: false,
-        types: None,
-        sms_outcome: None,
-    },
-];
+/// The name and number of each recipient other than the owner.
+pub(super) const MANAGERS: [(&str, &str); 2] = [(AGENT.0, "+14155552672"), ("Dispatch", "+14155552673")];
 
 pub(super) const OWNER: &str = "Alex Bright";
 pub(super) const AGENT: (&str, &str) = ("Sofia Reyes", "sofia@brighthomes.example");
@@ -79,22 +41,3 @@ pub(super) const FIRST_NAMES: [&str; 12] =
     ["Aisha", "Ben", "Chloe", "Diego", "Elena", "Frank", "Gwen", "Hiro", "Irene", "Jamal", "Kate", "Luis"];
 pub(super) const LAST_NAMES: [&str; 10] =
     ["Adams", "Chen", "Davis", "Garcia", "Ito", "Miller", "Nguyen", "Okafor", "Rossi", "Walker"];
-
-#[cfg(test)]
-mod tests {
-    use deskbell_twilio::{ErrorClass, explain};
-
-    use super::*;
-
-    /// An account-wide error would raise the health alarm whenever that phone is the last one texted.
-    #[test]
-    fn simulated_failures_only_affect_one_phone() {
-        for (_, code) in RECIPIENTS.iter().filter_map(|recipient| recipient.sms_outcome) {
-            let class = explain(code).class;
-            assert!(
-                matches!(class, ErrorClass::PermanentRecipient | ErrorClass::PermanentRequest),
-                "{code} is {class:?}"
-            );
-        }
-    }
-}

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::client::{DemoClient, StaffMember};
 use super::clock::DemoClock;
-use super::sample_business::{AGENT, OWNER, QUICK_REPLY, RECIPIENTS, WEBSITE};
+use super::sample_business::{AGENT, MANAGERS, OWNER, QUICK_REPLY, WEBSITE};
 
 /// How far in the past the clock starts: slightly before the first line.
 pub(super) const START_OFFSET: Duration = Duration::from_secs(26 * 3_600);
@@ -89,21 +89,17 @@ async fn set_up_business(client: &mut DemoClient) -> anyhow::Result<()> {
         );
         client.admin_request(StaffMember::Owner, Method::PATCH, &path, Some(owner)).await?;
     }
-    for phone in &RECIPIENTS {
+    for (name, phone) in MANAGERS {
         let recipient = json!({
-            "user_id": user_named(phone.name),
-            "name": phone.name,
-            "phone": phone.number,
+            "user_id": user_named(name),
+            "name": name,
+            "phone": phone,
             "role": "manager",
-            "types": phone.types,
-            "verified": phone.verified,
+            "verified": true,
         });
         client
             .admin_request(StaffMember::Owner, Method::POST, "/notifications/recipients", Some(recipient))
             .await?;
-        if let Some((statuses, code)) = phone.sms_outcome {
-            client.set_sms_outcome(phone.number, statuses, code).await?;
-        }
     }
     let mut replies = client.admin_request(StaffMember::Owner, Method::GET, "/quick-replies", None).await?;
     if let Some(list) = replies["replies"].as_array_mut() {
