@@ -164,6 +164,8 @@ services:
     <<: *hardened
     image: ${POSTGRES_IMAGE:-postgres:17-bookworm}
     user: "999:999"
+    # Enough for five replicas of each service, with the pool size in deploy/deskbell.toml.
+    command: [postgres, -c, max_connections=170]
     networks: [data]
     mem_limit: 1g
     shm_size: 128m
