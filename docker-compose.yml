@@ -229,6 +229,7 @@ services:
     environment:
       TWILIO_SIM_AUTH_TOKEN: ${TWILIO_AUTH_TOKEN:-}
       TWILIO_SIM_CALLBACK_TARGET: http://sms-notifier:8082
+      TWILIO_SIM_INBOUND_URL: ${PUBLIC_NOTIFIER_URL}/twilio/inbound
 
   # --profile monitoring: http://127.0.0.1:9090
   prometheus:
