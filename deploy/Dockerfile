@@ -6,11 +6,13 @@
 # Arguments are passed to deskbell. To list them, run `docker run deskbell --help`. The twilio-sim target builds the
 # Twilio simulator, which isn't needed in production.
 
-ARG NODE_IMAGE=node:20-bookworm-slim
+ARG NODE_IMAGE=node:24-bookworm-slim
 ARG RUST_IMAGE=rust:1.95-bookworm
 
 FROM ${NODE_IMAGE} AS web
 WORKDIR /src
+# web/.npmrc links to this file, which disables install scripts.
+COPY .npmrc .
 COPY web web
 RUN npm ci --prefix web --no-audit --no-fund && npm run build --prefix web
 
