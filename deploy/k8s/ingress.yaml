@@ -1,8 +1,8 @@
-# Works with any ingress controller. Requires cert-manager.
+# Uses the cluster's default ingress controller, such as Traefik, and cert-manager. docs/scaling.md lists the controller
+# settings that Deskbell needs.
 #
-# Access logs are off because anyone with the link from a text can read that chat. The annotation is specific to
-# ingress-nginx, whose error log still includes the URLs of failed requests. For other controllers, use the equivalent
-# setting.
+# Other controllers ignore the nginx annotations. They keep chat links out of the access log on clusters that still run
+# the retired ingress-nginx.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

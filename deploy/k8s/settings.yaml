@@ -5,6 +5,10 @@ metadata:
   name: deskbell-settings
 data:
   deskbell.toml: |
+    # Connections per pod. With chat-api fully scaled out during a rollout, PostgreSQL needs max_connections = 170.
+    [database]
+    pool_size = 10
+
     [telemetry]
     format = "json"
 

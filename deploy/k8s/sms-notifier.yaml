@@ -39,7 +39,7 @@ spec:
           ports: [{ name: http, containerPort: 8082 }]
           env: [{ name: DESKBELL_CONFIG, value: /etc/deskbell/deskbell.toml }]
           envFrom: [{ secretRef: { name: sms-notifier } }, { secretRef: { name: deskbell-files, optional: true } }]
-          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }]
+          volumeMounts: [{ name: settings, mountPath: /etc/deskbell, readOnly: true }, { name: uploads, mountPath: /tmp }]
           startupProbe:
             httpGet: { path: /healthz, port: http }
             periodSeconds: 1
@@ -65,6 +65,8 @@ spec:
       volumes:
         - name: settings
           configMap: { name: deskbell-settings }
+        - name: uploads
+          emptyDir: { sizeLimit: 200Mi }
 ---
 apiVersion: v1
 kind: Service
