@@ -129,6 +129,7 @@ services:
     mem_limit: 128m
     environment:
       DATABASE_URL: postgres://deskbell:${POSTGRES_PASSWORD}@postgres/deskbell
+    volumes: ["files:/var/lib/deskbell"]
     depends_on:
       postgres: { condition: service_healthy }
 
@@ -214,6 +215,22 @@ services:
       timeout: 15s
       start_period: 60s
       retries: 3
+
+  # Gives deploy/backup.sh and deploy/restore.sh a shell on the `files` volume. The Deskbell image has none.
+  files-shell:
+    <<: *hardened
+    image: ${POSTGRES_IMAGE:-postgres:17-bookworm}
+    profiles: [tools]
+    user: "65532:65532"
+    entrypoint: [sh, -euc]
+    working_dir: /var/lib/deskbell
+    restart: "no"
+    network_mode: none
+    mem_limit: 128m
+    # Its output is the attachments themselves.
+    logging: { driver: none }
+    # Without nocopy, Docker would make root the owner of an empty volume.
+    volumes: ["files:/var/lib/deskbell:nocopy"]
 
   # --profile demo: the Twilio simulator, with simulated phones at http://127.0.0.1:8090
   twilio-sim:

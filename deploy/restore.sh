@@ -1,0 +1,116 @@
+#!/usr/bin/env bash
+# Restores a Docker Compose installation from a folder written by backup.sh, or from a SQLite backup. The live database is
+# replaced only after the backup has loaded. See docs/backup-and-restore.md.
+set -euo pipefail
+root=$(cd "$(dirname "$0")/.." && pwd)
+# shellcheck source=deploy/compose-functions.sh
+. "$root/deploy/compose-functions.sh"
+
+services=(chat-api admin-api sms-notifier)
+staging=deskbell_restoring
+replaced=deskbell_replaced_$(date -u +%Y%m%d_%H%M%S)
+
+deskbell() { DATABASE_URL=$1 quietly docker compose run --rm -T --env DATABASE_URL migrate "${@:2}"; }
+
+# Attachments never change, so this only adds to the live ones, and only complete files.
+extract_files() {
+  in_files 'mkdir -p files restoring/files
+    tar --extract --directory=restoring/files
+    find restoring/files -type f -exec mv --target-directory=files {} +'
+}
+
+load_folder() {
+  in_postgres pg_restore --exit-on-error --no-owner --dbname=$staging <"$backup/deskbell.dump"
+  deskbell "$staging_url" migrate
+  extract_files <"$backup/files.tar"
+}
+
+load_sqlite() {
+  in_files 'mkdir restoring && cat >restoring/deskbell.sqlite' <"$backup"
+  deskbell sqlite://restoring/deskbell.sqlite move --to "$staging_url"
+  if [ -d "$backup.files" ]; then
+    tar --create --file=- --directory="$backup.files" . | extract_files
+  else
+    echo "There is no $backup.files folder, so no attachments were copied."
+  fi
+}
+
+clean_up() {
+  quietly in_postgres dropdb --if-exists --force $staging
+  in_files 'rm -rf restoring'
+}
+
+[[ $# -eq 1 && $1 == [!-]* ]] || fail "Usage: deploy/restore.sh BACKUP_FOLDER or deploy/restore.sh BACKUP.sqlite"
+[ -r "$1" ] || fail "Couldn't read $1. Check the path, or use sudo."
+backup=$(realpath "$1")
+cd "$root"
+exec </dev/null
+
+if [ -f "$backup/SHA256SUMS" ]; then
+  (cd "$backup" && quietly sha256sum --check SHA256SUMS) || fail "$1 is damaged or incomplete. Nothing was changed."
+  load=load_folder
+  # A dump is compressed and has no indexes.
+  needed_kb=$((($(wc -c <"$backup/deskbell.dump") * 10 + $(wc -c <"$backup/files.tar")) / 1024))
+elif [ -f "$backup" ] && cmp --silent --bytes=15 "$backup" <(echo "SQLite format 3"); then
+  [ ! -s "$backup-wal" ] || fail "$1 is a live database. Create a copy with \`deskbell backup\`, and restore that."
+  load=load_sqlite
+  needed_kb=$(($(wc -c <"$backup") * 4 / 1024))
+  if [ -d "$backup.files" ]; then needed_kb=$((needed_kb + $(du -sk "$backup.files" | cut -f 1))); fi
+else
+  fail "$1 isn't a backup. Use a folder from deploy/backup.sh or a file from \`deskbell backup\`."
+fi
+
+docker compose config --quiet || fail "Create .env first, with deploy/make-env.sh."
+echo "Loading the backup..."
+# On a new server, this builds the image, starts PostgreSQL, and makes Deskbell the owner of the files volume.
+deskbell "" --version
+require_space "$needed_kb" "$(in_files 'df -Pk .')"
+staging_url=postgres://deskbell:$(in_postgres printenv POSTGRES_PASSWORD)@postgres/$staging
+trap 'clean_up; fail "The restore failed. Your current data is unchanged."' EXIT
+clean_up
+# .env may have been replaced since PostgreSQL first started.
+sql --dbname=postgres <<'SQL'
+\getenv password POSTGRES_PASSWORD
+ALTER ROLE deskbell PASSWORD :'password';
+SQL
+in_postgres createdb $staging
+$load
+sql --dbname=$staging <deploy/postgres/restored.sql
+
+echo "Stopping the services..."
+start=(docker compose up --detach)
+for service in "${services[@]}"; do
+  replicas=$(docker compose ps --all --quiet "$service" | wc -w)
+  start+=(--scale "$service=$((replicas > 0 ? replicas : 1))")
+done
+trap 'fail "The restore stopped early, and Deskbell is down. Run this command again to finish."' EXIT
+# The database may have been dropped.
+in_postgres createdb deskbell 2>/dev/null || true
+quietly docker compose stop "${services[@]}" rabbitmq
+has_schema=$(sql --command="SELECT to_regclass('silenced') IS NOT NULL")
+if [ "$has_schema" = t ]; then
+  sql --set=restored=$staging <deploy/postgres/carry-over.sql ||
+    fail "Couldn't copy the latest opt-outs. If the current database is beyond repair, delete it with:
+  docker compose exec postgres dropdb --username=deskbell deskbell"
+fi
+sql --dbname=postgres --single-transaction --file=- >/dev/null <<SQL
+SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = 'deskbell';
+ALTER DATABASE deskbell RENAME TO $replaced;
+ALTER DATABASE $staging RENAME TO deskbell;
+SQL
+# Queued events may be about chats that aren't in the backup. Deskbell publishes the others again.
+quietly docker compose run --rm -T --entrypoint rm rabbitmq -rf /var/lib/rabbitmq/mnesia
+clean_up
+
+echo "Starting the services..."
+quietly "${start[@]}"
+trap - EXIT
+cat <<TEXT
+Restored $1.
+- Opt-outs, blocks, and API token revocations that were recorded on this server still apply. If another server recorded
+  any after the backup, block those numbers and revoke those tokens again.
+- Teammates, recipients, and webhooks are as they were in the backup. Review who has access.
+- Once you've verified the restore, delete the previous data:
+TEXT
+sql --command="SELECT '  docker compose exec postgres dropdb --username=deskbell ' || datname FROM pg_database
+  WHERE datname LIKE 'deskbell_replaced_%' ORDER BY datname"
