@@ -26,7 +26,8 @@ forbid "Don't hard-code a package registry. Each machine configures its own." \
   'registry[.]npmjs|(index|static)[.]crates[.]io|pypi[.]org|python[h]osted|deb[.]debian[.]org|arti[f]actory' .
 forbid 'Versions belong in the root Cargo.toml. Use `name.workspace = true`.' '^[\w-]+ = (\{ *version *= *)?"[\d.]+"' '*/Cargo.toml'
 forbid "The store library is built without tests. Move this to crates/store/tests." '#\[cfg\(test\)\]' crates/store/src
-forbid 'Wait on a condition with a deadline.' '\bsleep\(' "${tests[@]}"
+# stack.py implements that wait for the Compose tests.
+forbid 'Wait on a condition with a deadline.' '\bsleep\(' "${tests[@]}" ':!tests/compose/stack.py'
 report 'Wait on a condition with a deadline.' "$(sources 'in_tests && /[^_a-z]sleep\(/ { print FILENAME ":" FNR }')"
 report 'This file exceeds 400 lines, excluding tests. Split it.' "$(sources '!in_tests && FNR == 401 { print FILENAME }')"
 report "Don't treat a query error as an empty result. Handle or propagate it." \

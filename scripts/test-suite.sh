@@ -28,6 +28,7 @@ fi
 part packages scripts/setup.sh || finish
 part web scripts/web.sh || finish
 part rules make --no-print-directory rules || true
+part deploy scripts/lint-deployment.sh || true
 part build build_tests || finish
 # Tests create and delete about a thousand databases, which is cheaper in memory. Containers often have too little of it.
 if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$(df --output=avail --block-size=1G /dev/shm | tail -n 1)" -ge 6 ]; then

@@ -1,0 +1,66 @@
+"""Runs commands against a temporary Compose project."""
+
+import os
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+SERVICES = ("chat-api", "admin-api", "sms-notifier")
+# A text that was interrupted by a crash is resent after three and a half minutes.
+TIMEOUT_S = 300
+POLL_INTERVAL_S = 0.3
+
+# Real credentials, from the shell or from .env, must never reach the test's containers.
+_INHERITED = ("PATH", "HOME", "XDG_", "DOCKER_", "DESKBELL_VERSION", "EDGE_SUBNET")
+ENVIRONMENT = {
+    **{name: value for name, value in os.environ.items() if name.startswith(_INHERITED) or name.endswith("_IMAGE")},
+    **dict(line.split("=", 1) for line in Path("deploy/demo.env").read_text().splitlines() if line[:1].isupper()),
+    "COMPOSE_PROJECT_NAME": "deskbell-try",
+    "COMPOSE_FILE": "docker-compose.yml:tests/compose/overrides.yml",
+    "COMPOSE_ENV_FILES": "deploy/demo.env",
+    "COMPOSE_PROFILES": "demo",
+    "TIME_ZONE": "America/Chicago",
+}
+
+
+def run(*command: str, check: bool = True) -> str:
+    result = subprocess.run(
+        command, env=ENVIRONMENT, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=3600, check=False
+    )
+    if check and result.returncode:
+        raise OSError(f"{' '.join(command)} failed:\n{result.stdout}{result.stderr}")
+    return result.stdout.strip()
+
+
+def compose(*arguments: str, check: bool = True) -> str:
+    return run("docker", "compose", *arguments, check=check)
+
+
+def sql(query: str) -> list[str]:
+    return compose("exec", "-T", "postgres", "psql", "--username=deskbell", "-Atc", query).splitlines()
+
+
+def containers(*services: str) -> list[str]:
+    return compose("ps", "--quiet", *services).split()
+
+
+def scale(replicas: int) -> None:
+    compose("up", "--detach", *(f"--scale={service}={replicas}" for service in SERVICES))
+
+
+def remove() -> None:
+    compose("down", "--volumes")
+
+
+def wait_until(description: str, condition: Callable[[], object]) -> None:
+    """Ignores failed requests and commands until the deadline."""
+    deadline, cause = time.monotonic() + TIMEOUT_S, None
+    while time.monotonic() < deadline:
+        try:
+            if condition():
+                return
+        except OSError as error:
+            cause = error
+        time.sleep(POLL_INTERVAL_S)
+    raise AssertionError(f"timed out waiting until {description}\n{compose('logs', '--tail=15')}") from cause

@@ -1,0 +1,199 @@
+"""Uses docker-compose.yml as an operator would. The classes run in alphabetical order, on one stack."""
+
+import json
+import re
+import secrets
+import shutil
+import tempfile
+import threading
+import unittest
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from datetime import datetime
+from pathlib import Path
+from zoneinfo import ZoneInfo
+
+import samples
+import stack
+from client import BUSINESS, OWNER, Client, new_id
+from stack import SERVICES, compose, containers, run, sql, wait_until
+
+
+def setUpModule() -> None:
+    unittest.addModuleCleanup(stack.remove)
+    stack.remove()
+    stack.scale(1)
+
+
+class StackTest(unittest.TestCase):
+    client: Client
+
+    @classmethod
+    def setUpClass(cls) -> None:
+        cls.client = Client()
+
+
+class DailyUse(StackTest):
+    def test_replies_reach_the_customer(self) -> None:
+        chat = self.client.start_chat("Ada")
+        self.client.wait_for_text("Ada")
+        self.client.twilio("POST", "inbound", {"from": OWNER, "body": "Ada: We can come at noon."})
+        wait_until("the text arrives", lambda: "at noon" in str(self.client.customer("GET", chat, "messages")))
+        self.client.admin("POST", f"{chat.path}/messages", {"client_message_id": new_id(), "body": "On my way."})
+        self.assertIn("On my way.", str(self.client.customer("GET", chat, "messages")))
+
+    def test_customer_text_and_missed_call_notify_the_owner(self) -> None:
+        twilio = self.client.twilio
+        twilio("POST", "inbound", {"from": "+14155550151", "to": BUSINESS, "body": "Do you install sinks?"})
+        self.client.wait_for_text("install sinks")
+        call = twilio("POST", "calls", {"from": "+14155550152", "to": BUSINESS})
+        forwarded = twilio("GET", "calls")["calls"][-1]
+        self.assertEqual(forwarded["to"], OWNER)
+        twilio("POST", f"calls/{forwarded['sid']}", "ring_out")
+        if twilio("POST", f"calls/{call['sid']}", {"say": "My drain is slow"})["status"] != "completed":
+            twilio("POST", f"calls/{call['sid']}", "hang_up")
+        self.client.wait_for_text("(Missed call) My drain is slow")
+
+    def test_doctor_can_fix_webhooks(self) -> None:
+        # It reports the localhost URLs as failures.
+        report = compose("exec", "-T", "sms-notifier", "deskbell", "doctor", "--fix", check=False)
+        self.assertIn("No Twilio settings were changed", report)
+        self.assertIn("ok    Incoming calls", report)
+
+    def test_large_attachments_fit_the_memory_limits(self) -> None:
+        files = {"photo": samples.photo(6000, 4000), "voice": samples.VOICE, "video": samples.video(60)}
+        for kind, content in files.items():
+            chat, file_id = self.client.start_chat_with_file(kind, kind, content), new_id()
+            reply = {"client_message_id": new_id(), "body": "", "files": [{"id": file_id, "kind": kind}]}
+            self.client.admin("POST", f"{chat.path}/messages", reply)
+            self.client.admin("PUT", f"{chat.path}/files/{file_id}", content)
+            received, sent = self.client.download_files(chat.path)
+            self.assertTrue(received and received == sent and (kind != "video" or sent == content), kind)
+        states = run("docker", "inspect", "--format={{.RestartCount}},{{.State.OOMKilled}}", *containers())
+        self.assertEqual(set(states.split()), {"0,false"})
+
+    def test_server_limits_fit_the_stack(self) -> None:
+        [pool_size] = re.findall(r"pool_size = (\d+)", Path("deploy/deskbell.toml").read_text())
+        self.assertGreater(int(sql("SHOW max_connections")[0]), int(pool_size) * len(SERVICES) * 5)
+        watermark = compose("exec", "-T", "rabbitmq", "rabbitmqctl", "eval", "vm_memory_monitor:get_memory_limit().")
+        limit = run("docker", "inspect", "--format={{.HostConfig.Memory}}", *containers("rabbitmq"))
+        self.assertLess(int(watermark), int(limit))
+
+    def test_time_zones_work_without_system_files(self) -> None:
+        self.assertEqual(self.client.admin("GET", "notifications/settings")["local_time_zone"], "America/Chicago")
+        self.client.start_chat("Zoe")
+        for zone in ("Asia/Kathmandu", "Australia/Sydney", "America/Chicago"):
+            self.client.change_settings(time_zone=zone)
+            chat = self.client.admin("GET", "export/chats?format=json")[0]
+            started = datetime.fromisoformat(chat["started_at"][:19] + "+00:00").astimezone(ZoneInfo(zone))
+            self.assertEqual(chat["started_local"], f"{started:%F %T}")
+
+
+class Failover(StackTest):
+    ARRIVAL_INTERVAL_S = 0.5
+    CHATS_BETWEEN_DISRUPTIONS = 10
+
+    def setUp(self) -> None:
+        self.names: list[str] = []
+        self.stop = threading.Event()
+
+    def test_every_chat_is_stored_and_texted_once(self) -> None:
+        self.client.change_settings(daily_cap_segments=5000, types=["new_chat"])
+        arrivals = threading.Thread(target=self.send_chats)
+        arrivals.start()
+        try:
+            self.survive(lambda: stack.scale(3))
+            self.survive(lambda: run("docker", "kill", *(containers(service)[0] for service in SERVICES)))
+            self.survive(lambda: stack.scale(1))
+            self.survive(lambda: compose("restart", "postgres"))
+            self.survive(lambda: compose("restart", "rabbitmq"))
+        finally:
+            self.stop.set()
+            arrivals.join()
+        self.assertCountEqual(sql("SELECT name FROM conversations WHERE name LIKE 'Load%'"), self.names)
+        wait_until("every chat is texted", lambda: set(self.texted()) == set(self.names))
+        wait_until("nothing is left to send", lambda: self.client.admin("GET", "health")["unsettled"] == 0)
+        self.assertCountEqual(self.texted(), self.names)
+        print(f"{len(self.names)} chats", end=" ", flush=True)
+
+    def survive(self, disruption: Callable[[], object]) -> None:
+        disruption()
+        later = f"Load{len(self.names) + self.CHATS_BETWEEN_DISRUPTIONS}"
+        wait_until("texts resume", lambda: later in self.texted())
+
+    def texted(self) -> list[str]:
+        return re.findall(r"Load\d+", self.client.owner_texts())
+
+    def send_chats(self) -> None:
+        with ThreadPoolExecutor(60) as customers:
+            while not self.stop.wait(self.ARRIVAL_INTERVAL_S):
+                self.names.append(f"Load{len(self.names)}")
+                customers.submit(self.send_with_retries, self.names[-1])
+
+    def send_with_retries(self, name: str) -> None:
+        ids = {"client_message_id": new_id(), "visitor_token": secrets.token_urlsafe(32)}
+        wait_until("the chat is accepted", lambda: self.client.start_chat(name, **ids))
+
+
+class Recovery(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(tempfile.mkdtemp(prefix="deskbell backups "))
+        self.addCleanup(shutil.rmtree, self.folder)
+
+    def test_backup_restores_in_place_and_on_a_new_server(self) -> None:
+        stack.scale(2)
+        client, backup, video = Client(), str(self.folder / "monday"), samples.video(1)
+        chat = client.start_chat_with_file("Before", "video", video)
+        token = client.admin("POST", "tokens", {"name": "Scheduler", "role": "agent", "days": 30})
+        run("deploy/backup.sh", backup)
+        chats = sql("SELECT id FROM conversations")
+
+        client.start_chat("After")
+        client.admin("DELETE", f"tokens/{token['id']}")
+        client.twilio("POST", "inbound", {"from": "+14155550153", "to": BUSINESS, "body": "STOP"})
+        client.admin("POST", f"{chat.path}/block", {})
+        run("deploy/restore.sh", backup)
+        self.assertEqual(sql("SELECT name, status FROM conversations WHERE is_blocked"), ["Before|closed"])
+        self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
+        self.assertEqual(sql("SELECT address FROM silenced"), ["+14155550153"])
+        self.assertEqual(sql("SELECT id FROM api_tokens"), [])
+        self.assertEqual(len(containers(*SERVICES)), 6)
+        self.assert_working(Client())
+
+        stack.remove()
+        run("deploy/restore.sh", backup)
+        client = Client()
+        self.assertCountEqual(sql("SELECT id FROM conversations"), chats)
+        self.assertTrue(client.download_files(chat.path) == [video])
+        self.assert_working(client)
+
+    def test_damaged_backup_changes_nothing(self) -> None:
+        client, backup, sqlite = Client(), self.folder / "monday", self.folder / "copy.sqlite"
+        run("deploy/backup.sh", str(backup))
+        chat = client.start_chat("Kept")
+        (backup / "files.tar").write_bytes(b"")
+        sqlite.write_bytes(b"SQLite format 3\0, truncated")
+        for path, message in ((backup, "damaged"), (sqlite, "data is unchanged"), (self.folder, "isn't a backup")):
+            with self.assertRaisesRegex(OSError, message):
+                run("deploy/restore.sh", str(path))
+        self.assertEqual(client.admin("GET", chat.path)["name"], "Kept")
+
+    def test_sqlite_backup_restores_even_without_a_database(self) -> None:
+        release = Path("tests/releases/1.0.0")
+        shutil.copy(release / "deskbell.sqlite", self.folder / "copy.sqlite")
+        shutil.copytree(release / "files", self.folder / "copy.sqlite.files")
+        stack.remove()
+        compose("up", "--detach", "--wait", "postgres")
+        sql("ALTER ROLE deskbell PASSWORD 'from another .env'")
+        compose("exec", "-T", "postgres", "dropdb", "--username=deskbell", "deskbell")
+        run("deploy/restore.sh", str(self.folder / "copy.sqlite"))
+        client = Client(json.loads((release / "login.json").read_text()))
+        [chat_id] = sql("SELECT conversation_id FROM files WHERE media_type IS NOT NULL LIMIT 1")
+        originals = [file.read_bytes() for file in (self.folder / "copy.sqlite.files").iterdir()]
+        self.assertTrue(client.download_files(f"conversations/{chat_id}")[0] in originals)
+        self.assert_working(client)
+
+    def assert_working(self, client: Client) -> None:
+        name = f"Restored{secrets.randbelow(1000)}"
+        client.start_chat_with_file(name, "video", samples.video(1))
+        client.wait_for_text(name)
