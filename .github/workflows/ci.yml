@@ -10,8 +10,11 @@ permissions:
   contents: read
 
 env:
-  NODE: 20
+  NODE: 24
   RUST: "1.95"
+  REGISTRY: ${{ vars.REGISTRY || 'ghcr.io' }}
+  # For a tag such as v1.1.0-rc.1.
+  IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}
 
 jobs:
   check:
@@ -37,6 +40,9 @@ jobs:
           path: ${{ runner.temp }}/deskbell
           key: check-${{ env.RUST }}-${{ hashFiles('Cargo.lock', 'scripts/setup.sh') }}
           restore-keys: check-${{ env.RUST }}-
+      # The full-disk tests mount a small file system in a user namespace.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb xauth
       - run: .ci/run "$SUITE"
         env:
           # The full suite runs nightly and before a release.
@@ -46,7 +52,10 @@ jobs:
   package:
     if: startsWith(github.ref, 'refs/tags/v')
     needs: check
-    runs-on: ubuntu-24.04
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     # Build on Debian 12, because the build host's glibc sets the minimum supported version.
     container: rust:1.95-bookworm
     steps:
@@ -66,12 +75,16 @@ jobs:
       - run: make package
       - uses: actions/upload-artifact@v4
         with:
-          name: package
-          path: target/package
+          name: package-${{ matrix.arch }}
+          path: target/package/deskbell*
 
   image:
     needs: package
-    runs-on: ubuntu-24.04
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
+    timeout-minutes: 90
     permissions:
       contents: read
       packages: write
@@ -79,28 +92,40 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: |
-          : "${REGISTRY:?set this variable of the repository to the host of the container registry of GitHub}"
-          image=$REGISTRY/${GITHUB_REPOSITORY,,}
-          docker build --file deploy/Dockerfile --tag "$image:${GITHUB_REF_NAME#v}" --tag "$image:latest" .
+      - run: make test-compose
+      - name: Push the tested image
+        run: |
+          image=$REGISTRY/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}-$ARCH
           docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
-          docker push --all-tags "$image"
+          docker tag deskbell:local "$image"
+          docker push "$image"
         env:
-          REGISTRY: ${{ vars.REGISTRY }}
+          ARCH: ${{ matrix.arch }}
           TOKEN: ${{ github.token }}
 
   release:
-    needs: package
+    needs: image
     runs-on: ubuntu-24.04
     permissions:
       contents: write
+      packages: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+      GH_REPO: ${{ github.repository }}
     steps:
+      - name: Tag the image for both architectures
+        run: |
+          image=$REGISTRY/${GITHUB_REPOSITORY,,} version=${GITHUB_REF_NAME#v}
+          tags=(--tag "$image:$version")
+          if [ "$IS_PRERELEASE" = false ]; then tags+=(--tag "$image:latest"); fi
+          docker login "$REGISTRY" --username "$GITHUB_ACTOR" --password-stdin <<<"$GH_TOKEN"
+          docker buildx imagetools create "${tags[@]}" "$image:$version-amd64" "$image:$version-arm64"
       - uses: actions/download-artifact@v5
         with:
-          name: package
+          pattern: package-*
+          merge-multiple: true
       - run: |
-          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes
+          sha256sum deskbell* >SHA256SUMS
+          gh release view "$GITHUB_REF_NAME" ||
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes --prerelease="$IS_PRERELEASE"
           gh release upload "$GITHUB_REF_NAME" --clobber ./*
-        env:
-          GH_TOKEN: ${{ github.token }}
-          GH_REPO: ${{ github.repository }}
