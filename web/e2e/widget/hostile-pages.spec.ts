@@ -158,3 +158,14 @@ test("slow server shows an unavailable notice", async ({ page, server, visitor }
   await visitor.open();
   await expect(page.locator(".who")).toContainText("Usually replies within 4 min");
 });
+
+test("chat stays in view when the root element is transformed", async ({ page, server, site, visitor }) => {
+  for (const style of ["transform:translateZ(0)", "will-change:transform", "perspective:900px"]) {
+    const script = `<script src="${server.url}/widget.js" async></script>`;
+    site.addPage("/", `<!doctype html><style>html{${style}}</style><body style="height:5000px">${script}`);
+    await page.goto(site.url);
+    await expect(visitor.button, style).toBeInViewport({ ratio: 1 });
+  }
+  await visitor.startChat();
+  await expect(visitor.composer).toBeInViewport({ ratio: 1 });
+});

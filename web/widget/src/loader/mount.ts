@@ -17,18 +17,18 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
         (document.activeElement as Element).closest("dialog:modal") || document.querySelector("dialog:modal");
     } catch {}
     const parent = dialog || document.documentElement;
-    if (host.parentNode === parent || !document.body) return;
-    if (host.parentNode) {
+    if (!document.body) return;
+    if (!host.parentNode) parent.append(host);
+    if (host.parentNode !== parent) {
       // Moving resets the scroll position. Detaching for a frame makes the widget scroll to the last message.
       host.remove();
       scheduleMount();
       return;
     }
-    parent.append(host);
-    // A popover is positioned against the viewport regardless of the dialog's styles. Throws outside a dialog.
+    // A popover is positioned against the viewport regardless of its ancestors' styles.
     try {
-      host.popover = (dialog && "manual") as string;
-      host.showPopover();
+      host.popover = dialog || isRootTransformed() ? "manual" : null;
+      if (host.popover) host.showPopover();
     } catch {}
   };
   // At most once per frame, since the page may keep removing the element.
@@ -38,8 +38,18 @@ export function keepMounted(host: HTMLElement, onChange: () => void): void {
     childList: true,
     attributeFilter: ["open"],
   });
+  // A stylesheet may load after the widget.
+  addEventListener("load", scheduleMount);
   addEventListener("hashchange", scheduleMount);
   // A router may change the URL without touching the DOM.
   addEventListener("click", scheduleMount, true);
   mount();
+}
+
+/** Whether `<html>` has a style that makes fixed elements scroll with the page. */
+function isRootTransformed(): boolean {
+  const { transform, translate, scale, rotate, perspective, willChange, contain, transformStyle } =
+    getComputedStyle(document.documentElement);
+  const values = transform + translate + scale + rotate + perspective + willChange + contain + transformStyle;
+  return !/^(none|auto|flat)*$/.test(values);
 }
