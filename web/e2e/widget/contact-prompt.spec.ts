@@ -21,7 +21,8 @@ test("visitor writes first and gets a non-blocking prompt for a number", { tag: 
 }) => {
   await visitor.open();
   await page.getByLabel("This is urgent").check();
-  await expect(page.locator("#name, #phone")).toHaveCount(0);
+  await expect(page.locator("#phone")).toHaveCount(0);
+  await expect(page.getByLabel("Your name (optional)")).toBeVisible();
   await expectAccessible(page);
   await visitor.sendFirstMessage();
   await expect(visitor.contactForm).toContainText("We'll text you our reply if you leave this page.");
@@ -285,4 +286,12 @@ test.describe("on a phone with the keyboard up", () => {
     await expect(page.getByText("Not sent")).toBeInViewport();
     expect(server.chat.contactChanges).toEqual([]);
   });
+});
+
+test("optional name goes with the first message", async ({ page, server, visitor }) => {
+  await visitor.open();
+  await page.getByLabel("Your name (optional)").fill(" Maria ");
+  await visitor.sendFirstMessage();
+  await expect(visitor.contactForm.getByLabel("Your name")).toHaveValue(/Maria/);
+  expect(server.chat.started).toMatchObject({ name: "Maria" });
 });

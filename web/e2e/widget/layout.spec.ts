@@ -224,7 +224,7 @@ test("widget fits its content and grows upward to 680 px", async ({ page, server
   await expect(page.locator("[name=urgent]")).toBeVisible();
   const bounds = () => visitor.panel.evaluate((panel) => panel.getBoundingClientRect().toJSON());
   const { height, bottom } = await bounds();
-  expect(Math.abs(height - 250)).toBeLessThan(10);
+  expect(Math.abs(height - 294)).toBeLessThan(10);
   await visitor.sendFirstMessage();
   await expect(page.locator(".who")).toContainText("Dana");
   for (let i = 0; i < 20; i += 1) server.chat.addAgentReply(`Line ${i}`);

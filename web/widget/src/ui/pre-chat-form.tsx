@@ -1,4 +1,4 @@
-/** Collects the first message and, if the business requires them up front, contact details. */
+/** Collects the first message and an optional name, or full contact details if the business requires them. */
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Greeting } from "./greeting.tsx";
 import { autoResize, MessageBox, onEnter } from "./message-box.tsx";
@@ -13,11 +13,12 @@ export function PreChatForm(view: ViewProps) {
   const [urgent, setUrgent] = useState(false);
   // Older servers omit `contact_first` and can't accept a number later. Assume an unreachable server is one.
   const contactFirst = info ? info.contact_first !== false : state.unreachable;
-  const { form, field, problem, contact, switchChannel, known } = useContactFields(
+  const { form, field, problem, nameInput, contact, switchChannel, known } = useContactFields(
     view,
-    true,
+    contactFirst,
     (details, body) => {
-      if (!files?.part?.defer()) act.send(body, urgent, contactFirst ? details : pickContactFields(known));
+      const visitor = contactFirst ? details : pickContactFields({ ...known, ...details });
+      if (!files?.part?.defer()) act.send(body, urgent, visitor);
     },
   );
 
@@ -30,7 +31,7 @@ export function PreChatForm(view: ViewProps) {
       <div class={info || contactFirst ? "scroll" : "scroll early"}>
         <Greeting {...view} />
         <StatusNotices {...view} />
-        {contactFirst && contact()}
+        {contactFirst ? contact() : info && nameInput(strings.optionalName)}
         {contactFirst && switchChannel}
       </div>
       {problem("body")}

@@ -112,16 +112,19 @@ export function useContactFields(
           : strings[`${name}Problem`])}
     </span>
   );
+  const nameInput = (label: string) => (
+    <input
+      {...field("name")}
+      aria-label={label}
+      placeholder={label}
+      autocomplete="name"
+      maxLength={100}
+      defaultValue={known.name}
+    />
+  );
   const contact = (button?: ComponentChildren) => (
     <>
-      <input
-        {...field("name")}
-        aria-label={strings.name}
-        placeholder={strings.name}
-        autocomplete="name"
-        maxLength={100}
-        defaultValue={known.name}
-      />
+      {nameInput(strings.name)}
       {problem("name")}
       <div class="row">
         <input
@@ -161,6 +164,7 @@ export function useContactFields(
     form: { ref, noValidate: true, onSubmit, onInput },
     field,
     problem,
+    nameInput,
     contact,
     switchChannel,
     known,

@@ -14,6 +14,7 @@ export const words: Strings = {
   atTime: "الساعة %",
   hello: "كيف يمكننا مساعدتك؟",
   name: "اسمك",
+  optionalName: "اسمك (اختياري)",
   phone: "رقم الجوال",
   email: "البريد الإلكتروني",
   useEmail: "استخدام البريد الإلكتروني",

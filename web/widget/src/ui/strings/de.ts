@@ -14,6 +14,7 @@ export const words: Strings = {
   atTime: "um %",
   hello: "Wie können wir helfen?",
   name: "Ihr Name",
+  optionalName: "Ihr Name (optional)",
   phone: "Handynummer",
   email: "E-Mail-Adresse",
   useEmail: "Lieber per E-Mail",

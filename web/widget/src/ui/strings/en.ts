@@ -12,6 +12,7 @@ export const words = {
   atTime: "at %",
   hello: "How can we help?",
   name: "Your name",
+  optionalName: "Your name (optional)",
   phone: "Mobile number",
   email: "Email address",
   useEmail: "Use email instead",

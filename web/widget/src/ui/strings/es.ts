@@ -14,6 +14,7 @@ export const words: Strings = {
   atTime: "a las %",
   hello: "¿En qué podemos ayudarte?",
   name: "Tu nombre",
+  optionalName: "Tu nombre (opcional)",
   phone: "Número de celular",
   email: "Correo electrónico",
   useEmail: "Prefiero el correo",

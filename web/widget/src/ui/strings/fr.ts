@@ -14,6 +14,7 @@ export const words: Strings = {
   atTime: "à %",
   hello: "Comment pouvons-nous vous aider ?",
   name: "Votre nom",
+  optionalName: "Votre nom (facultatif)",
   phone: "Numéro de mobile",
   email: "Adresse e-mail",
   useEmail: "Plutôt par e-mail",

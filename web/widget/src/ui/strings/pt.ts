@@ -14,6 +14,7 @@ export const words: Strings = {
   atTime: "às %",
   hello: "Como podemos ajudar?",
   name: "Seu nome",
+  optionalName: "Seu nome (opcional)",
   phone: "Número de celular",
   email: "Endereço de e-mail",
   useEmail: "Prefiro e-mail",
