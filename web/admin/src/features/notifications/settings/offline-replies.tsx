@@ -13,7 +13,7 @@ import type { SettingsSectionProps } from "./form.tsx";
 import { TextableCountries } from "./textable-countries.tsx";
 import { findFieldError } from "./validation.ts";
 
-const POLICY_FIELDS = [
+export const POLICY_FIELDS = [
   { field: "terms_url", label: "Terms of service URL" },
   { field: "privacy_url", label: "Privacy policy URL" },
 ] as const;
