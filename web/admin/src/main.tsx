@@ -7,6 +7,7 @@ import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { Problem } from "./api/problem.ts";
+import { dropInvalidLanguages } from "./app/browser-language-patch.ts";
 import { patchDomForTranslation } from "./app/browser-translation-patch.ts";
 import { ignoreKeysDuringComposition } from "./app/ime-composition.ts";
 import { captureInstallPrompt } from "./app/install-prompt.ts";
@@ -19,6 +20,7 @@ import { watchForUpdates } from "./app/update-prompt.ts";
 import { ChunkLoadError } from "./ui/lazy-import.tsx";
 import { ToastProvider } from "./ui/toast.tsx";
 
+dropInvalidLanguages();
 patchDomForTranslation();
 ignoreKeysDuringComposition();
 watchTheme();
