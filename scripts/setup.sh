@@ -43,6 +43,11 @@ need() { # need PACKAGE FILE-PATTERN…: skipped if any pattern matches
 need postgresql target/servers '/usr/lib/postgresql/*/bin/postgres'
 need rabbitmq-server target/servers /usr/lib/rabbitmq/bin/rabbitmq-server
 if command -v npm >/dev/null; then need chromium /usr/bin/chromium; fi
+if [ "${DESKBELL_TEST_SUITE:-}" = all ] && command -v npm >/dev/null; then
+  need webkit2gtk-driver /usr/bin/WebKitWebDriver
+  need xvfb /usr/bin/xvfb-run
+  need xauth /usr/bin/xauth
+fi
 python3 -c 'import ensurepip, venv' 2>/dev/null || missing+=(python3-venv)
 for tool in curl jq; do command -v $tool >/dev/null || missing+=($tool); done
 command -v cc >/dev/null || missing+=(gcc libc6-dev)

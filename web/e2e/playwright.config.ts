@@ -32,6 +32,7 @@ export default defineConfig({
     // Block the service worker, which would refill its offline cache for every test.
     { name: "panel", testDir: "admin", use: { serviceWorkers: "block" } },
     { name: "embedded", testDir: "full-stack", fullyParallel: false, metadata: { mode: "embedded" } },
+    { name: "webkit", testDir: "webkit", metadata: { mode: "embedded" } },
     {
       name: "services",
       testDir: "full-stack",
