@@ -24,7 +24,10 @@ const STEPS: [(&str, &str); 4] = [
         "blocked_numbers",
         "INSERT OR IGNORE INTO main.blocked_numbers (phone, blocked_at) SELECT phone, blocked_at FROM replaced.blocked_numbers; \
          DELETE FROM main.blocked_numbers WHERE phone NOT IN (SELECT phone FROM replaced.blocked_numbers) \
-           AND EXISTS (SELECT 1 FROM main.users JOIN replaced.users AS later USING (id))",
+           AND EXISTS (SELECT 1 FROM main.users JOIN replaced.users AS later USING (id)); \
+         UPDATE main.conversations AS kept SET is_blocked = later.is_blocked, status = 'closed', \
+           closed_at = coalesce(later.closed_at, kept.closed_at), unassigned_due_at = NULL \
+         FROM replaced.conversations AS later WHERE later.id = kept.id AND later.is_blocked <> kept.is_blocked",
     ),
     (
         "inbound_sms",

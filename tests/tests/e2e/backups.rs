@@ -168,3 +168,18 @@ async fn backups_run_automatically_and_stale_copies_are_detected() {
     assert!(log.contains(&format!("backups of a previous database in {}", earlier.display())), "{log}");
     deskbell.stop();
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn chat_blocked_after_the_backup_stays_blocked() {
+    let mut deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Cheap ads")).await;
+    deskbell.run(&["backup", "copy"]).unwrap();
+    deskbell
+        .admin()
+        .await
+        .post(&format!("/api/v1/conversations/{}/block", chat.id), &serde_json::json!({}))
+        .await;
+    deskbell.stop();
+    deskbell.run(&["restore", "copy"]).unwrap();
+    assert_eq!(deskbell.database().count("conversations WHERE is_blocked AND status = 'closed'").await, 1);
+}
