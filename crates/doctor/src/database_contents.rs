@@ -39,8 +39,13 @@ pub(crate) async fn checks(store: &Store, default_country: Country, now: Timesta
 }
 
 fn query_failed(name: &'static str, error: &StoreError) -> Check {
-    Check::warning(name, format!("couldn't run this check ({error})"))
-        .with_remedy("Run `deskbell doctor` with the same DATABASE_URL you use for `deskbell migrate`.")
+    let error = error.to_string();
+    let cause =
+        if error.contains("permission denied") { "this service has no access to that data" } else { &error };
+    Check::warning(name, format!("couldn't run this check ({cause})")).with_remedy(
+        "Run diagnostics in Settings > Health, or run `deskbell doctor` with the DATABASE_URL you use for \
+         `deskbell migrate`.",
+    )
 }
 
 async fn check_recipients(store: &Store) -> StoreResult<Check> {

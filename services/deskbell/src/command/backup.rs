@@ -9,8 +9,8 @@ use super::{open_database, print_line};
 
 pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
     let file = open_database::existing_file(settings)?.context(
-        "to back up PostgreSQL, run: pg_dump --format=custom --no-privileges --file=deskbell.dump \
-         \"$DATABASE_URL\"",
+        "with Docker Compose, run deploy/backup.sh. To back up another PostgreSQL server, run: pg_dump \
+         --format=custom --no-privileges --file=deskbell.dump \"$DATABASE_URL\"",
     )?;
     ensure!(to != Path::new("-"), "can't write a backup to standard output; specify a file");
     let folder = settings.file_folder();
@@ -43,10 +43,10 @@ pub(super) fn back_up(settings: &Settings, to: &Path) -> anyhow::Result<()> {
 }
 
 pub(super) fn restore(settings: &Settings, from: &Path) -> anyhow::Result<()> {
-    let file =
-        settings.database.file().map(SqliteFile::new).context(
-            "to restore PostgreSQL, use pg_restore. See \"Restoring\" in deploy/postgres/README.md",
-        )?;
+    let file = settings.database.file().map(SqliteFile::new).context(
+        "with Docker Compose, run deploy/restore.sh. For another PostgreSQL server, use pg_restore. See \
+         \"Restoring\" in deploy/postgres/README.md",
+    )?;
     let now = jiff::Timestamp::from_microsecond(SystemClock.now().as_micros())?;
     let migrate = |path: &Path| Ok(deskbell_store::migrate_sqlite_file(path).map(drop)?);
     let RestoreOutcome { replaced, files: attachments, carried_over } =
