@@ -3,7 +3,7 @@
 use deskbell_e2e::{
     BUSINESS, Deployment, EVENTUALLY, FirstMessage, Mode, OWNER, Service, Setup, e2e_tests, eventually,
 };
-use deskbell_testkit::{PostgresServer, shared_servers};
+use deskbell_testkit::{PostgresServer, shared_servers, wait_until};
 use deskbell_twilio_sim::NewInbound;
 
 use crate::sms_replies::{sms, wait_for_replies};
@@ -99,5 +99,8 @@ async fn short_code_replies_to_stop_start_and_help(deskbell: &mut Deployment) {
         assert_eq!(replies.is_empty(), reply.is_empty(), "{body}: {replies:?}");
         assert!(replies.iter().all(|text| text.starts_with(&format!("{BUSINESS}: {reply}"))), "{replies:?}");
     }
+    // The backlog doesn't include the receipt for "Hello" until that text is processed.
+    let is_processed = async || deskbell.database().count("sms_answers WHERE state = 'new'").await == 0;
+    wait_until("the owner's text is processed", EVENTUALLY, is_processed).await;
     deskbell.wait_until_settled().await;
 }
