@@ -70,10 +70,13 @@ impl Database {
 
     /// `now` is in microseconds since 1970.
     pub async fn scheduled_work(&self, now: i64) -> ScheduledWork {
+        const QUESTION_EXPIRIES: &str = "SELECT max(received_at) + 900000000 AS at FROM sms_answers \
+            WHERE state = 'asked' GROUP BY recipient_id, chat_number";
         let columns = format!(
             "'due', (SELECT count(*) FROM outbox WHERE id NOT IN (SELECT event_id FROM inbox)) \
                + (SELECT count(*) FROM {ACTIVE_SHIFTS} AND until_at <= {now}) \
                + (SELECT count(*) FROM sms_answers WHERE state = 'new') \
+               + (SELECT count(*) FROM ({QUESTION_EXPIRIES}) WHERE at <= {now}) \
              + (SELECT count(*) FROM recipients WHERE disabled_reason IS NOT NULL AND NOT unreachable_told) \
              + (SELECT count(*) FROM customer_texts) \
              + (SELECT count(*) FROM customer_reach WHERE has_new_text) \
@@ -91,6 +94,7 @@ impl Database {
                + (SELECT count(*) FROM conversations WHERE auto_due_at <= {now}), \
              'next', (SELECT min(at) FROM ( \
                SELECT next_at AS at FROM deliveries WHERE state = 'ready' \
+               UNION ALL {QUESTION_EXPIRIES} \
                UNION ALL SELECT until_at FROM {ACTIVE_SHIFTS} \
                UNION ALL SELECT look_at FROM {UNREAD_CHATS} \
                UNION ALL SELECT unassigned_due_at FROM conversations WHERE unassigned_due_at IS NOT NULL \

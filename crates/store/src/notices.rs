@@ -92,9 +92,15 @@ methods! {
 
     /// Ids of the oldest unprocessed SMS.
     pub read pending_sms_replies(limit: i64) -> Vec<String> => sms_replies;
-    /// Acts on an SMS in one transaction with its effects. `None` if it is already settled.
+    /// Ids of held SMS whose question has expired, or was asked by an earlier release.
+    pub read overdue_sms_replies(now: Timestamp) -> Vec<String> => sms_threads;
+    /// Records that a call rings a recipient, whose next text may be for the caller. Idempotent.
+    pub change start_forwarded_call(sid: &str, to: RecipientId, from: Option<&str>, now: Timestamp) -> () => reply_topics;
+    pub change end_forwarded_call(sid: &str, now: Timestamp) -> () => reply_topics;
+    pub change purge_reply_topics(now: Timestamp) -> usize => reply_topics;
+    /// Acts on a new or overdue SMS in one transaction with its effects. `None` if it is already settled.
     pub change settle_sms_reply(sid: &str, options: &SettleSmsReply<'_>) -> Option<(SmsReply, Option<OutboxEvent>)> => sms_replies;
-    /// Deletes settled SMS and those still held for a choice; never unprocessed ones.
+    /// Deletes only settled SMS.
     pub change purge_sms_replies(before: Timestamp) -> usize => sms_replies;
 
     change apply_transitions(sender: &str, changes: &[DeliveryChange]) -> Vec<Option<AppliedChange>> => transitions;

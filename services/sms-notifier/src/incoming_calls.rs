@@ -98,6 +98,7 @@ impl IncomingCalls {
             store.start_call(stored, state, now).await?;
         }
         let Some(person) = person else { return Ok(self.take_message(&context.rules, number.is_some())) };
+        store.start_forwarded_call(&call.call_sid, person.id, stored.map(|call| call.from), now).await?;
         Ok(twiml::forward(Forward {
             to: person.phone.as_e164(),
             caller_id: number.as_ref().map_or(&call.to, PhoneNumber::as_e164),
@@ -135,6 +136,9 @@ impl IncomingCalls {
             CallStep::Status => return Ok(hang_up()),
         };
         self.record(call, event).await?;
+        if matches!(step, CallStep::Dialed | CallStep::Status) {
+            self.engine.store().end_forwarded_call(&call.call_sid, self.engine.clock().now()).await?;
+        }
         if call.status.has_ended() || call.was_bridged {
             return self.record(call, CallEvent::Ended).await.map(|()| hang_up());
         }

@@ -10,12 +10,14 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::offline_replies::enable_offline_replies;
+use crate::sms_replies::{deliver_sms, sms, wait_for_replies};
 
 const BORIS: &str = "+14155550101";
 const CALL_NUMBER: &str = "+14155550190";
 
 e2e_tests! {
     missed_call_becomes_a_chat_and_answered_call_does_not,
+    text_after_a_call_needs_a_name,
     each_way_to_miss_a_call_leaves_one_message,
     kill_while_ringing_leaves_one_message,
     urgent_words_get_through_quiet_hours,
@@ -87,6 +89,22 @@ async fn missed_call_becomes_a_chat_and_answered_call_does_not(deskbell: &mut De
     })
     .await;
     assert_eq!(settled_messages(deskbell).await, ["(Missed call) My tap <drips>"]);
+}
+
+async fn text_after_a_call_needs_a_name(deskbell: &mut Deployment) {
+    let cat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Cat")).await;
+    deskbell.first_text(OWNER).await;
+    deliver_sms(deskbell, sms(OWNER, "Cat: At ten")).await;
+    wait_for_replies(&cat, &["At ten"]).await;
+    let (_, owner) = ring_owner(deskbell, "anonymous").await;
+    for action in [Press('1'), HangUp] {
+        deskbell.twilio.respond_to_call(&owner, action).await;
+    }
+    deliver_sms(deskbell, sms(OWNER, "Gate code 4471")).await;
+    let question = deskbell.wait_for_texts(OWNER, 2).await.remove(1).body;
+    assert!(question.contains("who gets \"Gate code 4471\"? Text a customer's name"), "{question}");
+    let ended = "reply_topics WHERE ends_at < (SELECT max(received_at) FROM sms_answers)";
+    assert_eq!(deskbell.database().count(ended).await, 1);
 }
 
 async fn each_way_to_miss_a_call_leaves_one_message(deskbell: &mut Deployment) {

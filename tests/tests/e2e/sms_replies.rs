@@ -55,11 +55,7 @@ async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
     deskbell.first_text(OWNER).await;
     deliver_sms(deskbell, NewInbound { times: Some(2), ..sms(OWNER, " On my way, 20 min\n") }).await;
     let prompt = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
-    assert!(
-        prompt.body.contains("send to Ada? Text 1 for yes"),
-        "an immediate reply needs confirmation: {}",
-        prompt.body
-    );
+    assert!(prompt.body.contains("to Ada? 1 yes"), "an immediate reply needs confirmation: {}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "1")).await;
     wait_for_replies(&chat, &["On my way, 20 min"]).await;
     deskbell.wait_for_texts(OWNER, 3).await;
@@ -75,7 +71,7 @@ async fn sms_reply_reaches_customer_once(deskbell: &mut Deployment) {
 async fn non_replies_are_not_forwarded(deskbell: &mut Deployment) {
     deliver_sms(deskbell, sms(OWNER, "Anybody there?")).await;
     let notice = deskbell.first_text(OWNER).await;
-    assert!(notice.body.contains("Your reply: not sent. No recent chat"), "{}", notice.body);
+    assert!(notice.body.contains("Your reply: no recent chat"), "{}", notice.body);
 
     let chat = deskbell.website.start_chat(FirstMessage::new("Hello").with_name("Ada")).await;
     let text = deskbell.wait_for_texts(OWNER, 2).await.remove(1);
@@ -107,19 +103,18 @@ async fn ambiguous_reply_prompts_for_customer(deskbell: &mut Deployment) {
 
     deliver_sms(deskbell, sms(OWNER, "On my way")).await;
     let prompt = deskbell.wait_for_texts(OWNER, 3).await.remove(2);
-    assert!(prompt.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", prompt.body);
-    deliver_sms(deskbell, sms(OWNER, "20 minutes")).await;
+    assert!(prompt.body.contains("send \"On my way\" to Ben? 1 yes, 2 Ada, 0 discard"), "{}", prompt.body);
     deliver_sms(deskbell, sms(OWNER, "ada")).await;
-    wait_for_replies(&ada, &["On my way", "20 minutes"]).await;
+    wait_for_replies(&ada, &["On my way"]).await;
     let confirmed = deskbell.wait_for_texts(OWNER, 4).await.remove(3);
-    assert!(confirmed.body.contains("Your reply: 2 texts sent to Ada"), "{}", confirmed.body);
+    assert!(confirmed.body.contains("Your reply: sent to Ada"), "{}", confirmed.body);
 
     deliver_sms(deskbell, sms(OWNER, "Tomorrow")).await;
     let prompt = deskbell.wait_for_texts(OWNER, 5).await.remove(4);
-    assert!(prompt.body.contains("who's it for? Text 1 Ben, 2 Ada"), "{}", prompt.body);
-    deliver_sms(deskbell, sms(OWNER, "1")).await;
+    assert!(prompt.body.contains("to Ada? 1 yes, 2 Ben"), "{}", prompt.body);
+    deliver_sms(deskbell, sms(OWNER, "2")).await;
     wait_for_replies(&ben, &["Tomorrow"]).await;
-    wait_for_replies(&ada, &["On my way", "20 minutes"]).await;
+    wait_for_replies(&ada, &["On my way"]).await;
 }
 
 async fn texting_one_claims_chat(deskbell: &mut Deployment) {

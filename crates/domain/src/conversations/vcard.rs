@@ -149,11 +149,11 @@ mod tests {
 
     #[test]
     fn card_is_never_mistaken_for_a_reaction() {
-        use crate::conversations::sms_replies::{ReplyContent, parse};
+        use crate::conversations::sms_replies::should_ignore;
 
         let card = summarize(b"FN:Joe's Electric\nURL:https://reviews.example/r/abc").unwrap();
         for text in [format!("Here's our electrician\n{card}"), card] {
-            assert_eq!(parse(&text, "Acme"), ReplyContent::Text(&text));
+            assert!(!should_ignore(&text, "Acme"), "{text}");
         }
     }
 

@@ -1,6 +1,7 @@
 //! Recipients' SMS replies.
 
 use deskbell_domain::conversations::files::{Attachments, MmsPart};
+use deskbell_domain::conversations::sms_replies::{Note, Reason};
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::recipient::Recipient;
@@ -42,11 +43,27 @@ pub(crate) struct SmsReplyRow {
     pub(crate) chat_number: Option<String>,
     /// Set if the row is a keypress that claims this chat during a call, rather than an SMS.
     pub(crate) conversation_id: Option<ConversationId>,
+    state: String,
+}
+
+impl SmsReplyRow {
+    pub(crate) fn is_held(&self) -> bool {
+        self.state == "asked"
+    }
+
+    /// The key in `sms_threads`.
+    pub(crate) fn thread(&self) -> (RecipientId, &str) {
+        (self.recipient_id, self.chat_number.as_deref().unwrap_or_default())
+    }
+
+    pub(crate) fn label(&self) -> String {
+        self.files.with_localized_label("en", &self.body)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SmsReplyOutcome {
-    /// The SMS wasn't meant for a customer, or is held until the sender picks one.
+    /// The SMS was automatic, or repeats a held text.
     Quiet,
     /// The SMS, or the texts held for a choice, were added to a chat.
     Sent {
@@ -66,27 +83,24 @@ pub enum SmsReplyOutcome {
         /// Set if someone else had already claimed it.
         by: Option<Assignee>,
     },
-    /// The sender pressed the key for a chat that is closed.
+    /// The sender tried to claim a chat that is closed.
     Closed(TextedCustomer),
-    /// The sender is asked which customer is meant.
-    NeedsChoice {
-        /// The candidates in display order, each with the number that selects them.
-        candidates: Vec<(usize, TextedCustomer)>,
-        /// How many texts are held for the choice.
-        held: usize,
-        /// The oldest of them, unless it has only just arrived.
-        earlier: Option<String>,
-        /// Whether the sender replied with something other than a number.
-        is_invalid_choice: bool,
-        /// Whether that reply is discarded.
-        is_dropped: bool,
-    },
-    /// The sender said that the held text is for no customer.
-    Discarded,
-    /// There is no chat it could belong to.
-    NoChat,
+    Question(SmsQuestion),
+    Declined(Reason),
     /// The SMS was discarded. Holds the customer that the sender was last notified about.
     UnsupportedAttachment(Option<TextedCustomer>),
+}
+
+/// Asks the sender which customer is meant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SmsQuestion {
+    /// Each customer with the number that selects them.
+    pub options: Vec<(usize, TextedCustomer)>,
+    /// The texts that an answer sends. If there are none, it claims the chat.
+    pub held: Vec<String>,
+    pub note: Option<Note>,
+    /// The customer that the sender was last notified about.
+    pub latest: Option<TextedCustomer>,
 }
 
 /// A customer that a recipient was notified about, with identifying details.
@@ -103,8 +117,8 @@ pub struct TextedCustomer {
 pub struct SmsReply {
     pub sender: Recipient,
     pub outcome: SmsReplyOutcome,
-    /// Number of earlier texts discarded because no customer was chosen for them.
-    pub discarded: usize,
+    /// The texts that were discarded.
+    pub unsent: Vec<String>,
     /// Whether the SMS was sent to a per-chat number.
     pub is_in_thread: bool,
     /// Whether this was a keypress during a call rather than an SMS.

@@ -29,3 +29,23 @@ diesel::table! {
         is_open -> Bool,
     }
 }
+
+diesel::table! {
+    use crate::sql::{Id, Json, Text};
+    sms_threads (recipient_id, chat_number) {
+        recipient_id -> Id,
+        chat_number -> Text,
+        state -> Json,
+    }
+}
+
+diesel::table! {
+    use crate::sql::{Id, Instant, Nullable, Text};
+    reply_topics (id) {
+        id -> Text,
+        recipient_id -> Id,
+        caller -> Nullable<Text>,
+        started_at -> Instant,
+        ends_at -> Instant,
+    }
+}

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use deskbell_domain::EventId;
+use deskbell_domain::conversations::sms_replies::Reason;
 use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::phone::Country;
@@ -22,10 +23,11 @@ use crate::test_database::Db;
 on_both_databases![
     concurrent_settles_store_one_reply,
     reply_to_teammates_chat_needs_confirmation,
-    intervening_notification_separates_held_texts,
-    held_text_is_not_sent_to_newer_chat,
     revoking_links_disables_sms_replies,
-    expired_held_text_is_discarded_and_reported,
+    expired_held_text_is_reported_once,
+    question_from_earlier_release_is_asked_again,
+    reply_to_deleted_customer_reaches_no_one_else,
+    call_is_a_topic_until_it_ends,
     settling_clears_stored_body,
     messages_not_texted_to_recipient_still_need_reply,
     receipts_to_auto_responder_are_capped,
@@ -91,81 +93,75 @@ async fn concurrent_settles_store_one_reply(db: Db) {
     assert_eq!(messages[1].recipient_id, Some(person.id));
 }
 
-/// Two customers are waiting, and a third arrives after the recipient's first text. The recipient then sends
-/// two more. Returns the replies each customer received and the number of discarded texts.
-async fn choose_among_three_chats(db: &Db, [second, number]: [&str; 2]) -> ([Vec<String>; 3], usize) {
-    let (person, first) = notified_recipient(db).await;
-    let mut chats = vec![first, notify_of_new_chat(db, &person).await];
-    receive_reply(db, &db.store, &person, "SM1", "On my way").await;
-    assert!(matches!(settle(db, &db.store, "SM1").await, Some(SmsReplyOutcome::NeedsChoice { .. })));
-    db.advance_s(1);
-    chats.push(notify_of_new_chat(db, &person).await);
-    receive_reply(db, &db.store, &person, "SM2", second).await;
-    let asked = settle_with_details(db, &db.store, "SM2").await.unwrap();
-    let SmsReplyOutcome::NeedsChoice { candidates, .. } = &asked.outcome else { panic!("{asked:?}") };
-    let numbers: Vec<_> =
-        candidates.iter().map(|(number, candidate)| (*number, candidate.conversation.id)).collect();
-    let ids: Vec<_> = chats.iter().map(|chat| chat.conversation_id).collect();
-    assert_eq!(numbers, [(1, ids[1]), (2, ids[0]), (3, ids[2])]);
-    receive_reply(db, &db.store, &person, "SM3", number).await;
-    let discarded = asked.discarded + settle_with_details(db, &db.store, "SM3").await.unwrap().discarded;
-    let mut received = [const { Vec::new() }; 3];
-    for (received, id) in received.iter_mut().zip(ids) {
-        let messages = db.store.messages(id, 0, 10).await.unwrap().messages;
-        received.extend(messages.into_iter().skip(1).map(|message| message.body));
-    }
-    (received, discarded)
+async fn send(db: &Db, from: &Recipient, body: &str) -> SmsReplyOutcome {
+    let sid = EventId::mint(&db.clock).to_string();
+    receive_reply(db, &db.store, from, &sid, body).await;
+    settle(db, &db.store, &sid).await.unwrap()
 }
 
-async fn intervening_notification_separates_held_texts(db: Db) {
-    let (received, discarded) = choose_among_three_chats(&db, ["No, we do not", "2"]).await;
-    assert_eq!((received, discarded), ([vec!["No, we do not".to_owned()], vec![], vec![]], 1));
+/// `None` unless the outcome is a question.
+fn offers_yes(outcome: &SmsReplyOutcome) -> Option<bool> {
+    let SmsReplyOutcome::Question(question) = outcome else { return None };
+    Some(question.options.iter().any(|(number, _)| *number == 1))
 }
 
-async fn held_text_is_not_sent_to_newer_chat(db: Db) {
-    let (received, discarded) = choose_among_three_chats(&db, ["3", "3"]).await;
-    assert_eq!((received, discarded), ([vec![], vec![], vec![]], 1), "the discarded text is reported");
-}
-
-async fn expired_held_text_is_discarded_and_reported(db: Db) {
-    let (person, first) = notified_recipient(&db).await;
+async fn expired_held_text_is_reported_once(db: Db) {
+    let (person, _) = notified_recipient(&db).await;
     notify_of_new_chat(&db, &person).await;
+    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(true));
+    assert!(db.store.overdue_sms_replies(db.in_s(899)).await.unwrap().is_empty());
+    db.advance_s(900);
+    let sid = db.store.overdue_sms_replies(db.now()).await.unwrap().remove(0);
+    assert_eq!(settle_with_details(&db, &db.store, &sid).await.unwrap().unsent, ["On my way"]);
+    assert_eq!(settle(&db, &db.store, &sid).await, None);
+    assert_eq!(send(&db, &person, "1").await, SmsReplyOutcome::Declined(Reason::TooLate));
+}
+
+async fn question_from_earlier_release_is_asked_again(db: Db) {
+    let (person, _) = notified_recipient(&db).await;
     receive_reply(&db, &db.store, &person, "SM1", "On my way").await;
-    settle(&db, &db.store, "SM1").await;
-    db.advance_s(2 * 3_600);
-    // The first texts' links have expired.
-    notify(&db, &person, &first, NEW_CHAT).await;
-    receive_reply(&db, &db.store, &person, "SM2", "1").await;
-    let taken = settle_with_details(&db, &db.store, "SM2").await.unwrap();
-    assert!(matches!(taken.outcome, SmsReplyOutcome::Claimed { by: None, .. }), "{taken:?}");
-    assert_eq!(taken.discarded, 1);
+    db.execute("UPDATE sms_answers SET state = 'asked'").await;
+    assert_eq!(db.store.overdue_sms_replies(db.now()).await.unwrap(), ["SM1"]);
+    for outcome in [settle(&db, &db.store, "SM1").await.unwrap(), send(&db, &person, "1").await] {
+        assert!(matches!(outcome, SmsReplyOutcome::Question(question) if question.held == ["On my way"]));
+    }
+    assert!(db.store.overdue_sms_replies(db.now()).await.unwrap().is_empty());
+}
+
+async fn reply_to_deleted_customer_reaches_no_one_else(db: Db) {
+    let (person, _) = notified_recipient(&db).await;
+    let deleted = notify_of_new_chat(&db, &person).await.conversation_id;
+    db.store.erase_conversations(&[deleted], db.now(), &db.audit_entry("test")).await.unwrap();
+    assert_eq!(offers_yes(&send(&db, &person, "On my way").await), Some(false));
+}
+
+async fn call_is_a_topic_until_it_ends(db: Db) {
+    let (person, chat) = notified_recipient(&db).await;
+    db.store.start_forwarded_call("CA1", person.id, None, db.now()).await.unwrap();
+    db.advance_s(1_000);
+    notify(&db, &person, &chat, NEW_CHAT).await;
+    assert_eq!(offers_yes(&send(&db, &person, "As discussed").await), Some(false));
+    db.store.end_forwarded_call("CA1", db.now()).await.unwrap();
+    db.advance_s(900);
+    notify(&db, &person, &chat, NEW_CHAT).await;
+    assert!(matches!(send(&db, &person, "On my way").await, SmsReplyOutcome::Sent { .. }));
+    assert_eq!(db.store.purge_reply_topics(db.in_s(2 * 86_400)).await.unwrap(), 1);
 }
 
 async fn reply_to_teammates_chat_needs_confirmation(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
-    db.advance_s(60);
     notify(&db, &person, &chat, NoticeKind::ChatClaimed).await;
-    receive_reply(&db, &db.store, &person, "SM1", "Thanks!").await;
-    let settled = settle(&db, &db.store, "SM1").await;
-    assert!(
-        matches!(settled, Some(SmsReplyOutcome::NeedsChoice { .. })),
-        "the text may be meant for the assignee: {settled:?}"
-    );
+    assert!(offers_yes(&send(&db, &person, "Thanks!").await).is_some(), "the text may be for the teammate");
     db.advance_s(60);
     notify(&db, &person, &chat, NEW_CHAT).await;
-    receive_reply(&db, &db.store, &person, "SM2", "On my way").await;
-    let settled = settle(&db, &db.store, "SM2").await;
-    assert!(
-        matches!(settled, Some(SmsReplyOutcome::Sent { .. })),
-        "no confirmation after a new notification: {settled:?}"
-    );
+    assert!(matches!(send(&db, &person, "On my way").await, SmsReplyOutcome::Sent { .. }));
 }
 
 async fn revoking_links_disables_sms_replies(db: Db) {
     let (person, chat) = notified_recipient(&db).await;
     db.store.revoke_links(chat.conversation_id, &db.audit_entry("test")).await.unwrap();
     receive_reply(&db, &db.store, &person, "SM1", "Hello").await;
-    assert_eq!(settle(&db, &db.store, "SM1").await, Some(SmsReplyOutcome::NoChat));
+    assert_eq!(settle(&db, &db.store, "SM1").await, Some(SmsReplyOutcome::Declined(Reason::NoChat)));
 }
 
 async fn settling_clears_stored_body(db: Db) {

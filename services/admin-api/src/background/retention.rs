@@ -31,6 +31,7 @@ pub(super) async fn sweep((state, retention): &(Arc<AppState>, RetentionSettings
     store.purge_invitations(now.minus(LINK_RETENTION)).await?;
     store.purge_challenges(now).await?;
     store.purge_sms_replies(now.minus(DAY)).await?;
+    store.purge_reply_topics(now).await?;
     store.purge_inbound_sms(now.minus(INBOUND_SMS_RETENTION)).await?;
     store.purge_presence(now.minus(PRESENCE_RETENTION)).await?;
     store.purge_daily_secrets(now).await?;

@@ -1,6 +1,7 @@
 //! Forwards staff SMS replies to customers. If the outcome isn't obvious, the sender gets a receipt with a
 //! link.
 
+mod question;
 mod receipt;
 
 use deskbell_domain::business::local_time::BusinessClock;
@@ -29,6 +30,9 @@ const BATCH: i64 = 100;
 pub(super) async fn settle_all(state: &AppState) -> StoreResult<()> {
     let mut result = Ok(());
     for sid in state.store.pending_sms_replies(BATCH).await? {
+        result = settle(state, &sid).await.and(result);
+    }
+    for sid in state.store.overdue_sms_replies(state.now()).await? {
         result = settle(state, &sid).await.and(result);
     }
     notify_undelivered_file(state).await.and(result)

@@ -19,7 +19,7 @@ pub const EXCLUDED: [(&str, &str); 8] = [
     ),
     (
         "Texts and notifications that were still being processed.",
-        "outbox inbox inbound_sms customer_texts sms_answers sms_choices offers",
+        "outbox inbox inbound_sms customer_texts sms_answers sms_choices sms_threads reply_topics offers",
     ),
     (
         "Usage counters and status information, which Deskbell rebuilds.",

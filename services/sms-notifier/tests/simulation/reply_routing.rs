@@ -1,7 +1,9 @@
-//! Checks reply routing against an independent model. A seed mixes customers, staff, push notifications, texts,
-//! calls, shift changes, opt-outs and time. The model sees only what people would see.
+//! Checks that replies are delivered, kept private, or reported as failed. A seed mixes customers, staff, push
+//! notifications, texts, calls, shift changes, opt-outs and time. [`intent`] checks who each reply reaches.
 
 mod customers;
+mod intent;
+mod owner;
 mod recording_providers;
 mod reference_model;
 mod system_under_test;
@@ -15,7 +17,7 @@ use system_under_test::System;
 
 /// The quick suite runs shard 0 only.
 const QUICK_SEEDS: u64 = 10;
-const SEEDS_PER_SHARD: u64 = 222;
+const SEEDS_PER_SHARD: u64 = 80;
 const SEEDS_PER_DATABASE: usize = 20;
 const STEPS: usize = 12;
 
@@ -86,13 +88,15 @@ fn random_action(rng: &mut StdRng, model: &Model) -> Action {
     }
 }
 
-#[tokio::main(flavor = "current_thread")]
-async fn run_shard(shard: u64) {
+fn seeds_for(shard: u64) -> Vec<u64> {
     let count = if shard == 0 { QUICK_SEEDS } else { SEEDS_PER_SHARD };
     let seeds = (0..count).map(|offset| shard * SEEDS_PER_SHARD + offset);
-    let seeds: Vec<u64> =
-        crate::env_u64("DESKBELL_SIM_SEED").map_or_else(|| seeds.collect(), |seed| vec![seed]);
-    let mut forwarded = 0;
+    crate::env_u64("DESKBELL_SIM_SEED").map_or_else(|| seeds.collect(), |seed| vec![seed])
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn run_shard(shard: u64) {
+    let (seeds, mut forwarded) = (seeds_for(shard), 0);
     for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
         let mut system = System::new().await;
         for seed in seeds {

@@ -1,4 +1,4 @@
-//! Labels for customers in the "who's it for?" question.
+//! Short labels and quotes that identify customers and messages in a text.
 
 use crate::conversations::message_input::single_line;
 use crate::text::simplify::simplify;
@@ -24,10 +24,27 @@ pub fn label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool)
     }
 }
 
+/// Like [`label`], for a question, which lists few enough customers to quote whole words.
+pub fn choice_label(name: Option<&str>, last_message: Option<&str>, is_ambiguous: bool) -> String {
+    match (name, last_message.map(|message| quote(message, LONG_EXCERPT_CHARS / 2))) {
+        (Some(_), Some(excerpt)) if is_ambiguous => format!("{} ({excerpt})", label(name, None, false)),
+        (None, Some(excerpt)) => excerpt,
+        _ => label(name, None, false),
+    }
+}
+
 /// Labels a single customer with an excerpt of their message.
 pub fn quote_excerpt(excerpt: &str) -> String {
-    let excerpt: String = single_line(excerpt.trim_end_matches('.')).take(LONG_EXCERPT_CHARS).collect();
-    format!("\"{}\"", excerpt.trim_end())
+    quote(excerpt, LONG_EXCERPT_CHARS)
+}
+
+/// Quotes the whole words that fit in `chars_max`. Only a first word that's too long is cut.
+pub fn quote(text: &str, chars_max: usize) -> String {
+    let mut line: String = single_line(text.trim_end_matches('.')).take(chars_max + 1).collect();
+    if let Some((limit, _)) = line.char_indices().nth(chars_max) {
+        line = format!("{}...", line[..line.rfind(' ').unwrap_or(limit)].trim_end_matches([',', '.']));
+    }
+    format!("\"{}\"", line.trim_end())
 }
 
 /// Byte length of the common whole-word prefix; 0 if it covers one of the texts entirely.

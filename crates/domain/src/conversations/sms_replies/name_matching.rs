@@ -1,88 +1,126 @@
-//! Matches customers' names in hastily typed replies.
+//! Finds names and phone numbers in hastily typed texts.
 
+use std::cmp::Reverse;
+
+use super::NotifiedChat;
+use crate::conversations::vcard::without_summaries;
 use crate::notices::templates::sent_forms;
 use crate::text::simplify::simplify;
 
-/// The fewest letters that identify a name.
+/// The fewest letters that identify a name within a sentence.
 const MIN_NAME_LETTERS: usize = 3;
+const MIN_PHONE_DIGITS: usize = 7;
+/// More words before a colon are a sentence, unless they name a customer.
+const PREFIX_WORDS_MAX: usize = 4;
 /// The name prefix of customers who have only texted: "Phone 0199".
 const SMS_CUSTOMER_PREFIX: &str = "phone";
-/// Names that are also ordinary words.
-const COMMON_WORDS: [&str; 5] = [SMS_CUSTOMER_PREFIX, "the", "will", "may", "mark"];
+/// Names, and parts of names, that are also ordinary words.
+const COMMON_WORDS: [&str; 5] = ["the", "and", "will", "may", "mark"];
+/// Words that may come before a name.
+const LEAD_INS: [&str; 11] =
+    [SMS_CUSTOMER_PREFIX, "to", "for", "hi", "hey", "hello", "hola", "mr", "mrs", "ms", "dr"];
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum NameMatch {
-    /// The words are prefixes of the name's parts: "Jose N", "ann" for Anna.
-    Prefix,
-    /// The words are whole parts of the name: "ann" for Ann, "to Ivan".
-    Exact,
+/// Splits `Ada: See you` into the addressee and the message. Times, URLs, and smileys have no addressee.
+pub(super) fn split_prefix<'t>(text: &'t str, chats: &[NotifiedChat]) -> Option<(&'t str, &'t str)> {
+    let (name, rest) =
+        text.split_once([':', '：']).filter(|(name, _)| name.len() < without_summaries(text).len())?;
+    let hour_digits = name.chars().rev().take_while(|c| c.is_numeric()).count();
+    let is_time = (1..=2).contains(&hour_digits) && rest.starts_with(char::is_numeric);
+    let is_smiley = matches!(rest.split(' ').next(), Some(")" | "(" | "-)" | "-(" | "D" | "P" | "/"));
+    let is_name = name.split_whitespace().count() <= PREFIX_WORDS_MAX && !is_time && !is_smiley;
+    let is_prefix = is_name
+        || phone_digits(name).is_some()
+        || (!is_smiley && chats.iter().any(|chat| is_named(name, chat)));
+    (is_prefix && !rest.starts_with("//") && name.contains(char::is_alphanumeric))
+        .then(|| (name.trim(), rest.trim()))
 }
 
-/// `None` unless the words are only the name, as written or as transliterated in our texts.
-pub(super) fn match_name(words: &str, name: &str) -> Option<NameMatch> {
-    sent_forms(name).iter().filter_map(|name| match_spelling(words, name)).max()
+/// The matching chats, open and recent ones first. A repeat customer's closed chats don't compete with their latest.
+pub(super) fn find(chats: &[NotifiedChat], is_match: impl Fn(&NotifiedChat) -> bool) -> Vec<&NotifiedChat> {
+    let mut matches: Vec<_> = chats.iter().filter(|chat| is_match(chat)).collect();
+    matches.sort_by_key(|chat| (chat.is_closed, Reverse((chat.notified_at, chat.id))));
+    matches.dedup_by(|chat, before| {
+        chat.is_closed && chat.phone.iter().any(|phone| is_same_number(phone, before))
+    });
+    matches
 }
 
-fn match_spelling(words: &str, name: &str) -> Option<NameMatch> {
-    let (words, name) = (simplify(words), simplify(name));
-    let begins_part = |word: &str| name.split_whitespace().any(|part| part.starts_with(word));
-    let is_part = |word: &str| name.split_whitespace().any(|part| part == word);
-    let mut words = words.split_whitespace().skip_while(|word| matches!(*word, "to" | "for")).peekable();
-    let first = *words.peek()?;
-    let is_distinctive = is_part(first) || (first.chars().count() >= MIN_NAME_LETTERS && begins_part(first));
-    let words: Vec<&str> = words.collect();
-    if words.iter().all(|word| is_part(word)) {
-        return Some(NameMatch::Exact);
-    }
-    (is_distinctive && words.iter().all(|word| begins_part(word))).then_some(NameMatch::Prefix)
+/// Requires the number or the whole first name: "Mon" may be a day, and "Price" may not be a surname.
+pub(super) fn is_addressed_as(typed: &str, chat: &NotifiedChat) -> bool {
+    let typed_words = words(typed);
+    let is_match = |name: Vec<String>| {
+        name.first().is_some_and(|first| typed_words.first() == Some(first))
+            && typed_words[1..].iter().all(|word| name[1..].iter().any(|part| part.starts_with(word)))
+    };
+    is_same_number(typed, chat) || chat.name.iter().flat_map(|name| spellings(name)).any(is_match)
 }
 
-/// Requires the whole first name: "Mon" may be a day, and "Price" may not be a surname.
-pub(super) fn begins_with_first_name(words: &str, name: &str) -> bool {
-    let words = simplify(words);
-    let first = words.split_whitespace().find(|word| !matches!(*word, "to" | "for"));
-    words.trim() != SMS_CUSTOMER_PREFIX
-        && sent_forms(name).iter().any(|name| simplify(name).split_whitespace().next() == first)
+/// Where a name is expected, a surname is enough.
+pub(super) fn is_named(typed: &str, chat: &NotifiedChat) -> bool {
+    let typed_words = words(typed);
+    let is_match = |name: Vec<String>| typed_words.iter().all(|word| name.contains(word));
+    is_addressed_as(typed, chat)
+        || (typed_words.iter().any(|word| word.chars().count() > 1)
+            && chat.name.iter().flat_map(|name| spellings(name)).any(is_match))
 }
 
-/// Whether the text is a question addressed to `name`: "Leo, can you take this one?"
-pub(super) fn is_question_to(words: &str, name: &str) -> bool {
-    let (words_folded, name) = (simplify(words), simplify(name));
-    let first = words_folded.split_whitespace().next().unwrap_or_default();
-    let starts_with_name =
-        first.chars().count() >= MIN_NAME_LETTERS && name.split_whitespace().next() == Some(first);
-    starts_with_name && !COMMON_WORDS.contains(&first) && words.contains(['?', '؟'])
+pub(super) fn may_be_name(text: &str) -> bool {
+    phone_digits(text).is_some() || (words(text).len() <= 2 && !text.contains(char::is_numeric))
 }
 
-/// Whether the text contains any part of `name`.
-pub(super) fn mentions(words: &str, name: &str) -> bool {
-    let words = simplify(words);
-    sent_forms(name).iter().any(|name| {
-        let name = simplify(name);
-        let mut distinctive_parts =
-            name.split_whitespace().filter(|part| part.chars().count() >= MIN_NAME_LETTERS);
-        distinctive_parts.any(|part| !COMMON_WORDS.contains(&part) && words.contains(&format!(" {part} ")))
+/// Whether `typed` is only this customer's number, with or without its country code.
+pub fn is_same_number(typed: &str, chat: &NotifiedChat) -> bool {
+    let own = chat.phone.as_deref().and_then(|own| own.split(char::is_alphabetic).find_map(phone_digits));
+    let numbers = phone_digits(typed).zip(own);
+    numbers.is_some_and(|(typed, own)| typed.ends_with(&own) || own.ends_with(&typed))
+}
+
+pub(super) fn leading_number(text: &str) -> Option<&str> {
+    text.split(|c: char| c.is_alphabetic() || "$€£,:/".contains(c))
+        .next()
+        .filter(|start| phone_digits(start).is_some())
+}
+
+/// Whether the text starts with the first name: "Greg, it's 8000", "Hi Greg".
+pub(super) fn opens_with(text: &str, name: &str) -> bool {
+    let first = words(text).into_iter().next().filter(|first| first.chars().count() > 1);
+    let first = first.filter(|first| {
+        !COMMON_WORDS.contains(&&**first) || text.to_lowercase().contains(&format!("{first},"))
+    });
+    first.is_some() && spellings(name).iter().any(|name| name.first() == first.as_ref())
+}
+
+pub(super) fn opens_with_chat(text: &str, chat: &NotifiedChat) -> bool {
+    chat.name.iter().any(|name| opens_with(text, name))
+        || leading_number(text).is_some_and(|number| is_same_number(number, chat))
+}
+
+/// "Leo, can you take this one?"
+pub(super) fn is_question_to(text: &str, name: &str) -> bool {
+    opens_with(text, name) && text.contains(['?', '؟'])
+}
+
+/// Whether the text contains a part of `name` that `own_name` doesn't share.
+pub(super) fn mentions(text: &str, name: &str, own_name: Option<&str>) -> bool {
+    let (text, own) = (simplify(text), spellings(own_name.unwrap_or_default()).concat());
+    spellings(name).concat().iter().any(|part| {
+        let is_distinctive = part.chars().count() >= MIN_NAME_LETTERS && !COMMON_WORDS.contains(&&**part);
+        is_distinctive && !own.contains(part) && text.contains(&format!(" {part} "))
     })
 }
 
-/// Whether the text starts with the first name and a colon, allowing one typo: "Ana: at ten" for Anna.
-pub(super) fn may_be_addressed(words: &str, name: &str) -> bool {
-    let (Some((typed, _)), Some(first)) = (words.split_once([':', '：']), name.split_whitespace().next())
-    else {
-        return false;
-    };
-    strsim::osa_distance(&typed.trim().to_lowercase(), &first.to_lowercase())
-        <= usize::from(first.chars().count() > 2)
+/// A name's words as written, and as transliterated in our texts.
+fn spellings(name: &str) -> [Vec<String>; 2] {
+    sent_forms(name).map(|name| words(&name))
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+fn words(text: &str) -> Vec<String> {
+    simplify(text).split_whitespace().skip_while(|word| LEAD_INS.contains(word)).map(str::to_owned).collect()
+}
 
-    #[test]
-    fn sms_only_customer_is_matched_by_digits() {
-        let name = crate::offline_replies::sms_sender_name("+14155550199");
-        assert!(!begins_with_first_name("Phone", &name) && !mentions("I phone you", &name));
-        assert!(begins_with_first_name("Phone 0199", &name) && mentions("that was for 0199", &name));
-    }
+/// Without the trunk prefix. `None` unless the text is only a phone number.
+fn phone_digits(text: &str) -> Option<String> {
+    let digits: String =
+        text.chars().filter(char::is_ascii_digit).skip_while(|digit| *digit == '0').collect();
+    (digits.len() >= MIN_PHONE_DIGITS && !text.contains(char::is_alphabetic)).then_some(digits)
 }

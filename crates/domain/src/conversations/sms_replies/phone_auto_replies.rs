@@ -85,7 +85,9 @@ fn text_outside_quotes(text: &str) -> String {
     format!("{before} {}", rest.rsplit(is_mark).next().unwrap_or(rest))
 }
 
-pub(super) fn should_ignore(text: &str, business: &str) -> bool {
+/// Whether a staff text is a reaction, or certainly automatic.
+pub fn should_ignore(text: &str, business: &str) -> bool {
+    let text = without_summaries(text);
     is_definite_auto_reply(text) || reactions::parse(text).is_some() || quotes_our_text(text, business)
 }
 

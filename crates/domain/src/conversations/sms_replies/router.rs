@@ -1,336 +1,204 @@
-//! Routes a staff SMS reply to a customer, or decides to ask the sender.
+//! The state machine: a thread's state and a staff text give an action and the next state.
 
-mod candidates;
-mod lone_digit;
+mod open_question;
+mod topics;
 
 use std::time::Duration;
 
-use super::{
-    Choice, NotifiedChat, Question, ReplyAction, ReplyContent, ReplyContext, name_matching, parse_choice,
-    phone_auto_replies,
-};
+use super::ThreadState::{Asking, DeadEnd, Idle, Talking};
+use super::name_matching::{self, split_prefix};
+use super::parse_choice::{parse_lone_digit, parse_yes_no};
+use super::thread_state::{PROMPTS_MAX, RECENT};
+use super::{Activity, Decision, Note, NotifiedChat, Question, Reason, ReplyAction, ThreadState};
 use crate::conversations::vcard::without_summaries;
 use crate::ids::ConversationId;
 use crate::time::Timestamp;
 
-/// How long replies are held, option numbers stay assigned, and a waiting customer remains a candidate after
-/// a notice.
-const HOLD_WINDOW: Duration = Duration::from_secs(2 * 3_600);
-/// How long any chat remains a candidate after a notice or reply, and how long a question counts as recent.
-const RECENT_WINDOW: Duration = Duration::from_secs(15 * 60);
-/// A reply this soon after a question was written before the question was read, and is held with the rest.
-const UNREAD_WINDOW: Duration = Duration::from_secs(10);
-/// Without a more recent candidate, a conversation remains one for as long as its link is valid.
-const FALLBACK_WINDOW: Duration = Duration::from_secs(48 * 3_600);
-/// Maximum chats listed in a question, most recent first.
-const CHOICES_MAX: usize = 6;
-/// Human reading time for a text, and typing speed after that. A faster reply is assumed to be automatic.
-const READING_TIME: Duration = Duration::from_secs(4);
-const LETTERS_PER_SECOND: u64 = 5;
+/// A text this soon after another continues it.
+const CONTINUATION: Duration = Duration::from_secs(2 * 60);
+/// A text that arrives this soon after ours was written without reading ours.
+const CROSSING: Duration = Duration::from_secs(5);
+const OPTIONS_MAX: usize = 3;
 
-/// A staff phone's state at the moment its reply arrives.
+/// An SMS thread at the moment a staff text arrives in it.
 #[derive(Clone, Copy, Debug)]
 pub struct ReplyRouter<'a> {
-    /// The chats linked from texts sent to this phone.
-    pub chats: &'a [NotifiedChat],
-    /// The sender's chats in every SMS thread, including those that can't be replied to from this one.
-    pub all_chats: &'a [NotifiedChat],
-    /// `None` for a text to a per-chat number.
-    pub context: Option<&'a ReplyContext>,
-    /// The latest question sent to this phone.
-    pub choice: Option<&'a Choice>,
-    /// Earlier replies that are held until a customer is chosen.
+    pub state: &'a ThreadState,
+    /// The texts that wait for an answer, oldest first.
     pub held: &'a [&'a str],
-    /// The other recipients' names: people forget that their reply goes to a customer.
+    /// The chats that can be reached from this thread.
+    pub chats: &'a [NotifiedChat],
+    pub history: &'a [Activity],
+    /// Whether the thread is a per-chat number's.
+    pub is_dedicated: bool,
     pub teammates: &'a [String],
-    /// The names in all open chats, which the sender may know from the admin panel.
-    pub customers: &'a [String],
-    /// When the message came in.
+    /// The names of customers that the sender may know, but can't reach from this thread.
+    pub other_customers: &'a [String],
+    /// When the text arrived.
     pub now: Timestamp,
+    /// Later than `now` after an outage.
+    pub processed_at: Timestamp,
 }
 
 impl ReplyRouter<'_> {
-    pub fn route<'w>(&self, content: ReplyContent<'w>) -> ReplyAction<'w> {
-        match content {
-            ReplyContent::Empty => ReplyAction::Ignore,
-            ReplyContent::Attachment => ReplyAction::Attachment,
-            ReplyContent::Number(number, text) => {
-                self.route_digit(number, text).unwrap_or_else(|| self.route_text(text))
-            }
-            ReplyContent::Text(text) if parse_choice::is_zero(text) => ReplyAction::Discard,
-            ReplyContent::Text(text) => self
-                .route_by_name(text)
-                .or_else(|| self.route_question_response(text))
-                .unwrap_or_else(|| self.route_text(text)),
+    pub fn route<'t>(&self, text: &'t str, has_files: bool) -> Decision<'t> {
+        if !has_files && self.is_repeat(text) {
+            return self.keep(ReplyAction::Ignore);
+        }
+        let caption = (has_files && !self.addressed_as(text).is_empty()).then_some((text, ""));
+        if let Some((name, rest)) = split_prefix(text, self.chats).or(caption) {
+            return self.route_addressed(name, (has_files || !rest.is_empty()).then_some(rest), text);
+        }
+        let command = match self.question() {
+            _ if has_files => None,
+            Some(question) => self.answer(question, text),
+            None => self.command(text),
+        };
+        command.or_else(|| self.join(text)).unwrap_or_else(|| self.route_plain(text))
+    }
+
+    /// What happens to held texts when no text arrives.
+    pub fn tick(&self) -> Decision<'static> {
+        match self.state {
+            Asking(_) if self.question().is_some() => self.keep(ReplyAction::Ignore),
+            Asking(_) => self.dead_end(Reason::Expired),
+            // An earlier release asked, with numbers that mean nothing now.
+            _ => Decision { drops_held: false, ..self.ask(&[], None, None) },
         }
     }
 
-    /// Whether to keep (or forward) a held reply. It's discarded if it predates the chosen chat, names
-    /// another customer, or looks automatic while a human-written reply is also held.
-    pub fn should_keep_held(&self, written_at: Timestamp, text: &str, action: &ReplyAction<'_>) -> bool {
-        let age = self.now.since(written_at);
-        match action {
-            ReplyAction::Ignore | ReplyAction::Attachment | ReplyAction::Hold(_) => true,
-            ReplyAction::Forward { is_named: true, .. } => true,
-            ReplyAction::Select(id) => {
-                let is_known = |chat: &NotifiedChat| chat.id == *id && chat.first_notified_at <= written_at;
-                let may_be_unintended = self.may_be_unintended(text);
-                age < HOLD_WINDOW
-                    && self.chats.iter().any(is_known)
-                    && !self.is_for_another(text, *id)
-                    && !(may_be_unintended && self.held.iter().any(|other| !self.may_be_unintended(other)))
-            }
-            // After a notification or a reply in between, the two texts may be for different customers.
-            ReplyAction::Ask(Question { text: Some(_), .. })
-                if self.chats.iter().any(|chat| chat.last_activity_at() > written_at) =>
-            {
-                false
-            }
-            ReplyAction::Ask(Question { text: Some(_), wants_number_only: false, .. }) => {
-                age < RECENT_WINDOW && !self.has_other_topic()
-            }
-            ReplyAction::Ask(_) => age < HOLD_WINDOW,
-            ReplyAction::Forward { .. }
-            | ReplyAction::NoChat
-            | ReplyAction::Discard
-            | ReplyAction::Claim(_) => false,
+    fn route_plain<'t>(&self, text: &'t str) -> Decision<'t> {
+        let words = without_summaries(text);
+        match self.expected_chat().filter(|chat| !self.is_doubtful(words, chat)) {
+            Some(chat) => self.forward(chat.id, text),
+            None if self.is_for_outsider(words) => self.ask(&[], Some(text), None),
+            None => self.ask(&self.likeliest(words), Some(text), None),
         }
     }
 
-    /// Whether the text may be automatic, or a question for a teammate.
-    fn may_be_unintended(&self, text: &str) -> bool {
-        let text = without_summaries(text);
-        phone_auto_replies::is_likely_unintended(text)
-            || self.teammates.iter().any(|name| name_matching::is_question_to(text, name))
+    fn route_addressed<'t>(&self, name: &str, rest: Option<&'t str>, whole: &'t str) -> Decision<'t> {
+        match (&self.addressed_as(name)[..], rest) {
+            ([], _) => self.ask(&[], Some(whole), Some(Note::NoMatch(name.to_owned()))),
+            ([one], None) if !one.is_closed => self.select(one.id),
+            ([one], Some(text)) if !one.is_closed => match self.question() {
+                Some(_) if !self.is_held(text) => self.keep(self.forward(one.id, text).action),
+                _ => self.forward(one.id, text),
+            },
+            (matches, _) => self.ask(matches, rest, None),
+        }
     }
 
-    /// Handles a reply that starts with a customer's name and a colon, or is only a name.
-    fn route_by_name<'w>(&self, text: &'w str) -> Option<ReplyAction<'w>> {
-        if parse_choice::parse_yes_no(text).is_some() {
+    /// With no open question, `1` claims a chat, and an answer that comes too late sends nothing.
+    fn command(&self, text: &str) -> Option<Decision<'static>> {
+        let digit = parse_lone_digit(text);
+        let ended_at = match self.state {
+            Asking(question) => Some(question.asked_at.plus(RECENT)),
+            DeadEnd { at, .. } => Some(*at),
+            _ if digit.is_some() && !self.held.is_empty() => return Some(self.tick()),
+            Idle | Talking { .. } => None,
+        };
+        let is_answer = digit.is_some() || parse_yes_no(text).is_some() || !self.named(text).is_empty();
+        let is_late = |at| !self.has_news_since(at) || (digit > Some(1) && self.now.since(at) < RECENT);
+        match digit {
+            _ if is_answer && !self.chats.is_empty() && ended_at.is_some_and(is_late) => {
+                let state =
+                    if let DeadEnd { .. } = self.state { self.state.clone() } else { self.tick().state };
+                Some(decide(ReplyAction::Decline(Reason::TooLate), state))
+            }
+            Some(0) => Some(decide(ReplyAction::Decline(Reason::Discarded), Idle)),
+            Some(1) => self.claim(),
+            _ => None,
+        }
+    }
+
+    /// `None` if the sender has nothing to claim, so `1` may answer "How many?"
+    fn claim(&self) -> Option<Decision<'static>> {
+        let mut likeliest = self.likeliest("");
+        likeliest.sort_by_key(|chat| {
+            !chat.is_newly_urgent || chat.is_claimed_by_sender || chat.is_claimed_by_teammate
+        });
+        let chat = likeliest.first()?;
+        let is_talking = chat.replied_at.is_some() && (chat.is_unanswered || self.is_dedicated);
+        if is_talking && chat.is_claimed_by_sender && !chat.is_newly_urgent {
             return None;
         }
-        let (name, rest) = text.split_once([':', '：']).unwrap_or((text, ""));
-        let rest = rest.trim();
-        let may_be_short = rest.is_empty() || self.is_already_held(rest);
-        let candidates = self.candidates();
-        let name_match = |chat: &NotifiedChat| {
-            let own = chat.name.as_deref()?;
-            let is_clear = name_matching::begins_with_first_name(name, own)
-                || (may_be_short && candidates.contains(&chat));
-            name_matching::match_name(name, own).filter(|_| is_clear)
-        };
-        let best = self.chats.iter().filter_map(name_match).max();
-        let is_best_match = |chat: &&NotifiedChat| best.is_some() && name_match(chat) == best;
-        let matched: Vec<_> = self.chats.iter().filter(is_best_match).map(|chat| chat.id).collect();
-        Some(match matched[..] {
-            [] => return None,
-            [one] if may_be_short => ReplyAction::Select(one),
-            [one] => self.forward(one, rest, true),
-            _ => self.ask(&matched, (!rest.is_empty()).then_some(rest)),
-        })
+        let is_ambiguous = self.topics().flatten().any(|topic| topic != chat.id);
+        Some(if is_ambiguous { self.ask(&likeliest, None, None) } else { self.select(chat.id) })
     }
 
-    /// Handles replies to an open question other than a lone number or name.
-    fn route_question_response<'w>(&self, text: &'w str) -> Option<ReplyAction<'w>> {
-        let asked = self.open_question(HOLD_WINDOW)?;
-        let is_latest_text = self.in_thread().all(|chat| chat.notified_at <= asked.at);
-        match parse_choice::parse_yes_no(text).filter(|_| is_latest_text) {
-            _ if parse_choice::is_discard(text) => return Some(ReplyAction::Discard),
-            Some(false) => return Some(ReplyAction::Discard),
-            Some(true) => {
-                return Some(match (&self.candidates()[..], &asked.offered[..]) {
-                    ([one], [offered]) if one.id == *offered => ReplyAction::Select(one.id),
-                    _ => self.ask(&[], None),
-                });
-            }
-            None => {}
+    fn select(&self, chat: ConversationId) -> Decision<'static> {
+        let state = Talking { chat, at: self.now };
+        if self.held.is_empty() || self.question().is_none() {
+            return decide(ReplyAction::Claim(chat), state);
         }
-        if parse_choice::is_multiple_choices(text) && !text.contains(':') {
-            return Some(ReplyAction::Ask(Question { wants_number_only: true, ..self.question(&[], None) }));
+        Decision { action: ReplyAction::Select(chat), state, drops_held: false }
+    }
+
+    fn forward<'t>(&self, chat: ConversationId, text: &'t str) -> Decision<'t> {
+        let action = ReplyAction::Forward { chat, text, needs_receipt: self.needs_receipt(chat) };
+        decide(action, Talking { chat, at: self.now })
+    }
+
+    /// Opens a question that offers `chats`. With none, it requires a name, and offers only nameless customers.
+    fn ask<'t>(&self, chats: &[&NotifiedChat], text: Option<&'t str>, note: Option<Note>) -> Decision<'t> {
+        if self.prompts() > PROMPTS_MAX {
+            return self.keep(ReplyAction::Ignore);
+        } else if self.chats.is_empty() {
+            return self.dead_end(Reason::NoChat);
+        } else if self.prompts() == PROMPTS_MAX {
+            return self.dead_end(Reason::TooManyHeld);
         }
-        let (chosen, rest) = self.leading_choice(asked, text)?;
-        Some(if self.is_already_held(rest) {
-            ReplyAction::Select(chosen)
-        } else if self.held.iter().any(|held| self.leading_choice(asked, held).is_some()) {
-            ReplyAction::Hold(text)
-        } else {
-            ReplyAction::Ask(Question { wants_number_only: true, ..self.question(&[], Some(text)) })
-        })
+        let nameless: Vec<_> = self.likeliest("").into_iter().filter(|chat| chat.name.is_none()).collect();
+        let used = self.question().map_or(usize::from(chats.is_empty()), |replaced| replaced.options.len());
+        let question =
+            self.restarted(vec![None; used]).offering(&ids(if chats.is_empty() { &nameless } else { chats }));
+        decide(ReplyAction::Ask { text, note }, Asking(question))
     }
 
-    /// The chat selected by a leading number, and the remaining text.
-    fn leading_choice<'w>(&self, asked: &Choice, text: &'w str) -> Option<(ConversationId, &'w str)> {
-        let (number, rest) = parse_choice::split_leading_digit(text)?;
-        let chosen = asked.offered.get(number - 1).filter(|id| self.chat(**id).is_some())?;
-        Some((*chosen, rest))
+    fn restarted(&self, options: Vec<Option<ConversationId>>) -> Question {
+        let (written_at, asked_at) = (self.now, self.processed_at);
+        let is_revised = matches!(self.state, Asking(_) | DeadEnd { .. });
+        Question { options, written_at, asked_at, is_revised, repeated_at: None, prompts: self.prompts() + 1 }
     }
 
-    /// Whether the text names a customer other than `chosen`, or starts with another option's number: "2:
-    /// yes".
-    fn is_for_another(&self, text: &str, chosen: ConversationId) -> bool {
-        let text = without_summaries(text);
-        // A single held reply follows the choice, unless it addresses someone else: "Anna, a tap is 80".
-        let addressee =
-            text.split_once(',').map(|(name, _)| name).filter(|name| name.split_whitespace().count() <= 2);
-        let named = self.named_in(if self.held.len() > 1 { text } else { addressee.unwrap_or("") });
-        let number = text.split_once(':').and_then(|(number, _)| parse_choice::parse_lone_digit(number));
-        let numbered = number.and_then(|number| self.choice()?.offered.get(number - 1));
-        (!named.is_empty() && !named.contains(&chosen)) || numbered.is_some_and(|other| *other != chosen)
+    fn dead_end(&self, reason: Reason) -> Decision<'static> {
+        decide(ReplyAction::Decline(reason), DeadEnd { at: self.now, prompts: self.prompts() + 1 })
     }
 
-    /// Forwards the text if there is exactly one candidate, and otherwise asks.
-    fn route_text<'w>(&self, text: &'w str) -> ReplyAction<'w> {
-        let candidates = self.candidates();
-        let one = match candidates[..] {
-            [one] => Some(one),
-            // A "not delivered" notice isn't a customer reply, so it doesn't close the question.
-            _ => self
-                .active_chat()
-                .filter(|chat| chat.is_waiting || self.open_question(RECENT_WINDOW).is_none()),
-        };
-        let is_automatic = self.may_be_unintended(text)
-            || one.is_some_and(|one| {
-                one.replied_at.is_none() && !self.has_just_chosen(one.id) && self.is_too_fast(text)
-            });
-        let named: Vec<_> = self.named_in(text);
-        let has_no_candidate = candidates.is_empty() && self.topics().next().is_none();
-        match one {
-            // "Yes" is also the keyword for opting back in to texts.
-            _ if candidates.is_empty() && text.eq_ignore_ascii_case("yes") => ReplyAction::Ignore,
-            _ if has_no_candidate && self.sent_no_chat_recently() => ReplyAction::Ignore,
-            _ if has_no_candidate => ReplyAction::NoChat,
-            Some(one)
-                if self.context.is_none_or(|context| context.allows_forwarding_to(one.id))
-                    && !one.is_inactive
-                    && !is_automatic
-                    && named.iter().all(|id| *id == one.id)
-                    && !self.names_another(text, one) =>
-            {
-                self.forward(one.id, text, false)
-            }
-            _ => {
-                let question = self.question(&named, Some(text));
-                let asked = self
-                    .open_question(if is_automatic { HOLD_WINDOW } else { RECENT_WINDOW })
-                    .filter(|asked| !self.held.is_empty() && asked.offered == question.offered);
-                match asked {
-                    None => ReplyAction::Ask(question),
-                    Some(asked) if is_automatic || self.now.since(asked.at) < UNREAD_WINDOW => {
-                        ReplyAction::Hold(text)
-                    }
-                    // The held text was probably about the other topic, so this one replaces it.
-                    Some(_) if self.has_other_topic() => ReplyAction::Ask(question),
-                    Some(_) => {
-                        let has_name = !named.is_empty()
-                            || self.teammates.iter().any(|name| name_matching::mentions(text, name));
-                        let text = (!parse_choice::describes_customer(text, has_name)).then_some(text);
-                        ReplyAction::Ask(Question { text, wants_number_only: true, ..question })
-                    }
-                }
-            }
+    fn prompts(&self) -> u8 {
+        match self.state {
+            Asking(question) if !self.has_news_since(question.written_at) => question.prompts,
+            DeadEnd { at, prompts } if self.continues(*at) && !self.has_news_since(*at) => *prompts,
+            _ => 0,
         }
     }
 
-    fn names_another(&self, text: &str, own: &NotifiedChat) -> bool {
-        let is_addressed = |name: &String| name_matching::may_be_addressed(text, name);
-        if !own.name.iter().any(is_addressed) && self.customers.iter().chain(self.teammates).any(is_addressed)
-        {
-            return true;
-        }
-        let named = ReplyRouter { chats: self.all_chats, ..*self }.named_in(text);
-        let has_same_name =
-            |other: &NotifiedChat| own.name.as_deref().is_some_and(|name| other.has_same_label(name));
-        self.all_chats
-            .iter()
-            .any(|other| other.id != own.id && named.contains(&other.id) && !has_same_name(other))
+    fn keep<'t>(&self, action: ReplyAction<'t>) -> Decision<'t> {
+        Decision { action, state: self.state.clone(), drops_held: false }
     }
 
-    fn forward<'w>(&self, chat: ConversationId, text: &'w str, is_named: bool) -> ReplyAction<'w> {
-        let last_replied = self.chats.iter().max_by_key(|chat| chat.replied_at);
-        let got_last_reply = last_replied.is_some_and(|last| last.id == chat && last.replied_at.is_some());
-        let is_another_known = self
-            .chats
-            .iter()
-            .any(|other| other.id != chat && self.now.since(other.notified_at) < HOLD_WINDOW);
-        let is_expected = got_last_reply && self.candidates().iter().any(|candidates| candidates.id == chat);
-        let is_elsewhere = !self.in_thread().any(|in_thread| in_thread.id == chat);
-        ReplyAction::Forward {
-            chat,
-            text,
-            is_named,
-            needs_receipt: is_elsewhere || (is_another_known && !is_expected),
-        }
+    fn question(&self) -> Option<&Question> {
+        let Asking(question) = self.state else { return None };
+        (!question.has_expired(self.now.max(question.asked_at).min(self.processed_at))).then_some(question)
     }
 
-    fn ask<'w>(&self, first: &[ConversationId], text: Option<&'w str>) -> ReplyAction<'w> {
-        ReplyAction::Ask(self.question(first, text))
+    fn continues(&self, at: Timestamp) -> bool {
+        (at..=at.plus(CONTINUATION)).contains(&self.now)
     }
 
-    /// Offers the conversations in `first`, then the other candidates.
-    fn question<'w>(&self, first: &[ConversationId], text: Option<&'w str>) -> Question<'w> {
-        let before = self.choice().filter(|choice| self.now.since(choice.at) < HOLD_WINDOW);
-        let before = before.map(|choice| choice.offered.clone()).unwrap_or_default();
-        let candidates: Vec<_> = self.candidates().iter().map(|chat| chat.id).collect();
-        let mut shown: Vec<_> = self.latest_first().iter().map(|chat| chat.id).collect();
-        shown.retain(|id| {
-            first.contains(id) || candidates.contains(id) || self.topics().any(|topic| topic == *id)
-        });
-        shown.sort_by_key(|id| (!first.contains(id), before.iter().position(|known| known == id)));
-        shown.truncate(CHOICES_MAX);
-        let offered = parse_choice::assign_numbers(before, &shown);
-        let number = |id| offered.iter().position(|offered| offered == id).map(|index| index + 1);
-        let mut shown: Vec<usize> = shown.iter().filter_map(number).collect();
-        // At a glance, "2 Lou, 1 Kim" reads as if Lou were number 1.
-        shown.sort_unstable();
-        Question { text, shown, offered, wants_number_only: false }
+    fn addressed_as(&self, name: &str) -> Vec<&NotifiedChat> {
+        name_matching::find(self.chats, |chat| name_matching::is_addressed_as(name, chat))
     }
 
-    /// Ignores a future-dated choice (from a bad clock), which would stay valid too long.
-    fn choice(&self) -> Option<&Choice> {
-        self.choice.filter(|choice| !choice.at.is_ahead_of(self.now))
+    fn named(&self, name: &str) -> Vec<&NotifiedChat> {
+        name_matching::find(self.chats, |chat| name_matching::is_named(name, chat))
     }
+}
 
-    fn chat(&self, id: ConversationId) -> Option<&NotifiedChat> {
-        self.chats.iter().find(|chat| chat.id == id)
-    }
+const fn decide(action: ReplyAction<'_>, state: ThreadState) -> Decision<'_> {
+    Decision { action, state, drops_held: true }
+}
 
-    fn is_waiting(&self, chat: &NotifiedChat) -> bool {
-        chat.is_waiting && !chat.is_inactive && self.now.since(chat.notified_at) < HOLD_WINDOW
-    }
-
-    fn is_already_held(&self, text: &str) -> bool {
-        let fold = crate::text::simplify::simplify;
-        self.held.iter().any(|held| fold(held) == fold(text))
-    }
-
-    fn open_question(&self, age_max: Duration) -> Option<&Choice> {
-        let is_open = |choice: &&Choice| choice.chosen.is_none() && !choice.offered.is_empty();
-        self.choice().filter(is_open).filter(|choice| self.now.since(choice.at) < age_max)
-    }
-
-    /// Whether "no recent chat" was sent recently, with no notice since.
-    fn sent_no_chat_recently(&self) -> bool {
-        self.choice().is_some_and(|choice| {
-            choice.offered.is_empty()
-                && self.now.since(choice.at) < HOLD_WINDOW
-                && self.chats.iter().all(|chat| chat.notified_at <= choice.at)
-        })
-    }
-
-    /// A recent choice shows that a person is present and may already have been typing.
-    fn has_just_chosen(&self, id: ConversationId) -> bool {
-        self.choice()
-            .is_some_and(|choice| choice.chosen == Some(id) && self.now.since(choice.at) < RECENT_WINDOW)
-    }
-
-    /// Whether the reply came too soon for a person to have read the latest text and typed it.
-    fn is_too_fast(&self, text: &str) -> bool {
-        let asked_at = self.open_question(HOLD_WINDOW).map(|choice| choice.at);
-        let Some(text_at) = self.in_thread().map(|chat| chat.notified_at).chain(asked_at).max() else {
-            return false;
-        };
-        let typing = self.now.since(text_at).saturating_sub(READING_TIME).as_secs();
-        let letters = text.chars().filter(|c| c.is_alphanumeric()).count();
-        letters as u64 > typing.saturating_mul(LETTERS_PER_SECOND)
-    }
+fn ids(chats: &[&NotifiedChat]) -> Vec<ConversationId> {
+    chats.iter().take(OPTIONS_MAX).map(|chat| chat.id).collect()
 }

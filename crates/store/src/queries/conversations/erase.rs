@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, HashSet};
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::sms_replies::label;
+use deskbell_domain::conversations::sms_replies::{choice_label, label};
 use deskbell_domain::delivery::Delivery;
 use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{ConversationId, DeadLetterId, DeliveryId, EventId, Timestamp};
@@ -14,6 +14,7 @@ use diesel::sql_types::{Binary, Bool};
 use diesel_async::RunQueryDsl;
 
 use super::notices::lock_due::lock_deliveries;
+use super::notices::reply_topics;
 use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, files, retention};
 use crate::model::delivery_claim::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
@@ -64,6 +65,7 @@ pub(crate) async fn erase_once(
         let chat_deliveries = deliveries::table.filter(deliveries::conversation_id.eq_any(keys.clone()));
         let chat_deliveries: Vec<DeliveryId> = chat_deliveries.select(deliveries::id).load(conn).await?;
         let texts = lock_deliveries(conn, chat_deliveries).await?;
+        reply_topics::anonymize(conn, &texts, now).await?;
         erase_choice_prompts(conn, keys.clone(), labels).await?;
         erase_text_bodies(conn, keys.clone()).await?;
         reassign_bundles(conn, texts, keys.clone()).await?;
@@ -89,7 +91,7 @@ async fn labels(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResult<Vec<S
         let legacy_excerpt = text.chars().take(LEGACY_EXCERPT_CHARS).collect::<String>();
         let [unique, shared] =
             [false, true].map(|needs_excerpt| label(name.as_deref(), Some(text), needs_excerpt));
-        [unique, shared, format!("\"{legacy_excerpt}\"")]
+        [choice_label(name.as_deref(), Some(text), false), unique, shared, format!("\"{legacy_excerpt}\"")]
     });
     Ok(labels.collect::<HashSet<_>>().into_iter().collect())
 }
@@ -270,13 +272,13 @@ async fn reassign_links(conn: &mut Conn, keys: Vec<ConversationId>) -> QueryResu
 fn lists_choice(question: &str, label: &str) -> bool {
     question.match_indices(label).any(|(at, _)| {
         let (before, after) = (&question[..at], &question[at + label.len()..]);
-        let after = after.strip_prefix(" (URGENT)").unwrap_or(after);
         let is_numbered =
             before.strip_suffix(' ').is_some_and(|before| before.ends_with(|c: char| c.is_ascii_digit()));
-        // The label must be followed by the next choice, another sentence or a time.
+        // The label must be followed by the next choice, a remark, another sentence or a time.
         is_numbered
             && (after.is_empty()
                 || after.starts_with([',', '.'])
+                || after.starts_with(" (")
                 || after.strip_prefix(' ').is_some_and(starts_with_time))
     })
 }

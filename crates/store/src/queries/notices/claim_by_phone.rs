@@ -1,6 +1,6 @@
 //! Lets a recipient claim a chat by texting its list number or pressing a key during a call.
 
-use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -13,7 +13,7 @@ use crate::model::conversation::{ChangeOutcome, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
 use crate::schema::messages;
 
-/// A teammate may have closed or blocked the chat while the phone was ringing, so don't reopen it.
+/// A teammate may have closed or blocked the chat since the notification, so don't reopen it.
 pub(super) async fn claim_unless_closed(
     conn: &mut Conn,
     known: &[NotifiedChat],
@@ -23,7 +23,7 @@ pub(super) async fn claim_unless_closed(
 ) -> QueryResult<SmsReplyOutcome> {
     lifecycle::lock(conn, id).await?;
     match notified_chats::customer(conn, known, id, sender).await? {
-        None => Ok(SmsReplyOutcome::NoChat),
+        None => Ok(SmsReplyOutcome::Declined(Reason::NoChat)),
         Some(customer) if customer.conversation.status == ConversationStatus::Closed => {
             Ok(SmsReplyOutcome::Closed(customer))
         }
@@ -31,7 +31,7 @@ pub(super) async fn claim_unless_closed(
     }
 }
 
-pub(super) async fn claim_chat(
+async fn claim_chat(
     conn: &mut Conn,
     known: &[NotifiedChat],
     id: ConversationId,
@@ -44,7 +44,10 @@ pub(super) async fn claim_chat(
         mark_read(conn, known, id).await?;
     }
     let customer = notified_chats::customer(conn, known, id, sender).await?;
-    Ok(customer.map_or(SmsReplyOutcome::NoChat, |customer| SmsReplyOutcome::Claimed { customer, by }))
+    Ok(customer.map_or(SmsReplyOutcome::Declined(Reason::NoChat), |customer| SmsReplyOutcome::Claimed {
+        customer,
+        by,
+    }))
 }
 
 /// Claiming a chat marks the texted messages as read, which the customer can see.

@@ -5,7 +5,7 @@ use std::time::Duration;
 use deskbell_domain::conversations::Author;
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::conversations::sms_replies::NotifiedChat;
+use deskbell_domain::conversations::sms_replies::{NotifiedChat, Reason};
 use deskbell_domain::notices::templates::fits_in_text;
 use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId};
@@ -65,7 +65,7 @@ pub(super) async fn forward(
     }
 
     let Some(customer) = notified_chats::customer(conn, known, id, sender).await? else {
-        return Ok(SmsReplyOutcome::NoChat);
+        return Ok(SmsReplyOutcome::Declined(Reason::NoChat));
     };
     let now = options.clock.now();
     let is_continuation = last_reply.as_ref().is_some_and(|last| {

@@ -14,8 +14,10 @@ use diesel_async::RunQueryDsl;
 use super::Conn;
 use crate::schema::{attempts, conversations, deliveries, messages};
 
-const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
-const ROWS_MAX: i64 = 200;
+pub(super) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);
+pub(super) const ROWS_MAX: i64 = 200;
+/// A delivery report that takes longer than this means that the text was late.
+const USUAL_DELAY: Duration = Duration::from_secs(5);
 
 #[derive(Queryable)]
 struct SentNotice {
@@ -25,25 +27,33 @@ struct SentNotice {
     kind: String,
     state: DeliveryState,
     at: Timestamp,
+    updated_at: Timestamp,
     chat_number: Option<String>,
 }
 
 impl SentNotice {
-    fn activity(&self, chat: Option<ConversationId>) -> Activity {
+    fn activity(&self, chat: Option<ConversationId>, is_summary: bool, now: Timestamp) -> Activity {
         let is_uncertain = self.state.is_unsettled() || self.state == DeliveryState::Unknown;
-        let is_in_thread =
-            !is_uncertain && self.chat_number.is_none() && Channel::of(&self.provider) == Channel::Sms;
-        let kind = match (self.kind == NoticeKind::ReplyReceipt.as_str(), is_in_thread) {
-            (false, true) => ActivityKind::Text,
-            (false, false) => ActivityKind::Other,
-            (true, true) => ActivityKind::Receipt,
-            (true, false) => ActivityKind::Reply,
+        let is_text = Channel::of(&self.provider) == Channel::Sms;
+        let is_in_main_thread = is_text && !is_uncertain && self.chat_number.is_none();
+        let notice = self.kind.parse::<NoticeKind>().ok();
+        let kind = match notice {
+            Some(NoticeKind::ReplyReceipt) => ActivityKind::Receipt,
+            Some(kind) if kind.rules().opens_thread && is_in_main_thread && !is_summary => {
+                ActivityKind::Notification
+            }
+            _ => ActivityKind::Other,
         };
-        Activity { at: self.at, kind, chat }
+        let was_late =
+            is_text && self.state == DeliveryState::Delivered && self.updated_at.since(self.at) > USUAL_DELAY;
+        let until = if was_late { self.updated_at.min(now) } else { self.at };
+        // "Leo claimed it" invites a text to Leo.
+        let chat = chat.filter(|_| notice != Some(NoticeKind::ChatClaimed));
+        Activity { kind, chat, at: self.at, until, is_urgent: notice.is_some_and(NoticeKind::is_urgent) }
     }
 }
 
-pub(super) async fn history_until(
+pub(super) async fn notices_until(
     conn: &mut Conn,
     person: &Recipient,
     at: Timestamp,
@@ -66,6 +76,7 @@ pub(super) async fn history_until(
             deliveries::kind,
             deliveries::state,
             attempts::started_at,
+            deliveries::updated_at,
             attempts::chat_number,
         ))
         .load(conn)
@@ -75,10 +86,11 @@ pub(super) async fn history_until(
         .select((deliveries::told_with, deliveries::conversation_id))
         .load(conn)
         .await?;
-    let mut history = replies(conn, person, at, LOOK_BACK).await?;
+    let mut history = Vec::new();
     for sent in &sent {
         let others = bundled.iter().filter(|(bundle, _)| *bundle == Some(sent.id)).map(|(_, chat)| *chat);
-        history.extend(others.chain([sent.chat]).map(|chat| sent.activity(chat)));
+        let is_summary = others.clone().any(|chat| chat != sent.chat);
+        history.extend(others.chain([sent.chat]).map(|chat| sent.activity(chat, is_summary, at)));
     }
     Ok(history)
 }
@@ -101,6 +113,12 @@ pub(super) async fn replies(
         .await?;
     Ok(replies
         .into_iter()
-        .map(|(chat, at)| Activity { at, kind: ActivityKind::Reply, chat: Some(chat) })
+        .map(|(chat, at)| Activity {
+            kind: ActivityKind::Reply,
+            chat: Some(chat),
+            at,
+            until: at,
+            is_urgent: false,
+        })
         .collect())
 }

@@ -1,25 +1,26 @@
 //! Processes SMS replies from staff.
 
+use std::slice::from_ref;
 use std::time::Duration;
 
 use deskbell_domain::conversations::sms_replies::{
-    Choice, NotifiedChat, Question, ReplyAction, ReplyContent, ReplyContext, ReplyRouter, parse,
+    Decision, Note, Reason, ReplyAction, ThreadState, is_same_text, should_ignore,
 };
 use deskbell_domain::team::recipient::Recipient;
-use deskbell_domain::{ConversationId, RecipientId, Timestamp};
+use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
 use super::business::settings;
-use super::claim_by_phone::{claim_chat, claim_unless_closed};
+use super::claim_by_phone::claim_unless_closed;
 use super::forward_reply::forward;
+use super::sms_threads::{Thread, save_state};
 use super::team::recipients;
 use super::{Conn, audit, events, notified_chats, recipient_activity};
 use crate::model::event::OutboxEvent;
-use crate::model::sms_reply::{SettleSmsReply, SmsReply, SmsReplyOutcome, SmsReplyRow};
-use crate::schema::{sms_answers, sms_choices};
-use crate::sql::SqlJson;
+use crate::model::sms_reply::{SettleSmsReply, SmsQuestion, SmsReply, SmsReplyOutcome, SmsReplyRow};
+use crate::schema::sms_answers;
 
 /// Minimum time between receipts saying that attachments weren't delivered.
 const ATTACHMENT_RECEIPT_COOLDOWN: Duration = Duration::from_secs(15 * 60);
@@ -40,7 +41,7 @@ pub(crate) async fn pending_sms_replies(conn: &mut Conn, limit: i64) -> QueryRes
 
 pub(crate) async fn purge_sms_replies(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     diesel::delete(sms_answers::table)
-        .filter(sms_answers::state.ne("new"))
+        .filter(sms_answers::state.eq("settled"))
         .filter(sms_answers::received_at.lt(before))
         .execute(conn)
         .await
@@ -52,22 +53,21 @@ pub(crate) async fn settle_sms_reply(
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<Option<(SmsReply, Option<OutboxEvent>)>> {
     in_transaction!(conn, async |conn| {
-        let is_new = || sms_answers::table.find(sid).filter(sms_answers::state.eq("new"));
+        let unsettled = || sms_answers::table.find(sid).filter(sms_answers::state.ne("settled"));
         let sender: Option<RecipientId> =
-            is_new().select(sms_answers::recipient_id).first(conn).await.optional()?;
+            unsettled().select(sms_answers::recipient_id).first(conn).await.optional()?;
         let Some(sender) = sender else { return Ok(None) };
         // The row lock serializes texts from the same phone.
         let Some(sender) = recipients::lock(conn, sender).await? else { return Ok(None) };
-        let row = is_new().select(SmsReplyRow::as_select()).first(conn).await.optional()?;
+        let row = unsettled().select(SmsReplyRow::as_select()).first(conn).await.optional()?;
         let Some(sms) = row else { return Ok(None) };
-        let recent = count_recent(conn, &sms).await? - allowance(conn, &sender, sms.received_at).await?;
-        let reply = match sms.conversation_id {
-            Some(chat) => claim_by_keypress(conn, sender, &sms, chat, options.clock.now()).await?,
-            None => SmsReply {
-                is_rate_limit_reached: recent == RECEIPTS_MAX,
-                ..process(conn, sender, &sms, options).await?
-            },
+        let recent = if sms.is_held() {
+            0
+        } else {
+            count_recent(conn, &sms).await? - allowance(conn, &sender, sms.received_at).await?
         };
+        let mut reply = process(conn, sender, &sms, options).await?;
+        reply.is_rate_limit_reached |= recent == RECEIPTS_MAX;
         let (event, entry) = (options.describe)(&reply);
         let event = event.filter(|_| recent <= RECEIPTS_MAX);
         if let Some(event) = &event {
@@ -100,170 +100,111 @@ async fn count_recent(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<i64> {
     }
 }
 
-/// Acts on the SMS, using the state as of its arrival, and updates its row.
+/// Acts on a new SMS as of its arrival, or on a held one as of now.
 async fn process(
     conn: &mut Conn,
     sender: Recipient,
     sms: &SmsReplyRow,
     options: &SettleSmsReply<'_>,
 ) -> QueryResult<SmsReply> {
-    let now = sms.received_at;
-    let business_name = settings::settings(conn).await?.settings.business_name;
-    let waiting = waiting(conn, sms).await?;
-    let (known, choice, context) = thread_state(conn, &sender, sms, &waiting).await?;
-    let text: Vec<&str> = waiting.iter().map(|waiting| &*waiting.body).collect();
-    let teammates = teammates(conn, sender.id).await?;
-    let others = notified_chats::visible_on_phone(conn, &sender, now).await?;
-    let phone = ReplyRouter {
-        chats: &known,
-        all_chats: &others,
-        context: context.as_ref(),
-        choice: choice.as_ref(),
-        held: &text,
-        teammates: &teammates,
-        customers: &notified_chats::open_customer_names(conn).await?,
-        now,
-    };
-    let meaning = phone.route(parse_content(sms, &business_name));
-    let (to_forward, discarded): (Vec<_>, Vec<_>) = waiting
-        .iter()
-        .partition(|waiting| phone.should_keep_held(waiting.received_at, &waiting.body, &meaning));
-    mark_settled(conn, &discarded).await?;
-    let is_held = hold_or_settle(conn, sms, &meaning).await?;
-    let outcome = match meaning {
-        ReplyAction::Ignore | ReplyAction::Hold(_) => SmsReplyOutcome::Quiet,
-        ReplyAction::Discard => SmsReplyOutcome::Discarded,
-        // Always report an attachment whose text was lost with it.
-        ReplyAction::Attachment
-            if sms.body.trim().is_empty() && follows_recent_attachment(conn, sms).await? =>
-        {
-            SmsReplyOutcome::Quiet
-        }
-        ReplyAction::Attachment => {
-            SmsReplyOutcome::UnsupportedAttachment(notified_chats::latest(conn, &known, sender.id).await?)
-        }
-        ReplyAction::NoChat => {
-            save_choice(conn, sms, &Choice { offered: Vec::new(), chosen: None, at: now }).await?;
-            SmsReplyOutcome::NoChat
-        }
-        ReplyAction::Ask(question) => {
-            let asked = Choice { offered: question.offered.clone(), chosen: None, at: now };
-            save_choice(conn, sms, &asked).await?;
-            build_prompt(conn, &known, &question, sender.id, (is_held, &to_forward)).await?
-        }
-        ReplyAction::Forward { chat, text, needs_receipt, .. } => {
-            forward(conn, &known, chat, (sender.id, &[(text, &sms.files)]), options, needs_receipt).await?
-        }
-        ReplyAction::Select(id) | ReplyAction::Claim(id) => {
-            let offered = choice.map_or_else(|| vec![id], |choice| choice.offered);
-            save_choice(conn, sms, &Choice { offered, chosen: Some(id), at: now }).await?;
-            let held = to_forward.iter().map(|waiting| (&*waiting.body, &waiting.files));
-            let texts: Vec<_> = held.chain((!sms.files.is_empty()).then_some(("", &sms.files))).collect();
-            if texts.is_empty() {
-                claim_chat(conn, &known, id, sender.id, options.clock.now()).await?
-            } else {
-                mark_settled(conn, &to_forward).await?;
-                forward(conn, &known, id, (sender.id, &texts), options, true).await?
-            }
-        }
-    };
-    Ok(SmsReply {
+    let (now, text, has_files) = (options.clock.now(), sms.body.trim(), !sms.files.is_empty());
+    let as_of = if sms.is_held() { now } else { sms.received_at };
+    let thread = Thread::load(conn, &sender, sms, (as_of, now)).await?;
+    let mut reply = SmsReply {
         sender,
-        outcome,
-        discarded: discarded.len(),
+        outcome: SmsReplyOutcome::Quiet,
+        unsent: Vec::new(),
         is_rate_limit_reached: false,
         is_in_thread: sms.chat_number.is_some(),
-        is_keypress: false,
-    })
-}
-
-/// Returns the candidate chats, the last prompt, and what the sender may be responding to.
-async fn thread_state(
-    conn: &mut Conn,
-    sender: &Recipient,
-    sms: &SmsReplyRow,
-    waiting: &[SmsReplyRow],
-) -> QueryResult<(Vec<NotifiedChat>, Option<Choice>, Option<ReplyContext>)> {
-    let mut known =
-        notified_chats::for_recipient(conn, sender, sms.chat_number.as_deref(), sms.received_at).await?;
-    let choice = choice(conn, sms, &known, waiting).await?;
-    if sms.chat_number.is_some() {
-        return Ok((known, choice, None));
-    }
-    let history = recipient_activity::history_until(conn, sender, sms.received_at).await?;
-    known.extend(notified_chats::from_other_channels(conn, sender, &history, &known, sms.received_at).await?);
-    let context = ReplyContext::from_history(
-        &history,
-        choice.as_ref().filter(|choice| !choice.at.is_ahead_of(sms.received_at)),
-    );
-    Ok((known, choice, Some(context)))
-}
-
-/// Unlike texting "1", a keypress doesn't forward texts that are held for a choice.
-async fn claim_by_keypress(
-    conn: &mut Conn,
-    sender: Recipient,
-    keypress: &SmsReplyRow,
-    chat: ConversationId,
-    now: Timestamp,
-) -> QueryResult<SmsReply> {
-    let known = notified_chats::for_recipient(conn, &sender, None, keypress.received_at).await?;
-    mark_settled(conn, &[keypress]).await?;
-    save_choice(
-        conn,
-        keypress,
-        &Choice { offered: vec![chat], chosen: Some(chat), at: keypress.received_at },
-    )
-    .await?;
-    let outcome = claim_unless_closed(conn, &known, chat, sender.id, now).await?;
-    Ok(SmsReply {
-        sender,
-        outcome,
-        discarded: 0,
-        is_rate_limit_reached: false,
-        is_in_thread: false,
-        is_keypress: true,
-    })
-}
-
-fn parse_content<'a>(sms: &'a SmsReplyRow, business_name: &str) -> ReplyContent<'a> {
-    match parse(&sms.body, business_name) {
-        _ if sms.has_other_media => ReplyContent::Attachment,
-        ReplyContent::Empty if !sms.files.is_empty() => ReplyContent::Text(""),
-        content => content,
-    }
-}
-
-async fn teammates(conn: &mut Conn, sender: RecipientId) -> QueryResult<Vec<String>> {
-    let others = recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender);
-    Ok(others.map(|person| person.name).collect())
-}
-
-/// The sender's earlier texts in this thread that are still held for a choice, oldest first.
-async fn waiting(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<Vec<SmsReplyRow>> {
-    let asked: Vec<SmsReplyRow> = sms_answers::table
-        .filter(sms_answers::recipient_id.eq(sms.recipient_id))
-        .filter(sms_answers::state.eq("asked"))
-        .order((sms_answers::received_at, sms_answers::sid))
-        .select(SmsReplyRow::as_select())
-        .load(conn)
-        .await?;
-    Ok(asked.into_iter().filter(|earlier| earlier.chat_number == sms.chat_number).collect())
-}
-
-/// Holds the text if the sender still has to pick a customer. Returns whether it was held.
-async fn hold_or_settle(conn: &mut Conn, sms: &SmsReplyRow, meaning: &ReplyAction<'_>) -> QueryResult<bool> {
-    let text = match meaning {
-        ReplyAction::Hold(text) | ReplyAction::Ask(Question { text: Some(text), .. }) => text,
-        ReplyAction::Ask(_) if !sms.files.is_empty() => "",
-        _ => return mark_settled(conn, &[sms]).await.map(|_| false),
+        is_keypress: sms.conversation_id.is_some(),
     };
-    let held = (sms_answers::state.eq("asked"), sms_answers::body.eq(text));
-    diesel::update(sms_answers::table.find(&sms.sid)).set(held).execute(conn).await.map(|_| true)
+    if sms.is_held() {
+        return apply(conn, (&thread, sms), thread.decide(None), reply, options).await;
+    }
+    mark_settled(conn, from_ref(sms)).await?;
+    let business_name = settings::settings(conn).await?.settings.business_name;
+    let text = if should_ignore(text, &business_name) { "" } else { text };
+    if let Some(chat) = sms.conversation_id {
+        reply.outcome = claim_unless_closed(conn, &thread.chats, chat, sms.recipient_id, now).await?;
+    } else if sms.has_other_media {
+        // Always report an attachment whose text was lost with it.
+        if !text.is_empty() || !follows_recent_attachment(conn, sms).await? {
+            let customer = notified_chats::latest(conn, &thread.chats, sms.recipient_id).await?;
+            reply.outcome = SmsReplyOutcome::UnsupportedAttachment(customer);
+        }
+    } else if has_files || !text.is_empty() {
+        let decision = thread.decide(Some((text, has_files)));
+        return apply(conn, (&thread, sms), decision, reply, options).await;
+    }
+    Ok(reply)
+}
+
+async fn apply(
+    conn: &mut Conn,
+    (thread, sms): (&Thread, &SmsReplyRow),
+    Decision { action, state, drops_held }: Decision<'_>,
+    mut reply: SmsReply,
+    options: &SettleSmsReply<'_>,
+) -> QueryResult<SmsReply> {
+    let (chats, sender) = (&thread.chats, sms.recipient_id);
+    let (dropped, held) = thread.held.split_at(if drops_held { thread.held.len() } else { 0 });
+    save_state(conn, sms, &state).await?;
+    mark_settled(conn, dropped).await?;
+    reply.unsent = dropped.iter().map(SmsReplyRow::label).collect();
+    reply.outcome = match action {
+        ReplyAction::Ignore => SmsReplyOutcome::Quiet,
+        ReplyAction::Claim(chat) => {
+            claim_unless_closed(conn, chats, chat, sender, options.clock.now()).await?
+        }
+        ReplyAction::Forward { chat, text, needs_receipt } => {
+            reply.unsent.retain(|unsent| !is_same_text(unsent, text));
+            let needs_receipt = needs_receipt || !thread.held.is_empty();
+            forward(conn, chats, chat, (sender, &[(text, &sms.files)]), options, needs_receipt).await?
+        }
+        ReplyAction::Select(chat) => {
+            mark_settled(conn, held).await?;
+            let texts: Vec<_> = held.iter().map(|held| (&*held.body, &held.files)).collect();
+            forward(conn, chats, chat, (sender, &texts), options, true).await?
+        }
+        ReplyAction::Ask { text, note } => {
+            let mut quoted: Vec<_> = held.iter().map(SmsReplyRow::label).collect();
+            if let Some(text) = text {
+                let hold = (sms_answers::state.eq("asked"), sms_answers::body.eq(text));
+                diesel::update(sms_answers::table.find(&sms.sid)).set(hold).execute(conn).await?;
+                quoted.push(sms.files.with_localized_label("en", text));
+            }
+            SmsReplyOutcome::Question(describe_question(conn, (thread, sender), &state, quoted, note).await?)
+        }
+        ReplyAction::Decline(reason) => {
+            reply.unsent.extend((reason != Reason::Discarded && !sms.is_held()).then(|| sms.label()));
+            reply.is_rate_limit_reached = reason != Reason::TooLate && state.is_last_dead_end();
+            SmsReplyOutcome::Declined(reason)
+        }
+    };
+    Ok(reply)
+}
+
+async fn describe_question(
+    conn: &mut Conn,
+    (Thread { chats, .. }, sender): (&Thread, RecipientId),
+    state: &ThreadState,
+    held: Vec<String>,
+    note: Option<Note>,
+) -> QueryResult<SmsQuestion> {
+    let offered = if let ThreadState::Asking(question) = state { &question.options[..] } else { &[] };
+    let mut options = Vec::new();
+    for (number, id) in (1..).zip(offered) {
+        if let Some(id) = id.filter(|id| chats.iter().any(|chat| chat.id == *id)) {
+            options.extend(
+                notified_chats::customer(conn, chats, id, sender).await?.map(|customer| (number, customer)),
+            );
+        }
+    }
+    Ok(SmsQuestion { options, held, note, latest: notified_chats::latest(conn, chats, sender).await? })
 }
 
 /// Clears the body: the text is either in the chat now or should not be kept.
-async fn mark_settled(conn: &mut Conn, rows: &[&SmsReplyRow]) -> QueryResult<usize> {
+async fn mark_settled(conn: &mut Conn, rows: &[SmsReplyRow]) -> QueryResult<usize> {
     diesel::update(sms_answers::table)
         .filter(sms_answers::sid.eq_any(rows.iter().map(|sms| &sms.sid)))
         .set((sms_answers::state.eq("settled"), sms_answers::body.eq("")))
@@ -280,74 +221,4 @@ async fn follows_recent_attachment(conn: &mut Conn, sms: &SmsReplyRow) -> QueryR
         .filter(sms_answers::received_at.le(sms.received_at))
         .filter(sms_answers::received_at.gt(sms.received_at.minus(ATTACHMENT_RECEIPT_COOLDOWN)));
     diesel::select(diesel::dsl::exists(before)).get_result(conn).await
-}
-
-async fn build_prompt(
-    conn: &mut Conn,
-    known: &[NotifiedChat],
-    question: &Question<'_>,
-    sender: RecipientId,
-    (is_held, earlier): (bool, &[&SmsReplyRow]),
-) -> QueryResult<SmsReplyOutcome> {
-    let mut candidates = Vec::with_capacity(question.shown.len());
-    for number in &question.shown {
-        let id = question.offered[number - 1];
-        candidates.extend(
-            notified_chats::customer(conn, known, id, sender).await?.map(|customer| (*number, customer)),
-        );
-    }
-    Ok(SmsReplyOutcome::NeedsChoice {
-        candidates,
-        held: earlier.len() + usize::from(is_held),
-        earlier: earlier.first().map(|sms| sms.files.with_localized_label("en", &sms.body)),
-        is_invalid_choice: question.wants_number_only,
-        is_dropped: question.wants_number_only && !is_held,
-    })
-}
-
-/// Only the main number's prompt is stored. A per-chat number has an implicit one-option prompt while texts
-/// are held.
-async fn choice(
-    conn: &mut Conn,
-    sms: &SmsReplyRow,
-    known: &[NotifiedChat],
-    waiting: &[SmsReplyRow],
-) -> QueryResult<Option<Choice>> {
-    if sms.chat_number.is_some() {
-        let offered = known.iter().map(|chat| chat.id).collect();
-        return Ok(waiting.first().filter(|_| !known.is_empty()).map(|first| Choice {
-            offered,
-            chosen: None,
-            at: first.received_at,
-        }));
-    }
-    let row: Option<(SqlJson, Option<ConversationId>, Timestamp)> = sms_choices::table
-        .find(sms.recipient_id)
-        .select((sms_choices::offered, sms_choices::chosen, sms_choices::at))
-        .first(conn)
-        .await
-        .optional()?;
-    let Some((offered, chosen, at)) = row else { return Ok(None) };
-    let offered = serde_json::from_value(offered.0)
-        .map_err(|error| diesel::result::Error::DeserializationError(error.into()))?;
-    Ok(Some(Choice { offered, chosen, at }))
-}
-
-async fn save_choice(conn: &mut Conn, sms: &SmsReplyRow, choice: &Choice) -> QueryResult<usize> {
-    if sms.chat_number.is_some() {
-        return Ok(0);
-    }
-    let offered = SqlJson(serde_json::to_value(&choice.offered).expect("IDs serialize to JSON"));
-    let values = (
-        sms_choices::offered.eq(offered),
-        sms_choices::chosen.eq(choice.chosen),
-        sms_choices::at.eq(choice.at),
-    );
-    diesel::insert_into(sms_choices::table)
-        .values((sms_choices::recipient_id.eq(sms.recipient_id), values.clone()))
-        .on_conflict(sms_choices::recipient_id)
-        .do_update()
-        .set(values)
-        .execute(conn)
-        .await
 }

@@ -1,4 +1,4 @@
-//! Reference model for three rules: (1) a reply reaches only the intended customer; (2) each customer has one
+//! Reference model for three rules: (1) a reply reaches only the chosen customer; (2) each customer has one
 //! thread, which notifies staff and keeps texts out of the widget; (3) no reply fails silently.
 
 use std::collections::BTreeSet;
@@ -20,9 +20,6 @@ const URGENT_FOR_S: u64 = 12 * 3_600;
 #[derive(Default)]
 struct Teammate {
     last_text: String,
-    /// The customers named in the last text and any notices since. `None` is a notice that didn't name
-    /// exactly one.
-    subjects: BTreeSet<Option<usize>>,
     notified_about: BTreeSet<usize>,
     call: Option<AttemptId>,
 }
@@ -72,7 +69,7 @@ impl Model {
         let is_offered = |(number, customer): &(usize, usize)| {
             let name = CUSTOMERS[*customer].0;
             question.contains(&format!("{number} {name}"))
-                || question.contains(&format!("{name}? Text {number}"))
+                || question.contains(&format!("{name}? {number} yes"))
         };
         (1..10)
             .flat_map(|number| (0..CUSTOMERS.len()).map(move |customer| (number, customer)))
@@ -191,7 +188,7 @@ impl Model {
 
     fn check_reply(&mut self, action: Action, to: usize, body: &str) {
         let is_intended = match action {
-            Action::Reply { staff, .. } => self.staff[staff].subjects == BTreeSet::from([Some(to)]),
+            Action::Reply { staff, .. } => self.staff[staff].notified_about.contains(&to),
             Action::NamedReply { customer, .. }
             | Action::Choose { customer, .. }
             | Action::PanelReply(customer) => customer == to,
@@ -249,11 +246,9 @@ impl Model {
         let teammate = &mut self.staff[staff];
         if *channel == TWILIO {
             teammate.last_text.clone_from(text);
-            teammate.subjects.clear();
         } else if *channel == CALL {
             teammate.call = *attempt;
         }
-        teammate.subjects.insert(subject);
         for index in named {
             let is_first = self.staff[staff].notified_about.insert(index);
             let customer = &mut self.customers[index];

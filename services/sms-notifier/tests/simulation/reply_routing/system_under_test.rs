@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use deskbell_admin_api::settle_sms_reply;
 use deskbell_chat_api::wait_reminders::{check_added_messages, check_wait};
-use deskbell_domain::delivery::{CALL, PUSH, TWILIO};
+use deskbell_domain::delivery::{CALL, PUSH, ProviderStatus, TWILIO};
 use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::SessionToken;
@@ -14,9 +14,10 @@ use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{
     AttemptId, Clock as _, ConversationId, EventId, GroupId, ManualClock, RecipientId, TimeOffId,
 };
-use deskbell_sms_notifier::engine::{Engine, RawEvent};
+use deskbell_sms_notifier::engine::{AttemptReport, Engine, RawEvent};
 use deskbell_sms_notifier::fault_injection::Faults;
 use deskbell_sms_notifier::providers::ReceivedSms;
+use deskbell_store::model::conversation::ConversationChange;
 use deskbell_store::model::inbound_sms::SmsKeyword;
 use deskbell_store::model::settings_and_audit::AuditEntry;
 use deskbell_store::{Store, StoreOptions};
@@ -148,11 +149,36 @@ impl System {
     }
 
     async fn settle_staff_texts(&mut self) {
-        for sid in self.store.pending_sms_replies(BATCH).await.unwrap() {
+        let overdue = self.store.overdue_sms_replies(self.clock.now()).await.unwrap();
+        for sid in self.store.pending_sms_replies(BATCH).await.unwrap().into_iter().chain(overdue) {
             let settled =
                 settle_sms_reply(&self.store, &*self.clock, Country::US, self.clock.now(), &sid).await;
-            self.events.extend(settled.unwrap().unwrap().1.map(|event| event.payload));
+            self.events.extend(settled.unwrap().and_then(|(_, receipt)| receipt).map(|event| event.payload));
         }
+    }
+
+    pub async fn close(&self, customer: usize) {
+        let Some(id) = self.chat_of(customer) else { return };
+        let close = ConversationChange::Close { seen: None, request_rating: false };
+        self.store.change_conversation(id, close, &self.entry()).await.unwrap();
+    }
+
+    /// Returns the call's ID.
+    pub async fn answer_call(&self, staff: usize, from: Option<&str>) -> String {
+        let (sid, now) = (EventId::mint(&*self.clock).to_string(), self.clock.now());
+        self.store.start_forwarded_call(&sid, self.staff[staff], from, now).await.unwrap();
+        sid
+    }
+
+    pub async fn hang_up(&self, sid: &str) {
+        self.store.end_forwarded_call(sid, self.clock.now()).await.unwrap();
+    }
+
+    pub async fn confirm_delivery(&self, text: &Received) {
+        let Some(attempt_id) = text.attempt.filter(|_| text.channel == TWILIO) else { return };
+        let (sid, report) = (attempt_id.to_string(), ProviderStatus::Delivered.into());
+        let report = AttemptReport { attempt_id, sid, status_text: "delivered".to_owned(), report };
+        self.engines[0].apply_report(report).await.unwrap();
     }
 
     pub async fn cover(&self, staff: usize) {
@@ -170,6 +196,7 @@ impl System {
     /// Advances the clock, does everything that's due, and returns what arrived on phones.
     pub async fn run_after(&mut self, seconds: u64) -> Vec<Received> {
         self.clock.advance(Duration::from_secs(seconds));
+        self.settle_staff_texts().await;
         let Self { store, settings, events, .. } = self;
         let (clock, now) = (&*self.clock, self.clock.now());
         if !settings.routing.groups.is_empty() && store.has_on_call_changed(now).await.unwrap() {

@@ -1,0 +1,90 @@
+//! A text that arrives while a question is open answers it, joins it, or neither.
+
+use super::{CROSSING, PROMPTS_MAX, ReplyRouter, decide, ids};
+use crate::conversations::sms_replies::ThreadState::{Asking, Idle};
+use crate::conversations::sms_replies::parse_choice::{is_same_text, parse_yes_no, split_leading_digit};
+use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
+use crate::conversations::sms_replies::{
+    ActivityKind, Decision, Note, Question, Reason, ReplyAction, name_matching,
+};
+
+impl ReplyRouter<'_> {
+    /// `None` if the text isn't an answer.
+    pub(super) fn answer(&self, question: &Question, text: &str) -> Option<Decision<'static>> {
+        let repeat = |question: Question, note| Decision {
+            state: Asking(Question { repeated_at: Some(self.processed_at), ..question }),
+            ..self.keep(ReplyAction::Ask { text: None, note })
+        };
+        // After a notification, "Yes" may be a response to that instead.
+        let is_last_word = !self.has_news_since(question.written_at);
+        let yes_no = parse_yes_no(text).filter(|_| is_last_word).map(usize::from);
+        let number = self.leading_number(question, text).or(yes_no);
+        let chosen = match (number, &self.named(text)[..]) {
+            (Some(0), _) => return Some(decide(ReplyAction::Decline(Reason::Discarded), Idle)),
+            (Some(number), _) => question.option(number).filter(|id| self.chat(*id).is_some()),
+            (None, [one]) if !one.is_closed || question.options.contains(&Some(one.id)) => Some(one.id),
+            (None, [])
+                if is_last_word && question.option(1).is_none() && name_matching::may_be_name(text) =>
+            {
+                None
+            }
+            (None, []) => return None,
+            (None, matches) => return Some(repeat(question.clone().offering(&ids(matches)), None)),
+        };
+        let note = match chosen {
+            _ if number == Some(1) && self.has_alert_after(question) => Note::UrgentAlert,
+            None => Note::NoMatch(text.to_owned()),
+            Some(_) if !self.has_arrived(question, question.is_revised || yes_no.is_some()) => Note::Crossed,
+            Some(chat) => return Some(self.select(chat)),
+        };
+        Some(repeat(question.clone(), Some(note)))
+    }
+
+    /// `None` unless a question is open and the text seems to be for the same person as the held ones.
+    pub(super) fn join<'t>(&self, text: &'t str) -> Option<Decision<'t>> {
+        let question =
+            self.question().filter(|question| question.prompts < PROMPTS_MAX && !self.chats.is_empty())?;
+        let is_new_subject = self.has_news_since(question.written_at)
+            || self.starts_with_name(text)
+            || (self.held.iter().all(|held| is_likely_unintended(held)) && !is_likely_unintended(text));
+        if is_new_subject {
+            return None;
+        }
+        let state = Asking(self.restarted(question.options.clone()));
+        Some(Decision { state, ..self.keep(ReplyAction::Ask { text: Some(text), note: None }) })
+    }
+
+    /// Auto-responders repeat themselves, and asking again would start a loop.
+    pub(super) fn is_repeat(&self, text: &str) -> bool {
+        self.question().is_some_and(|question| {
+            let is_unprompted = is_likely_unintended(text) || !self.has_news_since(question.written_at);
+            self.is_held(text)
+                && is_unprompted
+                && self.answer(question, text).is_none_or(|_| is_likely_unintended(text))
+        })
+    }
+
+    pub(super) fn is_held(&self, text: &str) -> bool {
+        self.held.iter().any(|held| is_same_text(held, text))
+    }
+
+    /// People copy the option as it's shown ("1 yes", "2 Ben"), or repeat their text after it.
+    fn leading_number(&self, question: &Question, text: &str) -> Option<usize> {
+        let (number, rest) = split_leading_digit(text)?;
+        let is_name = self.named(rest).iter().any(|chat| question.option(number) == Some(chat.id));
+        let is_label = is_name || parse_yes_no(rest).map(usize::from) == Some(number);
+        (rest.is_empty() || is_label || self.is_held(rest)).then_some(number)
+    }
+
+    fn has_alert_after(&self, question: &Question) -> bool {
+        let asked_at = question.repeated_at.unwrap_or(question.written_at);
+        self.history.iter().any(|activity| activity.is_urgent && activity.until > asked_at)
+    }
+
+    fn has_arrived(&self, question: &Question, needs_reading: bool) -> bool {
+        let sent = question.asked_at..=if needs_reading { self.now.minus(CROSSING) } else { self.now };
+        self.history
+            .iter()
+            .any(|activity| activity.kind == ActivityKind::Receipt && sent.contains(&activity.at))
+    }
+}

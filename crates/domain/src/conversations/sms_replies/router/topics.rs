@@ -1,0 +1,154 @@
+//! Who the sender may have in mind, judging by what their phone showed and what they wrote.
+
+use std::cmp::Reverse;
+use std::time::Duration;
+
+use super::{CROSSING, RECENT, ReplyRouter, Talking};
+use crate::conversations::sms_replies::ActivityKind::{Call, Notification, Receipt, Reply};
+use crate::conversations::sms_replies::name_matching::{
+    is_question_to, leading_number, mentions, opens_with, opens_with_chat,
+};
+use crate::conversations::sms_replies::phone_auto_replies::is_likely_unintended;
+use crate::conversations::sms_replies::{Activity, NotifiedChat};
+use crate::ids::ConversationId;
+use crate::time::Timestamp;
+
+/// How long after a notification a waiting customer remains a topic, and any open chat is offered.
+const STILL_WAITING: Duration = Duration::from_secs(2 * 3_600);
+
+impl ReplyRouter<'_> {
+    /// The chat that a plain text responds to or continues, if it's the only topic.
+    pub(super) fn expected_chat(&self) -> Option<&NotifiedChat> {
+        let response = self.latest(|activity| activity.kind == Notification).and_then(|notification| {
+            let chat = self.chat(notification.chat?)?;
+            let is_theirs = !chat.is_claimed_by_teammate || self.last_replied_chat() == Some(chat.id);
+            (chat.is_unanswered && chat.replied_at <= Some(notification.at) && is_theirs).then_some(chat)
+        });
+        let chat = self.chats.first().filter(|_| self.is_dedicated).or(self.continued_chat()).or(response)?;
+        (!chat.is_closed && self.topics().all(|topic| topic == Some(chat.id))).then_some(chat)
+    }
+
+    /// Everything since the last notification, and every recent or waiting customer. `None` is a topic with no chat.
+    pub(super) fn topics(&self) -> impl Iterator<Item = Option<ConversationId>> {
+        let notification = self.latest(|activity| activity.kind == Notification);
+        let since = notification.map_or(self.now.minus(RECENT), |notification| notification.at);
+        let is_topic = move |activity: &&Activity| match (activity.kind, activity.chat) {
+            (Receipt, None) => activity.until >= since && self.continued_chat().is_none(),
+            (Call, _) | (_, Some(_)) => activity.until >= since || self.now.since(activity.until) < RECENT,
+            (_, None) => activity.until >= since,
+        };
+        let is_waiting =
+            |chat: &&NotifiedChat| chat.is_waiting && self.now.since(chat.notified_at) < STILL_WAITING;
+        let waiting = self.chats.iter().filter(is_waiting).map(|chat| Some(chat.id));
+        self.history
+            .iter()
+            .filter(is_topic)
+            .map(|activity| activity.chat)
+            .chain(waiting)
+            .filter(|_| !self.is_dedicated)
+    }
+
+    /// Whether the text may be automatic, or names someone other than this customer.
+    pub(super) fn is_doubtful(&self, text: &str, chat: &NotifiedChat) -> bool {
+        let is_earlier = |activity: &Activity| {
+            activity.chat == Some(chat.id)
+                && (activity.kind == Reply || self.now.since(activity.at) >= CROSSING)
+        };
+        let is_instant = self.now.since(chat.notified_at) < CROSSING && !self.history.iter().any(is_earlier);
+        let recent = self.chats.iter().filter(|other| self.last_seen(other).is_some());
+        let mut names =
+            recent.flat_map(|other| &other.name).chain(self.teammates).chain(self.other_customers);
+        is_likely_unintended(text)
+            || (is_instant && self.continued_chat().is_none())
+            || (self.starts_with_name(text) && !opens_with_chat(text, chat))
+            || names.any(|name| mentions(text, name, chat.name.as_deref()))
+    }
+
+    pub(super) fn starts_with_name(&self, text: &str) -> bool {
+        self.chats.iter().any(|chat| opens_with_chat(text, chat))
+            || self.other_customers.iter().any(|name| opens_with(text, name))
+            || self.teammates.iter().any(|name| is_question_to(text, name))
+            || leading_number(text).is_some()
+    }
+
+    /// Whether the likeliest person has no chat here, such as a caller or a teammate.
+    pub(super) fn is_for_outsider(&self, text: &str) -> bool {
+        let latest = self.latest(|activity| activity.kind != Receipt);
+        let has_no_chat = latest.is_some_and(|latest| latest.chat.and_then(|id| self.chat(id)).is_none());
+        (has_no_chat || self.starts_with_name(text))
+            && !self.chats.iter().any(|chat| opens_with_chat(text, chat))
+    }
+
+    /// The chats to offer, likeliest first.
+    pub(super) fn likeliest(&self, text: &str) -> Vec<&NotifiedChat> {
+        let latest = self.latest(|activity| activity.kind != Receipt);
+        let current = match *self.state {
+            Talking { chat, at } if self.continues(at) && !self.has_news_since(at) => Some(chat),
+            _ => latest
+                .filter(|latest| latest.kind != Reply || self.continues(latest.at))
+                .and_then(|latest| latest.chat),
+        };
+        let is_pointed_at = |chat: &NotifiedChat| {
+            let is_mentioned = chat.name.iter().any(|name| mentions(text, name, None));
+            [opens_with_chat(text, chat), current == Some(chat.id), is_mentioned, self.is_dedicated]
+        };
+        let is_offered = |chat: &&NotifiedChat| {
+            let is_latest = latest.is_some_and(|latest| latest.chat == Some(chat.id));
+            is_latest
+                || is_pointed_at(chat).contains(&true)
+                || (!chat.is_closed && self.last_seen(chat) > Some(self.now.minus(STILL_WAITING)))
+        };
+        let mut chats: Vec<_> = self.chats.iter().filter(is_offered).collect();
+        chats.sort_by_cached_key(|chat| {
+            Reverse((
+                is_pointed_at(chat),
+                chat.is_newly_urgent,
+                chat.is_waiting,
+                self.last_seen(chat),
+                chat.id,
+            ))
+        });
+        chats
+    }
+
+    /// A receipt shows a mistake that no rule can detect, so a change of customer on a busy day gets one.
+    pub(super) fn needs_receipt(&self, chat: ConversationId) -> bool {
+        let is_busy = self
+            .chats
+            .iter()
+            .any(|other| other.id != chat && self.now.since(other.notified_at) < STILL_WAITING);
+        let is_topic = self.is_dedicated || self.topics().any(|topic| topic == Some(chat));
+        !is_topic || (is_busy && self.last_replied_chat() != Some(chat))
+    }
+
+    /// Whether the sender has since been notified or called, or has replied to someone.
+    pub(super) fn has_news_since(&self, at: Timestamp) -> bool {
+        let began_at = |activity: &Activity| if activity.kind == Call { activity.at } else { activity.until };
+        self.history.iter().any(|activity| activity.kind != Receipt && began_at(activity) > at)
+    }
+
+    pub(super) fn chat(&self, id: ConversationId) -> Option<&NotifiedChat> {
+        self.chats.iter().find(|chat| chat.id == id)
+    }
+
+    fn continued_chat(&self) -> Option<&NotifiedChat> {
+        let Talking { chat, at } = *self.state else { return None };
+        self.chat(chat).filter(|_| self.continues(at))
+    }
+
+    fn last_replied_chat(&self) -> Option<ConversationId> {
+        self.latest(|activity| activity.kind == Reply)?.chat
+    }
+
+    fn last_seen(&self, chat: &NotifiedChat) -> Option<Timestamp> {
+        self.latest(|activity| activity.kind != Receipt && activity.chat == Some(chat.id))
+            .map(|latest| latest.until)
+    }
+
+    fn latest(&self, is_wanted: impl Fn(&Activity) -> bool) -> Option<&Activity> {
+        self.history
+            .iter()
+            .filter(|activity| is_wanted(activity))
+            .max_by_key(|activity| (activity.until, activity.is_urgent, activity.chat))
+    }
+}

@@ -1,0 +1,76 @@
+//! The stored state of an SMS thread with a staff phone.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use crate::ids::ConversationId;
+use crate::time::Timestamp;
+
+/// How long a question stays open, and how long a topic stays current.
+pub(super) const RECENT: Duration = Duration::from_secs(15 * 60);
+/// The most unanswered prompts in a row. It bounds the held texts, and ends a slow exchange with an auto-responder.
+pub(super) const PROMPTS_MAX: u8 = 10;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(tag = "state", rename_all = "snake_case")]
+pub enum ThreadState {
+    #[default]
+    Idle,
+    /// The last text went to this chat, or claimed it.
+    Talking {
+        chat: ConversationId,
+        at: Timestamp,
+    },
+    Asking(Question),
+    /// The last texts reached no one.
+    DeadEnd {
+        at: Timestamp,
+        prompts: u8,
+    },
+}
+
+impl ThreadState {
+    /// Whether the sender must be warned that their next text may get no response.
+    pub const fn is_last_dead_end(&self) -> bool {
+        matches!(self, Self::DeadEnd { prompts, .. } if *prompts > PROMPTS_MAX)
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Question {
+    /// The chats that 1, 2, and so on select. `None` is a number that isn't offered.
+    pub options: Vec<Option<ConversationId>>,
+    /// When the latest held text arrived.
+    pub(super) written_at: Timestamp,
+    /// When the question last changed.
+    pub(super) asked_at: Timestamp,
+    /// Whether the phone may still show an earlier version.
+    pub(super) is_revised: bool,
+    pub(super) repeated_at: Option<Timestamp>,
+    /// The unanswered prompts in a row, including this one.
+    pub(super) prompts: u8,
+}
+
+impl Question {
+    /// Also true for a question dated in the future by a wrong clock.
+    pub fn has_expired(&self, now: Timestamp) -> bool {
+        now.since(self.asked_at) >= RECENT || self.asked_at.is_ahead_of(now)
+    }
+
+    pub(super) fn option(&self, number: usize) -> Option<ConversationId> {
+        *self.options.get(number.checked_sub(1)?)?
+    }
+
+    /// Offers only `chats`. Each keeps its number or gets an unused one, while digits last.
+    pub(super) fn offering(mut self, chats: &[ConversationId]) -> Self {
+        for option in &mut self.options {
+            option.take_if(|id| !chats.contains(id));
+        }
+        let added: Vec<_> =
+            chats.iter().map(|id| Some(*id)).filter(|id| !self.options.contains(id)).collect();
+        self.options.extend(added);
+        self.options.truncate(9);
+        self
+    }
+}

@@ -1,0 +1,128 @@
+//! Loads what the reply router needs to know about an SMS thread, and stores the thread's state.
+
+use deskbell_domain::Timestamp;
+use deskbell_domain::conversations::sms_replies::{
+    Activity, ActivityKind, Decision, NotifiedChat, ReplyRouter, ThreadState,
+};
+use deskbell_domain::team::recipient::Recipient;
+use diesel::QueryResult;
+use diesel::prelude::*;
+use diesel_async::RunQueryDsl;
+
+use super::recipient_activity::{self, LOOK_BACK};
+use super::team::recipients;
+use super::{Conn, notified_chats, reply_topics};
+use crate::model::sms_reply::SmsReplyRow;
+use crate::schema::{sms_answers, sms_threads};
+use crate::sql::SqlJson;
+
+pub(super) struct Thread {
+    pub(super) chats: Vec<NotifiedChat>,
+    /// Oldest first.
+    pub(super) held: Vec<SmsReplyRow>,
+    state: ThreadState,
+    history: Vec<Activity>,
+    is_dedicated: bool,
+    teammates: Vec<String>,
+    other_customers: Vec<String>,
+    now: Timestamp,
+    processed_at: Timestamp,
+}
+
+impl Thread {
+    /// Loads the thread of `sms` as of `now`.
+    pub(super) async fn load(
+        conn: &mut Conn,
+        sender: &Recipient,
+        sms: &SmsReplyRow,
+        (now, processed_at): (Timestamp, Timestamp),
+    ) -> QueryResult<Self> {
+        let number = sms.chat_number.as_deref();
+        let mut history = recipient_activity::notices_until(conn, sender, now).await?;
+        // After an outage, an earlier text may have been forwarded later than this one arrived.
+        let replies = recipient_activity::replies(conn, sender, processed_at, LOOK_BACK).await?;
+        history.extend(replies.into_iter().map(|reply| Activity { until: reply.at.min(now), ..reply }));
+        let chats = notified_chats::for_recipient(conn, sender, number, &history, now).await?;
+        history.extend(reply_topics::until(conn, sender.id, &chats, now).await?);
+        if number.is_some() {
+            let is_own = |activity: &Activity| chats.iter().any(|chat| activity.chat == Some(chat.id));
+            history.retain(|activity| activity.kind == ActivityKind::Receipt || is_own(activity));
+        }
+        let teammates =
+            recipients::recipients(conn).await?.into_iter().filter(|person| person.id != sender.id);
+        Ok(Self {
+            held: held(conn).await?.into_iter().filter(|held| held.thread() == sms.thread()).collect(),
+            state: state(conn, sms).await?,
+            teammates: teammates.map(|person| person.name).collect(),
+            other_customers: notified_chats::other_names(conn, &chats, now.minus(LOOK_BACK)).await?,
+            is_dedicated: number.is_some(),
+            chats,
+            history,
+            now,
+            processed_at,
+        })
+    }
+
+    /// `arrived` is a new text, and whether it has files.
+    pub(super) fn decide<'t>(&self, arrived: Option<(&'t str, bool)>) -> Decision<'t> {
+        let router = ReplyRouter {
+            state: &self.state,
+            held: &self.held.iter().map(|sms| &*sms.body).collect::<Vec<_>>(),
+            chats: &self.chats,
+            history: &self.history,
+            is_dedicated: self.is_dedicated,
+            teammates: &self.teammates,
+            other_customers: &self.other_customers,
+            now: self.now,
+            processed_at: self.processed_at,
+        };
+        arrived.map_or_else(|| router.tick(), |(text, has_files)| router.route(text, has_files))
+    }
+}
+
+/// Returns one held text from each thread that no longer has an open question.
+pub(crate) async fn overdue_sms_replies(conn: &mut Conn, now: Timestamp) -> QueryResult<Vec<String>> {
+    let (mut held, mut overdue) = (held(conn).await?, Vec::new());
+    held.sort_by(|one, other| one.thread().cmp(&other.thread()));
+    held.dedup_by(|one, other| one.thread() == other.thread());
+    for sms in held {
+        if !matches!(state(conn, &sms).await?, ThreadState::Asking(question) if !question.has_expired(now)) {
+            overdue.push(sms.sid);
+        }
+    }
+    Ok(overdue)
+}
+
+/// The router limits how many texts each thread holds.
+async fn held(conn: &mut Conn) -> QueryResult<Vec<SmsReplyRow>> {
+    sms_answers::table
+        .filter(sms_answers::state.eq("asked"))
+        .order((sms_answers::received_at, sms_answers::sid))
+        .select(SmsReplyRow::as_select())
+        .load(conn)
+        .await
+}
+
+/// A state that only a later release understands counts as idle, so its held texts are asked about again.
+async fn state(conn: &mut Conn, sms: &SmsReplyRow) -> QueryResult<ThreadState> {
+    let stored: Option<SqlJson> =
+        sms_threads::table.find(sms.thread()).select(sms_threads::state).first(conn).await.optional()?;
+    Ok(stored.and_then(|state| serde_json::from_value(state.0).ok()).unwrap_or_default())
+}
+
+pub(super) async fn save_state(
+    conn: &mut Conn,
+    sms: &SmsReplyRow,
+    state: &ThreadState,
+) -> QueryResult<usize> {
+    let (recipient, number) = sms.thread();
+    let state =
+        sms_threads::state.eq(SqlJson(serde_json::to_value(state).expect("the state serializes to JSON")));
+    diesel::insert_into(sms_threads::table)
+        .values((sms_threads::recipient_id.eq(recipient), sms_threads::chat_number.eq(number), state.clone()))
+        .on_conflict((sms_threads::recipient_id, sms_threads::chat_number))
+        .do_update()
+        .set(state)
+        .execute(conn)
+        .await
+}

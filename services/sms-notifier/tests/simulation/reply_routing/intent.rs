@@ -1,0 +1,285 @@
+//! Every staff text reaches the person it was meant for, once, or its sender is told that it wasn't sent.
+//!
+//! The oracle knows only the [`Owner`]'s intent. The one thing he never does is change the subject without a
+//! sign: a plain text for someone new while a customer awaits his response, or right after another text. It
+//! looks exactly like that response or a continuation, so he starts such a text with a name.
+
+use std::time::Duration;
+
+use deskbell_domain::conversations::Author;
+use deskbell_domain::delivery::TWILIO;
+use rand::rngs::StdRng;
+use rand::seq::IndexedRandom as _;
+use rand::{RngExt as _, SeedableRng as _};
+
+use self::Step::*;
+use super::owner::{Owner, Person, tags};
+use super::recording_providers::Received;
+use super::system_under_test::System;
+use super::{CUSTOMERS, EMERGENCY, SEEDS_PER_DATABASE, STAFF, seeds_for};
+
+const STEPS: usize = 24;
+const TYPING_S: u64 = 20;
+/// How long a notification or call stays on his mind.
+const MEMORY_S: u64 = 600;
+const STRANGER: (&str, Option<&str>) = ("Dov", Some("+447400999999"));
+
+#[derive(Clone, Copy, Debug)]
+enum Step {
+    CustomerWrites(usize),
+    Emergency(usize),
+    TeammateReplies(usize),
+    Close(usize),
+    /// He answers a call and talks for this many seconds.
+    Call(Person, u64),
+    ShiftChange,
+    Wait(u64),
+    /// The next text to his phone is this many seconds late, and others overtake it.
+    Delay(u64),
+    Plain(Person),
+    ByName(Person),
+    ByNumber(Person),
+    Answer {
+        from_habit: bool,
+    },
+    /// He answers the question and writes another text, which arrives first.
+    AnswerOvertakenBy(Person),
+    Claim,
+}
+
+struct Day<'a> {
+    system: &'a mut System,
+    /// Which of [`STAFF`] plays the owner.
+    staff: usize,
+    owner: Owner,
+    in_transit: Vec<(u64, Received)>,
+    delay_s: u64,
+    now_s: u64,
+    wrote_at_s: u64,
+    /// The tags that reached a chat.
+    delivered: Vec<usize>,
+    is_anyone_unanswered: bool,
+    log: Vec<String>,
+}
+
+impl<'a> Day<'a> {
+    async fn start(system: &'a mut System, staff: usize, has_rotation: bool, name: String) -> Self {
+        system.reset(has_rotation).await;
+        Self {
+            system,
+            staff,
+            owner: Owner::default(),
+            in_transit: Vec::new(),
+            delay_s: 0,
+            now_s: 0,
+            wrote_at_s: 0,
+            delivered: Vec::new(),
+            is_anyone_unanswered: false,
+            log: vec![name],
+        }
+    }
+
+    fn random_step(&self, rng: &mut StdRng) -> Step {
+        let customer = rng.random_range(0..CUSTOMERS.len());
+        let anyone = rng.random_ratio(3, 4).then_some(customer);
+        let is_fresh = |(who, at_s): &&(Person, u64)| {
+            self.now_s - at_s < MEMORY_S && (who.is_some() || self.in_transit.is_empty())
+        };
+        let prompted = self.owner.on_his_mind.last().filter(is_fresh).map(|(who, _)| *who);
+        let idle_s = self.now_s - self.wrote_at_s;
+        match (rng.random_range(0..26), prompted, self.owner.texts.last()) {
+            (0..12, ..) if self.owner.has_question() && rng.random() => Answer { from_habit: rng.random() },
+            (0..5, Some(who), _) => Plain(who),
+            (5, Some(who), _) if self.owner.has_question() => AnswerOvertakenBy(who),
+            (6, _, Some(last)) if idle_s < 60 && last.intended_for.is_some() && self.owner.has_question() => {
+                Plain(last.intended_for)
+            }
+            (7..9, _, Some(last)) if idle_s < 60 && self.is_settled() && !last.is_reported => {
+                Plain(last.intended_for)
+            }
+            (9..11, ..) if !self.is_anyone_unanswered && idle_s > 120 && self.is_settled() => Plain(anyone),
+            (11, ..) => ByName(anyone),
+            (12, ..) => ByNumber(anyone),
+            (13..15, ..) if self.owner.sees_urgent_alert() => Claim,
+            (15, ..) => Emergency(customer),
+            (16, ..) => TeammateReplies(customer),
+            (17, ..) => Close(customer),
+            (18, ..) => Call(anyone, *[30, 1_200].choose(rng).unwrap()),
+            (19, ..) => ShiftChange,
+            (20, ..) => Delay(rng.random_range(10..120)),
+            (21..25, ..) => Wait(*[200, 400, 1_000, 1_000, 8_000, 260_000].choose(rng).unwrap()),
+            _ => CustomerWrites(customer),
+        }
+    }
+
+    async fn step(&mut self, step: Step) {
+        self.log.push(format!("{}s {step:?}", self.now_s));
+        let details = |who: Person| who.map_or(STRANGER, |who| CUSTOMERS[who]);
+        let mut typed = Vec::new();
+        match step {
+            CustomerWrites(who) => self.system.write(who, "My sink leaks").await,
+            Emergency(who) => self.system.write(who, EMERGENCY).await,
+            TeammateReplies(who) => self.system.reply_in_panel(who, "One moment").await,
+            Close(who) => self.system.close(who).await,
+            Call(who, seconds) => {
+                let call = self.system.answer_call(self.staff, details(who).1).await;
+                self.wait(seconds).await;
+                self.system.hang_up(&call).await;
+                self.owner.on_his_mind.push((who, self.now_s));
+            }
+            ShiftChange => self.system.cover(0).await,
+            Wait(seconds) => self.wait(seconds).await,
+            Delay(seconds) => self.delay_s = seconds,
+            Plain(who) => typed.push(self.owner.write(who, "")),
+            ByName(who) => typed.push(self.owner.write(who, &format!("{}: ", details(who).0))),
+            ByNumber(who) => {
+                let number = details(who).1.unwrap_or("+447400888888").replace("+44", "0");
+                typed.push(self.owner.write(who, &format!("{number}: ")));
+            }
+            Answer { from_habit } => typed.extend(self.owner.answer(from_habit)),
+            AnswerOvertakenBy(who) => {
+                typed.extend(self.owner.answer(false));
+                typed.insert(0, self.owner.write(who, ""));
+            }
+            Claim => typed.push("1".to_owned()),
+        }
+        for text in typed {
+            self.log.push(format!("    > {text}"));
+            self.system.text(STAFF[self.staff].1, &text).await;
+            self.wrote_at_s = self.now_s;
+            self.wait(1).await;
+        }
+        self.check_chats().await;
+        self.wait(1).await;
+        self.system.clock.advance(Duration::from_secs(TYPING_S));
+        self.now_s += TYPING_S;
+    }
+
+    async fn wait(&mut self, seconds: u64) {
+        let end_s = self.now_s + seconds;
+        while self.now_s < end_s {
+            let next_s = self.in_transit.iter().map(|(at_s, _)| *at_s).fold(end_s, u64::min).max(self.now_s);
+            let sent = self.system.run_after(next_s - self.now_s).await;
+            self.now_s = next_s;
+            for message in sent.into_iter().filter(|message| message.to == STAFF[self.staff].1) {
+                let delay_s = if message.channel == TWILIO { std::mem::take(&mut self.delay_s) } else { 0 };
+                self.in_transit.push((next_s + delay_s, message));
+            }
+            for (_, message) in self.in_transit.extract_if(.., |(at_s, _)| *at_s <= next_s) {
+                self.log.push(format!("    {next_s}s {}: {}", message.channel, message.text));
+                self.system.confirm_delivery(&message).await;
+                self.owner.read(&message.text, next_s);
+            }
+        }
+    }
+
+    /// The oracle.
+    async fn check_chats(&mut self) {
+        (self.delivered, self.is_anyone_unanswered) = (Vec::new(), false);
+        for &(customer, id) in &self.system.chats {
+            let (chat, messages) = (self.system.store.conversation(id).await, self.system.messages(id).await);
+            self.is_anyone_unanswered |= chat.unwrap().unwrap().needs_reply_since().is_some();
+            let replies = messages.iter().filter(|message| message.author == Author::Agent);
+            for tag in replies.flat_map(|reply| tags(&reply.body)) {
+                let text = &self.owner.texts[tag];
+                let is_right = text.intended_for == Some(customer) && !text.is_reported;
+                let (name, log) = (CUSTOMERS[customer].0, &self.log);
+                assert!(is_right && !self.delivered.contains(&tag), "{name} got #{tag}#\n{}", log.join("\n"));
+                self.delivered.push(tag);
+            }
+        }
+    }
+
+    fn is_settled(&self) -> bool {
+        self.owner
+            .texts
+            .iter()
+            .enumerate()
+            .all(|(tag, text)| text.is_reported || self.delivered.contains(&tag))
+    }
+
+    /// Returns how many texts were delivered, and how many questions that took.
+    async fn finish(mut self) -> (usize, usize) {
+        for seconds in [900, 120] {
+            self.wait(seconds).await;
+        }
+        self.check_chats().await;
+        assert!(self.is_settled(), "a text disappeared silently\n{}", self.log.join("\n"));
+        (self.delivered.len(), self.owner.questions_seen)
+    }
+}
+
+#[tokio::main(flavor = "current_thread")]
+async fn run_shard(shard: u64) {
+    let (seeds, mut delivered) = (seeds_for(shard), 0);
+    for seeds in seeds.chunks(SEEDS_PER_DATABASE) {
+        let mut system = System::new().await;
+        for seed in seeds {
+            let mut rng = StdRng::seed_from_u64(*seed);
+            let (staff, has_rotation) = (rng.random_range(0..2), rng.random_ratio(1, 4));
+            let mut day = Day::start(&mut system, staff, has_rotation, format!("seed {seed}")).await;
+            for _ in 0..STEPS {
+                day.step(day.random_step(&mut rng)).await;
+            }
+            delivered += day.finish().await.0;
+        }
+    }
+    assert!(delivered >= seeds.len() / 2, "only {delivered} texts were delivered");
+}
+
+shards!(run_shard);
+
+async fn run_script(parts: &[&[Step]]) -> (usize, usize) {
+    let mut system = System::new().await;
+    let mut day = Day::start(&mut system, 1, false, "script".to_owned()).await;
+    for step in parts.concat() {
+        day.step(step).await;
+    }
+    day.finish().await
+}
+
+const ADA: Person = Some(0);
+const BOB: Person = Some(1);
+const HABIT: Step = Answer { from_habit: true };
+const REPLY_TO_ADA: &[Step] = &[CustomerWrites(0), Plain(ADA)];
+const BOTH_WRITE: &[Step] = &[CustomerWrites(0), CustomerWrites(1)];
+
+#[tokio::test]
+async fn back_and_forth_needs_no_question() {
+    assert_eq!(
+        run_script(&[REPLY_TO_ADA, REPLY_TO_ADA, &[Plain(ADA), Wait(1_000)], REPLY_TO_ADA]).await,
+        (4, 0)
+    );
+}
+
+#[tokio::test]
+async fn text_for_closed_chat_does_not_reach_current_customer() {
+    for text in [ByName(BOB), ByNumber(BOB)] {
+        let closed_days_ago = [CustomerWrites(1), Close(1), Wait(3 * 86_400)];
+        assert_eq!(run_script(&[&closed_days_ago, REPLY_TO_ADA, &[text, HABIT]]).await, (2, 1));
+    }
+}
+
+#[tokio::test]
+async fn habitual_one_does_not_select_from_earlier_question() {
+    let earlier = [Plain(BOB), HABIT, Wait(1_000), TeammateReplies(0), Close(0)];
+    assert_eq!(run_script(&[BOTH_WRITE, &earlier, &[Plain(ADA), HABIT]]).await, (2, 2));
+}
+
+#[tokio::test]
+async fn text_for_caller_does_not_reach_earlier_customer() {
+    for seconds in [30, 1_200] {
+        assert_eq!(run_script(&[REPLY_TO_ADA, &[Call(None, seconds), Plain(None), HABIT]]).await.0, 1);
+    }
+}
+
+#[tokio::test]
+async fn response_to_new_notification_does_not_join_held_text() {
+    let steps = [Plain(ADA), CustomerWrites(2), Plain(Some(2)), HABIT, Answer { from_habit: false }];
+    assert_eq!(run_script(&[BOTH_WRITE, &steps]).await.0, 1);
+}
+
+#[tokio::test]
+async fn answer_does_not_send_text_that_overtook_it() {
+    assert_eq!(run_script(&[BOTH_WRITE, &[Plain(ADA), AnswerOvertakenBy(BOB)]]).await.0, 0);
+}
