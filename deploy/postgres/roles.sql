@@ -83,7 +83,9 @@ GRANT SELECT, INSERT, UPDATE (
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
 GRANT SELECT, UPDATE (failing_since), DELETE ON push_devices TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
-GRANT SELECT (id, status, waiting_since, seen_by_visitor, unreached_seq, hand_over_id) ON conversations TO sms_notifier;
+GRANT SELECT (
+    id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked
+) ON conversations TO sms_notifier;
 GRANT SELECT (conversation_id, notice_id) ON follow_ups TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE (started_at, ended_at, outcome, sid, status, code) ON attempts TO sms_notifier;
 GRANT SELECT, INSERT, UPDATE ON sender_budgets TO sms_notifier;

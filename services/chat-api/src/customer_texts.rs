@@ -7,7 +7,7 @@ use std::collections::HashSet;
 use std::time::Duration;
 
 use deskbell_domain::conversations::message_input::MessageBody;
-use deskbell_domain::conversations::sms_replies::is_automatic;
+use deskbell_domain::conversations::sms_replies::{is_approving_reaction, is_automatic};
 use deskbell_domain::incoming_calls::CallState;
 use deskbell_domain::offline_replies::{TextConsent, sms_sender_name};
 use deskbell_domain::team::bearer_token::TokenHash;
@@ -58,6 +58,7 @@ async fn process_text(state: &AppState, text: &InboundText) -> Result<(), Proble
                 files,
                 urgent: false,
                 by_text: Some(chat.privacy),
+                is_reaction: !is_blocked && is_approving_reaction(&text.body, &state.settings.current()),
                 is_silent: is_blocked
                     || (text.files.is_empty()
                         && !text.is_call()

@@ -4,7 +4,7 @@ use actix_web::ResponseError as _;
 use actix_web::http::StatusCode;
 use deskbell_domain::conversations::files::{Attachment, Attachments};
 use deskbell_domain::conversations::message_input::{MessageBody, preview};
-use deskbell_domain::conversations::no_reply_needed::{is_all_clear, needs_no_reply};
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_all_clear, needs_no_reply};
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
@@ -65,6 +65,7 @@ pub(crate) async fn send(
         urgent,
         by_text: None,
         is_silent: false,
+        is_reaction: false,
     };
     let stored = append(state, Source::Network(network), trace, message).await;
     if stored.as_ref().is_err_and(|problem| problem.status_code().is_server_error()) {
@@ -81,8 +82,10 @@ pub(crate) struct IncomingMessage {
     pub(crate) files: Attachments,
     pub(crate) urgent: bool,
     pub(crate) by_text: Option<TextPrivacy>,
-    /// Suppresses notifications: the text is an auto-reply, or its sender is blocked.
+    /// The text is never urgent and starts no wait: a phone generated it, or its sender is blocked.
     pub(crate) is_silent: bool,
+    /// A Like or similar, which counts as an "OK".
+    pub(crate) is_reaction: bool,
 }
 
 pub(crate) async fn append(
@@ -109,6 +112,7 @@ pub(crate) async fn append(
         by_text: message.by_text,
         needs_reply: urgent_event.is_some()
             || !(message.is_silent || (message.files.is_empty() && needs_no_reply(text))),
+        is_acknowledgment: message.is_reaction || (!message.is_silent && is_acknowledgment(text)),
         ends_urgency: urgent_event.is_none() && !message.is_silent && is_all_clear(text),
         body: message.body.into_string(),
         files: message.files,

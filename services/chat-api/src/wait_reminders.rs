@@ -6,7 +6,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use deskbell_domain::conversations::ConversationStatus;
 use deskbell_domain::notices::reminders::extra_messages::{ExtraMessages, ExtraMessagesCheck};
 use deskbell_domain::notices::reminders::{Wait, WaitCheck};
 use deskbell_domain::settings::NotificationSettings;
@@ -65,8 +64,8 @@ pub fn check_wait(
     now: Timestamp,
 ) -> (Option<OutboxEvent>, Option<Timestamp>) {
     let Some(first) = waiting.unanswered.first() else { return (None, None) };
-    let Some(wait) = current_wait(waiting, first) else { return (None, None) };
-    let WaitCheck { notice, next_check_at } = wait.check(settings, now);
+    let Some(since) = waiting.conversation.open_wait() else { return (None, None) };
+    let WaitCheck { notice, next_check_at } = wait(waiting, first, since).check(settings, now);
     let event =
         |notice| outbox_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
     (notice.map(event), next_check_at)
@@ -80,23 +79,23 @@ pub fn check_added_messages(
     now: Timestamp,
 ) -> (Option<OutboxEvent>, ExtraMessagesCheck) {
     let Some(first) = waiting.unanswered.first() else { return Default::default() };
-    let Some(wait) = current_wait(waiting, first) else { return Default::default() };
     let added = ExtraMessages {
         since: first.created_at.min(now),
         notified_unread: *notified_unread,
         is_reminder_due: *is_reminder_due,
     };
-    let check = wait.check_extra_messages(added, settings, now);
+    let check = match waiting.conversation.open_wait() {
+        Some(since) => wait(waiting, first, since).check_extra_messages(added, settings, now),
+        None => wait(waiting, first, added.since).check_acknowledgment(settings, now),
+    };
     let event =
         |notice| outbox_events::wait_event(clock, waiting, first, notice, &settings.urgent_words, now);
     (check.notice.map(event), check)
 }
 
-/// `None` when the wait is over.
-fn current_wait(waiting: &WaitingCustomer, first: &Message) -> Option<Wait> {
+fn wait(waiting: &WaitingCustomer, first: &Message, since: Timestamp) -> Wait {
     let WaitingCustomer { conversation: chat, last_reply, .. } = waiting;
-    let since = chat.waiting_since.filter(|_| chat.status != ConversationStatus::Closed)?;
-    Some(Wait {
+    Wait {
         since,
         is_first: first.seq == 1,
         urgent_since: chat.urgent_since,
@@ -109,5 +108,5 @@ fn current_wait(waiting: &WaitingCustomer, first: &Message) -> Option<Wait> {
         replied_by_phone: last_reply.as_ref().and_then(|reply| Some((reply.recipient_id?, reply.created_at))),
         last_message_at: chat.last_message_at,
         notice_count: u32::try_from(chat.unassigned_repeat).unwrap_or(0),
-    })
+    }
 }

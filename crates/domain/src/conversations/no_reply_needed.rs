@@ -1,4 +1,4 @@
-//! Detects messages that need no reply, and so no notice: "Thank you!", "OK", a thumbs-up.
+//! Detects messages that need no reply, and so start no wait: "Thank you!", "OK", a thumbs-up.
 //!
 //! A message counts only if it consists entirely of such phrases, in any of the widget's languages. The lists
 //! are conservative: a missing phrase only causes an extra text, but a missed question can lose a customer.
@@ -7,29 +7,31 @@ use crate::text::simplify::simplify;
 
 /// Simplified as by [`simplify`]: lower case, no accents, apostrophes as spaces.
 #[rustfmt::skip]
-const PHRASES: &[&str] = &[
-    // English
-    "all good", "all right", "alright", "awesome", "brilliant", "bye", "cheers", "cool", "fine", "good", "good bye", "goodbye",
-    "got it", "great", "have a good day", "have a great day", "have a nice day", "lovely", "many thanks", "much appreciated",
-    "no problem", "ok", "okay", "perfect", "see you", "see you later", "see you soon", "see you then", "see you tomorrow",
-    "sounds good", "sounds great", "super", "thank you", "thank you so much", "thank you very much", "thanks", "thanks a lot",
-    "thanks so much", "that s fine", "that s great", "that s perfect", "thx", "very good", "will do", "wonderful",
-    // Spanish
-    "adios", "de acuerdo", "estupendo", "genial", "gracias", "hasta luego", "mil gracias", "muchas gracias", "muy amable",
-    "muy bien", "perfecto", "vale",
-    // French
-    "a bientot", "au revoir", "bonne journee", "bonne soiree", "c est parfait", "d accord", "entendu", "merci",
-    "merci beaucoup", "parfait", "tres bien",
-    // German
-    "alles klar", "besten dank", "bis dann", "bis gleich", "bis spater", "danke", "danke schon", "dankeschon", "geht klar",
-    "gut", "herzlichen dank", "in ordnung", "passt", "perfekt", "prima", "schonen abend", "schonen tag", "sehr gut", "tschuss",
-    "vielen dank", "wunderbar",
-    // Portuguese
-    "ate logo", "combinado", "esta bem", "muito bem", "muito obrigada", "muito obrigado", "obrigada", "obrigado", "otimo",
-    "perfeito", "tchau", "valeu",
-    // Arabic
-    "تمام", "حسنا", "شكرا", "شكرا جزيلا", "شكرا لك", "ممتاز", "مع السلامة",
+const THANKS_AND_GOODBYES: &[&str] = &[
+    "bye", "cheers", "good bye", "goodbye", "have a good day", "have a great day", "have a nice day", "many thanks",
+    "much appreciated", "see you", "see you later", "see you soon", "thank you", "thank you so much",
+    "thank you very much", "thanks", "thanks a lot", "thanks so much", "thx",
+    "adios", "gracias", "hasta luego", "mil gracias", "muchas gracias", "muy amable",
+    "a bientot", "au revoir", "bonne journee", "bonne soiree", "merci", "merci beaucoup",
+    "besten dank", "bis spater", "danke", "danke schon", "dankeschon", "herzlichen dank", "schonen abend",
+    "schonen tag", "tschuss", "vielen dank",
+    "ate logo", "muito obrigada", "muito obrigado", "obrigada", "obrigado", "tchau", "valeu",
+    "شكرا", "شكرا جزيلا", "شكرا لك", "مع السلامة",
 ];
+/// These may accept an offer.
+#[rustfmt::skip]
+const ACKNOWLEDGMENTS: &[&str] = &[
+    "all good", "all right", "alright", "awesome", "brilliant", "cool", "fine", "good", "got it", "great", "lovely",
+    "no problem", "ok", "okay", "perfect", "see you then", "see you tomorrow", "sounds good", "sounds great", "super",
+    "that s fine", "that s great", "that s perfect", "very good", "will do", "wonderful",
+    "de acuerdo", "estupendo", "genial", "muy bien", "perfecto", "vale",
+    "c est parfait", "d accord", "entendu", "parfait", "tres bien",
+    "alles klar", "bis dann", "bis gleich", "geht klar", "gut", "in ordnung", "passt", "perfekt", "prima", "sehr gut",
+    "wunderbar",
+    "combinado", "esta bem", "muito bem", "otimo", "perfeito",
+    "تمام", "حسنا", "ممتاز",
+];
+const APPROVING_EMOJI: [char; 5] = ['👍', '👌', '🤝', '✅', '💯'];
 
 /// Emoji that count as a courtesy, plus skin tone and presentation modifiers.
 const EMOJI: &str = "👍👌🙏👏🤝💪✅💯🎉❤♥☺😊🙂😀😃😄😁😉🥰\u{fe0f}\u{200d}🏻🏼🏽🏾🏿";
@@ -42,23 +44,29 @@ pub fn needs_no_reply(text: &str) -> bool {
     if !text.chars().all(|c| is_plain(c) || is_emoji(c)) {
         return false;
     }
+    (text.contains(char::is_alphanumeric) || text.contains(is_emoji))
+        && consists_of(text, &[THANKS_AND_GOODBYES, ACKNOWLEDGMENTS])
+}
+
+/// Whether a message needs no reply, but is more than a bare thanks or goodbye: "OK" may accept a quote.
+pub fn is_acknowledgment(text: &str) -> bool {
+    let is_only_emoji = !text.contains(char::is_alphanumeric) && !text.contains('🙏');
+    needs_no_reply(text)
+        && (is_only_emoji || text.contains(APPROVING_EMOJI) || !consists_of(text, &[THANKS_AND_GOODBYES]))
+}
+
+fn consists_of(text: &str, phrases: &[&[&str]]) -> bool {
     let simplified = simplify(text);
     let mut words = simplified.trim();
-    if words.is_empty() {
-        return text.contains(is_emoji);
-    }
     while !words.is_empty() {
-        let Some(rest) =
-            PHRASES.iter().filter_map(|phrase| strip_phrase(phrase, words)).min_by_key(|rest| rest.len())
-        else {
-            return false;
-        };
+        let rests = phrases.iter().copied().flatten().filter_map(|phrase| strip_phrase(phrase, words));
+        let Some(rest) = rests.min_by_key(|rest| rest.len()) else { return false };
         words = rest;
     }
     true
 }
 
-/// Phrases meaning an emergency is over, normalized like [`PHRASES`].
+/// Phrases meaning an emergency is over, normalized like [`ACKNOWLEDGMENTS`].
 #[rustfmt::skip]
 const ALL_CLEAR_PHRASES: &[&str] = &[
     "no need to come", "do not come", "don t come", "no longer needed", "not needed any more", "not needed anymore", "false alarm",
@@ -130,6 +138,18 @@ mod tests {
             "شكرا جزيلا!",
         ] {
             assert!(needs_no_reply(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn only_bare_thanks_and_goodbyes_are_not_acknowledgments() {
+        for text in ["OK", "Sounds good", "Great, thanks", "Thanks 👍🏽", "❤️", "See you then", "Vale", "تمام"]
+        {
+            assert!(is_acknowledgment(text), "{text}");
+        }
+        for text in ["Thanks!", "Thank you, good bye 😊", "Have a great day", "🙏", "Merci, à bientôt", "OK?"]
+        {
+            assert!(!is_acknowledgment(text), "{text}");
         }
     }
 

@@ -92,6 +92,8 @@ pub struct AppendMessage {
     pub by_text: Option<TextPrivacy>,
     /// False for messages like "Thank you", which neither start a wait nor reopen a conversation.
     pub needs_reply: bool,
+    /// Whether a message that needs no reply should still notify staff, like "OK".
+    pub is_acknowledgment: bool,
     pub ends_urgency: bool,
     /// Set for an urgent message. Not raised if the conversation recently triggered an urgent notice.
     pub urgent_event: Option<PendingEvent>,
@@ -231,10 +233,14 @@ fn plan_append(
     // An unclaimed urgent chat stays urgent, so staff are still notified.
     let ends_urgency = command.ends_urgency && state.status == ConversationStatus::Open;
     state.urgent_since = state.urgent_since.filter(|_| !ends_urgency);
-    let added_before = state.added_due_at;
+    let is_waiting = state.waiting_since.is_some() && state.status != ConversationStatus::Closed;
+    let added_before = state.added_due_at.filter(|_| is_waiting);
     let auto_due_at = auto_due_at(command.by_text, command.now);
     if command.needs_reply && !state.is_blocked {
+        state.added_due_at = added_before;
         start_wait(state, command.now, auto_due_at);
+    } else if command.is_acknowledgment && !is_waiting && !state.is_blocked {
+        state.added_due_at.get_or_insert(command.now);
     }
     if command.urgent_event.is_some() && !state.is_blocked {
         // The message may need safety advice, even if it raises no event.

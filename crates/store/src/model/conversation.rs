@@ -60,10 +60,14 @@ impl Conversation {
         self.unreached_seq > self.seen_by_visitor && self.status != ConversationStatus::Closed
     }
 
+    /// The start of the wait, unless the chat is closed.
+    pub fn open_wait(&self) -> Option<Timestamp> {
+        self.waiting_since.filter(|_| self.status != ConversationStatus::Closed)
+    }
+
     /// An undelivered reply counts as no reply.
     pub fn needs_reply_since(&self) -> Option<Timestamp> {
-        let unanswered = self.waiting_since.filter(|_| self.status != ConversationStatus::Closed);
-        unanswered.or(self.has_undelivered_reply().then_some(self.last_message_at))
+        self.open_wait().or(self.has_undelivered_reply().then_some(self.last_message_at))
     }
 
     /// Whether an urgent notice was raised recently.

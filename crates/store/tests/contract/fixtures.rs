@@ -63,6 +63,7 @@ pub fn append(db: &Db, to: &StartConversation, body: &str) -> AppendMessage {
         files: Default::default(),
         now: db.now(),
         needs_reply: true,
+        is_acknowledgment: false,
         ends_urgency: false,
         by_text: None,
         urgent_event: None,

@@ -200,6 +200,7 @@ impl TestApp {
             files: Default::default(),
             now: clock.now(),
             needs_reply: true,
+            is_acknowledgment: false,
             ends_urgency: false,
             by_text: None,
             urgent_event: None,

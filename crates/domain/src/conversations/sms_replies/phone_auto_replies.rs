@@ -72,6 +72,13 @@ pub fn is_automatic(text: &str, settings: &NotificationSettings, elapsed: Durati
             && has_only_auto_reply_words(text))
 }
 
+/// Whether a customer reacted with a Like or similar, which may accept an offer.
+pub fn is_approving_reaction(text: &str, settings: &NotificationSettings) -> bool {
+    is_automatic(text, settings, Duration::MAX)
+        && !is_definite_auto_reply(text)
+        && !text.trim_start().starts_with("Removed")
+}
+
 /// False for "I'm driving back, please cancel", which has words that no auto-reply uses.
 fn has_only_auto_reply_words(text: &str) -> bool {
     let vocabulary = simplify(&LIKELY_AUTO_REPLIES.join(" "));

@@ -7,7 +7,7 @@ use super::{BusinessSnapshot, FirstUrgentChats};
 use crate::delivery::{Delivery, DeliveryReason};
 use crate::ids::{ConversationId, DeliveryId, EventId, RecipientId};
 use crate::notices::call_limits::RecentCalls;
-use crate::notices::kind::NoticeKind;
+use crate::notices::kind::{NoticeKind, NoticeType};
 use crate::notices::recipients::{ChatChanges, recheck};
 use crate::team::recipient::Recipient;
 use crate::time::Timestamp;
@@ -20,6 +20,8 @@ const FRESH_WINDOW: Duration = Duration::from_secs(5);
 pub struct RecheckContext {
     /// Conversations where the customer is no longer waiting.
     pub settled: HashSet<ConversationId>,
+    /// Chats whose last notice no one has read. An "OK" starts no wait, but its notice is still due.
+    pub unread: Vec<ConversationId>,
     /// Emails whose corresponding text was delivered.
     pub delivered_by_text: Vec<DeliveryId>,
     /// Undelivered replies that no one has followed up on.
@@ -79,6 +81,7 @@ impl RecheckContext {
                         NoticeKind::Assigned | NoticeKind::FollowUp => {
                             !self.pending_assignments.contains(&delivery.event_id)
                         }
+                        NoticeKind::Chat(NoticeType::CustomerReply) if self.unread.contains(&chat) => false,
                         _ => self.settled.contains(&chat),
                     },
                     is_superseded: !is_latest(true) || (!delivery.kind.is_urgent() && !is_latest(false)),

@@ -1,4 +1,4 @@
-//! Notices for additional customer messages during a wait.
+//! Notices for additional customer messages during a wait, and for an "OK" that starts none.
 //!
 //! The recipient handling the chat by phone gets all of them: "my mother is still inside" can't wait for a
 //! reminder. Messages are batched, and the delay grows with the number forwarded but still unread.
@@ -43,6 +43,25 @@ pub struct ExtraMessagesCheck {
 }
 
 impl Wait {
+    /// An "OK" at `self.since` notifies like any other response, but nothing follows.
+    pub fn check_acknowledgment(
+        &self,
+        settings: &NotificationSettings,
+        now: Timestamp,
+    ) -> ExtraMessagesCheck {
+        let (only, nothing) = (self.active_recipient(self.since), ExtraMessagesCheck::default());
+        let broadcast_at =
+            self.since.plus(Duration::from_secs(settings.customer_reply_after_s.into()).min(MAX_DELAY));
+        if self.is_read || !settings.types.contains(&NoticeType::CustomerReply) {
+            nothing
+        } else if only.is_none() && now < broadcast_at {
+            ExtraMessagesCheck { next_check_at: Some(broadcast_at), ..nothing }
+        } else {
+            let notice = WaitNotice { kind: NoticeType::CustomerReply, only, is_urgent: false };
+            ExtraMessagesCheck { notice: Some(notice), ..nothing }
+        }
+    }
+
     pub fn check_extra_messages(
         &self,
         extra: ExtraMessages,

@@ -282,6 +282,7 @@ async fn end_wait(conn: &mut Conn, id: ConversationId, locked: &LockedConversati
             dsl::waiting_since.eq(None::<Timestamp>),
             dsl::unassigned_due_at.eq(None::<Timestamp>),
             dsl::added_due_at.eq(None::<Timestamp>),
+            dsl::seen_by_agent.eq(dsl::last_seq),
             dsl::unreached_seq.eq(0),
             dsl::unassigned_repeat.eq(0),
         ))

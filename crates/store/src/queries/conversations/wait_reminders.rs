@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use deskbell_domain::conversations::Author;
-use deskbell_domain::conversations::no_reply_needed::needs_no_reply;
+use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, needs_no_reply};
+use deskbell_domain::conversations::sms_replies::should_ignore;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -166,7 +167,10 @@ pub(crate) async fn check_added_messages(
             let id = conversation.id;
             let last_reply = last_reply(conn, id).await?;
             let seen_seq = notified_seq.max(conversation.seen_by_agent).max(FIRST_SEQ);
-            let unanswered = visitor_messages_after(conn, id, seen_seq, conversation.waiting_since).await?;
+            let unanswered = match (conversation.open_wait(), &last_reply) {
+                (None, Some(reply)) => new_acknowledgments(conn, reply, notified_seq, seen_seq).await?,
+                (since, _) => visitor_messages_after(conn, id, seen_seq, since).await?,
+            };
             let notified_unread = unread_up_to(conn, &conversation, notified_seq).await?;
             let urgent_message = super::conversation::urgent_message(conn, &conversation).await?;
             let waiting = WaitingCustomer { conversation, last_reply, urgent_message, unanswered };
@@ -199,6 +203,22 @@ pub(crate) async fn check_added_messages(
         Ok(raised)
     })
     .await
+}
+
+/// The unseen messages after `reply`, unless an acknowledgment of that reply already raised a notice.
+async fn new_acknowledgments(
+    conn: &mut Conn,
+    reply: &Message,
+    notified_seq: i64,
+    seen_seq: i64,
+) -> QueryResult<Vec<Message>> {
+    let mut messages =
+        visitor_messages_after(conn, reply.conversation_id, reply.seq, Some(Timestamp::default())).await?;
+    let mut notified = messages.iter().filter(|message| message.seq <= notified_seq);
+    let is_repeat =
+        notified.any(|message| is_acknowledgment(&message.body) || should_ignore(&message.body, ""));
+    messages.retain(|message| message.seq > seen_seq && !is_repeat);
+    Ok(messages)
 }
 
 async fn unread_up_to(conn: &mut Conn, chat: &Conversation, seq: i64) -> QueryResult<u32> {

@@ -84,6 +84,7 @@ pub(crate) async fn conversation_states(
     let chats = Vec::from_iter(chats);
     Ok(RecheckContext {
         settled: settled_chats(conn, &chats).await?,
+        unread: unread(conn, due).await?,
         undelivered: undelivered(conn, due).await?,
         pending_assignments: [pending_assignments(conn, due).await?, open_follow_ups(conn, due).await?]
             .concat(),
@@ -157,6 +158,21 @@ async fn open_follow_ups(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<E
     follow_ups::table
         .filter(follow_ups::conversation_id.eq_any(chats).and(follow_ups::notice_id.is_not_null()))
         .select(follow_ups::notice_id.assume_not_null())
+        .load(conn)
+        .await
+}
+
+async fn unread(conn: &mut Conn, due: &[Delivery]) -> QueryResult<Vec<ConversationId>> {
+    let chats = chat_ids_for(NoticeKind::Chat(NoticeType::CustomerReply), due);
+    if chats.is_empty() {
+        return Ok(Vec::new());
+    }
+    let wrote_after_closing = conversations::closed_at.lt(conversations::last_message_at.nullable());
+    conversations::table
+        .filter(conversations::id.eq_any(chats).and(conversations::seen_by_agent.lt(conversations::told_seq)))
+        .filter(conversations::status.ne("closed").or(wrote_after_closing))
+        .filter(conversations::is_blocked.eq(false))
+        .select(conversations::id)
         .load(conn)
         .await
 }

@@ -112,6 +112,7 @@ impl System {
             now: self.clock.now(),
             by_text,
             needs_reply: true,
+            is_acknowledgment: false,
             ends_urgency: false,
             urgent_event: None,
         };

@@ -79,6 +79,7 @@ impl World {
             files: Default::default(),
             now,
             needs_reply: true,
+            is_acknowledgment: false,
             ends_urgency: false,
             by_text: None,
             urgent_event: None,
