@@ -1,6 +1,7 @@
 //! Recognizes a customer's request to stop texting when it isn't a carrier keyword.
 //!
-//! A whole clause has to match, so "Can you stop by later?" and "Don't text me after 9" are ordinary messages.
+//! A request may start anywhere, but it has to end where its clause does, so "Can you stop by later?" and "Don't text
+//! my wife" are ordinary messages. Requests have a maximum length, so the time is linear.
 
 use crate::conversations::vcard::without_summaries;
 use crate::text::simplify::simplify;
@@ -23,11 +24,13 @@ const REQUESTS: &str = "opt out of texts|opt out of messages|unsubscribe|\
     pare de mandar mensagens|descadastrar|الغاء الاشتراك|لا ترسلوا لي رسايل";
 /// After a question, these may be about its subject: "The warranty? I want to opt out."
 const BARE_REQUESTS: &str = "opt out|optout|opting out|m opting out";
-/// These need "me" or "my": "Take this off the list" is about the job.
-const LIST_REQUESTS: &str = "remove list|remove text list|remove texting list|take off list|take off of list|take off text list|take off texting list";
+/// These need "me" or "number": "Take this off the list" is about the job.
+const REMOVALS: &str = "remove|delete|erase|drop|take off of|take off|take out of";
+const LIST_KINDS: &str = "text|texting|sms|mailing|contact|call|marketing";
+const LISTS: &str = "list|lists|system|database|records|contacts";
 /// These keep their filler: "no texts" may be a complaint, and "remove this" a job.
 const EXACT_REQUESTS: &str = "no more texts|no more messages|no more text messages|no more texting|remove me|remove my number|\
-    delete my number|lose my number|leave me alone|no mas mensajes|keine sms mehr|keine nachrichten mehr";
+    remove this number|delete this number|delete my number|lose my number|leave me alone|no mas mensajes|keine sms mehr|keine nachrichten mehr";
 /// These count only as the entire message: "Stop, I found the valve" is about the job.
 const ENTIRE_MESSAGES: &str =
     "stop|stop all|stop stop|stop now|just stop|i said stop|stopp|baja|arret|abmelden";
@@ -35,55 +38,96 @@ const COURTESIES: &str = "please pls plz thanks thank you por favor gracias bitt
 const REASONS: &str = "wrong number|not interested|no thanks";
 /// A text with one of these may only ask for a pause.
 const PAUSES: &str = "until till driving meeting later";
-const CLAUSE_BREAKS: [&str; 6] = [" and ", " - ", " or i", " me i ", " me we ", " because "];
+const CONJUNCTIONS: &str = "and because";
+/// People leave out punctuation before these.
+const CLAUSE_OPENERS: &str = "i|im|we|or i|you have|you ve|you got|you re|you are|this is|it s|its|wrong number|not interested|thanks|thank you|bye";
+const IMPERATIVES: &str = "stop quit remove delete take lose leave unsubscribe";
+/// Shortly before a request, these make it a complaint or a question: "Why did you stop texting me?"
+const BLOCKERS: &str = "t dont wont cant didnt not never why did how he she they him her them";
+const REQUEST_WORDS_MAX: usize = 14;
 /// A sentence with one of these sets a condition instead of opting out.
 const CONDITIONS: &str = "if when unless until after before while tonight today tomorrow";
 
+/// What the rest of the text says about a request in it.
+#[derive(Clone, Copy)]
+struct Context {
+    has_pause: bool,
+    has_question: bool,
+}
+
 pub fn is_opt_out_request(text: &str) -> bool {
     let text = without_summaries(text);
-    let plain = strip_words("", text);
-    if is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, strip_any(REASONS, &plain).unwrap_or(&plain))) {
+    let simplified = simplify(text);
+    let unexplained = strip_any(REASONS, simplified.trim()).unwrap_or(&simplified);
+    if is_one_of(ENTIRE_MESSAGES, &strip_words(COURTESIES, unexplained)) {
         return true;
     }
     // A reaction quotes our own text.
     let text = text.to_lowercase().split(['"', '“', '”', '„', '«', '»']).step_by(2).collect::<String>();
-    let is_request = |sentence: &str| {
-        let clauses = CLAUSE_BREAKS.iter().fold(sentence.to_owned(), |text, words| text.replace(words, ","));
-        !has_any(CONDITIONS, sentence)
-            && clauses.split([',', ';', '–', '—']).any(|clause| is_request_clause(clause, &text))
-    };
     let calls = ["call or ", " or call", "calling and ", "calling or "];
-    calls
+    let text = calls
         .iter()
-        .fold(text.clone(), |text, words| text.replace(words, ""))
-        .split(['.', '!', '?', '\n'])
-        .any(is_request)
+        .fold(text.replace(" or calling", "").replace(" - ", ","), |text, words| text.replace(words, ""));
+    let context = Context {
+        has_pause: has_any(PAUSES, &simplify(&text)),
+        has_question: text.trim_end_matches(['?', ' ']).contains('?'),
+    };
+    text.split(['.', '!', '?', '\n'])
+        .filter(|sentence| !has_any(CONDITIONS, &simplify(sentence)))
+        .flat_map(|sentence| sentence.split([',', ';', '–', '—']).map(simplify))
+        .any(|clause| {
+            let words: Vec<_> = clause.split_whitespace().collect();
+            words.split(|word| has_any(CONJUNCTIONS, word)).any(|words| contains_request(words, context))
+        })
 }
 
-fn is_request_clause(clause: &str, text: &str) -> bool {
-    let (words, plain) = (strip_words(FILLER, clause), strip_words("", clause));
+fn contains_request(words: &[&str], context: Context) -> bool {
+    let phrase = |start: usize, end: usize| words[start..end.min(words.len())].join(" ");
+    let is_end = |at| {
+        at == words.len() || [1, 2].iter().any(|length| is_one_of(CLAUSE_OPENERS, &phrase(at, at + length)))
+    };
+    let ends: Vec<bool> = (0..=words.len()).map(is_end).collect();
+    (0..words.len()).any(|start| {
+        let before = |count| phrase(start.saturating_sub(count), start);
+        let is_clear_start =
+            start == 0 || has_any("please pls plz", words[start]) || is_one_of(REASONS, &before(2));
+        let may_start = |request: &str| {
+            let is_order = has_any(IMPERATIVES, words[start]) && has_any("me us number", request);
+            let is_final =
+                strip_any("don t|dont|do not|never", request).is_some() && has_any("again", request);
+            is_clear_start
+                || ((is_order || is_final || words[start] == "i") && !has_any(BLOCKERS, &before(4)))
+        };
+        let ends = (start + 1..=words.len()).take(REQUEST_WORDS_MAX).filter(|end| ends[*end]);
+        ends.map(|end| phrase(start, end)).any(|request| may_start(&request) && is_request(&request, context))
+    })
+}
+
+fn is_request(clause: &str, context: Context) -> bool {
+    let words = strip_words(FILLER, clause);
     // "I don't get your texts" and "You never text me" are complaints.
     let is_complaint =
-        strip_any("i|you|don t you|dont you", &plain).is_some() && !has_any("want wish stop again", clause);
-    let is_pause = has_any(PAUSES, text) && !has_any("again anymore", clause);
+        strip_any("i|you|don t you|dont you", clause).is_some() && !has_any("want wish stop again", clause);
+    let is_pause = context.has_pause && !has_any("again anymore", clause);
     let is_negated = strip_any(NEGATIONS, &words).is_some_and(|rest| {
         let rest = rest.strip_suffix(" now").filter(|_| has_any("stop", clause)).unwrap_or(rest);
         is_one_of(CONTACT, rest) || is_one_of(TEXTS, strip_any(VERBS, rest).unwrap_or(rest))
     });
+    let is_removal = strip_any(REMOVALS, &words)
+        .is_some_and(|list| is_one_of(LISTS, strip_any(LIST_KINDS, list).unwrap_or(list)));
     (is_negated && !is_complaint && !is_pause)
         || is_one_of(REQUESTS, &words)
-        || (is_one_of(BARE_REQUESTS, &words) && !text.trim_end_matches(['?', ' ']).contains('?'))
-        || (is_one_of(LIST_REQUESTS, &words) && has_any("me my us number", clause))
+        || (is_one_of(BARE_REQUESTS, &words) && !context.has_question)
+        || (is_removal && has_any("me us number", clause) && has_any("from off out", clause))
         || is_one_of(EXACT_REQUESTS, &strip_words(COURTESIES, clause))
 }
 
-fn has_any(words: &str, text: &str) -> bool {
-    strip_words(words, text) != strip_words("", text)
+fn has_any(words: &str, simplified: &str) -> bool {
+    simplified.split_whitespace().any(|word| words.split(' ').any(|listed| listed == word))
 }
 
-fn strip_words(ignored: &str, text: &str) -> String {
-    let is_kept = |word: &&str| !ignored.split(' ').any(|ignored| ignored == *word);
-    simplify(text).split_whitespace().filter(is_kept).collect::<Vec<_>>().join(" ")
+fn strip_words(ignored: &str, simplified: &str) -> String {
+    simplified.split_whitespace().filter(|word| !has_any(ignored, word)).collect::<Vec<_>>().join(" ")
 }
 
 fn is_one_of(phrases: &str, words: &str) -> bool {
@@ -103,6 +147,14 @@ mod tests {
         let missed: Vec<_> = [
             "Opt out",
             "OPT-OUT",
+            "Wrong number please stop texting",
+            "Please remove my number from your system",
+            "we went with someone else stop texting me thanks",
+            "I already told you to stop texting this number",
+            "stop texting me you have the wrong person",
+            "who is this dont text me again",
+            "Take me off your mailing list",
+            "no thanks i dont want any more texts",
             "I don't want any more texts from you",
             "Wrong number, stop",
             "Stop calling and texting me",
@@ -143,6 +195,13 @@ mod tests {
         let false_positives: Vec<_> = [
             "Can you stop by later?",
             "The water won't stop",
+            "It won't stop leaking please stop by",
+            "Why did you stop texting me?",
+            "My tenant won't stop texting me",
+            "I have to stop texting I'm at work",
+            "Please remove my system",
+            "Please remove my number from the invoice",
+            "Please don't stop texting me",
             "The extended warranty? I want to opt out.",
             "I'm driving until 5. Don't text me. After that is fine",
             "Don't you get my texts?",
