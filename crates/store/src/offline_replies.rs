@@ -56,6 +56,8 @@ methods! {
     pub change open_customer_link(link: TokenHash, key: TokenHash, now: Timestamp) -> Option<Conversation> => customer_links;
     /// Opts out the number or address that got the link. `None` if the link is invalid.
     pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => customer_links;
+    /// Opts out an E.164 number on its owner's behalf.
+    pub change stop_texting(phone: &str, entry: &AuditEntry) -> () => suppressions;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
     pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => customer_links;
 }

@@ -5,6 +5,7 @@ pub(crate) mod change_state;
 pub(crate) mod customer_matching;
 mod follow_up;
 pub(crate) mod notify_teammates;
+pub(crate) mod opt_out;
 pub(crate) mod reply;
 
 use deskbell_http::Problem;

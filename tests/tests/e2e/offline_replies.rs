@@ -1,6 +1,8 @@
 //! Replies reach a customer who has left the website, and no one else.
 
-use deskbell_e2e::{Admin, Deployment, FirstMessage, OWNER, SOON, Service, Setup, e2e_tests, eventually};
+use deskbell_e2e::{
+    Admin, ChatLink, Deployment, FirstMessage, OWNER, SOON, Service, Setup, e2e_tests, eventually,
+};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound};
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -15,6 +17,7 @@ const BORIS: &str = "+14155550101";
 e2e_tests! {
     text_contains_reply_and_link_opens_chat,
     entering_number_does_not_expose_its_texts,
+    staff_opt_out_lasts_until_start,
     blocked_numbers_accept_common_formats,
     contact_form_sends_no_text_and_untextable_numbers_show_reason,
     widget_does_not_offer_texts_when_sms_is_disabled with with_sms_disabled(),
@@ -53,6 +56,26 @@ pub async fn wait_for_reply_state(admin: &Admin, id: Uuid, state: &str) -> Value
 
 pub fn link_token(text: &str) -> &str {
     text.split([' ', '\n', '?']).find_map(|word| word.split_once("/c/")).expect("text has a link").1
+}
+
+async fn staff_opt_out_lasts_until_start(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
+    let link =
+        ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.expect("link opens");
+    let path = format!("/api/v1/conversations/{}", chat.id);
+    let stop = async || admin.send(Method::POST, &format!("{path}/stop-texting"), None).await.json();
+    assert_eq!(stop().await["detail"], "this chat has no valid phone number");
+    chat.set_phone("cell 415.555.0101").await;
+    assert_eq!(stop().await["reach"]["next"]["reason"], "silenced");
+
+    deskbell.twilio.receive(sms(BORIS, "START")).await.expect("simulator accepts the text");
+    assert_eq!(admin.get(&path).await["reach"]["can_text"], true);
+    link.send(Method::POST, &format!("/r/chat/{}/stop-texting", chat.id), None).await;
+    admin.reply_now(chat.id, "At ten").await;
+    wait_for_reply_state(&admin, chat.id, "not_reached").await;
+    assert!(deskbell.texts_to(BORIS).is_empty());
 }
 
 async fn text_contains_reply_and_link_opens_chat(deskbell: &mut Deployment) {

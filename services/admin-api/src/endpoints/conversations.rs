@@ -22,4 +22,5 @@ pub(crate) mod revoke_links;
 pub(crate) mod send_offline_replies;
 pub(crate) mod show;
 pub(crate) mod show_timeline;
+pub(crate) mod stop_texting;
 pub(crate) mod upload_file;

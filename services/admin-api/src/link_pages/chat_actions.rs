@@ -10,7 +10,7 @@ use serde_json::json;
 use super::layout::{problem_page, see_other};
 use super::{chat_path, parse_form};
 use crate::audit::Actor;
-use crate::conversations::{change_state, reply};
+use crate::conversations::{change_state, opt_out, reply};
 use crate::principal::LinkHolder;
 use crate::problems::no_such_conversation;
 use crate::state::AppState;
@@ -54,6 +54,12 @@ pub(crate) async fn send_now(state: Data<AppState>, holder: LinkHolder) -> HttpR
     let sent =
         async { reply::send_now(&state, &actor(&state, holder).await?, id).await.map_err(Problem::from) };
     sent.await.map_or_else(|problem| problem_page(&problem), |()| see_other(&chat_path(id)))
+}
+
+pub(crate) async fn stop_texting(state: Data<AppState>, holder: LinkHolder) -> HttpResponse {
+    let id = holder.conversation_id;
+    let stopped = async { opt_out::stop_texting(&state, &actor(&state, holder).await?, id).await };
+    stopped.await.map_or_else(|problem| problem_page(&problem), |()| see_other(&chat_path(id)))
 }
 
 async fn actor(state: &AppState, holder: LinkHolder) -> Result<Actor, Problem> {

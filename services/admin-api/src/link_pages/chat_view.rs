@@ -326,6 +326,14 @@ impl ChatPage<'_> {
                     (self.action("close", "Close chat"))
                 }
             }
+            @if self.reach.can_text {
+                details id="opt-out" {
+                    summary { "Asked not to be texted?" }
+                    p { "We won't text this number again, in any chat. Only the customer can undo this, by \
+                         texting START." }
+                    (self.action("stop-texting", "Stop texting this customer"))
+                }
+            }
             @if !chat.is_blocked {
                 details id="spam" {
                     summary { "Spam?" }

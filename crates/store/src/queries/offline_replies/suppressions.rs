@@ -9,9 +9,10 @@ use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::Conn;
 use super::team::recipients::INBOUND_DELAY_MAX;
+use super::{Conn, audit};
 use crate::model::offline_reply::OptOutReason;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::{blocked_numbers, silenced};
 
 /// Applies a request made at `at`, unless a later one is known. `None` is START.
@@ -27,6 +28,14 @@ pub(crate) async fn set(
     let is_clock_skewed = silenced::since.gt(at.plus(INBOUND_DELAY_MAX));
     let earlier = silenced::table.find(phone).filter(silenced::since.le(at).or(is_clock_skewed));
     diesel::update(earlier).set(values).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn stop_texting(conn: &mut Conn, phone: &str, entry: &AuditEntry) -> QueryResult<()> {
+    in_transaction!(conn, async |conn| {
+        set(conn, phone, Some(OptOutReason::Stopped), entry.at).await?;
+        audit::write_audit(conn, entry).await.map(drop)
+    })
+    .await
 }
 
 /// The addresses that are opted out or blocked, each with the reason.

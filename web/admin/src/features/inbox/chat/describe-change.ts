@@ -36,6 +36,8 @@ export function describeChange(
       return `${actorName} closed the chat`;
     case "conversation.block":
       return `${actorName} blocked the chat`;
+    case "conversation.stop_texting":
+      return `${actorName} stopped texts to this customer`;
     case "number.block":
       return `${actorName} blocked the number`;
     case "number.unblock":

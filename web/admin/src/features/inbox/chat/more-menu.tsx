@@ -73,6 +73,12 @@ export function MoreMenu({
         ],
         [
           hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },
+          chat.reach.can_text && {
+            icon: "stop",
+            label: "Stop texting this customer…",
+            run: () => openDialog("stopTexting"),
+            ...online,
+          },
           !chat.blocked && { icon: "stop", label: "Block…", run: () => openDialog("block"), ...online },
           { icon: "link", label: "Revoke chat links", run: () => actions.revokeLinks(chat), ...online },
           isAdmin && {
