@@ -129,7 +129,11 @@ async fn entering_number_does_not_expose_its_texts(deskbell: &mut Deployment) {
     assert_eq!(own.read().await[0].1, "My tap drips");
 
     let impostor = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
-    impostor.set_phone(BORIS).await;
+    assert_eq!(
+        impostor.set_contact(&json!({ "phone": BORIS, "sms_consent": false })).await["sms_declined"],
+        true
+    );
+    impostor.set_contact(&json!({ "phone": BORIS, "sms_consent": true })).await;
     admin.reply_now(impostor.id, "Hello?").await;
 
     wait_for_reply_state(&admin, impostor.id, "delivered").await;
@@ -142,6 +146,7 @@ async fn entering_number_does_not_expose_its_texts(deskbell: &mut Deployment) {
         eventually("the text is added to the chat", SOON, async || impostor.read().await.into_iter().nth(2))
             .await;
     assert_eq!(shown, ("visitor".to_owned(), String::new()));
+    assert_eq!(impostor.set_contact(&json!({ "name": "Boris" })).await["text_only"], true);
     let admin_view =
         &admin.get(&format!("/api/v1/conversations/{}/messages", impostor.id)).await["messages"][2];
     assert_eq!(

@@ -106,6 +106,7 @@ export class FakeChat {
     const { phone, email, agrees_to_texts, sms_consent } = change;
     const hasAgreed = sms_consent ?? agrees_to_texts;
     if (phone) this.contact.answers_to = hasAgreed && !this.landlines.includes(phone) ? phone : null;
+    if (phone) this.contact.sms_declined = sms_consent === false && !!this.info.sms_consent_required;
     if (email && this.info.answers_by.includes("mail")) this.contact.mails_to = email;
   }
 

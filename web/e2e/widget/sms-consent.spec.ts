@@ -24,7 +24,7 @@ test("empty checkbox gives no consent until it's checked", { tag: "@quick" }, as
   visitor,
 }) => {
   await visitor.startChatWithPhone("Hello");
-  await expect(visitor.replyChannelHint).toContainText("We may also contact");
+  await expect(visitor.replyChannelHint).toContainText("We can't text you");
   await page.getByRole("button", { name: "Change" }).click();
   await expect(page.getByLabel(CHECKBOX)).toHaveAccessibleDescription(/Harbor Plumbing.*rates.*STOP/);
   await expectAccessible(page);
@@ -56,9 +56,13 @@ test("consent survives a reload while offline", async ({ page, server, visitor }
 test("pre-chat form sends the empty checkbox with the first message", async ({ server, visitor }) => {
   server.chat.info.contact_first = true;
   await visitor.startChat();
-  await expect(visitor.replyChannelHint).toContainText("We may also contact");
+  await expect(visitor.replyChannelHint).toContainText("We can't text you");
   expect(server.chat.started).toMatchObject({ phone: NUMBER, sms_consent: false });
   await expect(visitor.contactForm).toBeHidden();
+
+  Object.assign(server.chat.contact, { text_only: true, answers_to: NUMBER });
+  server.chat.addVisitorSms("");
+  await expect(visitor.replyChannelHint).toHaveText("We'll reply by text only.");
 });
 
 test("number from identify() has no consent, so the visitor is asked", async ({ page, server, visitor }) => {

@@ -200,6 +200,8 @@ pub struct TextedChat {
 #[derive(Debug, Default)]
 pub struct VisitorChannels {
     pub ruled_out: Vec<Via>,
+    /// Whether agreeing to texts would make them possible.
+    pub lacks_consent: bool,
     /// The number has texted, so details that staff saved may be about someone else.
     pub is_text_only: bool,
 }

@@ -30,6 +30,12 @@ pub(crate) struct Contact {
     /// emailed.
     #[schema(required = true)]
     mails_to: Option<String>,
+    /// Present if the customer could be texted, but hasn't agreed to texts.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    sms_declined: bool,
+    /// Present if replies go only to the customer's phone, because a text was received from its number.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    text_only: bool,
     /// Why `customer_token` was ignored. Intended for developers, not customers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
@@ -41,7 +47,7 @@ impl Contact {
         Conversation { id, name, phone, email, .. }: Conversation,
         state: &AppState,
     ) -> Result<Self, Problem> {
-        let VisitorChannels { ruled_out, is_text_only } =
+        let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
             run_query(state.store.visitor_reachability(id)).await?;
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
         let settings = state.settings.current();
@@ -53,7 +59,17 @@ impl Contact {
             .map(|number| number.format_for(texting.country()));
         let emails_to =
             texting.email_address(email.as_deref()).ok().filter(|_| !ruled_out.contains(&Via::Mail));
-        Ok(Self { name, phone, email, answers_to, mails_to: emails_to, customer_token_problem: None })
+        let sms_declined = lacks_consent && texting.textable_number(phone.as_deref()).is_ok();
+        Ok(Self {
+            name,
+            phone,
+            email,
+            answers_to,
+            mails_to: emails_to,
+            sms_declined,
+            text_only: is_text_only,
+            customer_token_problem: None,
+        })
     }
 }
 

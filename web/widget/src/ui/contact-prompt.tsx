@@ -63,6 +63,19 @@ export function ContactPrompt(props: ViewProps & { autoFocus: boolean; onDone: (
   );
 }
 
+function describeReplyChannel(state: ChatState, strings: ViewProps["strings"]) {
+  const { contact } = state;
+  const address = getContactAddress(state);
+  if (contact?.text_only)
+    return contact.answers_to ? strings.replyByTextOnly : interpolateLtr(strings.mayContact, address);
+  if (contact?.answers_to) return interpolateLtr(strings.replyByText, contact.answers_to);
+  if (contact?.mails_to) return interpolateLtr(strings.replyByEmail, contact.mails_to);
+  if (contact?.sms_declined) return strings.noConsent;
+  return contact && address
+    ? interpolateLtr(`${strings.replyHere} ${strings.mayContact}`, address)
+    : strings.replyHere;
+}
+
 export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onEdit: () => void }) {
   const { identity, contact, contactRefused, info } = state;
   const isEditable = canUpdateContact(state);
@@ -70,26 +83,22 @@ export function ContactStatus({ state, strings, act, onEdit }: ViewProps & { onE
   /** Announce after the first message and after changes, not every time the widget opens. */
   const shouldAnnounce = useRef(state.historyUpTo === 0 && !contact);
   shouldAnnounce.current ||= !identity?.conversationId || !!identity.given;
+  // A withheld message can make replies text-only, and any message after it can end that.
+  const { messages } = state.timeline;
+  const privateUpTo = messages.some(({ body }) => !body) && messages.length;
   // Refetch on return, since the visitor may have changed the number in another tab or texted STOP.
   useLayoutEffect(() => {
     if (isEditable && !document.hidden) act.readContact();
-  }, [isEditable, identity?.conversationId, document.hidden]);
+  }, [isEditable, identity?.conversationId, document.hidden, privateUpTo]);
 
   if (state.presence?.closed && !identity?.given && !contactRefused) return null;
-  const statusText = contact?.answers_to
-    ? interpolateLtr(strings.replyByText, contact.answers_to)
-    : contact?.mails_to
-      ? interpolateLtr(strings.replyByEmail, contact.mails_to)
-      : contact && address
-        ? interpolateLtr(`${strings.replyHere} ${strings.mayContact}`, address)
-        : strings.replyHere;
   return (
     <div class="reach row">
       <p>
         {identity?.given && interpolateLtr(`% · ${strings.sending}`, address)}
         <span role="status" aria-live={shouldAnnounce.current ? "polite" : "off"}>
           {contactRefused && <span class="problem">{strings.contactNotSaved} </span>}
-          {!identity?.given && (isEditable ? contact : info) && statusText}
+          {!identity?.given && (isEditable ? contact : info) && describeReplyChannel(state, strings)}
         </span>
       </p>
       {isEditable && (

@@ -186,12 +186,13 @@ pub(crate) async fn visitor_reachability(
             .iter()
             .any(|(address, reason)| Some(address) == used.as_ref() && *reason != DeliveryReason::Blocked)
     };
-    let text =
-        is_opted_out(&row.phone) || row.is_landline() || row.consent().is_some_and(TextConsent::is_declined);
+    let is_untextable = is_opted_out(&row.phone) || row.is_landline();
+    let lacks_consent = !is_untextable && row.consent().is_some_and(TextConsent::is_declined);
+    let text = is_untextable || lacks_consent;
     let is_text_only = !reply_visibility::text_only_chats(conn, &rows).await?.is_empty();
     let email = is_opted_out(&row.email) || is_text_only;
     let ruled_out = text.then_some(Via::Text).into_iter().chain(email.then_some(Via::Mail)).collect();
-    Ok(VisitorChannels { ruled_out, is_text_only })
+    Ok(VisitorChannels { ruled_out, lacks_consent, is_text_only })
 }
 
 fn progress(chat: &Conversation, row: &OfflineReplyRow, texts: &[Delivery]) -> Option<OfflineReplyProgress> {

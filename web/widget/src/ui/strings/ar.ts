@@ -72,6 +72,8 @@ export const words: Strings = {
   replyByText: "إذا غادرت، سنرد برسالة نصية إلى %.",
   // No period after an address, since it would appear mid-address when the line wraps.
   replyByEmail: "إذا غادرت، سنرد بالبريد الإلكتروني إلى %",
+  replyByTextOnly: "سنرد برسالة نصية فقط.",
+  noConsent: "لا يمكننا مراسلتك نصيًا دون موافقتك، لذا سنرد هنا.",
   replyHere: "سنرد عليك هنا.",
   mayContact: "قد نتواصل معك أيضًا عبر %",
   contactNotSaved: "تعذّر حفظ بيانات التواصل. يرجى إرسالها في الدردشة.",

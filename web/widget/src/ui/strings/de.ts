@@ -71,6 +71,8 @@ export const words: Strings = {
   leaveEmail: "E-Mail hinterlassen",
   replyByText: "Wenn Sie die Seite verlassen, antworten wir per SMS an %.",
   replyByEmail: "Wenn Sie die Seite verlassen, antworten wir per E-Mail an %.",
+  replyByTextOnly: "Wir antworten nur per SMS.",
+  noConsent: "Ohne Ihre Zustimmung senden wir keine SMS und antworten hier.",
   replyHere: "Wir antworten Ihnen hier.",
   mayContact: "Eventuell kontaktieren wir Sie auch unter %.",
   contactNotSaved: "Ihre Kontaktdaten wurden nicht gespeichert. Bitte senden Sie sie im Chat.",

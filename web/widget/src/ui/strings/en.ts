@@ -69,6 +69,8 @@ export const words = {
   leaveEmail: "Leave an email address",
   replyByText: "If you leave, we'll text you at %.",
   replyByEmail: "If you leave, we'll email you at %.",
+  replyByTextOnly: "We'll reply by text only.",
+  noConsent: "We can't text you without your OK, so we'll reply here.",
   replyHere: "We'll reply here.",
   mayContact: "We may also contact you at %.",
   contactNotSaved: "Couldn't save your contact info. Please send it in the chat.",

@@ -71,6 +71,8 @@ export const words: Strings = {
   leaveEmail: "Dejar un correo",
   replyByText: "Si sales, te enviaremos un SMS al %.",
   replyByEmail: "Si sales, te enviaremos un correo a %.",
+  replyByTextOnly: "Te responderemos solo por SMS.",
+  noConsent: "No podemos enviarte SMS sin tu permiso, así que responderemos aquí.",
   replyHere: "Te responderemos aquí.",
   mayContact: "También podríamos contactarte a través de %.",
   contactNotSaved: "No pudimos guardar tus datos. Envíalos por el chat.",

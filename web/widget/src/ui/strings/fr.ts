@@ -72,6 +72,8 @@ export const words: Strings = {
   leaveEmail: "Laisser un e-mail",
   replyByText: "Si vous quittez la page, nous répondrons par SMS au %.",
   replyByEmail: "Si vous quittez la page, nous répondrons par e-mail à %.",
+  replyByTextOnly: "Nous répondrons uniquement par SMS.",
+  noConsent: "Sans votre accord, pas de SMS : nous répondrons ici.",
   replyHere: "Nous vous répondrons ici.",
   mayContact: "Nous pourrons aussi vous joindre à ces coordonnées : %.",
   contactNotSaved: "Impossible d'enregistrer vos coordonnées. Envoyez-les dans le chat.",

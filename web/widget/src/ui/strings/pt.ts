@@ -71,6 +71,8 @@ export const words: Strings = {
   leaveEmail: "Deixar um e-mail",
   replyByText: "Se você sair, enviaremos um SMS para %.",
   replyByEmail: "Se você sair, enviaremos um e-mail para %.",
+  replyByTextOnly: "Vamos responder apenas por SMS.",
+  noConsent: "Não podemos enviar SMS sem sua permissão, então responderemos aqui.",
   replyHere: "Vamos responder por aqui.",
   mayContact: "Também podemos entrar em contato pelo %.",
   contactNotSaved: "Não foi possível salvar seu contato. Envie pelo chat.",
