@@ -162,7 +162,12 @@ fn parse_with_default(
     }
     let number = phonenumber::parse(Some(default_country.id()), typed)?;
     if number.code().source() != Source::Idd {
-        return Ok(number);
+        if number.is_valid() {
+            return Ok(number);
+        }
+        let current =
+            legacy_formats::convert(&format!("{}{}", number.code().value(), digits.trim_start_matches('0')));
+        return Ok(current.unwrap_or(number));
     }
     let prefix = DATABASE
         .by_id(default_country.code())
