@@ -163,3 +163,5 @@ GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO a
 GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;
+GRANT SELECT, DELETE ON search_queue TO admin_api;
+GRANT SELECT, INSERT, UPDATE (words, content) ON search_documents TO admin_api;

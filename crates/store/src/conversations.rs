@@ -33,6 +33,9 @@ const ERASE_ATTEMPTS: usize = 3;
 /// Maximum conversations per query; longer lists are chunked.
 const IDS_PER_QUERY: usize = 5_000;
 
+/// Limits how long one call spends on a backlog, such as after an upgrade or an import.
+const INDEX_BATCHES_MAX: usize = 5;
+
 methods! {
     in conversations:
 
@@ -83,9 +86,7 @@ methods! {
 
     pub(crate) change commit_batch(batch: Batch) -> CommittedBatch => ingest;
 
-    /// Message search covers the 2,000 latest conversations. On PostgreSQL it also covers older ones, matching
-    /// whole words and exact accents.
-    pub read conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> => list;
+    read list_conversations(filter: &ConversationFilter, limit: u16) -> Vec<Conversation> => list;
     /// Unordered; unknown ids are skipped.
     pub read conversations_by_ids(ids: &[ConversationId]) -> Vec<Conversation> => list;
     pub read previews(ids: &[ConversationId]) -> HashMap<ConversationId, Preview> => list;
@@ -143,6 +144,8 @@ methods! {
     pub change index_customers(contacts: &[Contact]) -> () => customer_matching;
 
     pub read search_hit(id: ConversationId, text: &str) -> Option<SearchMatch> => search;
+    read unindexed_parts() -> Vec<(ConversationId, i64)> => search_index;
+    change index_parts(parts: &[(ConversationId, i64)]) -> () => search_index;
 
     /// Checks the waits that are due. Returns the events written, leased until `lease_until`.
     pub change check_waits(
@@ -155,6 +158,32 @@ methods! {
 }
 
 impl Store {
+    /// A search first indexes the latest changes. It still works if the database can't be written to.
+    pub async fn conversations(
+        &self,
+        filter: &ConversationFilter,
+        limit: u16,
+    ) -> StoreResult<Vec<Conversation>> {
+        if filter.text.is_some()
+            && let Err(error) = self.update_search_index().await
+        {
+            tracing::warn!(%error, "failed to update the search index; results may be missing recent changes");
+        }
+        self.list_conversations(filter, limit).await
+    }
+
+    /// Returns false if there may be more to index.
+    pub async fn update_search_index(&self) -> StoreResult<bool> {
+        for _ in 0..INDEX_BATCHES_MAX {
+            let parts = self.unindexed_parts().await?;
+            if parts.is_empty() {
+                return Ok(true);
+            }
+            self.index_parts(&parts).await?;
+        }
+        Ok(false)
+    }
+
     /// Deletes conversations and every trace of their customers: messages, notes, texts, links, pending events
     /// and dead letters. Returns the number of conversations deleted.
     pub async fn erase_conversations(

@@ -12,6 +12,7 @@ pub(crate) use ingest::{
 
 use std::time::Duration;
 
+use deskbell_domain::conversations::search::Term;
 use deskbell_domain::{EventId, Timestamp};
 use diesel::sql_types::Array;
 use diesel::{IntoSql as _, QueryResult};
@@ -21,7 +22,7 @@ use diesel_migrations::{EmbeddedMigrations, MigrationHarness as _, embed_migrati
 
 use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult, remedy_for};
-use crate::sql::{Id, Instant};
+use crate::sql::{Id, Instant, Text};
 
 pub(crate) type Conn = AsyncPgConnection;
 pub(crate) type Db = diesel::pg::Pg;
@@ -89,12 +90,24 @@ pub(crate) fn contains_pattern(char_sets: &[Vec<char>]) -> String {
         .collect()
 }
 
-/// SQL before and after the search text. Matches conversations with all its words, the last one as a prefix.
-pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = Some((
-    "conversations.id IN (SELECT conversation_id FROM messages WHERE auto IS NULL AND to_tsvector('simple', body) \
-     @@ to_tsquery('simple', nullif(plainto_tsquery('simple', ",
-    ")::text, '') || ':*'))",
-));
+/// SQL before and after a [`word_query`], as a condition on `search_documents`.
+pub(crate) const WORD_INDEX_SQL: (&str, &str) = ("words @@ CAST(", " AS tsquery)");
+/// The type of `search_documents.words`. A cast bypasses PostgreSQL's parser, which depends on the locale.
+pub(crate) const WORDS_TYPE_SQL: &str = "tsvector";
+/// The function that finds its second argument in its first.
+pub(crate) const FIND_SQL: &str = "strpos";
+
+/// Requires all terms.
+pub(crate) fn word_query(terms: &[Term]) -> String {
+    let term = |term: &Term| format!("'{}'{}", term.as_str(), if term.is_prefix() { ":*" } else { "" });
+    terms.iter().map(term).collect::<Vec<_>>().join(" & ")
+}
+
+/// Waits for other transactions that locked this name, then holds it until the current one ends.
+pub(crate) async fn lock_name(conn: &mut Conn, name: &str) -> QueryResult<()> {
+    let lock = diesel::sql_query("SELECT pg_advisory_xact_lock(hashtextextended($1, 0))");
+    lock.bind::<Text, _>(name).execute(conn).await.map(drop)
+}
 
 /// Briefly uses disk space, with a sort that exceeds `work_mem`. Rewriting a row alone may need none.
 pub(crate) const DISK_PROBE_SQL: &[&str] = &[

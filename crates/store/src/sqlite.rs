@@ -17,6 +17,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
+use deskbell_domain::conversations::search::Term;
 use deskbell_domain::{EventId, Timestamp};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, ConnectionError, ExpressionMethods as _, QueryResult, SqliteConnection};
@@ -106,8 +107,24 @@ pub(crate) fn contains_pattern(char_sets: &[Vec<char>]) -> String {
     format!("*{}*", char_sets.iter().map(class).collect::<String>())
 }
 
-/// SQLite has no word index.
-pub(crate) const WORD_INDEX_SQL: Option<(&str, &str)> = None;
+/// SQL before and after a [`word_query`], as a condition on `search_documents`.
+pub(crate) const WORD_INDEX_SQL: (&str, &str) =
+    ("search_documents.id IN (SELECT rowid FROM search_words(", "))");
+/// The type of `search_documents.words`.
+pub(crate) const WORDS_TYPE_SQL: &str = "text";
+/// The function that finds its second argument in its first.
+pub(crate) const FIND_SQL: &str = "instr";
+
+/// Requires all terms.
+pub(crate) fn word_query(terms: &[Term]) -> String {
+    let term = |term: &Term| format!("\"{}\"{}", term.as_str(), if term.is_prefix() { "*" } else { "" });
+    terms.iter().map(term).collect::<Vec<_>>().join(" AND ")
+}
+
+/// No-op: there is only one write transaction at a time.
+pub(crate) async fn lock_name(_: &mut Conn, _: &str) -> QueryResult<()> {
+    Ok(())
+}
 
 /// Not needed: every write takes disk space for the log.
 pub(crate) const DISK_PROBE_SQL: &[&str] = &[];

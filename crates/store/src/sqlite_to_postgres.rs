@@ -81,7 +81,7 @@ impl Store {
         let counts = begin_and_count(&mut source)?;
         let tables = load_tables(&mut target, &counts).await?;
         let names = tables.iter().map(|table| table.name.as_str()).collect::<Vec<_>>().join(", ");
-        target.batch_execute(&format!("TRUNCATE {names}")).await?;
+        target.batch_execute(&format!("TRUNCATE {names} CASCADE")).await?;
 
         let (sender, mut batches) = mpsc::channel::<Batch>(2);
         let to_read = tables.clone();
@@ -101,11 +101,12 @@ impl Store {
     }
 }
 
-/// Begins the snapshot transaction and counts each table's rows.
+/// Begins the snapshot transaction and counts each table's rows. The search index is left out, and rebuilt later.
 fn begin_and_count(source: &mut SqliteConnection) -> QueryResult<BTreeMap<String, i64>> {
     source.batch_execute("PRAGMA busy_timeout = 5000; BEGIN")?;
-    let tables =
-        sql::<Text>("SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*'");
+    let tables = sql::<Text>(
+        "SELECT name FROM sqlite_schema WHERE type = 'table' AND name NOT GLOB 'sqlite_*' AND name NOT GLOB 'search_*'",
+    );
     let names: Vec<String> = diesel::RunQueryDsl::load(tables, source)?;
     let count = |name: String| {
         let rows =

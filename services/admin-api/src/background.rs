@@ -7,6 +7,7 @@ mod follow_ups;
 mod offline_replies;
 mod outbound_jobs;
 mod retention;
+mod search_index;
 pub(crate) mod shift_notifications;
 pub(crate) mod sms_replies;
 pub(crate) mod staff_reachability;
@@ -33,6 +34,7 @@ pub(crate) fn start(tasks: &mut Tasks, state: &Arc<AppState>, settings: &Setting
     tasks.every("shift notifications", Schedule::POLL, state, shift_notifications::check_shift_change);
     tasks.every("notification status", staff_reachability::SCHEDULE, state, staff_reachability::publish);
     tasks.every("Twilio settings check", twilio_status::SCHEDULE, state, twilio_status::refresh);
+    tasks.every("search index", search_index::SCHEDULE, state, search_index::update);
     tasks.every("file deletion", file_maintenance::SWEEP, &Arc::new(state.files.clone()), Files::sweep);
     if state.files.has_storage() {
         tasks.every("file storage check", file_maintenance::PROBE, state, file_maintenance::probe_storage);

@@ -1,17 +1,46 @@
 //! Case- and accent-insensitive search that does not depend on the database's locale.
 
+mod words;
+
+use std::cmp::Reverse;
 use std::ops::RangeInclusive;
 
 use serde::Serialize;
-use unicode_normalization::char::{decompose_canonical, is_combining_mark};
+use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::decompose_canonical;
+
+pub use self::words::{DIGITS_MIN, SIGNIFICANT_DIGITS, Term};
+use crate::text::clean_input::normalize_digits;
 
 /// Latin, Greek, Cyrillic and Arabic with their accented letters, and quotation marks.
 const FOLDABLE_RANGES: [RangeInclusive<char>; 2] = [' '..='\u{6ff}', '\u{1e00}'..='\u{201f}'];
 /// Characters shown before and after a match. An inbox row fits about 40.
 const SNIPPET_CONTEXT: (usize, usize) = (16, 80);
+/// Keeps a document within PostgreSQL's limit of 1 MB. Real chats stay far below it.
+const WORDS_MAX_BYTES: usize = 300_000;
+
+/// What the index stores for a text.
+#[derive(Debug)]
+pub struct SearchDocument {
+    /// Distinct words of letters and digits, separated by spaces.
+    pub words: String,
+    pub content: String,
+}
+
+impl SearchDocument {
+    pub fn new(text: &str) -> Self {
+        let content = normalize(text);
+        let mut words = Vec::from_iter(words::in_document(&content)).join(" ");
+        words.truncate(words.floor_char_boundary(WORDS_MAX_BYTES));
+        Self { words, content }
+    }
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct SearchQuery(Vec<char>);
+pub struct SearchQuery {
+    letters: Vec<char>,
+    terms: Vec<Term>,
+}
 
 /// A search match with its surrounding text. Render it as plain text, never as HTML.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -30,12 +59,23 @@ pub struct SearchMatch {
 
 impl SearchQuery {
     pub fn new(text: &str) -> Self {
-        Self(folded_chars(text).map(|(_, letter)| letter).collect())
+        let normalized = normalize(text);
+        Self { letters: normalized.chars().collect(), terms: words::in_query(&normalized) }
+    }
+
+    /// The text to find in [`SearchDocument::content`].
+    pub fn normalized(&self) -> String {
+        self.letters.iter().collect()
+    }
+
+    /// The terms to find in [`SearchDocument::words`].
+    pub fn terms(&self) -> &[Term] {
+        &self.terms
     }
 
     /// For each letter, the characters that match it. Assumes that the searched text has "ß" replaced by "ss".
     pub fn variants(&self) -> Vec<Vec<char>> {
-        let mut all: Vec<Vec<char>> = self.0.iter().map(|letter| vec![*letter]).collect();
+        let mut all: Vec<Vec<char>> = self.letters.iter().map(|letter| vec![*letter]).collect();
         for written in FOLDABLE_RANGES.into_iter().flatten() {
             let letter = fold_char(written);
             for variants in all.iter_mut().filter(|known| known[0] == letter && letter != written) {
@@ -45,17 +85,33 @@ impl SearchQuery {
         all
     }
 
-    /// `None` if the search is a single word.
-    pub fn longest_word(&self) -> Option<Self> {
-        let word = self.0.split(|letter| !letter.is_alphanumeric()).max_by_key(|word| word.len())?;
-        (word.len() < self.0.len()).then(|| Self(word.to_vec()))
+    /// The first text that has the whole phrase, or else the one with the most terms, highlighting its longest.
+    pub fn best_match(&self, messages: &[String], notes: &[String]) -> Option<SearchMatch> {
+        let texts = || messages.iter().map(|text| (text, false)).chain(notes.iter().map(|text| (text, true)));
+        if let Some(phrase) = texts().find_map(|(text, in_note)| self.find_match(text, in_note)) {
+            return Some(phrase);
+        }
+        let terms_in = |text: &str| -> Vec<&str> {
+            let words = words::in_document(&normalize(text));
+            self.terms
+                .iter()
+                .filter(|term| words.iter().any(|word| term.matches(word)))
+                .map(Term::as_str)
+                .collect()
+        };
+        let (terms, text, in_note) = texts()
+            .map(|(text, in_note)| (terms_in(text), text, in_note))
+            .min_by_key(|(terms, ..)| Reverse(terms.len()))?;
+        let longest = terms.into_iter().max_by_key(|term| term.len())?;
+        // A phone number may be written in groups.
+        longest.char_indices().find_map(|(start, _)| Self::new(&longest[start..]).find_match(text, in_note))
     }
 
     /// The first match in a message or note.
-    pub fn find_match(&self, text: &str, in_note: bool) -> Option<SearchMatch> {
+    fn find_match(&self, text: &str, in_note: bool) -> Option<SearchMatch> {
         let (offsets, written): (Vec<usize>, Vec<char>) = folded_chars(text).unzip();
-        let first = written.windows(self.0.len().max(1)).position(|part| part == self.0)?;
-        let (from, last) = (offsets[first], offsets[first + self.0.len() - 1]);
+        let first = written.windows(self.letters.len().max(1)).position(|part| part == self.letters)?;
+        let (from, last) = (offsets[first], offsets[first + self.letters.len() - 1]);
         let to = offsets[first..].iter().copied().find(|offset| *offset > last).unwrap_or(text.len());
         let before = match text[..from].char_indices().rev().nth(SNIPPET_CONTEXT.0) {
             Some((cut, _)) => {
@@ -69,9 +125,16 @@ impl SearchQuery {
     }
 }
 
+fn normalize(text: &str) -> String {
+    if text.is_ascii() {
+        return text.to_ascii_lowercase();
+    }
+    folded_chars(&normalize_digits(text).nfkc().collect::<String>()).map(|(_, letter)| letter).collect()
+}
+
 /// The text's normalized characters, each with its byte offset.
 fn folded_chars(text: &str) -> impl Iterator<Item = (usize, char)> {
-    let is_accent = |written: char| is_combining_mark(written) && written <= '\u{36f}';
+    let is_accent = |written: char| matches!(written, '\u{300}'..='\u{36f}' | '\u{64b}'..='\u{652}');
     text.char_indices().filter(move |(_, written)| !is_accent(*written)).flat_map(|(offset, written)| {
         let (letter, times) = if written == 'ß' { ('s', 2) } else { (fold_char(written), 1) };
         std::iter::repeat_n((offset, letter), times)
@@ -102,7 +165,7 @@ mod tests {
     use super::*;
 
     fn highlight(search: &str, text: &str) -> Option<String> {
-        let hit = SearchQuery::new(search).find_match(text, false)?;
+        let hit = SearchQuery::new(search).best_match(&[text.to_owned()], &[])?;
         Some(format!("{}[{}]{}", hit.before, hit.found, hit.after))
     }
 
@@ -112,6 +175,8 @@ mod tests {
             ("jose", "Ask for JOSÉ, please", "Ask for [JOSÉ], please"),
             ("josé", "Jose\u{301} is in", "[Jose\u{301}] is in"),
             ("strasse 1", "Hauptstraße 12", "Haupt[straße 1]2"),
+            ("leak heater", "My heater is leaking", "My [heater] is leaking"),
+            ("2125550151", "At 212-555-0151", "At 212-555-[0151]"),
             ("stras", "Straße", "[Straß]e"),
             (
                 "key",

@@ -18,6 +18,7 @@ pub(crate) mod network_quotas;
 pub(crate) mod notes;
 pub(crate) mod presence;
 pub(crate) mod search;
+pub(crate) mod search_index;
 pub(crate) mod urgent_offer;
 pub(crate) mod wait_reminders;
 pub(crate) mod widget_state;

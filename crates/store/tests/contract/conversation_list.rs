@@ -1,8 +1,9 @@
-//! The conversation list: paging without gaps or duplicates, and literal search.
+//! The conversation list: paging without gaps or duplicates, and search.
 
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::ConversationStatus;
 use deskbell_store::model::conversation::{ConversationChange, ConversationFilter};
+use deskbell_store::model::offline_reply::ContactChange;
 use deskbell_store::{StartConversation, Visitor};
 
 use crate::fixtures::{append, create_chat, expect_created, start};
@@ -14,6 +15,8 @@ on_both_databases![
     new_message_moves_conversation_to_top,
     search_escapes_wildcards,
     search_ignores_case_and_accents,
+    search_finds_words_in_any_order_in_old_chats,
+    search_index_follows_changes_and_deletions,
 ];
 
 async fn list_ids(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
@@ -130,4 +133,83 @@ async fn search_ignores_case_and_accents(db: Db) {
         assert!(db.store.search_hit(mentioned, typed).await.unwrap().is_some(), "{written}");
         assert_eq!(db.store.search_hit(named, typed).await.unwrap(), None);
     }
+}
+
+/// Adds enough newer chats that the substring scan doesn't reach the existing ones.
+async fn bury_chats(db: &Db) {
+    db.advance_s(60);
+    start_chat_as(db, "Newer", "").await;
+    let id = if db.is_postgres() { "gen_random_uuid()" } else { "randomblob(16)" };
+    let columns = "token_hash, status, created_at, last_seq, last_message_at, unassigned_repeat";
+    db.execute(&format!(
+        "WITH RECURSIVE numbers (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM numbers WHERE n < 2000) \
+         INSERT INTO conversations (id, start_client_message_id, {columns}) \
+         SELECT {id}, {id}, {columns} FROM numbers, conversations WHERE name = 'Newer'; \
+         INSERT INTO search_documents (conversation_id, part, words, content) \
+         SELECT id, 9, 'common filler', '' FROM conversations WHERE id NOT IN (SELECT conversation_id FROM messages)"
+    ))
+    .await;
+}
+
+async fn search_finds_words_in_any_order_in_old_chats(db: Db) {
+    let cases: [(&str, &[&str]); 8] = [
+        ("My water heater is leaking", &["heater leaking", "LEAK, heater"]),
+        ("Call me at 212-555-0151", &["2125550151", "+1 (212) 555 0151", "0151 call"]),
+        ("It's 4155550199", &["415.555.0199", "٤١٥٥٥٥٠١٩٩"]),
+        ("Ask for Rene\u{301}e O’Neill", &["Renee", "oneill renée", "o'neill"]),
+        ("The A/C quote was $1,200 at 10:30", &["ac 1200", "$1,200", "10:30"]),
+        ("Near or not", &["NOT \"or\" NEAR(*", "!near & 'not':*"]),
+        ("أنا مُحَمَّد", &["محمد"]),
+        ("Write to ann@example.org", &["Ann@Example.org"]),
+    ];
+    let mut ids = Vec::new();
+    for (written, _) in cases {
+        ids.push(create_chat(&db, written).await.conversation_id);
+    }
+    let mary = start_chat_as(&db, "Mary Ann Holt", "holt@example.org").await;
+    assert_eq!(search(&db, "eate").await, [ids[0]]);
+    bury_chats(&db).await;
+
+    for (id, (_, searches)) in ids.into_iter().zip(cases) {
+        for typed in searches {
+            assert_eq!(search(&db, typed).await, [id], "{typed}");
+            assert!(db.store.search_hit(id, typed).await.unwrap().is_some(), "{typed}");
+        }
+    }
+    for typed in ["Mary Holt", "hello holt", "olt"] {
+        assert_eq!(search(&db, typed).await, [mary], "{typed}");
+    }
+    for typed in ["eate", "heater holt", "2125550152"] {
+        assert_eq!(search(&db, typed).await, [], "{typed}");
+    }
+    assert_eq!(search(&db, "filler common").await.len(), 50);
+}
+
+async fn search_index_follows_changes_and_deletions(db: Db) {
+    let chat = create_chat(&db, "Hello").await;
+    let id = chat.conversation_id;
+    for name in ["Ada Quimby", "Ada Zwicky"] {
+        let change = ContactChange { name: Some(Some(name.to_owned())), ..ContactChange::default() };
+        db.store.update_contact_as_staff(id, &change, &db.audit_entry("edit")).await.unwrap();
+        assert_eq!(search(&db, &format!("hello {name}")).await, [id]);
+    }
+    assert_eq!(search(&db, "Quimby").await, []);
+
+    db.execute("UPDATE conversations SET last_seq = 198").await;
+    for word in ["boiler", "furnace"] {
+        expect_created(db.store.append_message(append(&db, &chat, word)).await);
+        assert!(db.open_second_store().update_search_index().await.unwrap());
+        assert_eq!(search(&db, word).await, [id], "{word}");
+    }
+
+    let in_index = if db.is_postgres() {
+        "search_documents"
+    } else {
+        "search_words_data WHERE instr(block, CAST('wicky' AS blob))"
+    };
+    assert!(db.count(in_index).await > 0);
+    expect_created(db.store.append_message(append(&db, &chat, "Zwicky again")).await);
+    db.store.erase_conversations(&[id], db.now(), &db.audit_entry("erase")).await.unwrap();
+    assert!(db.store.update_search_index().await.unwrap());
+    assert_eq!((db.count(in_index).await, db.count("search_queue").await), (0, 0));
 }

@@ -1,4 +1,4 @@
-//! The Diesel schema matches what the migrations create on both databases.
+//! The Diesel schema matches what the migrations create on both databases. The search index differs between them.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -25,7 +25,8 @@ async fn postgres_matches_diesel_schema() {
     let db = Db::postgres().await;
     let sql = format!(
         "SELECT table_name || '.' || column_name || ' ' || is_nullable || ' ' || udt_name AS value \
-         FROM information_schema.columns WHERE table_schema = 'public' AND table_name <> '{MIGRATIONS_TABLE}'"
+         FROM information_schema.columns WHERE table_schema = 'public' AND table_name <> '{MIGRATIONS_TABLE}' \
+         AND table_name NOT LIKE 'search%'"
     );
     let found = columns(&db.query_strings(&sql).await, |udt| match udt {
         "uuid" => "Id",
@@ -48,7 +49,8 @@ async fn sqlite_matches_diesel_schema() {
     let sql = format!(
         "SELECT t.name || '.' || c.name || ' ' || CASE WHEN c.\"notnull\" OR c.pk THEN 'NO' ELSE 'YES' END || ' ' \
          || lower(c.type) AS value FROM sqlite_schema t JOIN pragma_table_info(t.name) c \
-         WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND t.name <> '{MIGRATIONS_TABLE}'"
+         WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite\\_%' ESCAPE '\\' AND t.name <> '{MIGRATIONS_TABLE}' \
+         AND t.name NOT LIKE 'search%'"
     );
     let found = columns(&db.query_strings(&sql).await, |stored| match stored {
         "blob" => "blob",
@@ -71,7 +73,7 @@ async fn sqlite_matches_diesel_schema() {
         .collect();
     assert_eq!(found, expected);
     let non_strict = "SELECT name AS value FROM pragma_table_list WHERE NOT strict AND schema = 'main' \
-                 AND name NOT LIKE 'sqlite%' AND name NOT LIKE '\\_\\_diesel%' ESCAPE '\\'";
+                 AND name NOT LIKE 'sqlite%' AND name NOT LIKE 'search_words%' AND name NOT LIKE '\\_\\_diesel%' ESCAPE '\\'";
     assert_eq!(
         db.query_strings(non_strict).await,
         Vec::<String>::new(),
@@ -89,7 +91,7 @@ async fn indexes_match_across_databases() {
              AND indexdef NOT LIKE '%USING gin%' ORDER BY 1"
         ))
         .await;
-    // SQLite has no full-text index, so GIN indexes are excluded above.
+    // SQLite's full-text index is a table, so GIN indexes are excluded above.
     let in_sqlite =
         "SELECT name AS value FROM sqlite_schema WHERE type = 'index' AND sql IS NOT NULL ORDER BY 1";
     assert_eq!(named, sqlite.query_strings(in_sqlite).await);
@@ -99,7 +101,7 @@ async fn indexes_match_across_databases() {
                   AND connamespace = 'public'::regnamespace AND conrelid <> '__diesel_schema_migrations'::regclass";
     let in_sqlite = format!(
         "SELECT count(*) AS value FROM sqlite_schema t JOIN pragma_index_list(t.name) i \
-         WHERE t.type = 'table' AND t.name <> '{MIGRATIONS_TABLE}' AND i.origin IN ('pk', 'u')"
+         WHERE t.type = 'table' AND t.name <> '{MIGRATIONS_TABLE}' AND t.name NOT LIKE 'search_words%' AND i.origin IN ('pk', 'u')"
     );
     assert_eq!(
         postgres.query_i64(unique).await,

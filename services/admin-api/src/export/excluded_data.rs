@@ -22,8 +22,8 @@ pub const EXCLUDED: [(&str, &str); 8] = [
         "outbox inbox inbound_sms customer_texts sms_answers sms_choices sms_threads reply_topics offers",
     ),
     (
-        "Usage counters and status information, which Deskbell rebuilds.",
-        "sender_budgets daily_secrets emergencies duties heartbeats installations visitor_presence",
+        "Usage counters, status information, and the search index, which Deskbell rebuilds.",
+        "sender_budgets daily_secrets emergencies duties heartbeats installations visitor_presence search_documents search_queue",
     ),
 ];
 
@@ -44,7 +44,7 @@ mod tests {
         let sql: String = migrations
             .map(|folder| fs::read_to_string(folder.unwrap().path().join("up.sql")).unwrap())
             .collect();
-        let statements = sql.lines().filter(|line| line.starts_with("CREATE"));
+        let statements = sql.lines().filter(|line| line.starts_with("CREATE") && !line.contains("TRIGGER"));
         let mut tables: Vec<_> =
             statements.filter_map(|line| line.split_once(" TABLE ")?.1.split(' ').next()).collect();
         let lists = EXCLUDED.iter().map(|(_, tables)| *tables).chain([EXPORTED]);

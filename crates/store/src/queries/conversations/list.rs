@@ -52,13 +52,13 @@ impl WaitKind {
     }
 }
 
-pub(crate) async fn conversations(
+pub(crate) async fn list_conversations(
     conn: &mut Conn,
     filter: &ConversationFilter,
     limit: u16,
 ) -> QueryResult<Vec<Conversation>> {
     let searches = match &filter.text {
-        Some(text) => SearchScope::ALL.into_iter().map(|scope| Some((scope, text))).collect(),
+        Some(text) => SearchScope::all(conn, text).await?.into_iter().map(Some).collect(),
         None => vec![None],
     };
     let waits: &[_] = if filter.urgent {
@@ -74,7 +74,7 @@ pub(crate) async fn conversations(
     for search in searches {
         for wait in waits {
             for owner in &owners {
-                found.extend(page(conn, filter, search, *wait, owner.as_deref(), limit).await?);
+                found.extend(page(conn, filter, search.as_ref(), *wait, owner.as_deref(), limit).await?);
             }
         }
     }
@@ -93,7 +93,7 @@ pub(crate) async fn conversations(
 async fn page(
     conn: &mut Conn,
     filter: &ConversationFilter,
-    search: Option<(SearchScope, &String)>,
+    search: Option<&SearchScope>,
     wait: Option<WaitKind>,
     owner: Option<&str>,
     limit: u16,
@@ -117,9 +117,8 @@ async fn page(
     if let Some(counted) = &filter.report_filter {
         query = query.filter(reports::condition(counted));
     }
-    if let Some((scope, text)) = search {
-        let Some(condition) = scope.condition(text) else { return Ok(Vec::new()) };
-        query = query.filter(condition);
+    if let Some(scope) = search {
+        query = query.filter(scope.condition());
     }
     let since = || sql::<Instant>(wait.unwrap_or(WaitKind::Unanswered).sql().1);
     // The first cursor condition is logically redundant, but the index scan needs it.

@@ -1,24 +1,27 @@
 use deskbell_domain::ConversationId;
-use deskbell_domain::conversations::search::{SearchMatch, SearchQuery};
+use deskbell_domain::conversations::search::{DIGITS_MIN, SIGNIFICANT_DIGITS, SearchMatch, SearchQuery};
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Bool, Text};
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, Db, MATCHES_SQL, WORD_INDEX_SQL, contains_pattern};
+use super::search_index::NOTES_MAX;
+use super::{Conn, Db, FIND_SQL, MATCHES_SQL, WORD_INDEX_SQL, contains_pattern, word_query};
 use crate::schema::{conversations, deliveries, messages, notes};
+use crate::sql::Id;
 
-/// Every message of these chats is scanned, hence the limit.
-const LATEST_CHATS: &str = "SELECT id FROM conversations ORDER BY last_message_at DESC, id DESC LIMIT 2000";
+/// The whole text of these chats is scanned, hence the limit.
+const IS_RECENT: &str = "conversations.last_message_at >= (SELECT min(last_message_at) \
+    FROM (SELECT last_message_at FROM conversations ORDER BY 1 DESC LIMIT 2000) AS latest) AND";
+/// With more matches than this, it's faster to check the latest chats until a page is full.
+const RARE_MATCHES_MAX: usize = 1_000;
+/// How many of a chat's latest messages can supply its snippet.
+const SNIPPET_MESSAGES_MAX: i64 = 1_000;
 
 /// The phone number without separators.
 const BARE_PHONE_LIKE: &str = "replace(replace(replace(replace(replace(replace(conversations.phone, ' ', ''), '-', ''), \
     '(', ''), ')', ''), '.', ''), '/', '') LIKE ";
-/// This many trailing digits identify a number, with or without its country code.
-const SIGNIFICANT_DIGITS: usize = 9;
-/// Fewer digits may be a house number or a year.
-const DIGITS_MIN: usize = 4;
 
 /// A LIKE pattern for a phone number in any format. Matches no number if `text` is not one.
 fn phone_pattern(text: &str) -> String {
@@ -39,43 +42,68 @@ fn contains<Table>(column: &str, search: &SearchQuery, within: (&str, &str)) -> 
 
 const PLAIN: (&str, &str) = ("", "");
 
-#[derive(Clone, Copy)]
+/// One way for a chat to match a search. Each needs its own query plan.
 pub(crate) enum SearchScope {
-    Customer,
-    Notes,
-    LatestMessages,
-    /// All messages, matching exact words only.
-    WordIndex,
+    /// Part of any customer's name or email address.
+    Column(&'static str, SearchQuery),
+    /// Part of any note.
+    Notes(SearchQuery),
+    /// Part of the normalized text of a recent chat.
+    Substring(String),
+    /// The chats that have all the words.
+    RareWords(Vec<ConversationId>),
+    /// A word query that many chats match.
+    CommonWords(String),
 }
 
 impl SearchScope {
-    pub(crate) const ALL: [Self; 4] = [Self::Customer, Self::Notes, Self::LatestMessages, Self::WordIndex];
-
-    /// `None` if the database does not support this search.
-    pub(crate) fn condition(self, text: &str) -> Option<Condition<conversations::table>> {
+    pub(crate) async fn all(conn: &mut Conn, text: &str) -> QueryResult<Vec<Self>> {
         let search = SearchQuery::new(text);
-        let body_matches = |rows: &str| {
-            contains(
-                "body",
-                &search,
-                (&format!("conversations.id IN (SELECT conversation_id FROM {rows} "), ")"),
-            )
+        let words = word_query(search.terms());
+        let column = if text.contains('@') { "email" } else { "name" };
+        let mut scopes = vec![
+            Self::Substring(search.normalized()),
+            Self::Notes(search.clone()),
+            Self::Column(column, search),
+        ];
+        if !words.is_empty() {
+            let (before, after) = WORD_INDEX_SQL;
+            let ids: Vec<ConversationId> =
+                sql::<Id>(&format!("SELECT conversation_id FROM search_documents WHERE {before}"))
+                    .bind::<Text, _>(words.clone())
+                    .sql(&format!("{after} LIMIT {RARE_MATCHES_MAX}"))
+                    .load(conn)
+                    .await?;
+            scopes.push(if ids.len() < RARE_MATCHES_MAX {
+                Self::RareWords(ids)
+            } else {
+                Self::CommonWords(words)
+            });
+        }
+        Ok(scopes)
+    }
+
+    pub(crate) fn condition(&self) -> Condition<conversations::table> {
+        const DOCUMENTS: &str = "SELECT 1 FROM search_documents WHERE conversation_id = conversations.id";
+        // Either planner could turn `EXISTS` into a scan of all documents.
+        let has_document = |limit: &str, (before, after): (&str, &str), text: &String| {
+            let condition =
+                sql::<Bool>(&format!("{limit} ({DOCUMENTS} AND ({before}")).bind::<Text, _>(text.clone());
+            Box::new(condition.sql(&format!("{after}) IS TRUE LIMIT 1) IS NOT NULL")))
         };
-        Some(match self {
-            Self::Customer => {
-                let has = |column| contains::<conversations::table>(column, &search, PLAIN);
-                let number = sql::<Bool>(BARE_PHONE_LIKE).bind::<Text, _>(phone_pattern(text));
-                Box::new(has("name").or(has("email")).or(has("phone")).or(number))
+        match self {
+            Self::Column(column, search) => contains(column, search, PLAIN),
+            Self::Notes(search) => contains(
+                "body",
+                search,
+                ("conversations.id IN (SELECT conversation_id FROM notes WHERE ", ")"),
+            ),
+            Self::Substring(text) => {
+                has_document(IS_RECENT, (&format!("{FIND_SQL}(content, "), ") > 0"), text)
             }
-            Self::Notes => body_matches("notes WHERE"),
-            Self::LatestMessages => body_matches(&format!(
-                "messages WHERE conversation_id IN ({LATEST_CHATS}) AND auto IS NULL AND"
-            )),
-            Self::WordIndex => {
-                let (before, after) = WORD_INDEX_SQL?;
-                Box::new(sql::<Bool>(before).bind::<Text, _>(text.to_owned()).sql(after))
-            }
-        })
+            Self::RareWords(ids) => Box::new(conversations::id.eq_any(ids.clone())),
+            Self::CommonWords(words) => has_document("", WORD_INDEX_SQL, words),
+        }
     }
 }
 
@@ -91,30 +119,23 @@ pub(crate) fn delivery_condition(text: &str) -> Condition<deliveries::table> {
     Box::new(recipient.or(has("name")).or(has("email")).or(number))
 }
 
-/// Finds the text in a chat's messages or notes. The word index also matches scattered words; then the longest
-/// one is shown.
+/// The best match in a chat's messages or notes.
 pub(crate) async fn search_hit(
     conn: &mut Conn,
     id: ConversationId,
     text: &str,
 ) -> QueryResult<Option<SearchMatch>> {
-    let phrase = SearchQuery::new(text);
-    let word = phrase.longest_word().filter(|_| WORD_INDEX_SQL.is_some());
-    for search in std::iter::once(phrase).chain(word) {
-        let message = messages::table
-            .filter(messages::conversation_id.eq(id))
-            .filter(messages::auto.is_null())
-            .into_boxed();
-        let message =
-            message.filter(contains::<messages::table>("body", &search, PLAIN)).order(messages::seq.desc());
-        if let Some(body) = message.select(messages::body).first::<String>(conn).await.optional()? {
-            return Ok(search.find_match(&body, false));
-        }
-        let note = notes::table.filter(notes::conversation_id.eq(id)).into_boxed();
-        let note = note.filter(contains::<notes::table>("body", &search, PLAIN)).order(notes::id.desc());
-        if let Some(body) = note.select(notes::body).first::<String>(conn).await.optional()? {
-            return Ok(search.find_match(&body, true));
-        }
-    }
-    Ok(None)
+    let messages = messages::table
+        .filter(messages::conversation_id.eq(id).and(messages::auto.is_null()))
+        .order(messages::seq.desc())
+        .limit(SNIPPET_MESSAGES_MAX)
+        .select(messages::body);
+    let notes = notes::table
+        .filter(notes::conversation_id.eq(id))
+        .order(notes::id.desc())
+        .limit(NOTES_MAX)
+        .select(notes::body);
+    let (messages, notes): (Vec<String>, Vec<String>) =
+        run_all!(conn, messages.load(conn), notes.load(conn))?;
+    Ok(SearchQuery::new(text).best_match(&messages, &notes))
 }

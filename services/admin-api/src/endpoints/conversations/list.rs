@@ -39,8 +39,8 @@ pub(crate) struct ListConversations {
     assignee: Option<String>,
     /// If `true`, only return urgent chats.
     urgent: Option<bool>,
-    /// Searches customer names, email addresses, phone numbers, messages, and notes for this text. Ignores
-    /// case and accents.
+    /// Searches customer names, email addresses, phone numbers, messages, and notes for these words, in any
+    /// order. Ignores case and accents.
     #[validate(length(max = 100))]
     q: Option<String>,
     /// The first day of a date range, in the business's time zone. Use with `to` to return the chats that

@@ -1,0 +1,75 @@
+//! Splits normalized text into words, so that both databases index and match the same ones.
+
+use std::collections::BTreeSet;
+
+/// This many trailing digits identify a number, with or without its country code.
+pub const SIGNIFICANT_DIGITS: usize = 9;
+/// Fewer digits may be a house number or a price.
+pub const DIGITS_MIN: usize = 4;
+/// A shorter word would be the start of too many others.
+const PREFIX_CHARS_MIN: usize = 3;
+const WORD_CHARS_MAX: usize = 50;
+
+/// One word of a search. It has only letters and digits, so it's safe in any query syntax.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Term(String);
+
+impl Term {
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+
+    /// Whether it also matches longer words, as "leak" matches "leaking".
+    pub fn is_prefix(&self) -> bool {
+        self.0.chars().count() >= if is_number(&self.0) { DIGITS_MIN } else { PREFIX_CHARS_MIN }
+    }
+
+    pub(super) fn matches(&self, word: &str) -> bool {
+        if self.is_prefix() { word.starts_with(&self.0) } else { word == self.0 }
+    }
+}
+
+/// Besides plain words, includes each compound without its punctuation, and every ending of a phone number.
+pub(super) fn in_document(text: &str) -> BTreeSet<String> {
+    let mut words: BTreeSet<String> = plain_words(text).chain(compounds(text)).map(bare).collect();
+    for run in text.split(|c: char| c.is_alphabetic() || c == '\n') {
+        let digits: String = run.chars().filter(char::is_ascii_digit).collect();
+        let starts = 0..(digits.len() + 1).saturating_sub(DIGITS_MIN);
+        words.extend(starts.map(|start| digits[start..].chars().take(SIGNIFICANT_DIGITS).collect()));
+    }
+    words.remove("");
+    words
+}
+
+/// An email address is one term, and so are the groups of a phone number.
+pub(super) fn in_query(text: &str) -> Vec<Term> {
+    let is_email = |compound: &&str| compound.trim_matches('@').contains('@');
+    let (emails, others): (Vec<_>, Vec<_>) = compounds(text).partition(is_email);
+    let words: Vec<&str> = others.into_iter().flat_map(plain_words).chain(emails).collect();
+    let terms = words.chunk_by(|one, next| is_number(one) && is_number(next)).flat_map(|group| {
+        match group.concat() {
+            digits if is_number(&digits) && digits.len() >= DIGITS_MIN => {
+                vec![digits[digits.len().saturating_sub(SIGNIFICANT_DIGITS)..].to_owned()]
+            }
+            _ => group.iter().copied().map(bare).collect(),
+        }
+    });
+    terms.filter(|term| !term.is_empty()).map(Term).collect()
+}
+
+fn plain_words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// Such as "o'neill", "a/c", or an email address.
+fn compounds(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_alphanumeric() && !"'@._+-/".contains(c))
+}
+
+fn bare(word: &str) -> String {
+    word.chars().filter(|c| c.is_alphanumeric()).take(WORD_CHARS_MAX).collect()
+}
+
+fn is_number(word: &str) -> bool {
+    word.bytes().all(|byte| byte.is_ascii_digit())
+}
