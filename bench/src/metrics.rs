@@ -107,6 +107,7 @@ pub static INBOX_GROWTH: [Metric; 2] =
     per_database!("Inbox lists, large vs. small", "×", Target::AtMost(1.3));
 pub static COUNT_GROWTH: [Metric; 2] =
     per_database!("Waiting count, large vs. small", "×", Target::AtMost(1.3));
+pub static SEARCH: [Metric; 2] = per_database!("Slowest search, large database", "ms", Target::AtMost(150.0));
 pub static MONTH_REPORT: [Metric; 2] = per_database!("30-day report", "ms", Target::AtMost(250.0));
 pub static YEAR_REPORT: [Metric; 2] = per_database!("One-year report", "ms", Target::AtMost(1_500.0));
 pub static FULL_IDLE_CPU: [Metric; 2] =

@@ -29,6 +29,16 @@ const INBOX: &[Page] = &[
     Page::Inbox("status=closed"),
     Page::MiddleOfInbox,
 ];
+/// Words in one old chat, in many, in every chat, and in none; then a name and a phone number.
+const SEARCHES: [&str; 7] = [
+    "q=kitchen+100005",
+    "q=thursday+1234",
+    "q=dripping+kitchen",
+    "q=tap",
+    "q=furnace",
+    "q=77+visitor",
+    "q=212-555-0151",
+];
 
 pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
     let sizes = &bench.options.sizes;
@@ -45,6 +55,13 @@ pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
         ] {
             samples.push((&metrics[index], worst_slowdown(&mut readers, pages).await?));
         }
+        let mut slowest = 0.0_f64;
+        for search in SEARCHES {
+            let time = readers[1].median_ms(Page::Inbox(search), ROUNDS).await?;
+            eprintln!("{search}: {time:.1} ms");
+            slowest = slowest.max(time);
+        }
+        samples.push((&metrics::SEARCH[index], slowest));
     }
     Ok(samples)
 }
@@ -54,7 +71,7 @@ async fn seeded(bench: &Bench, deployment: Deployment, messages: u64) -> Result<
     let installation = Installation::create(&bench.servers, deployment).await?;
     // Creates the account that chats are assigned to.
     installation.start().await?.stop();
-    installation.seed(&seed::statements(deployment, messages)?)?;
+    installation.seed(&seed::statements(deployment, messages)?).await?;
     Ok(installation)
 }
 

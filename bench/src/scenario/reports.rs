@@ -23,7 +23,7 @@ pub(super) async fn run(bench: &Bench) -> Result<Vec<Sample>> {
     for (index, deployment) in Deployment::ALL.into_iter().enumerate() {
         eprintln!("filling a {deployment:?} database with {chats} chats");
         let installation = Installation::create(&bench.servers, deployment).await?;
-        installation.seed(&seed_statements(deployment, chats))?;
+        installation.seed(&seed_statements(deployment, chats)).await?;
         let running = installation.start().await?;
         let mut staff = StaffClient::log_in(running.admin).await?;
         samples.push((&metrics::MONTH_REPORT[index], median_ms(&mut staff, 30, None).await?));

@@ -4,6 +4,7 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 
 use anyhow::Result;
+use deskbell_store::{Store, StoreOptions};
 use diesel::connection::SimpleConnection as _;
 use diesel::{Connection as _, SqliteConnection};
 use tempfile::TempDir;
@@ -63,7 +64,14 @@ impl Installation {
     }
 
     /// Runs SQL that inserts test data, then leaves the database as its background maintenance would.
-    pub fn seed(&self, statements: &[String]) -> Result<()> {
+    pub async fn seed(&self, statements: &[String]) -> Result<()> {
+        self.execute(statements)?;
+        let store = Store::open(&StoreOptions::new(self.database_url()))?;
+        while !store.update_search_index().await? {}
+        self.execute(&[])
+    }
+
+    fn execute(&self, statements: &[String]) -> Result<()> {
         if self.deployment == Deployment::Sqlite {
             let mut connection = SqliteConnection::establish(&self.sqlite_file().display().to_string())?;
             return Ok(connection.batch_execute(&statements.join(";"))?);
