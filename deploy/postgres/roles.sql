@@ -57,7 +57,7 @@ GRANT SELECT, INSERT, DELETE ON emergencies TO chat_api;
 GRANT SELECT (kind) ON sender_budgets TO chat_api;
 GRANT SELECT, INSERT (conversation_id, told_seq), UPDATE (
     delivery_id, unreached_reason, is_untold, phone, email, texted_at, confirmed_at, corrections,
-    consent_phone, consent_sentence, consent_at, has_new_text, phone_since_seq
+    consent_phone, consent_sentence, consent_at, consent_by, has_new_text, phone_since_seq
 ) ON customer_reach TO chat_api;
 GRANT SELECT, INSERT, DELETE ON visitor_keys TO chat_api;
 GRANT SELECT, INSERT ON chat_calls TO chat_api, admin_api;
@@ -65,7 +65,7 @@ GRANT SELECT, DELETE ON customer_texts TO chat_api;
 GRANT SELECT, INSERT, UPDATE (reason, since) ON silenced TO chat_api, admin_api, sms_notifier;
 GRANT SELECT ON blocked_numbers TO chat_api, sms_notifier;
 GRANT SELECT, INSERT (conversation_id), UPDATE (
-    rating, rating_words, rated_at, rating_changes, customer_id, customer_name, was_urgent
+    rating, rating_words, rated_at, rating_changes, customer_id, customer_name, was_urgent, source
 ) ON conversation_extras TO chat_api;
 GRANT SELECT (id, events, off_reason) ON hooks TO chat_api, sms_notifier;
 GRANT INSERT (id, hook_id, address, event, conversation_id, next_at, created_at) ON outgoing TO chat_api, sms_notifier;
@@ -116,6 +116,10 @@ GRANT DELETE, SELECT (
     unassigned_due_at, unassigned_repeat, seen_by_agent, known_email, known_phone, added_due_at, unreached_seq,
     name, email, phone, is_blocked, hand_over_id, handed_over_by
 ) ON conversations TO admin_api;
+GRANT INSERT (
+    id, start_client_message_id, token_hash, status, name, phone, locale, created_at, last_seq, last_message_at, unassigned_repeat
+) ON conversations TO admin_api;
+GRANT SELECT (phone, due_at) ON customer_texts TO admin_api;
 GRANT SELECT (auto_due_at), UPDATE (auto_due_at) ON conversations TO admin_api;
 GRANT SELECT, INSERT, DELETE ON blocked_numbers TO admin_api;
 GRANT SELECT, INSERT ON messages, notes TO admin_api;
@@ -143,7 +147,7 @@ GRANT SELECT (group_id), UPDATE (group_id) ON conversations TO admin_api;
 GRANT SELECT, UPDATE (body) ON attempts TO admin_api;
 GRANT SELECT ON sender_budgets TO admin_api;
 GRANT SELECT, INSERT, UPDATE ON customer_reach TO admin_api;
-GRANT SELECT (conversation_id, phone, link_expires_at), DELETE ON visitor_keys TO admin_api;
+GRANT SELECT (conversation_id, phone, created_at, link_expires_at), DELETE ON visitor_keys TO admin_api;
 GRANT SELECT, UPDATE (conversation_id, spent_at, revoked_at), DELETE ON links TO admin_api;
 GRANT SELECT, DELETE ON link_chats TO admin_api;
 GRANT SELECT (received_at), DELETE ON inbound_sms TO admin_api;
@@ -160,7 +164,7 @@ GRANT SELECT, INSERT, DELETE ON setup_codes, recovery_codes, passkey_challenges 
 GRANT SELECT, INSERT, UPDATE (used_at), DELETE ON invitations TO admin_api;
 GRANT SELECT, INSERT, UPDATE (confirmed_at, last_step), DELETE ON totp TO admin_api;
 GRANT SELECT, INSERT, UPDATE (credential, last_used_at), DELETE ON passkeys TO admin_api;
-GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq) ON conversation_extras TO admin_api;
+GRANT SELECT, INSERT (conversation_id), UPDATE (asked_at, is_question_over, safety_seq, source) ON conversation_extras TO admin_api;
 GRANT SELECT, INSERT, UPDATE, DELETE ON hooks, outgoing TO admin_api;
 GRANT SELECT, INSERT, UPDATE (last_used_at), DELETE ON api_tokens TO admin_api;
 GRANT SELECT, DELETE ON search_queue TO admin_api;

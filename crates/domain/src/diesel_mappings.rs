@@ -108,7 +108,7 @@ enums! {
     conversations::auto_replies::AutoReplyKind conversations::rating::Rating incoming_calls::CallState
     incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
-    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole
+    team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
 }
 
 column!(Timestamp as Instant);

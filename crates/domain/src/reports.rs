@@ -95,7 +95,7 @@ crate::stable_names!(FunnelStep {
     Answered = "answered",
 });
 
-/// How a customer started a chat.
+/// How a chat started.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "openapi", derive(utoipa::ToSchema))]
@@ -106,9 +106,13 @@ pub enum ChatSource {
     Text,
     /// A missed call to your number.
     Call,
+    /// A contact form on your website.
+    Form,
+    /// A text from your team. No one was waiting, so reports count these chats only under their source.
+    Staff,
 }
 
-crate::stable_names!(ChatSource { Website = "website", Text = "text", Call = "call" });
+crate::stable_names!(ChatSource { Website = "website", Text = "text", Call = "call", Form = "form", Staff = "staff" });
 
 /// What reports need to know about one chat.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -172,6 +176,7 @@ pub struct ReportFilter {
     pub responders: Vec<Uuid>,
     /// Whether speaking to the customer counts as a reply.
     pub counts_calls: bool,
+    pub includes_staff_started: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -197,6 +202,7 @@ impl ReportFilter {
             source: None,
             responders: Vec::new(),
             counts_calls: false,
+            includes_staff_started: true,
         }
     }
 }

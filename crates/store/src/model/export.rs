@@ -37,7 +37,7 @@ impl FullConversation {
         match self.messages.first().filter(|first| first.by_text.is_some()) {
             Some(first) if first.is_call() => ChatSource::Call,
             Some(_) => ChatSource::Text,
-            None => ChatSource::Website,
+            None => self.extras.source.unwrap_or(ChatSource::Website),
         }
     }
 }
@@ -64,6 +64,8 @@ pub struct ContactRecord {
     pub consent_phone: Option<String>,
     pub consent_sentence: Option<String>,
     pub consent_at: Option<Timestamp>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub consent_by: Option<String>,
 }
 
 /// The phone number assigned to a chat for one recipient. The field names are part of the export format.

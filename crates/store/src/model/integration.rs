@@ -1,5 +1,6 @@
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::webhooks::{Webhook, WebhookEvent};
+use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ApiTokenId, ConversationId, OutboundJobId, Timestamp, UserId, WebhookId};
 use diesel::prelude::*;
@@ -27,6 +28,8 @@ pub struct ConversationExtras {
     ///
     /// [`FullConversation::was_urgent`]: super::export::FullConversation::was_urgent
     pub was_urgent: bool,
+    /// Set only if the first message doesn't show the source.
+    pub source: Option<ChatSource>,
 }
 
 impl ConversationExtras {

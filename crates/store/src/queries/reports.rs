@@ -27,6 +27,7 @@ pub(crate) use first_response::FirstResponse;
 use first_response::IS_FIRST_CALL;
 
 pub(crate) const IS_IMPORTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND imported_at IS NOT NULL)";
+pub(crate) const IS_STAFF_STARTED: &str = "EXISTS (SELECT 1 FROM conversation_extras WHERE conversation_id = conversations.id AND source = 'staff')";
 
 const FROM_SQL: &str =
     "conversations LEFT JOIN conversation_extras AS extras ON extras.conversation_id = conversations.id";
@@ -46,7 +47,7 @@ pub(crate) async fn report_chats(
          + CASE WHEN urgent_since IS NOT NULL OR extras.was_urgent THEN 1000 ELSE 0 END \
          + CASE WHEN {at} IS NULL AND waiting_since IS NOT NULL AND status <> 'closed' THEN 10000 ELSE 0 END \
          AS integer)",
-        source_sql()
+        source_sql("extras.source")
     );
     let responder = format!("CASE WHEN {at} IS NOT NULL THEN {by} END");
     load_chats(conn, period, &response, &format!("{traits}, {responder}"), "GROUP BY 1, 2").await
@@ -58,7 +59,14 @@ pub(crate) async fn report_chat_times(
     counts_calls: bool,
 ) -> QueryResult<Vec<ReportChat>> {
     let response = FirstResponse::new(counts_calls, str::to_owned);
-    load_chats(conn, period, &response, &format!("2, {}", uuid_sql(Uuid::nil())), "").await
+    load_chats(
+        conn,
+        period,
+        &response,
+        &format!("2, {}", uuid_sql(Uuid::nil())),
+        &format!("AND NOT {IS_STAFF_STARTED}"),
+    )
+    .await
 }
 
 /// Each group's times arrive as one string. A row per chat would take several times the memory.
@@ -67,11 +75,11 @@ async fn load_chats(
     period: &Period,
     response: &FirstResponse,
     group_columns: &str,
-    group_by: &str,
+    last_clause: &str,
 ) -> QueryResult<Vec<ReportChat>> {
     let query = format!(
         "SELECT {group_columns}, string_agg({} || ' ' || coalesce({}, -1), ',') \
-         FROM {FROM_SQL} LEFT JOIN chat_calls ON {IS_FIRST_CALL} WHERE {} AND extras.imported_at IS NULL {group_by}",
+         FROM {FROM_SQL} LEFT JOIN chat_calls ON {IS_FIRST_CALL} WHERE {} AND extras.imported_at IS NULL {last_clause}",
         seconds_sql("conversations.created_at"),
         response.wait_s(),
         period_sql(period)
@@ -143,12 +151,12 @@ fn period_sql(period: &Period) -> String {
     )
 }
 
-/// The index of a chat's source. Only website chats have a page, which saves most lookups.
-fn source_sql() -> String {
-    let [website, text, call] =
-        [ChatSource::Website, ChatSource::Text, ChatSource::Call].map(|source| source as u8);
+/// The index of a chat's source. Texts and calls have no page, which saves most lookups.
+fn source_sql(stored_source: &str) -> String {
+    let [website, text, call, form, staff] = ChatSource::ALL.map(|source| source as u8);
     format!(
-        "CASE WHEN conversations.page_url IS NOT NULL THEN {website} ELSE coalesce(( \
+        "CASE WHEN {stored_source} = 'form' THEN {form} WHEN {stored_source} = 'staff' THEN {staff} \
+         WHEN conversations.page_url IS NOT NULL THEN {website} ELSE coalesce(( \
             SELECT CASE WHEN substr(body, 1, {}) = '{MISSED_CALL_PREFIX}' OR body = '{ANSWERED_CALL}' THEN {call} ELSE {text} END FROM messages \
             WHERE conversation_id = conversations.id AND seq = 1 AND via IS NOT NULL), {website}) END",
         MISSED_CALL_PREFIX.len()

@@ -13,6 +13,7 @@ diesel::table! {
         imported_at -> Nullable<Instant>,
         safety_seq -> Nullable<BigInt>,
         was_urgent -> Bool,
+        source -> Nullable<Text>,
     }
 }
 

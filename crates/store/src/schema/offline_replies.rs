@@ -19,6 +19,7 @@ diesel::table! {
         consent_phone -> Nullable<Text>,
         consent_sentence -> Nullable<Text>,
         consent_at -> Nullable<Instant>,
+        consent_by -> Nullable<Text>,
         email -> Nullable<Text>,
         has_new_text -> Bool,
         phone_since_seq -> BigInt,

@@ -163,6 +163,7 @@ fn chat(record: FullConversation) -> Line {
         waiting_since: chat.waiting_since,
         urgent_since: chat.urgent_since,
         was_urgent: extras.was_urgent,
+        source: extras.source,
         closed_at: chat.closed_at,
         is_blocked: chat.is_blocked,
         rating: extras.rating,

@@ -10,6 +10,7 @@ use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::phone::PhoneNumber;
+use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::recipient::{DisabledReason, EmailPolicy, RecipientRole};
 use deskbell_domain::team::user::UserRole;
 use deskbell_domain::{ConversationId, GroupId, RecipientId, TimeOffId, Timestamp, UserId};
@@ -102,6 +103,8 @@ pub(super) struct Chat {
     pub(super) urgent_since: Option<Timestamp>,
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(super) was_urgent: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) source: Option<ChatSource>,
     pub(super) closed_at: Option<Timestamp>,
     #[serde(default)]
     pub(super) is_blocked: bool,

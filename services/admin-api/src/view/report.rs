@@ -164,6 +164,7 @@ pub(crate) struct ReportData {
 
 impl ReportData {
     pub(crate) fn into_report(mut self, interval: Interval, settings: &NotificationSettings) -> Report {
+        let staff_started = self.chats.extract_if(.., |chat| chat.source == ChatSource::Staff).count();
         self.chats.sort_unstable_by_key(|chat| chat.started_s);
         let (TextUsage { messages, segments }, now) = (self.texts, self.now);
         let waited = |waited: WaitBucket| ResponseTimeCount {
@@ -176,7 +177,13 @@ impl ReportData {
             reached: self.count(|chat| chat.step >= step),
             stopped: self.count(|chat| chat.step == step),
         };
-        let source = |source| SourceStats { source, stats: self.stats(|chat| chat.source == source) };
+        let source = |source| {
+            let stats = match source {
+                ChatSource::Staff => ResponseStats { chats: staff_started, ..ResponseStats::default() },
+                _ => self.stats(|chat| chat.source == source),
+            };
+            SourceStats { source, stats }
+        };
         let rated = |rating| self.count(|chat| chat.rating == Some(rating));
         let pages: Vec<PageCount> = (self.pages.iter())
             .map(|(page, chats)| PageCount { page: page.clone(), chats: chats.unsigned_abs() as usize })

@@ -168,7 +168,8 @@ async fn breakdowns_match_the_export_across_a_dst_change(app: TestApp) {
         }
         for source in all("sources") {
             let filter = format!("source={}", source["source"].as_str().unwrap());
-            assert_ne!(source["stats"]["chats"], 0, "{filter}");
+            let is_seeded = source["source"] != "form" && source["source"] != "staff";
+            assert_eq!(source["stats"]["chats"] != 0, is_seeded, "{filter}");
             export.check(&source["stats"], &report, &filter, |row| row["source"] == source["source"]).await;
         }
         assert_eq!(all("teammates").len(), 3, "Sam's account and phone are one teammate");

@@ -5,12 +5,15 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::Nullable;
+use diesel::dsl::{not, sql};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
+use diesel::sql_types::Bool;
 use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::offline_replies::{customer_links, reply_visibility};
+use super::reports::IS_STAFF_STARTED;
 use crate::model::widget_state::{FirstReply, LiveView};
 use crate::schema::{conversation_extras, conversations, settings, users};
 use crate::sql::SqlJson;
@@ -144,6 +147,7 @@ pub(crate) async fn first_replies(
 ) -> QueryResult<Vec<FirstReply>> {
     let rows: Vec<(Timestamp, Option<Timestamp>)> = conversations::table
         .filter(conversations::first_reply_at.ge(since))
+        .filter(not(sql::<Bool>(IS_STAFF_STARTED)))
         .order(conversations::first_reply_at.desc())
         .limit(i64::from(limit))
         .select((conversations::created_at, conversations::first_reply_at))

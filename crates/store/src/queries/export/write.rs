@@ -4,6 +4,7 @@
 use deskbell_domain::conversations::TextPrivacy;
 use deskbell_domain::conversations::auto_replies::AutoReplyKind;
 use deskbell_domain::conversations::rating::Rating;
+use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{ClientMessageId, EventId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
@@ -101,6 +102,7 @@ async fn insert_extras(conn: &mut Conn, chat: &FullConversation) -> QueryResult<
         extras::rated_at.eq(chat.extras.rated_at),
         extras::customer_id.eq(&chat.extras.customer_id),
         extras::was_urgent.eq(chat.extras.was_urgent),
+        extras::source.eq(chat.extras.source.map(ChatSource::as_str)),
         extras::imported_at.eq(chat.extras.imported_at),
     );
     diesel::insert_into(extras::table).values(row).execute(conn).await

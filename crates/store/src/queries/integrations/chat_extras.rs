@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use deskbell_domain::conversations::rating::{CHANGES_MAX, Rating};
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::integrations::webhooks::WebhookEvent;
+use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -40,6 +41,15 @@ pub(crate) async fn ensure(conn: &mut Conn, id: ConversationId) -> QueryResult<u
 pub(crate) async fn mark_was_urgent(conn: &mut Conn, id: ConversationId) -> QueryResult<usize> {
     ensure(conn, id).await?;
     diesel::update(table::table.find(id)).set(table::was_urgent.eq(true)).execute(conn).await
+}
+
+pub(crate) async fn set_source(
+    conn: &mut Conn,
+    id: ConversationId,
+    source: ChatSource,
+) -> QueryResult<usize> {
+    ensure(conn, id).await?;
+    diesel::update(table::table.find(id)).set(table::source.eq(source.as_str())).execute(conn).await
 }
 
 pub(super) async fn request_rating(

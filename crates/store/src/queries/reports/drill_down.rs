@@ -12,13 +12,15 @@ use diesel::sql_types::{Bool, Text};
 use uuid::Uuid;
 
 use super::{
-    Db, FirstResponse, IS_FIRST_CALL, IS_IMPORTED, PAGE_SQL, instant_sql, period_sql, seconds_sql,
-    source_sql, top_pages_sql, uuid_sql,
+    Db, FirstResponse, IS_FIRST_CALL, IS_IMPORTED, IS_STAFF_STARTED, PAGE_SQL, instant_sql, period_sql,
+    seconds_sql, source_sql, top_pages_sql, uuid_sql,
 };
 use crate::schema::conversations;
 
 const WAS_URGENT: &str = "conversations.urgent_since IS NOT NULL \
     OR conversations.id IN (SELECT conversation_id FROM conversation_extras WHERE was_urgent)";
+const STORED_SOURCE: &str =
+    "(SELECT source FROM conversation_extras WHERE conversation_id = conversations.id)";
 
 pub(crate) fn condition(
     filter: &ReportFilter,
@@ -31,6 +33,7 @@ pub(crate) fn condition(
     let is = |condition: &str, wanted: bool| format!("{}({condition})", if wanted { "" } else { "NOT " });
     let conditions = [
         Some(format!("{} AND NOT {IS_IMPORTED}", period_sql(period))),
+        (!filter.includes_staff_started).then(|| is(IS_STAFF_STARTED, false)),
         (!waited.is_empty()).then(|| {
             format!("{} IN ({})", wait_bucket_sql(filter, &response), join_commas(waited.iter().map(|bucket| *bucket as u8)))
         }),
@@ -43,7 +46,7 @@ pub(crate) fn condition(
         }),
         filter.is_slow.map(|wanted| is(&is_slow_sql(filter, &response), wanted)),
         filter.was_urgent.map(|wanted| is(WAS_URGENT, wanted)),
-        filter.source.map(|wanted| format!("{} = {}", source_sql(), wanted as u8)),
+        filter.source.map(|wanted| format!("{} = {}", source_sql(STORED_SOURCE), wanted as u8)),
         (!responders.is_empty()).then(|| {
             let (unknown, ids) = (uuid_sql(Uuid::nil()), join_commas(responders.iter().copied().map(uuid_sql)));
             format!("{at} IS NOT NULL AND coalesce({by}, {unknown}) IN ({ids})")

@@ -75,6 +75,7 @@ pub(super) fn to_rows(
         rated_at: chat.rating.map(|_| chat.rated_at.unwrap_or(last_message_at)),
         customer_id: chat.customer_id.as_deref().map(without_nul),
         was_urgent: chat.was_urgent,
+        source: chat.source,
         imported_at: Some(now),
         ..ConversationExtras::default()
     };
@@ -128,7 +129,9 @@ fn contact(mut record: ContactRecord) -> anyhow::Result<ContactRecord> {
     record.phone.as_deref().map(PhoneNumber::from_e164_stored).transpose()?;
     check_times([record.texted_at, record.confirmed_at, record.consent_at].into_iter().flatten())?;
     for text in
-        [&mut record.email, &mut record.consent_phone, &mut record.consent_sentence].into_iter().flatten()
+        [&mut record.email, &mut record.consent_phone, &mut record.consent_sentence, &mut record.consent_by]
+            .into_iter()
+            .flatten()
     {
         *text = without_nul(text);
     }

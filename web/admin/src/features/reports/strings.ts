@@ -22,6 +22,8 @@ export const SOURCE_LABELS: Record<ChatSource, { label: string; chats: string }>
   website: { label: "Website", chats: "from your website" },
   text: { label: "Text", chats: "started by text" },
   call: { label: "Missed call", chats: "started by a missed call" },
+  form: { label: "Contact form", chats: "from a contact form" },
+  staff: { label: "Started by your team", chats: "started by your team" },
 };
 
 export const FUNNEL_LABELS: Record<FunnelStep, { label: string; reached: string; stopped: string }> = {
