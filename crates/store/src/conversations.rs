@@ -60,6 +60,8 @@ methods! {
     pub change update_contact_as_staff(id: ConversationId, contact: &ContactChange, entry: &AuditEntry) -> Option<Conversation> => contacts;
 
     pub read conversation(id: ConversationId) -> Option<Conversation> => conversation;
+    /// Whether the chat began with a text or call, in either direction.
+    pub read started_by_phone(id: ConversationId) -> bool => conversation;
     pub read visitor_may_read(id: ConversationId, token: TokenHash) -> bool => conversation;
     pub read messages(id: ConversationId, after_seq: i64, limit: u16) -> MessagePage => conversation;
     /// Also opens the conversation and ends the wait.
@@ -140,6 +142,7 @@ methods! {
 
     /// Only matches contacts stored by [`Self::index_customers`].
     pub read related_conversations(contact: &Contact, limit: i64) -> Vec<Conversation> => customer_matching;
+    pub read name_for_number(phone: &str) -> String => customer_matching;
     pub read unindexed_customers(limit: i64) -> Vec<Contact> => customer_matching;
     pub change index_customers(contacts: &[Contact]) -> () => customer_matching;
 

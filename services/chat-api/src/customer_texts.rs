@@ -11,7 +11,7 @@ use deskbell_domain::conversations::sms_replies::{is_approving_reaction, is_auto
 use deskbell_domain::conversations::urgent_offer::is_acceptance;
 use deskbell_domain::incoming_calls::{EmergencyKey, MISSED_CALL_PREFIX, WORDLESS_EMERGENCY};
 use deskbell_domain::notices::first_message::{Urgency, detect_call_urgency, detect_urgency};
-use deskbell_domain::offline_replies::{TextConsent, sms_sender_name};
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_events::v1::Callback;
@@ -95,7 +95,7 @@ async fn add_to_chat(
 
 async fn start_chat(state: &AppState, text: &InboundText) -> Result<StoredMessage, Problem> {
     let visitor = Visitor {
-        name: Some(sms_sender_name(&text.phone)),
+        name: Some(run_query(state.store.name_for_number(&text.phone)).await?),
         phone: text.number().map(str::to_owned),
         locale: state.settings.site().widget.locale.clone(),
         consent: (text.is_call() && text.consent_at.is_none()).then_some(TextConsent::CallDeclined),

@@ -3,6 +3,7 @@
 use actix_web::web::{Data, Json, Path};
 use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::Via;
+use deskbell_domain::offline_replies::sms_sender_name;
 use deskbell_http::{ClientIp, Problem};
 use deskbell_store::model::conversation::Conversation;
 use deskbell_store::model::offline_reply::VisitorChannels;
@@ -15,6 +16,7 @@ use crate::state::AppState;
 use crate::visitor_auth::VisitorAuth;
 
 /// The customer's contact details, as entered. `name` and `email` are null while replies go only by text.
+/// In a chat that began with a text or call, `name` is a placeholder.
 #[derive(Serialize, ToSchema)]
 pub(crate) struct Contact {
     #[schema(required = true)]
@@ -54,6 +56,9 @@ impl Contact {
         let Conversation { id, name, phone, email, .. } = chat;
         let VisitorChannels { ruled_out, lacks_consent, is_text_only } =
             run_query(state.store.visitor_reachability(id)).await?;
+        // Staff chose this name, or it's from an earlier chat. The number may have a new owner.
+        let is_name_private = run_query(state.store.started_by_phone(id)).await?;
+        let name = if is_name_private { phone.as_deref().map(sms_sender_name) } else { name };
         let (name, email) = if is_text_only { (None, None) } else { (name, email) };
         let texting = state.texting(&settings);
         let answers_to = texting

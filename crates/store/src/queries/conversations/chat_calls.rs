@@ -4,7 +4,7 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::{Author, ConversationStatus, TextPrivacy};
 use deskbell_domain::incoming_calls::{ANSWERED_CALL, CallOutcome};
-use deskbell_domain::offline_replies::{TextConsent, sms_sender_name};
+use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, ManualClock, MessageId, RecipientId};
 use diesel::QueryResult;
@@ -13,7 +13,7 @@ use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
 use super::offline_replies::{consent, reachability};
-use super::{Conn, lifecycle};
+use super::{Conn, customer_matching, lifecycle};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::model::offline_reply::{InboundText, TextedChat};
@@ -123,7 +123,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         conversations::start_client_message_id.eq(call.id),
         conversations::token_hash.eq(TokenHash::NONE.as_bytes().to_vec()),
         conversations::status.eq(ConversationStatus::Closed.as_str()),
-        conversations::name.eq(sms_sender_name(&call.phone)),
+        conversations::name.eq(customer_matching::name_for_number(conn, &call.phone).await?),
         conversations::phone.eq(call.number()),
         conversations::created_at.eq(at),
         conversations::last_seq.eq(1),

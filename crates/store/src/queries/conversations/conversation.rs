@@ -32,6 +32,13 @@ pub(crate) async fn visitor_may_read(
     Ok(is_first || customer_links::grants_access(conn, id, token).await?)
 }
 
+pub(crate) async fn started_by_phone(conn: &mut Conn, id: ConversationId) -> QueryResult<bool> {
+    let is_by_phone = messages::via.is_not_null().or(messages::author.eq(Author::Agent.as_str()));
+    diesel::select(diesel::dsl::exists(messages::table.find((id, 1)).filter(is_by_phone)))
+        .get_result(conn)
+        .await
+}
+
 /// The hash of the conversation's original token.
 pub(crate) async fn token_hash(conn: &mut Conn, id: ConversationId) -> QueryResult<Option<TokenHash>> {
     let stored: Option<Vec<u8>> = conversations::table

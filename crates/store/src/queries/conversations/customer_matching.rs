@@ -1,6 +1,8 @@
 //! Groups chats by customer, matching on email address, phone number, or verified customer ID.
 
 use deskbell_domain::ConversationId;
+use deskbell_domain::conversations::Author;
+use deskbell_domain::offline_replies::sms_sender_name;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
@@ -9,7 +11,7 @@ use super::Conn;
 use super::integrations::chat_extras;
 use crate::model::conversation::{Contact, Conversation};
 use crate::schema::conversations::dsl;
-use crate::schema::{conversation_extras, conversations};
+use crate::schema::{conversation_extras, conversations, customer_reach, messages};
 
 /// The latest other conversations with the same address, number or ID.
 ///
@@ -44,6 +46,26 @@ pub(crate) async fn related_conversations(
         .limit(limit)
         .load(conn)
         .await
+}
+
+/// The name in the latest chat that this E.164 number has used or that staff texted it from, or else a
+/// placeholder. A chat where it was only typed doesn't count, since that may have been anyone.
+pub(crate) async fn name_for_number(conn: &mut Conn, phone: &str) -> QueryResult<String> {
+    let placeholder = sms_sender_name(phone);
+    let by_phone = messages::table
+        .filter(messages::conversation_id.eq(dsl::id).and(messages::seq.gt(customer_reach::phone_since_seq)))
+        .filter(
+            messages::via
+                .is_not_null()
+                .or(messages::seq.eq(1).and(messages::author.eq(Author::Agent.as_str()))),
+        );
+    let name = customer_reach::table
+        .inner_join(conversations::table.on(dsl::id.eq(customer_reach::conversation_id)))
+        .filter(customer_reach::phone.eq(phone).and(diesel::dsl::exists(by_phone)))
+        .filter(dsl::is_blocked.eq(false).and(dsl::name.ne(placeholder.clone())))
+        .order(dsl::last_message_at.desc())
+        .select(dsl::name.assume_not_null());
+    Ok(name.first(conn).await.optional()?.unwrap_or(placeholder))
 }
 
 /// Up to two of the customer IDs that have used this address or number.
