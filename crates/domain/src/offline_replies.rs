@@ -24,7 +24,9 @@ pub use limits::{LIMITS_WINDOW, SentText, check_email_limits, check_limits, chec
 pub use opt_out::is_opt_out_request;
 pub use reach_forecast::{ContactHistory, ReplyForecast};
 pub use send_checks::CustomerChecks;
-pub use timing::{CustomerPresence, GRACE_MAX, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies};
+pub use timing::{
+    CustomerPresence, GRACE_MAX, REPLY_WINDOW, SEND_DEADLINE, TEXT_VALIDITY, UnseenReplies, asleep_until,
+};
 pub use undelivered_notice::{UndeliveredReply, explain_undelivered};
 
 #[cfg(test)]

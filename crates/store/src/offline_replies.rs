@@ -9,6 +9,7 @@ use deskbell_domain::{Clock, ConversationId, Timestamp};
 use crate::backend::methods;
 use crate::model::conversation::{Conversation, Message};
 use crate::model::incoming_call::{Call, CallContext, CallEvent};
+use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
 use crate::model::offline_reply::{
     InboundText, OfflineReplyStatus, OptOutReason, TextedChat, VisitorChannels,
 };
@@ -32,6 +33,14 @@ methods! {
     pub change discard_text(text: &InboundText) -> () => customer_texts;
     /// Records that a text was added to a chat.
     pub change settle_text(text: &InboundText, message: &Message, now: Timestamp) -> () => customer_texts;
+
+    pub read preview_new_text(phone: &str, default_country: Country, now: Timestamp) -> TextPreview => new_text;
+    /// The latest one, even if the number was only typed there.
+    pub read open_chat_with_number(phone: &str, default_country: Country, now: Timestamp) -> Option<Conversation> => new_text;
+    /// Finds or creates the number's chat and stores the text. Idempotent on the client message ID.
+    pub change send_new_text(text: &NewText) -> NewTextOutcome => new_text;
+    /// `phone` is the chat's number in E.164 form. Returns false if it has changed.
+    pub change record_staff_consent(chat: &Conversation, phone: &str, entry: &AuditEntry) -> bool => consent;
 
     pub read customer_reachability(chats: &[Conversation], default_country: Country, now: Timestamp) -> Vec<OfflineReplyStatus> => reachability;
     /// Returns the channels that have failed for this chat. Other chats don't count, so visitors can't probe

@@ -9,6 +9,7 @@ pub(crate) mod notify_teammates;
 pub(crate) mod opt_out;
 pub(crate) mod reply;
 
+use deskbell_domain::phone::{PhoneNumber, extract_number};
 use deskbell_http::Problem;
 use deskbell_store::model::conversation::Conversation;
 
@@ -20,4 +21,13 @@ pub(crate) async fn load_view(state: &AppState, chat: Conversation) -> Result<Co
     let (store, country) = (&state.store, state.site.default_country);
     let names = Names::load(store).await?;
     Ok(ConversationView::load_all(store, vec![chat], &names, state.now(), country).await?.remove(0))
+}
+
+pub(crate) async fn valid_number(state: &AppState, chat: &Conversation) -> Result<PhoneNumber, Problem> {
+    let country = state.country().await?;
+    let number = chat
+        .phone
+        .as_ref()
+        .and_then(|phone| PhoneNumber::parse(&extract_number(phone, country)?, country).ok());
+    number.ok_or_else(|| Problem::invalid("this chat has no valid phone number"))
 }

@@ -88,6 +88,10 @@ impl CurrentUser {
         device.session == self.session.as_bytes()
     }
 
+    pub(crate) const fn is_api_token(&self) -> bool {
+        self.token_name.is_some()
+    }
+
     pub(crate) fn is_admin(&self) -> bool {
         self.role == UserRole::Admin
     }

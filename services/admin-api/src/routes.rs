@@ -115,6 +115,8 @@ api! {
     User:          notifications::acknowledge_delivery,
     // Conversations.
     User:          conversations::list,
+    User:          conversations::send_new_text,
+    User:          conversations::preview_new_text,
     User:          conversations::count,
     User:          conversations::count_waiting,
     User:          conversations::show,
@@ -126,6 +128,7 @@ api! {
     Admin:         conversations::remove_file,
     User:          conversations::send_offline_replies,
     User:          conversations::stop_texting,
+    User:          conversations::record_consent,
     User:          conversations::log_call,
     User:          conversations::edit_contact,
     User:          conversations::claim,

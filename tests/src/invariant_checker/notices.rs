@@ -40,7 +40,7 @@ pub(super) fn check_planned(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
         .stored
         .messages
         .iter()
-        .filter(|message| message.body != ANSWERED_CALL)
+        .filter(|message| message.seq == 1 && message.author != "agent" && message.body != ANSWERED_CALL)
         .map(|message| message.conversation_id)
         .collect();
     let unannounced = started.iter().filter(|id| !announced.contains_key(id) && !urgent.contains(id));

@@ -326,7 +326,7 @@ impl DeliveryReason {
             }
             Self::NoConsent => (
                 "The customer hasn't agreed to texts.",
-                "Call them instead. If they text you, you can reply.",
+                "Call them instead. You can text them once they agree or text you.",
             ),
             Self::WrongNumber => ("This wasn't the customer's number.", "Update the number and reply again."),
             Self::NumberLimit => ("The text limit for this number was reached.", CALL),

@@ -83,6 +83,12 @@ pub struct ReplyFacts {
     /// Whether the text says what to do in an emergency.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_urgent_offer: bool,
+    /// Whether staff recorded consent for this number, which gives it a confirmed number's limits.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_staff_consent: bool,
+    /// Whether staff are texting first, so the text can't use the part of the daily limit that's kept for replies.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_unprompted: bool,
 }
 
 /// How to reach a caller.

@@ -18,6 +18,8 @@ pub enum TextConsent {
     CallKey,
     /// Called without pressing 1.
     CallDeclined,
+    /// Told a teammate, who recorded it.
+    Staff,
 }
 
 crate::stable_names!(TextConsent {
@@ -27,6 +29,7 @@ crate::stable_names!(TextConsent {
     CheckboxDeclined = "checkbox-declined",
     CallKey = "call-1",
     CallDeclined = "call-declined",
+    Staff = "staff-1",
 });
 
 impl TextConsent {

@@ -36,7 +36,8 @@ impl Default for CustomerTexts {
         Self {
             enabled: true,
             countries: Vec::new(),
-            daily_cap_segments: 100,
+            // Half is enough to text 32 customers three times, at up to three segments each.
+            daily_cap_segments: 600,
             terms_url: None,
             privacy_url: None,
         }

@@ -22,7 +22,8 @@ const CONFIRMED_PER_DAY: usize = 30;
 pub struct SentText {
     /// An E.164 number or email address.
     pub phone: String,
-    /// Whether, at send time, someone had texted from the number or opened a link sent to it.
+    /// Whether, at send time, someone had texted from the number or opened a link sent to it, or staff had
+    /// recorded its consent.
     pub is_confirmed: bool,
     pub segments: u32,
     /// When the send request began.
@@ -61,8 +62,8 @@ pub fn check_limits(
     Ok(())
 }
 
-/// Anyone can trigger a receipt, so half of the daily limit is reserved for replies. Emergency offers may use
-/// another quarter.
+/// Anyone can trigger a receipt, and a script can start many chats, so half of the daily limit is reserved for
+/// replies. Emergency offers may use another quarter.
 pub fn check_receipt_limit(
     receipt: &SentText,
     is_urgent_offer: bool,

@@ -10,7 +10,7 @@ use crate::time::Timestamp;
 pub struct ContactHistory {
     /// Opted out, blocked, or rejected as a landline.
     pub suppressed: Vec<(String, DeliveryReason)>,
-    /// Numbers that have texted or opened a link.
+    /// Numbers that have texted or opened a link, or whose consent staff recorded.
     pub confirmed: Vec<String>,
     pub sent: Vec<SentText>,
 }

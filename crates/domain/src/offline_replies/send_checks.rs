@@ -66,6 +66,8 @@ impl CustomerChecks<'_> {
                 &self.sent,
                 self.texting.settings,
             )?;
+        } else if has(|reply| reply.is_unprompted) {
+            check_receipt_limit(&candidate, false, &self.sent, self.texting.settings)?;
         }
         self.texting.textable_number(Some(&text.phone))?;
         check_limits(&candidate, &self.sent, self.texting.settings)
@@ -86,7 +88,8 @@ impl CustomerChecks<'_> {
 
 impl SentText {
     pub fn from_delivery(text: &Delivery, segments: u32, at: Timestamp) -> Self {
-        let is_confirmed = text.facts.answer.as_ref().is_some_and(|reply| reply.is_confirmed);
+        let is_confirmed =
+            text.facts.answer.as_ref().is_some_and(|reply| reply.is_confirmed || reply.has_staff_consent);
         Self { phone: text.phone.clone(), is_confirmed, segments, at }
     }
 }

@@ -133,7 +133,8 @@ fn text_limits_apply_at_exact_thresholds() {
         segments,
         at: march(&format!("{day:02}T12:00:00")),
     };
-    let settings = business_in("GB");
+    let mut settings = business_in("GB");
+    settings.customer_texts.daily_cap_segments = 100;
     let first_rejected = |nth: &dyn Fn(usize) -> SentText| {
         let texts: Vec<SentText> = (0..50).map(nth).collect();
         (0..50).find_map(|sent| Some((sent, check_limits(&texts[sent], &texts[..sent], &settings).err()?)))
@@ -148,7 +149,8 @@ fn text_limits_apply_at_exact_thresholds() {
 
 #[test]
 fn emails_and_receipts_have_separate_limits() {
-    let settings = business_in("GB");
+    let mut settings = business_in("GB");
+    settings.customer_texts.daily_cap_segments = 100;
     let sent =
         |to: usize, day| SentText { phone: to.to_string(), is_confirmed: true, segments: 1, at: march(day) };
     let (yesterday, today) = ("01T12:00:00", "02T12:00:00");

@@ -14,6 +14,8 @@ pub const GRACE_MAX: Duration = Duration::from_secs(5 * 60);
 pub const SEND_DEADLINE: Duration = Duration::from_secs(3_600);
 /// How long the provider may queue a text: a late "I'm at the door" is useless.
 pub const TEXT_VALIDITY: Duration = Duration::from_secs(4 * 3_600);
+/// A text within this time of the customer's last message counts as a reply.
+pub const REPLY_WINDOW: Duration = Duration::from_hours(24);
 /// How often to check whether the customer has left the page.
 const PRESENCE_POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// A customer who wrote within this time is assumed to be awake.
@@ -89,10 +91,17 @@ impl UnseenReplies {
     }
 
     fn morning_after(&self, settings: &NotificationSettings, now: Timestamp) -> Option<Timestamp> {
-        let may_sleep =
-            self.can_be_texted && !self.is_urgent && now.since(self.customer_wrote_at) > AWAKE_WINDOW;
-        end_of_night(settings, now).filter(|_| may_sleep)
+        asleep_until(self.customer_wrote_at, settings, now).filter(|_| self.can_be_texted && !self.is_urgent)
     }
+}
+
+/// The coming morning, if it's night and the customer hasn't written recently.
+pub fn asleep_until(
+    wrote_at: Timestamp,
+    settings: &NotificationSettings,
+    now: Timestamp,
+) -> Option<Timestamp> {
+    end_of_night(settings, now).filter(|_| now.since(wrote_at) > AWAKE_WINDOW)
 }
 
 /// `None` during the day, or if the business's time zone is unknown.

@@ -115,7 +115,9 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
         Some(Reason::WrongNumber) => "the number was missing or wrong",
         Some(Reason::WrongAddress | Reason::BadAddress) => "the email address was missing or wrong",
         Some(Reason::NumberLimit) => "text limit for this number reached",
-        Some(Reason::CustomerCap | Reason::NewNumbersLimit | Reason::MailLimit) => "daily limit reached",
+        Some(Reason::CustomerCap | Reason::KeptForAnswers | Reason::NewNumbersLimit | Reason::MailLimit) => {
+            "daily limit reached"
+        }
         Some(Reason::NeverFound | Reason::ProviderSilent) => "no confirmation that it was sent",
         _ => "sending failed",
     }

@@ -34,6 +34,7 @@ pub(crate) struct OfflineReplyRow {
     pub(crate) confirmed_at: Option<Timestamp>,
     pub(crate) phone_since_seq: i64,
     consent_sentence: Option<String>,
+    consent_phone: Option<String>,
     landline_phone: Option<String>,
 }
 
@@ -41,6 +42,11 @@ impl OfflineReplyRow {
     /// `None` if there's no record, or it's of wording that is no longer shown.
     pub(crate) fn consent(&self) -> Option<TextConsent> {
         self.consent_sentence.as_ref()?.parse().ok()
+    }
+
+    /// Whether staff recorded consent for this E.164 number.
+    pub(crate) fn has_staff_consent(&self, phone: &str) -> bool {
+        self.consent() == Some(TextConsent::Staff) && self.consent_phone.as_deref() == Some(phone)
     }
 
     /// Why a reply wasn't delivered. The column holds the form that the previous release can read.

@@ -195,7 +195,7 @@ async fn admin_api_cannot_read_visitor_tokens_or_send_texts() {
     let statements = [
         "SELECT token_hash FROM conversations",
         "SELECT * FROM conversations",
-        "INSERT INTO conversations (id) VALUES (gen_random_uuid())",
+        "SELECT body FROM customer_texts",
         "SELECT token_hash FROM visitor_keys",
         "UPDATE deliveries SET state = 'ready'",
         "UPDATE deliveries SET phone = ''",

@@ -54,12 +54,20 @@ pub(crate) async fn send_reply(
 /// Pushes committed replies to open admin panels and widgets, and updates previously notified recipients.
 pub(crate) async fn broadcast(state: &AppState, id: ConversationId, replies: &[Message], by: Assignee) {
     for message in replies {
-        state.live.rooms.publish(message);
-        hint::publish_activity(&state.bus, id, ConversationActivity::Message { seq: message.seq });
+        publish(state, message);
     }
     cancel_fallback_texts::on_claim(state, id, by).await;
     notify_teammates(state, id, by).await;
     follow_up::settle(state, id, by).await;
+}
+
+pub(crate) fn publish(state: &AppState, message: &Message) {
+    state.live.rooms.publish(message);
+    hint::publish_activity(
+        &state.bus,
+        message.conversation_id,
+        ConversationActivity::Message { seq: message.seq },
+    );
 }
 
 /// Sends a chat's unseen replies immediately, skipping the grace period and any overnight hold.

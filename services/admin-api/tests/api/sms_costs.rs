@@ -79,7 +79,7 @@ async fn spend_totals_sent_segments(app: TestApp) {
     let zero = json!({ "amount": "0.00", "currency": "EUR" });
     assert_eq!(
         get_spend().await["today"],
-        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 100, "cost": zero })
+        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 600, "cost": zero })
     );
 
     for _ in 0..2 {
@@ -93,7 +93,7 @@ async fn spend_totals_sent_segments(app: TestApp) {
     let now = get_spend().await;
     assert_eq!(
         now["today"],
-        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 100, "cost": money("0.00") })
+        json!({ "segments": 0, "customer_segments": 0, "cap_segments": 500, "customer_cap_segments": 600, "cost": money("0.00") })
     );
     assert_eq!(now["month"], json!({ "segments": 2, "customer_segments": 0, "cost": money("0.10") }));
     assert_eq!(now["price_per_segment"], money("0.05"));

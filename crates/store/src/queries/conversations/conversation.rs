@@ -175,6 +175,16 @@ pub(crate) async fn append_reply(conn: &mut Conn, reply: &NewReply) -> QueryResu
     }
 }
 
+/// Like [`append_reply`], for a sender who hasn't read the chat. Its notifications and reminders continue.
+pub(crate) async fn append_keeping_wait(conn: &mut Conn, reply: &NewReply) -> QueryResult<Option<Message>> {
+    let id = reply.conversation_id;
+    let Some(seq) = next_seq(conn, id, reply.now).await? else { return Ok(None) };
+    let if_read = conversations::table.find(id).filter(conversations::seen_by_agent.eq(seq - 1));
+    diesel::update(if_read).set(conversations::seen_by_agent.eq(seq)).execute(conn).await?;
+    reachability::schedule_check(conn, id, Some(reply.now), reply.now).await?;
+    insert_reply(conn, reply, seq).await.map(Some)
+}
+
 async fn write_reply(conn: &mut Conn, reply: &NewReply, seq: i64) -> QueryResult<Message> {
     reachability::ensure(conn, reply.conversation_id, seq - 1).await?;
     let message = insert_reply(conn, reply, seq).await?;

@@ -1,12 +1,16 @@
 //! Records whether a chat's customer agreed to texts.
 
+use deskbell_domain::delivery::DeliveryReason;
 use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel_async::RunQueryDsl;
 
-use super::{Conn, reachability};
+use super::{Conn, audit, reachability};
+use crate::model::conversation::Conversation;
+use crate::model::offline_reply::OfflineReplyRow;
+use crate::model::settings_and_audit::AuditEntry;
 use crate::schema::customer_reach;
 
 /// The chat must be locked.
@@ -21,8 +25,45 @@ pub(crate) async fn record(
         customer_reach::consent_phone.eq(phone),
         customer_reach::consent_sentence.eq(consent.as_str()),
         customer_reach::consent_at.eq(Some(at)),
+        customer_reach::consent_by.eq(None::<&str>),
     );
     diesel::update(reachability::row(id)).set(proof).execute(conn).await.map(drop)
+}
+
+pub(crate) async fn record_staff_consent(
+    conn: &mut Conn,
+    chat: &Conversation,
+    phone: &str,
+    entry: &AuditEntry,
+) -> QueryResult<bool> {
+    in_transaction!(conn, async |conn| match reachability::lock(conn, chat.id).await? {
+        Some((current, row)) if current.phone == chat.phone =>
+            record_by_staff(conn, &row, phone, entry).await.map(|()| true),
+        _ => Ok(false),
+    })
+    .await
+}
+
+/// Keeps an earlier record by staff. Opt-outs and blocks are stored separately and still apply. The chat must be locked.
+pub(super) async fn record_by_staff(
+    conn: &mut Conn,
+    row: &OfflineReplyRow,
+    phone: &str,
+    entry: &AuditEntry,
+) -> QueryResult<()> {
+    if row.has_staff_consent(phone) {
+        return Ok(());
+    }
+    let id = row.conversation_id;
+    record(conn, id, phone, TextConsent::Staff, entry.at).await?;
+    // An earlier reply is still undelivered, but its reason no longer holds.
+    let generic_reason = (row.unreached_reason() == Some(DeliveryReason::NoConsent))
+        .then_some(customer_reach::unreached_reason.eq(DeliveryReason::CarrierRefused.as_str()));
+    diesel::update(reachability::row(id))
+        .set((customer_reach::consent_by.eq(&entry.actor), generic_reason))
+        .execute(conn)
+        .await?;
+    audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
 }
 
 /// Does nothing if the chat has no number or already has a record, so a retry can't undo a later choice.

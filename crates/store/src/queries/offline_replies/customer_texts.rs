@@ -18,7 +18,7 @@ use diesel_async::RunQueryDsl;
 use super::business::{settings, widget_settings};
 use super::conversations::{blocking, conversation};
 use super::notices::budgets;
-use super::{Conn, automatic_texts, consent, files, reachability};
+use super::{Conn, automatic_texts, consent, files, lock_name, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
 use crate::model::sms_reply::InboundSms;
@@ -79,56 +79,23 @@ pub(crate) async fn find_chat_for_text(
     if text.phone.is_empty() {
         return Ok(None);
     }
+    // Waits for a teammate who is starting a chat with this number. Anyone later sees this text in the queue.
+    lock_name(conn, &text.phone).await?;
     let since = text.received_at.minus(THREAD_TIMEOUT);
     // Typing a number into a chat that gets blocked must not silence the number's owner.
     let is_sender_blocked = blocking::is_number_blocked(conn, &text.phone).await?;
-    let bound: Vec<(OfflineReplyRow, Conversation)> = customer_reach::table
-        .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
-        .filter(customer_reach::phone.eq(&text.phone).and(customer_reach::texted_at.gt(since)))
-        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
-        .order(customer_reach::texted_at.desc())
-        .limit(CANDIDATES_MAX)
-        .select((OfflineReplyRow::as_select(), Conversation::as_select()))
-        .load(conn)
-        .await?;
-    // Links are created at send time. Use them so that an unsent text can't divert replies from another chat.
-    let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
-        .filter(
-            visitor_keys::conversation_id
-                .eq_any(bound.iter().map(|(row, ..)| row.conversation_id).collect::<Vec<_>>()),
-        )
-        .filter(visitor_keys::phone.eq(&text.phone))
-        .filter(visitor_keys::created_at.le(text.received_at.plus(CLOCK_SKEW_MAX)))
-        .group_by(visitor_keys::conversation_id)
-        .select((visitor_keys::conversation_id, diesel::dsl::max(visitor_keys::created_at)))
-        .load(conn)
-        .await?;
     let mut candidates = if is_sender_blocked {
         Vec::new()
     } else {
         chats_with_entered_number(conn, &text.phone, since, default_country).await?
     };
-    candidates.extend(bound.iter().map(|(row, chat)| {
-        let has_called = row.consent().is_some_and(|consent| TextConsent::BY_CALL.contains(&consent));
-        Candidate {
-            id: row.conversation_id,
-            is_emergency: (row.confirmed_at.is_some() || has_called) && chat.is_urgent(text.received_at),
-            is_open: chat.status != ConversationStatus::Closed,
-            texted_at: links
-                .iter()
-                .find(|(id, _)| *id == row.conversation_id)
-                .and_then(|(_, at)| *at)
-                .max(row.confirmed_at)
-                .max(row.texted_at.filter(|_| has_called)),
-            last_message_at: chat.last_message_at,
-        }
-    }));
+    candidates.extend(chats_bound_to(conn, &text.phone, is_sender_blocked, text.received_at).await?);
     if text.is_call() && !text.is_answered_call() && text.consent_at.is_none() {
         let rows = reachability::rows(conn, candidates.iter().map(|chat| chat.id).collect()).await?;
         let with = |consent| rows.iter().filter(move |row| row.consent() == Some(consent));
         // This customer declined twice. Joining the website chat would hide its replies from the widget, and
         // joining an earlier one would text them.
-        if with(TextConsent::CheckboxDeclined).next().is_some() {
+        if with(TextConsent::CheckboxDeclined).next().is_some() && with(TextConsent::Staff).next().is_none() {
             candidates
                 .retain(|chat| with(TextConsent::CallDeclined).any(|row| row.conversation_id == chat.id));
         }
@@ -143,9 +110,56 @@ pub(crate) async fn find_chat_for_text(
     }))
 }
 
+/// The chats that recently texted this number, or got a text or call from it.
+pub(super) async fn chats_bound_to(
+    conn: &mut Conn,
+    phone: &str,
+    is_sender_blocked: bool,
+    at: Timestamp,
+) -> QueryResult<Vec<Candidate>> {
+    let bound: Vec<(OfflineReplyRow, Conversation)> = customer_reach::table
+        .inner_join(conversations::table.on(conversations::id.eq(customer_reach::conversation_id)))
+        .filter(customer_reach::phone.eq(phone).and(customer_reach::texted_at.gt(at.minus(THREAD_TIMEOUT))))
+        .filter(conversations::is_blocked.eq_any([false, is_sender_blocked]))
+        .order(customer_reach::texted_at.desc())
+        .limit(CANDIDATES_MAX)
+        .select((OfflineReplyRow::as_select(), Conversation::as_select()))
+        .load(conn)
+        .await?;
+    // Links are created at send time. Use them so that an unsent text can't divert replies from another chat.
+    let links: Vec<(ConversationId, Option<Timestamp>)> = visitor_keys::table
+        .filter(
+            visitor_keys::conversation_id
+                .eq_any(bound.iter().map(|(row, ..)| row.conversation_id).collect::<Vec<_>>()),
+        )
+        .filter(visitor_keys::phone.eq(phone))
+        .filter(visitor_keys::created_at.le(at.plus(CLOCK_SKEW_MAX)))
+        .group_by(visitor_keys::conversation_id)
+        .select((visitor_keys::conversation_id, diesel::dsl::max(visitor_keys::created_at)))
+        .load(conn)
+        .await?;
+    let candidates = bound.iter().map(|(row, chat)| {
+        let has_called = row.consent().is_some_and(|consent| TextConsent::BY_CALL.contains(&consent));
+        Candidate {
+            id: row.conversation_id,
+            is_emergency: (row.confirmed_at.is_some() || has_called || row.has_staff_consent(phone))
+                && chat.is_urgent(at),
+            is_open: chat.status != ConversationStatus::Closed,
+            texted_at: links
+                .iter()
+                .find(|(id, _)| *id == row.conversation_id)
+                .and_then(|(_, at)| *at)
+                .max(row.confirmed_at)
+                .max(row.texted_at.filter(|_| has_called)),
+            last_message_at: chat.last_message_at,
+        }
+    });
+    Ok(candidates.collect())
+}
+
 /// Returns open chats where this number was entered. Empty if it can't be texted, since replies wouldn't
 /// arrive.
-async fn chats_with_entered_number(
+pub(super) async fn chats_with_entered_number(
     conn: &mut Conn,
     phone: &str,
     since: Timestamp,
@@ -205,6 +219,7 @@ pub(crate) async fn settle_text(
                     reachability::confirm_phone(conn, id, &text.phone, now).await?;
                     consent::clear_declined(conn, id).await?;
                 }
+                (true, _) if row.has_staff_consent(&text.phone) => {}
                 (true, Some(at)) => consent::record(conn, id, &text.phone, TextConsent::CallKey, at).await?,
                 (true, None) if message.seq == 1 => {
                     consent::record(conn, id, &text.phone, TextConsent::CallDeclined, now).await?;

@@ -16,6 +16,7 @@ use diesel_async::RunQueryDsl;
 use super::notices::dispatch_context;
 use super::{Conn, suppressions};
 use crate::model::delivery::delivery_columns;
+use crate::model::offline_reply::OfflineReplyRow;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
 
 /// The length of the day that daylight saving time ends.
@@ -95,13 +96,9 @@ pub(super) async fn history(
     if addresses.is_empty() {
         return Ok(ContactHistory::default());
     }
-    let chats: Vec<(ConversationId, String, Option<Timestamp>)> = customer_reach::table
+    let chats: Vec<OfflineReplyRow> = customer_reach::table
         .filter(customer_reach::phone.eq_any(addresses))
-        .select((
-            customer_reach::conversation_id,
-            customer_reach::phone.assume_not_null(),
-            customer_reach::confirmed_at,
-        ))
+        .select(OfflineReplyRow::as_select())
         .load(conn)
         .await?;
     let texts = || {
@@ -114,18 +111,22 @@ pub(super) async fn history(
             .into_boxed()
     };
     let earlier = texts()
-        .filter(deliveries::conversation_id.eq_any(chats.iter().map(|(id, ..)| *id).collect::<Vec<_>>()))
+        .filter(
+            deliveries::conversation_id
+                .eq_any(chats.iter().map(|row| row.conversation_id).collect::<Vec<_>>()),
+        )
         .filter(attempts::started_at.between(now.minus(LIMITS_WINDOW), now.minus(LONGEST_DAY)));
     let mut attempted: Vec<(Delivery, i32, Timestamp, Option<AttemptOutcome>)> = earlier.load(conn).await?;
     attempted.append(&mut texts().filter(attempts::started_at.gt(now.minus(LONGEST_DAY))).load(conn).await?);
 
     let mut history = ContactHistory::default();
-    for (_, phone, confirmed_at) in chats {
+    for row in chats {
+        let (phone, confirmed_at) = (row.phone.clone().unwrap_or_default(), row.confirmed_at);
         let last = attempted.iter().rfind(|(text, _, at, _)| text.phone == phone && Some(*at) > confirmed_at);
         if last.is_some_and(|(text, ..)| text.reason == Some(DeliveryReason::BadNumber)) {
             history.suppressed.push((phone.clone(), DeliveryReason::BadNumber));
         }
-        history.confirmed.extend(confirmed_at.map(|_| phone));
+        history.confirmed.extend((confirmed_at.is_some() || row.has_staff_consent(&phone)).then_some(phone));
     }
     let paid = attempted.iter().filter(|(.., outcome)| !outcome.is_some_and(AttemptOutcome::is_free));
     history.sent = paid

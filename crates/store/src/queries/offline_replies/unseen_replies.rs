@@ -6,7 +6,7 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::template_facts::{NoticeFacts, ReplyFacts};
 use deskbell_domain::offline_replies::failure_recovery::{pack_replies, should_resend};
 use deskbell_domain::offline_replies::{
-    CustomerPresence, Destination, ReplyForecast, SEND_DEADLINE, UnseenReplies,
+    CustomerPresence, Destination, REPLY_WINDOW, ReplyForecast, SEND_DEADLINE, UnseenReplies,
 };
 use deskbell_domain::phone::Country;
 use deskbell_domain::time::CLOCK_SKEW_MAX;
@@ -158,7 +158,10 @@ impl PendingReplies {
             is_urgent: chat.is_urgent(now),
             can_be_texted: to.as_ref().is_ok_and(|to| to.via == Via::Text),
         };
+        let has_staff_consent = to.as_ref().is_ok_and(|to| row.has_staff_consent(&to.address));
         let facts = ReplyFacts {
+            has_staff_consent,
+            is_unprompted: has_staff_consent && now.since(customer_wrote_at) > REPLY_WINDOW,
             seq: last.seq,
             locale: chat.locale.clone(),
             is_confirmed: false,
@@ -214,19 +217,23 @@ async fn latest_if_undelivered(conn: &mut Conn, row: &OfflineReplyRow) -> QueryR
         .optional()
 }
 
-/// Also returns the sequence number and time of the customer's last message.
-async fn visitor_location(
+/// Also returns the sequence number and time of the customer's last message, which are zero if there is none.
+pub(super) async fn visitor_location(
     conn: &mut Conn,
     id: ConversationId,
     now: Timestamp,
 ) -> QueryResult<(CustomerPresence, i64, Timestamp)> {
-    let (via, seq, asked_at): (Option<String>, i64, Timestamp) = messages::table
+    let last: Option<(Option<String>, i64, Timestamp)> = messages::table
         .filter(messages::conversation_id.eq(id))
         .filter(messages::author.eq(Author::Visitor.as_str()))
         .order(messages::seq.desc())
         .select((messages::via, messages::seq, messages::created_at))
         .first(conn)
-        .await?;
+        .await
+        .optional()?;
+    let Some((via, seq, asked_at)) = last else {
+        return Ok((CustomerPresence::Texting, 0, Timestamp::default()));
+    };
     let online_until = presence::visitors_online_until(conn, &[id]).await?;
     let visitor_location = match (via, online_until.get(&id)) {
         (Some(_), _) => CustomerPresence::Texting,

@@ -1,4 +1,5 @@
 use actix_web::web::{Data, Json, Path};
+use deskbell_domain::conversations::Author;
 use deskbell_domain::{ConversationId, GroupId};
 use deskbell_http::{JsonBody, Problem, RequestTrace};
 use deskbell_live::hint::{self, ConversationActivity};
@@ -13,6 +14,8 @@ use crate::problems::no_such_conversation;
 use crate::state::AppState;
 use crate::view::conversation::ConversationView;
 use crate::{audit, outbox_events};
+
+const MESSAGES_CHECKED: u16 = 200;
 
 /// The group to transfer the chat to.
 #[derive(Deserialize, Validate, ToSchema)]
@@ -44,6 +47,18 @@ pub(crate) async fn handle(
     let group = group.ok_or_else(|| Problem::invalid_field("/group_id", "must be an existing group"))?;
     if routing.group(chat.group_id) == Some(group) {
         return load_view(&state, chat).await.map(Json);
+    }
+    if !store
+        .messages(*id, 0, MESSAGES_CHECKED)
+        .await?
+        .messages
+        .iter()
+        .any(|message| message.author == Author::Visitor)
+    {
+        return Err(Problem::conflict(
+            "no_customer_message",
+            "The customer hasn't written yet. Assign the chat to a teammate instead.",
+        ));
     }
     state.limits.transfers.check(&user.id)?;
     let first = store.topic_message(&chat).await?;
