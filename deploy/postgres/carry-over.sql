@@ -1,4 +1,4 @@
--- Copies what a restore must not undo: opt-outs, blocked numbers, and API token revocations. Mirrors
+-- Copies what a restore must not undo: opt-outs, blocked numbers, the contact form URL, and API token revocations. Mirrors
 -- crates/backup/src/preserve_on_restore.rs.
 --
 -- Run with psql on the database being replaced, with --set=restored=NAME_OR_URL of the restored one.
@@ -8,6 +8,7 @@ SELECT
   (SELECT coalesce(json_agg(silenced), '[]') FROM silenced) AS opt_outs,
   (SELECT coalesce(json_agg(blocked_numbers), '[]') FROM blocked_numbers) AS blocked,
   (SELECT coalesce(json_agg(recipients), '[]') FROM recipients) AS recipients,
+  (SELECT coalesce(json_agg(settings), '[]') FROM settings WHERE section = 'contact_forms') AS forms,
   ARRAY(SELECT id FROM conversations WHERE is_blocked) AS blocked_chats,
   ARRAY(SELECT id FROM users) AS users,
   ARRAY(
@@ -37,5 +38,8 @@ SET is_blocked = NOT is_blocked, status = 'closed', closed_at = coalesce(closed_
 WHERE :'is_same_installation' AND is_blocked <> (id = ANY (:'blocked_chats'));
 
 DELETE FROM api_tokens WHERE 'token:' || id = ANY (:'revoked');
+
+INSERT INTO settings SELECT * FROM json_populate_recordset(NULL::settings, :'forms')
+ON CONFLICT (section) DO UPDATE SET value = excluded.value;
 
 COMMIT;

@@ -14,7 +14,7 @@ use crate::SqliteFile;
 pub type Migrate<'a> = dyn Fn(&Path) -> anyhow::Result<()> + 'a;
 
 /// Pairs of (table that must exist, statement). The later of STOP and START wins.
-const STEPS: [(&str, &str); 4] = [
+const STEPS: [(&str, &str); 5] = [
     (
         "silenced",
         "INSERT INTO main.silenced AS kept (address, reason, since) SELECT address, reason, since FROM replaced.silenced WHERE true \
@@ -34,6 +34,11 @@ const STEPS: [(&str, &str); 4] = [
         "UPDATE main.recipients AS kept SET disabled_reason = later.disabled_reason, opted_at = later.opted_at, \
            texts_fail = later.texts_fail, unreachable_told = later.unreachable_told \
          FROM replaced.recipients AS later WHERE later.phone = kept.phone AND later.opted_at > coalesce(kept.opted_at, 0)",
+    ),
+    // The website posts to the latest contact form URL, and an earlier one may have leaked.
+    (
+        "settings",
+        "REPLACE INTO main.settings SELECT * FROM replaced.settings WHERE section = 'contact_forms'",
     ),
     // Treat a token as revoked only if the replaced database's audit log mentions it.
     (

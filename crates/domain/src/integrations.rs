@@ -1,5 +1,6 @@
-//! Webhooks, transcripts, CSV export, and identity verification.
+//! Webhooks, contact forms, transcripts, CSV export, and identity verification.
 
+pub mod contact_form;
 pub mod csv;
 pub mod identity_token;
 pub mod secrets;

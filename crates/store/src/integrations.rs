@@ -4,12 +4,15 @@ use std::collections::HashMap;
 
 use deskbell_domain::conversations::rating::Rating;
 use deskbell_domain::integrations::PostChatSettings;
+use deskbell_domain::integrations::contact_form::FormSettings;
 use deskbell_domain::integrations::identity_token::VerifiedCustomer;
 use deskbell_domain::integrations::secrets::Secrets;
 use deskbell_domain::integrations::webhooks::Webhook;
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
-use deskbell_domain::{ApiTokenId, Clock, ConversationId, OutboundJobId, Timestamp, WebhookId};
+use deskbell_domain::{
+    ApiTokenId, ClientMessageId, Clock, ConversationId, OutboundJobId, Timestamp, WebhookId,
+};
 
 use crate::backend::methods;
 use crate::model::integration::{
@@ -28,6 +31,11 @@ methods! {
     /// The secrets that sign customers' identity tokens, and their version.
     pub read identity_secrets() -> (Secrets, i64) => settings_sections;
     pub change update_identity_secrets(secrets: &Secrets, version: i64, entry: &AuditEntry) -> bool => settings_sections;
+
+    pub read form_settings() -> (FormSettings, i64) => contact_forms;
+    pub change update_form_settings(settings: &FormSettings, version: i64, entry: &AuditEntry) -> bool => contact_forms;
+    pub read last_submission_at() -> Option<Timestamp> => contact_forms;
+    pub read was_submitted_since(ids: [ClientMessageId; 2], since: Timestamp) -> bool => contact_forms;
 
     /// Conversations without any are omitted.
     pub read extras_by_conversation(ids: &[ConversationId]) -> HashMap<ConversationId, ConversationExtras> => chat_extras;

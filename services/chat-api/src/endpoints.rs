@@ -11,4 +11,5 @@ pub(crate) mod show_contact;
 pub(crate) mod show_post_chat;
 pub(crate) mod show_widget;
 pub(crate) mod start_conversation;
+pub(crate) mod submit_form;
 pub(crate) mod upload_file;

@@ -1,4 +1,4 @@
-//! Starts a conversation with a first message, from a website or by text.
+//! Starts a conversation with a first message, from the widget, a form, a text, or a call.
 
 use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::conversations::message_input::{MessageBody, preview};
@@ -22,7 +22,7 @@ pub(crate) struct FirstMessage {
     pub(crate) files: Attachments,
     pub(crate) visitor: Visitor,
     pub(crate) urgency: Option<Urgency>,
-    /// Set for a missed call.
+    /// Set for a missed call, and for a form whose sender can't be texted.
     pub(crate) callback: Option<Callback>,
     pub(crate) token_hash: TokenHash,
 }
@@ -46,8 +46,11 @@ async fn build_command(
 ) -> Result<StartConversation, Problem> {
     let FirstMessage { client_message_id, body, files, visitor, urgency, callback, token_hash } = first;
     let settings = state.settings.current();
-    let group = settings.routing.group_for(visitor.page_url.as_deref(), body.as_str());
-    let visitor = Visitor { group_id: group.map(|group| group.id), ..visitor };
+    let group_id = match source {
+        Source::Form(_) => visitor.group_id,
+        _ => settings.routing.group_for(visitor.page_url.as_deref(), body.as_str()).map(|group| group.id),
+    };
+    let visitor = Visitor { group_id, ..visitor };
     let (clock, now) = (&*state.clock, state.clock.now());
     let (conversation_id, message_id) = (ConversationId::mint(clock), MessageId::mint(clock));
     let shares = state.emergency_limiter.shares_for(source, &settings, now).await?;

@@ -23,12 +23,13 @@ pub fn document() -> utoipa::openapi::OpenApi {
             that chat only. Send it with every later request for the chat as `Authorization: Bearer \
             <visitor_token>`. For WebSocket connections, send it in the `hello` frame instead. Keep the \
             token secret: anyone who has it can read and send messages in the chat.\n\n\
-            Starting a chat and getting widget settings don't require authentication. Link endpoints use \
+            Starting a chat and getting widget settings don't require authentication. Link and form endpoints use \
             the token in their path. Browser requests must come from an allowed website.\n\n\
             ## Errors\n\n\
             Errors use the `application/problem+json` format (RFC 9457) and include a stable, \
             machine-readable `code`.",
     ),
+    paths(crate::endpoints::submit_form::handle),
     components(schemas(ProblemBody, ClientFrame, ServerFrame)),
     tags(
         (name = "conversations", description = "Chats between a customer and the business"),
@@ -70,6 +71,21 @@ impl IntoResponses for MessageProblems {
                 "`storage_unavailable`, `overloaded`: The request may not have been saved. Retry with the \
                  same request body.",
             ),
+        ])
+    }
+}
+
+pub(crate) struct FormProblems;
+
+impl IntoResponses for FormProblems {
+    fn responses() -> BTreeMap<String, RefOr<Response>> {
+        problems(&[
+            ("400", "`invalid_json`, `broken_body`: The request body is malformed."),
+            ("404", "`not_found`: The URL is wrong, or was replaced or turned off."),
+            ("413", "`body_too_large`: The request body is over 64 KB."),
+            ("422", "`invalid_body`: No field was filled in."),
+            ("429", "`too_many_requests`: Rate limit exceeded. Retry after `Retry-After` seconds."),
+            ("503", "`storage_unavailable`, `overloaded`: The submission may not have been saved. Retry it."),
         ])
     }
 }

@@ -20,6 +20,9 @@ const MIN_HOURLY_UNITS: u32 = 10_000;
 /// A file counts as one extra upload for every this many bytes.
 const FILE_UNIT_BYTES: usize = 4_000_000;
 
+/// All contact forms together may start as many chats as a subnet.
+const FORM_SENDERS: u32 = 16;
+
 /// Counted per process, not across instances.
 pub(crate) struct RateLimits {
     conversations: NetworkLimiter,
@@ -31,6 +34,8 @@ pub(crate) struct RateLimits {
     handshakes: NetworkLimiter,
     /// Keyed by token, so knowing a conversation's id is not enough to use up its customer's allowance.
     visitor: RateLimiter<TokenHash>,
+    form_sender: RateLimiter<u64>,
+    forms: RateLimiter<()>,
 }
 
 impl RateLimits {
@@ -43,6 +48,8 @@ impl RateLimits {
             uploads: NetworkLimits::new(settings.file_mb_per_ip_per_day),
             reads: NetworkLimiter::per_minute(settings.reads_per_ip_per_minute),
             handshakes: NetworkLimiter::per_minute(handshakes_per_minute(settings)),
+            form_sender: RateLimiter::per_hour(settings.conversations_per_ip_per_hour),
+            forms: RateLimiter::per_hour(settings.conversations_per_ip_per_hour.saturating_mul(FORM_SENDERS)),
             visitor: RateLimiter::per_minute(settings.messages_per_visitor_per_minute),
         }
     }
@@ -57,6 +64,11 @@ impl RateLimits {
     pub(crate) fn refund_conversation(&self, network: NetworkKey) {
         self.messages.refund(network);
         self.conversations.refund(network);
+    }
+
+    pub(crate) fn count_form(&self, sender: u64) -> Result<(), Problem> {
+        self.form_sender.check(&sender)?;
+        self.forms.check(&())
     }
 
     pub(crate) fn count_stored<'a>(

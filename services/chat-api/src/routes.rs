@@ -1,11 +1,11 @@
 use actix_web::Scope;
-use actix_web::web::{Data, ServiceConfig, get, head, resource, scope};
-use deskbell_http::{Origins, Probes, StrictTransport};
+use actix_web::web::{Data, ServiceConfig, get, head, post, resource, scope};
+use deskbell_http::{BodyLimit, Origins, Probes, StrictTransport};
 
 use crate::endpoints::{
     change_contact, list_messages, open_websocket, opt_out, rate_conversation, redeem_link,
     request_transcript, send_message, show_contact, show_post_chat, show_widget, start_conversation,
-    upload_file,
+    submit_form, upload_file,
 };
 use crate::landing_page::{self, AdminUrl};
 use crate::standalone_chat_page::{self, BasePath};
@@ -64,6 +64,10 @@ impl Routes {
                     .route(get().to(static_files::widget_chunk))
                     .route(head().to(static_files::widget_chunk)),
             );
+        // Servers post here, so it's outside the API's origin checks.
+        config.service(
+            resource("/forms/{key}").app_data(BodyLimit::default()).route(post().to(submit_form::handle)),
+        );
         let file = resource("/files/{key}/{grant}");
         config.service(file.route(get().to(serve_file::handle)).route(head().to(serve_file::handle)));
         config.app_data(Data::new(self.base_path.clone()));

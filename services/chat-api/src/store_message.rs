@@ -7,6 +7,7 @@ use deskbell_domain::conversations::message_input::MessageBody;
 use deskbell_domain::conversations::no_reply_needed::{is_acknowledgment, is_all_clear, needs_no_reply};
 use deskbell_domain::conversations::urgency::is_hazard;
 use deskbell_domain::conversations::{ConversationStatus, TextPrivacy};
+use deskbell_domain::integrations::contact_form::FORM_PREFIX;
 use deskbell_domain::notices::first_message::{Urgency, detect_urgency};
 use deskbell_domain::notices::network_hash::UrgentQuotaUsage;
 use deskbell_domain::notices::reminders::should_raise_urgent;
@@ -228,7 +229,7 @@ async fn await_and_publish(
     let ingested = timeout(STORAGE_TIMEOUT, outcome).await.map_err(|_elapsed| storage_timeout())?;
     let ingested = ingested.map_err(ingest_problem)?;
     let (IngestedMessage::Created(message) | IngestedMessage::Duplicate(message)) = &ingested;
-    if message.by_text.is_none() {
+    if message.by_text.is_none() && !(message.seq == 1 && message.body.starts_with(FORM_PREFIX)) {
         state.record_visit(message.conversation_id);
     }
     match ingested {

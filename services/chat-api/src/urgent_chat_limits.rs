@@ -25,10 +25,13 @@ pub(crate) enum Source {
     Network(NetworkKey),
     /// The digits of the sender's number.
     Phone(u64),
+    /// A hash of the number or email address in a contact form.
+    Form(u64),
 }
 
-/// An impossible prefix length, so a phone number never hashes like a network.
+/// Impossible prefix lengths, so a sender never hashes like a network.
 const PHONE_BITS: u32 = u32::MAX;
+const FORM_BITS: u32 = u32::MAX - 1;
 
 /// Hashes networks with the daily secret and counts their emergencies.
 pub(crate) struct EmergencyLimiter {
@@ -53,18 +56,8 @@ impl EmergencyLimiter {
         let secret = run_query(self.secret(settings, now)).await?;
         Ok(match source {
             Source::Network(network) => shares(network, &secret),
-            // Senders can be forged, so all phones together count as one wide network. Its reserve renews
-            // hourly, because a storm brings many real callers.
-            Source::Phone(digits) => {
-                [(digits, 1, Duration::MAX), (0, MAX_ALLOWANCE_MULTIPLIER, Duration::from_hours(1))]
-                    .map(|(digits, multiplier, reserve_period)| NetworkQuota {
-                        network: secret.hash(digits, PHONE_BITS),
-                        multiplier,
-                        reserved: multiplier,
-                        reserve_period,
-                    })
-                    .into()
-            }
+            Source::Phone(digits) => sender_shares(digits, PHONE_BITS, &secret),
+            Source::Form(sender) => sender_shares(sender, FORM_BITS, &secret),
         })
     }
 
@@ -100,13 +93,26 @@ impl EmergencyLimiter {
 /// The network's hash for an event; 0 for loopback and private addresses, which are proxies shared by many.
 pub(crate) fn event_network_hash(source: Source, shares: &[NetworkQuota]) -> i64 {
     let is_private = match source {
-        Source::Phone(_) => false,
+        Source::Phone(_) | Source::Form(_) => false,
         Source::Network(NetworkKey::V4(address)) => {
             address.is_private() || address.is_loopback() || address.is_link_local()
         }
         Source::Network(NetworkKey::V6(upper)) => upper == 0 || upper >> 57 == UNIQUE_LOCAL,
     };
     shares.first().filter(|_| !is_private).map_or(0, |share| share.network.as_number())
+}
+
+/// Senders can be forged, so all phones together count as one wide network, as do all forms. Its reserve renews
+/// hourly, because a storm brings many real customers.
+fn sender_shares(sender: u64, bits: u32, secret: &DailySecret) -> Vec<NetworkQuota> {
+    [(sender, 1, Duration::MAX), (0, MAX_ALLOWANCE_MULTIPLIER, Duration::from_hours(1))]
+        .map(|(sender, multiplier, reserve_period)| NetworkQuota {
+            network: secret.hash(sender, bits),
+            multiplier,
+            reserved: multiplier,
+            reserve_period,
+        })
+        .into()
 }
 
 fn shares(network: NetworkKey, secret: &DailySecret) -> Vec<NetworkQuota> {

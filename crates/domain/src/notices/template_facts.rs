@@ -99,9 +99,12 @@ pub struct Callback {
 }
 
 impl Callback {
-    /// `None` if the number can't be dialed.
+    /// `None` if the number can't be dialed, but a reply may still arrive.
     pub fn instructions(&self, country: Country) -> Option<String> {
-        let number = PhoneNumber::parse(&self.phone, country).ok()?.format_for(country);
+        let Ok(number) = PhoneNumber::parse(&self.phone, country).map(|number| number.format_for(country))
+        else {
+            return (!self.can_text).then(|| "Can't text them: invalid number".to_owned());
+        };
         Some(if self.can_text {
             format!("Reply, or call {number}")
         } else {

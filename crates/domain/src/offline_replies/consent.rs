@@ -20,6 +20,8 @@ pub enum TextConsent {
     CallDeclined,
     /// Told a teammate, who recorded it.
     Staff,
+    /// Checked the box in a contact form.
+    Form,
 }
 
 crate::stable_names!(TextConsent {
@@ -30,6 +32,7 @@ crate::stable_names!(TextConsent {
     CallKey = "call-1",
     CallDeclined = "call-declined",
     Staff = "staff-1",
+    Form = "form-1",
 });
 
 impl TextConsent {

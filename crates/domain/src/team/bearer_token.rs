@@ -26,6 +26,8 @@ pub struct TokenHash([u8; 32]);
 impl TokenHash {
     /// Matches no token. Used for conversations that began by SMS.
     pub const NONE: Self = Self([0; 32]);
+    /// Matches no token either. Used for conversations that began with a contact form.
+    pub const FORM: Self = Self([0xff; 32]);
 
     pub const fn from_bytes(bytes: [u8; 32]) -> Self {
         Self(bytes)
@@ -110,6 +112,8 @@ tokens! {
     SessionToken: 32 bytes, 43 chars;
     /// Authenticates requests to the admin API.
     ApiSecret: 32 bytes, 43 chars;
+    /// The secret part of the URL that contact forms post to.
+    FormKey: 32 bytes, 43 chars;
     /// Creates an admin panel user or resets a password.
     InvitationToken: 32 bytes, 43 chars;
     /// Creates the first admin panel user; printed in the service log.

@@ -291,12 +291,16 @@ impl StartConversation {
         self.visitor.consent.is_some() || self.visitor.verified.is_some()
     }
 
+    pub(crate) fn is_form(&self) -> bool {
+        self.token_hash == TokenHash::FORM
+    }
+
     pub(crate) fn by_text(&self) -> Option<TextPrivacy> {
         (self.token_hash == TokenHash::NONE).then_some(TextPrivacy::Shown)
     }
 
     pub(crate) fn auto_due_at(&self) -> Option<Timestamp> {
-        auto_due_at(self.by_text(), self.now)
+        auto_due_at(self.by_text(), self.now).filter(|_| !self.is_form())
     }
 
     pub(crate) fn first_message(&self) -> Message {

@@ -144,7 +144,7 @@ async fn call_only_chat(conn: &mut Conn, call: &InboundText) -> QueryResult<(Con
         messages::via.eq(TextPrivacy::Shown.as_str()),
     );
     diesel::insert_into(messages::table).values(message).execute(conn).await?;
-    consent::record_first(conn, id, TextConsent::CallDeclined, at).await?;
+    consent::record_first(conn, id, call.number(), TextConsent::CallDeclined, at).await?;
     Ok((id, true))
 }
 

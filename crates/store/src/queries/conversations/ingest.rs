@@ -2,6 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use deskbell_domain::reports::ChatSource;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
@@ -100,7 +101,12 @@ async fn record_consent_and_identity(
             continue;
         };
         if let Some(choice) = start.visitor.consent {
-            consent::record_first(conn, message.conversation_id, choice, start.now).await?;
+            // A form's choice also applies to a number that staff save from its message later.
+            let phone = start.visitor.phone.as_deref().or(start.is_form().then_some(""));
+            consent::record_first(conn, message.conversation_id, phone, choice, start.now).await?;
+        }
+        if start.is_form() {
+            chat_extras::set_source(conn, message.conversation_id, ChatSource::Form).await?;
         }
         if let Some(customer) = &start.visitor.verified {
             chat_extras::write_verified_customer(conn, message.conversation_id, customer).await?;

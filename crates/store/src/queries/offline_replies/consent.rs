@@ -66,16 +66,17 @@ pub(super) async fn record_by_staff(
     audit::write_audit(conn, &AuditEntry { target: format!("conversation:{id}"), ..entry.clone() }).await
 }
 
-/// Does nothing if the chat has no number or already has a record, so a retry can't undo a later choice.
+/// Does nothing without a number or if the chat already has a record, so a retry can't undo a later choice.
 pub(crate) async fn record_first(
     conn: &mut Conn,
     id: ConversationId,
+    phone: Option<&str>,
     consent: TextConsent,
     now: Timestamp,
 ) -> QueryResult<()> {
     let Some((chat, row)) = reachability::lock(conn, id).await? else { return Ok(()) };
-    match chat.phone.filter(|_| row.consent().is_none() && row.confirmed_at.is_none()) {
-        Some(phone) => record(conn, id, &phone, consent, now).await,
+    match chat.phone.as_deref().or(phone).filter(|_| row.consent().is_none() && row.confirmed_at.is_none()) {
+        Some(phone) => record(conn, id, phone, consent, now).await,
         None => Ok(()),
     }
 }
