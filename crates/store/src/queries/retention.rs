@@ -5,18 +5,21 @@ use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::schema::{
-    audit, conversations, dead_letters, deliveries, link_chats, links, opened_chats, outgoing, visitor_keys,
-    visitor_presence,
+    audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats, outgoing,
+    visitor_keys, visitor_presence,
 };
 
 /// Conversations deleted per transaction; each has many dependent rows.
 const CONVERSATIONS_MAX: i64 = 200;
 
-/// Deletes up to `CONVERSATIONS_MAX` conversations with no message since `before`, and their dependent rows.
+/// Deletes up to `CONVERSATIONS_MAX` conversations with no message or reminder since `before`, and their dependent rows.
 pub(crate) async fn purge_conversations(conn: &mut Conn, before: Timestamp) -> QueryResult<usize> {
     in_transaction!(conn, async |conn| {
+        let with_reminder =
+            follow_ups::table.filter(follow_ups::due_at.ge(before)).select(follow_ups::conversation_id);
         let old: Vec<ConversationId> = conversations::table
             .filter(conversations::last_message_at.lt(before))
+            .filter(conversations::id.ne_all(with_reminder))
             .order(conversations::last_message_at)
             .limit(CONVERSATIONS_MAX)
             .select(conversations::id)

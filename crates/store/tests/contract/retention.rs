@@ -4,18 +4,21 @@ use std::time::Duration;
 
 use deskbell_domain::delivery::NewDelivery;
 use deskbell_domain::team::recipient::RecipientRole::Owner;
+use deskbell_store::model::conversation::FollowUp;
 use deskbell_testkit::wait_until;
 
 use crate::delivery_claims::{SENDER, claim_due};
 use crate::delivery_transitions::accepted;
 use crate::fixtures::{
     NEW_CHAT, append, create_chat, delivery, event, expect_created, plan_deliveries, plan_notices, recipient,
+    user,
 };
 use crate::test_database::Db;
 
 on_both_databases![
     purging_conversation_deletes_dependents,
     concurrently_updated_conversation_is_kept,
+    chat_is_kept_for_its_reminder,
     an_unsettled_delivery_stays,
     purge_spans_multiple_batches,
 ];
@@ -36,6 +39,15 @@ async fn purging_conversation_deletes_dependents(db: Db) {
     for table in ["deliveries", "attempts", "links"] {
         assert_eq!(db.count(table).await, 0, "{table}");
     }
+}
+
+async fn chat_is_kept_for_its_reminder(db: Db) {
+    let ann = user(&db, "ann@example.com");
+    db.store.add_user(&ann, &db.audit_entry("user.add")).await.unwrap();
+    let (conversation_id, user_id) = (create_chat(&db, "See you next year").await.conversation_id, ann.id);
+    db.store.set_follow_up(FollowUp { conversation_id, user_id, due_at: db.in_s(20) }).await.unwrap();
+    assert_eq!(db.store.purge_conversations(db.in_s(10)).await.unwrap(), 0);
+    assert_eq!(db.store.purge_conversations(db.in_s(30)).await.unwrap(), 1);
 }
 
 /// A new message races with the deletion. It was acknowledged, so the conversation stays.

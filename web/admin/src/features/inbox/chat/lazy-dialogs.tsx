@@ -8,6 +8,7 @@ import { CloseDialog } from "./close-dialog.tsx";
 import { ContactDialog } from "./contact-dialog.tsx";
 import { CustomerDetails } from "./customer-details.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
+import { ReminderDialog } from "./reminder-dialog.tsx";
 import { StopTextingDialog } from "./stop-texting-dialog.tsx";
 import { TranscriptDialog } from "./transcript-dialog.tsx";
 
@@ -18,6 +19,7 @@ const DIALOGS = {
   delete: DeleteDialog,
   give: AssignDialog,
   mail: TranscriptDialog,
+  reminder: ReminderDialog,
   stopTexting: StopTextingDialog,
 };
 

@@ -76,6 +76,7 @@ export function MoreMenu({
             run: () => remind(tomorrowMorning()),
             ...online,
           },
+          { icon: "calendar", label: "Remind me on a date…", run: () => openDialog("reminder"), ...online },
         ],
         [
           hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },

@@ -1,0 +1,52 @@
+/** Sets a follow-up reminder for any date. */
+import { useState } from "react";
+import type { Conversation } from "../../../api/types.ts";
+import { DAY_MS, toDateInputValue } from "../../../time/calendar.ts";
+import { Dialog, FormActions } from "../../../ui/dialog.tsx";
+import { TextField } from "../../../ui/field.tsx";
+import { useForm, validateRequired } from "../../../ui/form.ts";
+import { useFollowUp } from "../use-follow-up.ts";
+import styles from "./customer-details.module.css";
+
+export function ReminderDialog({
+  conversation,
+  onClose,
+}: {
+  conversation: Conversation;
+  onClose: () => void;
+}) {
+  const { set } = useFollowUp(conversation.id);
+  const [date, setDate] = useState(() => toDateInputValue(Date.now() + 7 * DAY_MS));
+  const [time, setTime] = useState("08:00");
+  const dueAt = new Date(`${date}T${time || "23:59"}`);
+  const errors = {
+    date: dueAt.getTime() > Date.now() ? undefined : "Choose a date and time in the future.",
+    time: validateRequired(time, "Enter a time."),
+  };
+  const { form, errorOf } = useForm(errors, null, () => {
+    set(dueAt.toISOString());
+    onClose();
+  });
+  return (
+    <Dialog open onOpenChange={onClose} title="Remind me">
+      <form className={styles.form} {...form}>
+        <TextField
+          label="Date"
+          type="date"
+          min={toDateInputValue(Date.now())}
+          value={date}
+          error={errorOf("date")}
+          onChange={({ target }) => setDate(target.value)}
+        />
+        <TextField
+          label="Time"
+          type="time"
+          value={time}
+          error={errorOf("time")}
+          onChange={({ target }) => setTime(target.value)}
+        />
+        <FormActions submitLabel="Set reminder" onCancel={onClose} />
+      </form>
+    </Dialog>
+  );
+}
