@@ -13,10 +13,19 @@ interface Props {
   children: ReactNode;
   /** The confirm button's label. */
   action: string;
+  variant?: "danger" | "primary";
   onConfirm: () => Promise<unknown>;
 }
 
-export function ConfirmDialog({ open, onClose, title, children, action, onConfirm }: Props) {
+export function ConfirmDialog({
+  open,
+  onClose,
+  title,
+  children,
+  action,
+  variant = "danger",
+  onConfirm,
+}: Props) {
   const mutation = useMutation({ mutationFn: onConfirm, onSuccess: onClose });
   const close = () => {
     mutation.reset();
@@ -28,7 +37,7 @@ export function ConfirmDialog({ open, onClose, title, children, action, onConfir
       {mutation.error && <Notice kind="bad">{mutation.error.message}</Notice>}
       <DialogActions>
         <Button onClick={close}>Cancel</Button>
-        <Button variant="danger" busy={mutation.isPending} onClick={() => mutation.mutate()}>
+        <Button variant={variant} busy={mutation.isPending} onClick={() => mutation.mutate()}>
           {action}
         </Button>
       </DialogActions>

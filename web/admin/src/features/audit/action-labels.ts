@@ -114,6 +114,7 @@ const CHAT_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
   "conversation.send_now": (context) => [phrase`texted ${customer(context)} at night`],
   "conversation.edit_contact": (context) => [phrase`updated contact details for ${customer(context)}`],
   "conversation.close": (context) => [phrase`closed ${chat(context)}`],
+  "conversation.record_consent": (context) => [phrase`recorded that ${customer(context)} agreed to texts`],
   "conversation.stop_texting": (context) => [phrase`stopped texts to ${customer(context)}`],
   "conversation.block": (context) => [phrase`blocked ${chat(context)}`],
   "conversation.reopen": (context) => [phrase`reopened ${chat(context)}`],

@@ -98,3 +98,9 @@ export const FILE_NOUNS: Readonly<Record<ChatFile["kind"], string>> = {
 export function describeFile(detail: unknown): string {
   return `a ${FILE_NOUNS[(detail as ChatFile | null)?.kind as ChatFile["kind"]] ?? "file"}`;
 }
+
+/** Whether recording the customer's consent could let replies go by text. */
+export function mayRecordConsent({ phone_uri, reach: { next } }: Conversation): boolean {
+  const reasons = ["no_consent", "number_limit", "new_numbers_limit"];
+  return !!phone_uri && (next?.by === "mail" || reasons.includes(next?.reason ?? ""));
+}

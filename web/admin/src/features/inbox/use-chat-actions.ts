@@ -28,6 +28,7 @@ export interface ChatActions {
   reopen: (conversation: Conversation) => void;
   /** Closes the chat until a teammate reopens it, even if the customer writes again. */
   block: (conversation: Conversation) => Promise<void>;
+  recordConsent: (conversation: Conversation) => Promise<void>;
   stopTexting: (conversation: Conversation) => Promise<void>;
   /** Permanently deletes the chat and its data. If `others` isn't empty, also deletes the customer's other chats. */
   remove: (conversation: Conversation, others: readonly Conversation[]) => Promise<void>;
@@ -171,6 +172,8 @@ export function useChatActions(): ChatActions {
     },
     block: async ({ id }) =>
       updateCache(await unwrap(api.POST("/api/v1/conversations/{id}/block", { params: { path: { id } } }))),
+    recordConsent: async ({ id }) =>
+      updateCache(await unwrap(api.POST("/api/v1/conversations/{id}/consent", { params: { path: { id } } }))),
     stopTexting: async ({ id }) =>
       updateCache(
         await unwrap(api.POST("/api/v1/conversations/{id}/stop-texting", { params: { path: { id } } })),

@@ -56,7 +56,11 @@ export function SourceBreakdown({ report: { sources } }: Props) {
     stats,
   }));
   return (
-    <ReportSection title="By source" anchor="sources">
+    <ReportSection
+      title="By source"
+      anchor="sources"
+      text="Chats that your team started are counted only here."
+    >
       <StatsTable heading="Source" rows={rows} />
     </ReportSection>
   );

@@ -20,18 +20,15 @@ export function useCustomerTextsSection() {
   const links = { ...settings.customer_texts, ...typed };
   const errorFor = (field: string) =>
     Problem.is(error) ? error.fields[`customer_texts/${field}`] : undefined;
-  const save = (callbacks: { onSuccess: () => void; onError: () => void }) => {
-    if (!typed) return callbacks.onSuccess();
+  const save = (callbacks?: { onSuccess: () => void; onError: () => void }) => {
+    if (!typed) return callbacks?.onSuccess();
     mutate((stored) => {
       const texts = stored.customer_texts;
       return texts ? { ...stored, customer_texts: { ...texts, ...typed } } : stored;
     }, callbacks);
   };
-  const section = settings.needs_text_terms && links.enabled && (
-    <Section
-      title="Texts to customers"
-      text="When a customer leaves your website, we can text them your reply. Carriers require links to these two pages on your site."
-    >
+  const fields = (
+    <>
       {POLICY_FIELDS.map(({ field, label }) => (
         <TextField
           key={field}
@@ -49,6 +46,14 @@ export function useCustomerTextsSection() {
       {error && !POLICY_FIELDS.some(({ field }) => errorFor(field)) && (
         <Notice kind="bad">{error.message}</Notice>
       )}
+    </>
+  );
+  const section = settings.needs_text_terms && links.enabled && (
+    <Section
+      title="Texts to customers"
+      text="When a customer leaves your website, we can text them your reply. Carriers require links to these two pages on your site."
+    >
+      {fields}
       {!(links.terms_url && links.privacy_url) && (
         <Notice kind="warning">
           Customers won't get your replies by text until you add both links. You can add them later in
@@ -57,5 +62,5 @@ export function useCustomerTextsSection() {
       )}
     </Section>
   );
-  return { section, save, isSaving: isPending };
+  return { section, fields, save, isSaving: isPending };
 }

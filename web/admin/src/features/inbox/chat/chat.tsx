@@ -99,7 +99,12 @@ function Chat({ conversation }: { conversation: Conversation }) {
           <Messages conversation={conversation} />
         </FileOverlays>
         <CallPrompt conversation={conversation} />
-        <Composer conversation={conversation} kind={kind} onKind={focusComposer} />
+        <Composer
+          conversation={conversation}
+          kind={kind}
+          onKind={focusComposer}
+          onConsent={() => openDialog("consent")}
+        />
       </section>
       {isWide && (
         <section className={styles.customer} aria-label="Customer">

@@ -36,9 +36,10 @@ interface Props {
   conversation: Conversation;
   kind: DraftKind;
   onKind: (kind: DraftKind) => void;
+  onConsent: () => void;
 }
 
-export function Composer({ conversation, kind, onKind }: Props) {
+export function Composer({ conversation, kind, onKind, onConsent }: Props) {
   const { id } = conversation;
   const engine = useEngine();
   const { draft, write: setText } = useDraft(id, kind);
@@ -113,9 +114,9 @@ export function Composer({ conversation, kind, onKind }: Props) {
 
   return (
     <footer className={styles.composer} data-kind={kind}>
-      <StatusBanners conversation={conversation} />
+      <StatusBanners conversation={conversation} onConsent={onConsent} />
       {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} />}
-      {isReply && <ReachabilityWarning conversation={conversation} text={text} />}
+      {isReply && <ReachabilityWarning conversation={conversation} text={text} onConsent={onConsent} />}
       {isReply &&
         text === "" &&
         attachments.all.length === 0 &&

@@ -5,6 +5,7 @@ import type { ChatActions } from "../use-chat-actions.ts";
 import { AssignDialog } from "./assign-dialog.tsx";
 import { BlockDialog } from "./block-dialog.tsx";
 import { CloseDialog } from "./close-dialog.tsx";
+import { ConsentDialog } from "./consent-dialog.tsx";
 import { ContactDialog } from "./contact-dialog.tsx";
 import { CustomerDetails } from "./customer-details.tsx";
 import { DeleteDialog } from "./delete-dialog.tsx";
@@ -15,6 +16,7 @@ import { TranscriptDialog } from "./transcript-dialog.tsx";
 const DIALOGS = {
   block: BlockDialog,
   close: CloseDialog,
+  consent: ConsentDialog,
   contact: ContactDialog,
   delete: DeleteDialog,
   give: AssignDialog,

@@ -8,7 +8,7 @@ import { formatTime } from "../../../time/format.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import { assigneeName } from "../strings.ts";
+import { assigneeName, mayRecordConsent } from "../strings.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";
@@ -80,6 +80,12 @@ export function MoreMenu({
         ],
         [
           hasEmail && { icon: "mail", label: "Email transcript…", run: () => openDialog("mail"), ...online },
+          mayRecordConsent(chat) && {
+            icon: "sms",
+            label: "Customer agreed to texts…",
+            run: () => openDialog("consent"),
+            ...online,
+          },
           chat.reach.can_text && {
             icon: "stop",
             label: "Stop texting this customer…",

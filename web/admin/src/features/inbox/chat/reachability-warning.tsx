@@ -3,14 +3,16 @@ import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { nextReplyChannel, undeliveredLabel } from "../strings.ts";
 import styles from "./composer.module.css";
+import { OnlineOnlyButton } from "./online-only-button.tsx";
 
 interface Props {
   conversation: Conversation;
   /** The draft reply. */
   text: string;
+  onConsent: () => void;
 }
 
-export function ReachabilityWarning({ conversation, text }: Props) {
+export function ReachabilityWarning({ conversation, text, onConsent }: Props) {
   const { status, blocked, reach, visitor_left_at, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   if (status === "closed")
     return (
@@ -35,11 +37,10 @@ export function ReachabilityWarning({ conversation, text }: Props) {
           : `Replies can only go by text, and can't be delivered. ${next.why}`}
       </p>
     );
-  // A chat that began with a text or call has no website to leave.
-  const isPhoneOnly =
-    !!phoneUri && !conversation.page_url && !conversation.visitor_online && !visitor_left_at;
+  // A chat that began with a text, call, or form has no website to leave.
+  const hasNoWidget = !!(phoneUri || emailUri) && !conversation.visitor_online && !visitor_left_at;
   if (
-    !(visitor_left_at || isPhoneOnly) ||
+    !(visitor_left_at || hasNoWidget) ||
     reach.state === "night" ||
     undeliveredLabel(conversation) ||
     nextReplyChannel(conversation)
@@ -52,11 +53,16 @@ export function ReachabilityWarning({ conversation, text }: Props) {
     <p className={styles.hint}>
       <span>
         <bdi>{customerName(conversation)}</bdi>{" "}
-        {isPhoneOnly ? "won't get a reply from here" : "has left the website"}
+        {hasNoWidget ? "won't get a reply from here" : "has left the website"}
         {phoneUri || emailUri ? "." : " and will see your reply if they return."}
         {why && ` ${why}`}
       </span>
       {phoneUri && mustCall && <a href={phoneUri}>Call them</a>}
+      {next?.reason === "no_consent" && (
+        <OnlineOnlyButton small onClick={onConsent}>
+          Customer agreed to texts…
+        </OnlineOnlyButton>
+      )}
       {phoneUri && !mustCall && <a href={`${phoneUri.replace("tel:", "sms:")}${body}`}>Text them yourself</a>}
       {emailUri && !phoneUri && <a href={`${emailUri}${body}`}>Email them yourself</a>}
     </p>

@@ -16,7 +16,13 @@ import { useFollowUp } from "../use-follow-up.ts";
 import { OnlineOnlyButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";
 
-export function StatusBanners({ conversation }: { conversation: Conversation }) {
+export function StatusBanners({
+  conversation,
+  onConsent,
+}: {
+  conversation: Conversation;
+  onConsent: () => void;
+}) {
   const actions = useChatActions();
   const { reach, phone_uri: phoneUri, email_uri: emailUri } = conversation;
   const deliveryError = undeliveredLabel(conversation);
@@ -52,6 +58,13 @@ export function StatusBanners({ conversation }: { conversation: Conversation }) 
           )}
           <OnlineOnlyButton variant="quiet" busy={actions.busy} onClick={() => actions.endWait(conversation)}>
             Done
+          </OnlineOnlyButton>
+        </div>
+      )}
+      {deliveryError && reach.next?.reason === "no_consent" && (
+        <div className={styles.line}>
+          <OnlineOnlyButton small onClick={onConsent}>
+            Customer agreed to texts…
           </OnlineOnlyButton>
         </div>
       )}

@@ -8,6 +8,7 @@ import { usersQuery } from "../../../conversations/queries.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
+import { NewTextButton } from "../new-text/button.tsx";
 import styles from "./list-header.module.css";
 import type { Inbox } from "./use-inbox.ts";
 
@@ -37,6 +38,7 @@ export function ListHeader({ inbox: { view, q } }: { inbox: Inbox }) {
     <header className={styles.header}>
       <div className={styles.top}>
         <h1>Live Chat</h1>
+        <NewTextButton />
         <IconButton icon="search" label="Search chats" onClick={openCommandPalette} />
         <MenuButton
           label="Filter"

@@ -1,0 +1,30 @@
+/** Records that the customer told a teammate they may be texted. */
+import type { Conversation } from "../../../api/types.ts";
+import { customerName } from "../../../conversations/customer-name.ts";
+import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
+import { ConsentScript } from "../consent-script.tsx";
+import type { ChatActions } from "../use-chat-actions.ts";
+
+interface Props {
+  conversation: Conversation;
+  actions: ChatActions;
+  onClose: () => void;
+}
+
+export function ConsentDialog({ conversation, actions, onClose }: Props) {
+  return (
+    <ConfirmDialog
+      open
+      onClose={onClose}
+      title={`Did ${customerName(conversation)} agree to texts?`}
+      action="Record consent"
+      variant="primary"
+      onConfirm={() => actions.recordConsent(conversation)}
+    >
+      <p>
+        <ConsentScript />
+      </p>
+      <p>We'll save your name and the time. Your next reply can then be texted, unless they've opted out.</p>
+    </ConfirmDialog>
+  );
+}
