@@ -101,6 +101,7 @@ export const SETTINGS: readonly Page[] = [
   {
     to: "/integrations",
     settings: [
+      ["contact-forms", "Contact forms", "leads WordPress Elementor"],
       ["webhooks", "Webhooks", "Zapier Slack"],
       ["tokens", "API tokens", "keys access docs reference"],
       ["known-customers", "Identity verification", "verified customers secret"],

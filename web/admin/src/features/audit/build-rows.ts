@@ -57,6 +57,7 @@ const ACTION_PATHS: Readonly<Record<string, Path>> = {
   hook: "/integrations",
   outgoing: "/integrations",
   token: "/integrations",
+  contact_forms: "/integrations",
   identity: "/integrations",
   dead_letter: "/health",
 };

@@ -61,6 +61,8 @@ export const INTEGRATION_ACTIONS: Readonly<Record<string, ActionFormatter>> = {
     phrase`created the ${detail.read_only ? "read-only API" : "API"} token ${quote(detail.name)} with the ${formatRole(detail.role)} role`,
   ],
   "token.remove": ({ detail }) => [phrase`revoked the API token ${quote(detail.name)}`],
+  "contact_forms.create_url": () => [phrase`created a new contact form URL`],
+  "contact_forms.turn_off": () => [phrase`turned off contact forms`],
   "identity.renew": () => [phrase`created a new identity verification secret`],
   "identity.remove": () => [phrase`removed the identity verification secret`],
 };

@@ -1,4 +1,4 @@
-/** Integrations: webhooks, API tokens, identity verification, and export. */
+/** Integrations: contact forms, webhooks, API tokens, identity verification, and export. */
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect } from "react";
@@ -9,10 +9,11 @@ import { Notice } from "../../ui/notice.tsx";
 import { PageHeader } from "../../ui/page-header.tsx";
 import { Spinner } from "../../ui/spinner.tsx";
 import { ApiTokensSection } from "./api-tokens.tsx";
+import { ContactFormsSection } from "./contact-forms.tsx";
 import { ExportSection } from "./export-section.tsx";
 import { IdentityVerification } from "./identity-verification.tsx";
 import styles from "./page.module.css";
-import { identityQuery, tokensQuery, webhooksQuery } from "./queries.ts";
+import { contactFormsQuery, identityQuery, tokensQuery, webhooksQuery } from "./queries.ts";
 import { WebhooksSection } from "./webhooks.tsx";
 
 export function IntegrationsPage() {
@@ -37,11 +38,13 @@ function Sections() {
   const webhooks = useQuery(webhooksQuery);
   const tokens = useQuery(tokensQuery);
   const identity = useQuery(identityQuery);
-  const results = [webhooks, tokens, identity];
+  const forms = useQuery(contactFormsQuery);
+  const results = [forms, webhooks, tokens, identity];
   useScrollToHash(results.every(({ data }) => data !== undefined));
-  if (webhooks.data && tokens.data && identity.data)
+  if (forms.data && webhooks.data && tokens.data && identity.data)
     return (
       <>
+        <ContactFormsSection forms={forms.data} />
         <WebhooksSection webhooks={webhooks.data} />
         <ApiTokensSection tokens={tokens.data} />
         <IdentityVerification identity={identity.data} />

@@ -8,6 +8,7 @@ import { nextPollDelay } from "./job-status.ts";
 export type Webhook = Schemas["Hook"];
 export type WebhookEvent = Schemas["HookEvent"];
 export type ApiToken = Schemas["ApiToken"];
+export type ContactForms = Schemas["ContactForms"];
 export type Identity = Schemas["Identity"];
 
 const LOG_PAGE_SIZE = 10;
@@ -27,6 +28,13 @@ export const tokensQuery = queryOptions({
 export const identityQuery = queryOptions({
   queryKey: ["identity"],
   queryFn: ({ signal }) => unwrap<Identity>(api.GET("/api/v1/identity", { signal })),
+});
+
+/** Polls, so that a test submission shows up. */
+export const contactFormsQuery = queryOptions({
+  queryKey: ["contact-forms"],
+  queryFn: ({ signal }) => unwrap<ContactForms>(api.GET("/api/v1/contact-forms", { signal })),
+  refetchInterval: ({ state }) => state.data?.enabled && LOG_POLL_INTERVAL_MS,
 });
 
 /** Polls while the log is open, because deliveries have no live events. */
