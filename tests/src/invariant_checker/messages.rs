@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use deskbell_domain::integrations::contact_form::FORM_PREFIX;
 use uuid::Uuid;
 
 use super::{DatabaseSnapshot, Message, Violation};
@@ -9,7 +10,10 @@ use crate::SentMessage;
 
 pub(super) fn check_stored_once(snapshot: &DatabaseSnapshot) -> Vec<Violation> {
     let mut stored: HashMap<Uuid, Vec<&Message>> = HashMap::new();
-    for message in snapshot.stored.messages.iter().filter(|message| message.author == "visitor") {
+    // The server chooses a form submission's ID, so the ledger doesn't have it.
+    let is_from_widget =
+        |message: &&Message| message.author == "visitor" && !message.body.starts_with(FORM_PREFIX);
+    for message in snapshot.stored.messages.iter().filter(is_from_widget) {
         stored.entry(message.client_message_id).or_default().push(message);
     }
     // A retried message has several entries; prefer the acknowledged one.

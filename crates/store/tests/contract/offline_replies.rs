@@ -4,6 +4,7 @@ mod assignment;
 mod consent;
 mod inbound_texts;
 mod incoming_calls;
+mod new_text;
 
 use deskbell_domain::conversations::{Author, TextPrivacy};
 use deskbell_domain::delivery::{DeliveryReason, Rejection};

@@ -45,6 +45,10 @@ enum Action {
     OptOut(usize),
     OptIn(usize),
     PanelReply(usize),
+    TextFirst {
+        staff: usize,
+        customer: usize,
+    },
     Reply {
         staff: usize,
         is_long: bool,
@@ -74,6 +78,7 @@ fn random_action(rng: &mut StdRng, model: &Model) -> Action {
     match rng
         .random_range(0..if (0..CUSTOMERS.len()).any(|customer| model.has_chat(customer)) { 24 } else { 7 })
     {
+        0 if !model.has_chat(mobile) => Action::TextFirst { staff, customer: mobile },
         0..5 => Action::Write { customer, is_urgent: rng.random_ratio(1, 4) },
         5..8 => Action::CustomerText(mobile),
         8 => Action::OptOut(mobile),

@@ -20,7 +20,7 @@ on_both_databases![
 ];
 
 impl Services {
-    async fn start_chat_by_text(&self, phone: &str) -> StartConversation {
+    pub(super) async fn start_chat_by_text(&self, phone: &str) -> StartConversation {
         let chat = StartConversation {
             token_hash: TokenHash::NONE,
             ..crate::fixtures::start(&self.db, "My tap drips")

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use deskbell_domain::conversations::TextPrivacy;
-use deskbell_domain::phone::Country;
+use deskbell_domain::phone::{Country, PhoneNumber};
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, Clock as _, ConversationId, EventId, MessageId};
 use deskbell_events::v1::{ChatEvent, Envelope, Event};
-use deskbell_store::model::conversation::{Message, NewReply};
+use deskbell_store::model::conversation::{Assignee, Message, NewReply};
+use deskbell_store::model::new_text::{NewText, NewTextOutcome};
 use deskbell_store::{AppendMessage, PendingEvent, StartConversation, Visitor};
 
 use super::system_under_test::System;
@@ -22,10 +23,13 @@ impl System {
         self.store.messages(id, 0, 100).await.unwrap().messages
     }
 
-    /// Sends a widget message with the customer's unverified phone number, then leaves the page.
+    /// Sends a widget message with the customer's unverified phone number, then leaves the page. Without a widget, texts.
     pub async fn write(&mut self, customer: usize, body: &str) {
         let token = TokenHash::from_bytes([1; 32]);
         match self.chat_of(customer) {
+            Some(id) if self.store.started_by_phone(id).await.unwrap() => {
+                return self.customer_text(customer, body).await;
+            }
             Some(id) => self.append(id, token, None, body).await,
             None => self.start(customer, token, body).await,
         };
@@ -44,7 +48,30 @@ impl System {
 
     pub async fn reply_in_panel(&self, customer: usize, body: &str) {
         let Some(conversation_id) = self.chat_of(customer) else { return };
-        let reply = NewReply {
+        self.store.create_reply(&self.new_reply(conversation_id, body)).await.unwrap();
+    }
+
+    /// Returns false if the customer can't be texted.
+    pub async fn text_first(&mut self, staff: usize, customer: usize, body: &str) -> bool {
+        let ((name, phone), id) = (CUSTOMERS[customer], ConversationId::mint(&*self.clock));
+        let text = NewText {
+            phone: PhoneNumber::from_e164_stored(phone.unwrap()).unwrap(),
+            name: Some(name.to_owned()),
+            reply: NewReply { recipient_id: Some(self.staff[staff]), ..self.new_reply(id, body) },
+            sender: Assignee::Recipient(self.staff[staff]),
+            is_automated: false,
+            consent: Some(self.entry()),
+            default_country: Country::US,
+        };
+        let NewTextOutcome::Created(message) = self.store.send_new_text(&text).await.unwrap() else {
+            return false;
+        };
+        self.chats.extend((message.conversation_id == id).then_some((customer, id)));
+        true
+    }
+
+    fn new_reply(&self, conversation_id: ConversationId, body: &str) -> NewReply {
+        NewReply {
             conversation_id,
             id: MessageId::mint(&*self.clock),
             client_message_id: ClientMessageId::mint(&*self.clock),
@@ -54,8 +81,7 @@ impl System {
             files: Default::default(),
             last_seen_seq: None,
             now: self.clock.now(),
-        };
-        self.store.create_reply(&reply).await.unwrap();
+        }
     }
 
     async fn start(&mut self, customer: usize, token_hash: TokenHash, body: &str) -> ConversationId {

@@ -16,7 +16,7 @@ use self::Step::*;
 use super::owner::{Owner, Person, tags};
 use super::recording_providers::Received;
 use super::system_under_test::System;
-use super::{CUSTOMERS, EMERGENCY, SEEDS_PER_DATABASE, STAFF, seeds_for};
+use super::{CUSTOMERS, EMERGENCY, MOBILES, SEEDS_PER_DATABASE, STAFF, seeds_for};
 
 const STEPS: usize = 24;
 const TYPING_S: u64 = 20;
@@ -29,6 +29,8 @@ enum Step {
     CustomerWrites(usize),
     Emergency(usize),
     TeammateReplies(usize),
+    /// He uses New text in the admin panel.
+    TextFirst(usize),
     Close(usize),
     /// He answers a call and talks for this many seconds.
     Call(Person, u64),
@@ -87,7 +89,7 @@ impl<'a> Day<'a> {
         };
         let prompted = self.owner.on_his_mind.last().filter(is_fresh).map(|(who, _)| *who);
         let idle_s = self.now_s - self.wrote_at_s;
-        match (rng.random_range(0..26), prompted, self.owner.texts.last()) {
+        match (rng.random_range(0..28), prompted, self.owner.texts.last()) {
             (0..12, ..) if self.owner.has_question() && rng.random() => Answer { from_habit: rng.random() },
             (0..5, Some(who), _) => Plain(who),
             (5, Some(who), _) if self.owner.has_question() => AnswerOvertakenBy(who),
@@ -108,6 +110,7 @@ impl<'a> Day<'a> {
             (19, ..) => ShiftChange,
             (20, ..) => Delay(rng.random_range(10..120)),
             (21..25, ..) => Wait(*[200, 400, 1_000, 1_000, 8_000, 260_000].choose(rng).unwrap()),
+            (25..27, ..) => TextFirst(customer % MOBILES),
             _ => CustomerWrites(customer),
         }
     }
@@ -120,6 +123,10 @@ impl<'a> Day<'a> {
             CustomerWrites(who) => self.system.write(who, "My sink leaks").await,
             Emergency(who) => self.system.write(who, EMERGENCY).await,
             TeammateReplies(who) => self.system.reply_in_panel(who, "One moment").await,
+            TextFirst(who) => {
+                let is_sent = self.system.text_first(self.staff, who, "On my way").await;
+                self.owner.on_his_mind.extend(is_sent.then_some((Some(who), self.now_s)));
+            }
             Close(who) => self.system.close(who).await,
             Call(who, seconds) => {
                 let call = self.system.answer_call(self.staff, details(who).1).await;
@@ -282,4 +289,17 @@ async fn response_to_new_notification_does_not_join_held_text() {
 #[tokio::test]
 async fn answer_does_not_send_text_that_overtook_it() {
     assert_eq!(run_script(&[BOTH_WRITE, &[Plain(ADA), AnswerOvertakenBy(BOB)]]).await.0, 0);
+}
+
+#[tokio::test]
+async fn customer_who_was_texted_first_is_reached_by_name_or_by_response() {
+    assert_eq!(
+        run_script(&[&[TextFirst(1), ByName(BOB), Wait(1_000), CustomerWrites(1), Plain(BOB)]]).await,
+        (2, 0)
+    );
+}
+
+#[tokio::test]
+async fn follow_up_to_new_text_does_not_reach_waiting_customer() {
+    assert_eq!(run_script(&[&[CustomerWrites(0), TextFirst(1), Plain(BOB), HABIT]]).await, (1, 1));
 }

@@ -135,6 +135,12 @@ impl Model {
                     .await;
             }
             Action::PanelReply(customer) => system.reply_in_panel(customer, &words).await,
+            Action::TextFirst { staff, customer } => {
+                if system.text_first(staff, customer, &words).await {
+                    self.customers[customer].has_widget = Some(false);
+                    self.staff[staff].notified_about.insert(customer);
+                }
+            }
             Action::Reply { staff, is_long } => {
                 let padding = if is_long { "🔧".repeat(310) } else { String::new() };
                 system.text(STAFF[staff].1, &format!("ok{padding}{words}")).await;
@@ -191,6 +197,7 @@ impl Model {
             Action::Reply { staff, .. } => self.staff[staff].notified_about.contains(&to),
             Action::NamedReply { customer, .. }
             | Action::Choose { customer, .. }
+            | Action::TextFirst { customer, .. }
             | Action::PanelReply(customer) => customer == to,
             _ => false,
         };

@@ -39,7 +39,7 @@ pub struct System {
     pub chats: Vec<(usize, ConversationId)>,
     /// Encoded events that the notifier hasn't seen yet.
     pub events: Vec<Vec<u8>>,
-    staff: Vec<RecipientId>,
+    pub staff: Vec<RecipientId>,
     /// For texts, push notifications and calls.
     engines: [Engine; 3],
     received: Arc<Mutex<Vec<Received>>>,
@@ -118,7 +118,7 @@ impl System {
         }
     }
 
-    fn entry(&self) -> AuditEntry {
+    pub fn entry(&self) -> AuditEntry {
         AuditEntry::new(&*self.clock, "owner", "test")
     }
 
