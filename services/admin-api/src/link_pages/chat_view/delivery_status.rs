@@ -57,16 +57,16 @@ impl ChatPage<'_> {
 
     fn offline_status(&self) -> Markup {
         let next = self.reach.next;
-        // A chat that began with a text or call has no website to leave.
-        let is_phone_only =
-            self.conversation.page_url.is_none() && self.number().is_some() && !self.presence.online;
+        // A chat that began with a text, call, or form has no website to leave.
+        let has_no_widget =
+            (self.number().is_some() || self.conversation.email.is_some()) && !self.presence.online;
         html! {
             @if next.text_only {
                 "Replies are sent by text only. "
             } @else if let Some(left_at) = self.presence.left_at {
                 bdi { (self.customer()) } " left the website (" (self.clock.format_time(left_at)) "). "
             }
-            @if next.text_only || next.is_opted_out() || self.presence.left_at.is_some() || (is_phone_only && next.by.is_none()) {
+            @if next.text_only || next.is_opted_out() || self.presence.left_at.is_some() || (has_no_widget && next.by.is_none()) {
                 @match (next.by, self.number()) {
                     (Some(_), _) if next.text_only => {},
                     (Some(Via::Text), _) => "We'll text them your reply.",

@@ -48,7 +48,7 @@ export function replyStatusLabel({ reach, visitor_left_at, visitor_online }: Con
   switch (reach.state) {
     case "follows":
       if (reach.next && !reach.next.by) return "Not seen";
-      if (reach.next?.text_only) return "Sending by text…";
+      if (reach.next?.text_only || !(visitor_online || visitor_left_at)) return `Sending by ${channel}…`;
       return visitor_left_at
         ? `They left the website. We'll ${channel} them.`
         : `We'll ${channel} them if they don't see it.`;
@@ -65,7 +65,7 @@ export function replyStatusLabel({ reach, visitor_left_at, visitor_online }: Con
     case "not_reached":
       return visitor_online ? "Not seen" : "Not delivered";
     default:
-      return visitor_left_at ? "Not seen" : "Sent";
+      return visitor_online ? "Sent" : "Not seen";
   }
 }
 
