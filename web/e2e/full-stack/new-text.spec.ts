@@ -22,9 +22,11 @@ test("New text explains what's missing, and a retry after a lost response is sav
   await page.getByRole("button", { name: "New text" }).click();
   const dialog = page.getByRole("dialog");
   const send = dialog.getByRole("button", { name: "Send", exact: true });
-  await dialog.getByLabel("Mobile number").fill("415 555 0133");
-  await expect(dialog).toContainText("Texts to customers are turned off");
-  await turnOnTexts(page, harness);
+  await dialog.getByLabel("Terms of service URL").pressSequentially("a.example/terms");
+  await dialog.getByLabel("Privacy policy URL").fill("www.a.example/privacy");
+  await dialog.getByRole("button", { name: "Continue" }).click();
+  await dialog.getByLabel("Mobile number").fill("+44 7400 123456");
+  await expect(dialog).toContainText("country");
   await dialog.getByLabel("Mobile number").fill("415 555 0134");
   await dialog.getByRole("button", { name: "On my way" }).click();
   await send.click();

@@ -8,7 +8,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { Section } from "../../ui/section.tsx";
 import { settingsQuery } from "../notifications/queries.ts";
 import { settingsModel } from "../notifications/settings/merge-and-save.ts";
-import { POLICY_FIELDS } from "../notifications/settings/offline-replies.tsx";
+import { POLICY_FIELDS, toPolicyUrl } from "../notifications/settings/offline-replies.tsx";
 import type { CustomerTexts } from "../notifications/types.ts";
 
 type Links = Pick<CustomerTexts, "terms_url" | "privacy_url">;
@@ -38,7 +38,7 @@ export function useCustomerTextsSection() {
           value={links[field] ?? ""}
           error={errorFor(field)}
           onChange={({ target }) => {
-            setTyped({ ...typed, [field]: target.value.trim() || null });
+            setTyped({ ...typed, [field]: toPolicyUrl(target.value) });
             reset();
           }}
         />

@@ -18,6 +18,9 @@ export const POLICY_FIELDS = [
   { field: "privacy_url", label: "Privacy policy URL" },
 ] as const;
 
+/** People leave out the scheme, so it's added as soon as the input looks like a hostname. */
+export const toPolicyUrl = (input: string) => input.trim().replace(/^(?=[\w-]+\.)/, "https://") || null;
+
 export function OfflineReplies(props: SettingsSectionProps) {
   const { value, set, readOnly } = props;
   const hasNoEmail = useQuery(sendersQuery).data?.can_mail === false;
@@ -109,7 +112,7 @@ function TermsAndCountries({
           readOnly={readOnly}
           value={texts[field] ?? ""}
           error={errorFor(field)}
-          onChange={({ target }) => change({ [field]: target.value.trim() || null })}
+          onChange={({ target }) => change({ [field]: toPolicyUrl(target.value) })}
         />
       ))}
       <TextableCountries
