@@ -50,7 +50,8 @@ impl ReplyRouter<'_> {
     pub(super) fn join<'t>(&self, text: &'t str) -> Option<Decision<'t>> {
         let question =
             self.question().filter(|question| question.prompts < PROMPTS_MAX && !self.chats.is_empty())?;
-        let is_new_subject = self.has_news_since(question.written_at)
+        // A notification that crossed the held text was read after it.
+        let is_new_subject = self.has_news_since(question.written_at.minus(CROSSING))
             || self.starts_with_name(text)
             || (self.held.iter().all(|held| is_likely_unintended(held)) && !is_likely_unintended(text));
         if is_new_subject {
