@@ -17,6 +17,7 @@ use crate::test_database::Db;
 on_both_databases![
     list_filters_by_assignee,
     list_filters_by_urgency,
+    urgent_chat_stays_listed_until_its_reply_is_delivered,
     longest_waiting_sorts_first,
     claimed_chat_needs_reply_until_replied_to,
     search_matches_messages_and_names,
@@ -79,6 +80,21 @@ async fn list_filters_by_urgency(db: Db) {
     expect_created(db.store.append_message(urgent_append(&db, &urgent, "It burns")).await);
     let filter = ConversationFilter { urgent: true, ..Default::default() };
     assert_eq!(list_ids(&db, filter).await, [urgent.conversation_id]);
+}
+
+async fn urgent_chat_stays_listed_until_its_reply_is_delivered(db: Db) {
+    let (chat, me) = (start_chat(&db, "A", "Hello").await, user(&db, "ann@example.com").id);
+    expect_created(db.store.append_message(urgent_append(&db, &chat, "It burns")).await);
+    apply_change(&db, &chat, ConversationChange::Claim(me)).await;
+    db.store.create_reply(&reply(&db, &chat, None, "On our way")).await.unwrap();
+    for (unreached_seq, expected) in [(3, 1), (0, 0)] {
+        db.execute(&format!("UPDATE conversations SET unreached_seq = {unreached_seq}")).await;
+        for assignee in [None, Some(Some(me))] {
+            let filter = ConversationFilter { urgent: true, assignee, ..Default::default() };
+            assert_eq!(list_ids(&db, filter).await, vec![chat.conversation_id; expected]);
+        }
+        assert_eq!(usize::try_from(db.store.conversation_counts(me).await.unwrap().urgent), Ok(expected));
+    }
 }
 
 async fn longest_waiting_sorts_first(db: Db) {

@@ -61,14 +61,11 @@ pub(crate) async fn list_conversations(
         Some(text) => SearchScope::all(conn, text).await?.into_iter().map(Some).collect(),
         None => vec![None],
     };
-    let waits: &[_] = if filter.urgent {
-        &[Some(WaitKind::Unanswered)]
-    } else if filter.needs_reply == Some(true) || filter.order == ConversationOrder::Waiting {
-        &[Some(WaitKind::Unanswered), Some(WaitKind::Undelivered)]
-    } else {
-        &[None]
-    };
-    let owners = owner_conditions(conn, filter, waits[0].is_some()).await?;
+    let only_waiting =
+        filter.urgent || filter.needs_reply == Some(true) || filter.order == ConversationOrder::Waiting;
+    let waits: &[_] =
+        if only_waiting { &[Some(WaitKind::Unanswered), Some(WaitKind::Undelivered)] } else { &[None] };
+    let owners = owner_conditions(conn, filter, only_waiting).await?;
     // One query per combination, so that each uses its own index. Their pages are merged below.
     let mut found = Vec::new();
     for search in searches {
@@ -185,9 +182,8 @@ pub(crate) async fn conversation_counts(conn: &mut Conn, user: UserId) -> QueryR
             count(conversations::id).aggregate_filter(is_answered()),
             count(conversations::id).aggregate_filter(sql::<Bool>(&is_mine)),
             count(conversations::id).aggregate_filter(sql::<Bool>(&format!("{OWNER} = {NO_OWNER}"))),
-            count(conversations::id).aggregate_filter(
-                conversations::urgent_since.is_not_null().and(conversations::waiting_since.is_not_null()),
-            ),
+            count(conversations::id)
+                .aggregate_filter(conversations::urgent_since.is_not_null().and(not(is_answered()))),
         ))
         .first(conn)
         .await?;
