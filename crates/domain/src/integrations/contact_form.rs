@@ -83,9 +83,10 @@ impl Lead {
         let urgency = urgencies.max_by_key(|urgency| *urgency == Urgency::Hazard);
         let message = MESSAGE.take(&mut fields, country);
         // "Emergency: No" would look alarming in a notification.
-        fields.retain(|field| {
-            !(field.mentions(URGENT_LABELS) && matches!(&*field.value.to_lowercase(), "no" | "0" | "false"))
-        });
+        fields.retain(|field| !(field.mentions(URGENT_LABELS) && field.is_no()));
+        let agrees_to_texts = consent.last().is_some_and(Field::is_agreement);
+        // Staff can read an unclear answer, and record consent if that's what it means.
+        fields.extend(consent.into_iter().filter(|field| !field.is_agreement() && !field.is_no()));
         let others = fields.iter().map(|field| match &*field.value {
             "1" | "on" if field.mentions(URGENT_LABELS) => format!("{}: Yes", field.label),
             value => format!("{}: {value}", field.label),
@@ -96,7 +97,7 @@ impl Lead {
             email: email.as_deref().and_then(ContactEmail::new).map(ContactEmail::into_string),
             page_url: page_url.map(PageUrl::into_string),
             body: body(&message.into_iter().chain(others).collect::<Vec<_>>()),
-            agrees_to_texts: consent.last().is_some_and(Field::is_agreement),
+            agrees_to_texts,
             answers: answers.into_iter().map(|(text, _)| text + "\n").collect(),
             urgency,
         })

@@ -15,6 +15,10 @@ const METADATA: &str = "form id,form name,entry id,submission id,id,submit,remot
     timestamp,submitted at,created at,date created,date updated,token,authenticity token,password";
 const SECRETS: &str = "captcha recaptcha turnstile nonce wpnonce csrf csrfmiddlewaretoken";
 const YES: [&str; 8] = ["yes", "y", "si", "oui", "ja", "sim", "نعم", "true"];
+const CHECKED: [&str; 3] = ["1", "on", "checked"];
+const NO: [&str; 4] = ["no", "0", "false", "off"];
+/// How the suggested wording begins. Some checkboxes send their label as the value.
+const CONSENT_LABEL: &str = "text me about this request texts come from";
 /// Keeps deeply nested JSON from multiplying in size.
 const NAME_BYTES_MAX: usize = 500;
 
@@ -42,18 +46,23 @@ impl Field {
     }
 
     /// Some frameworks send a hidden 0 before a checked box.
-    pub(super) fn is_yes(&self) -> bool {
-        let value = simplify(self.value.trim_start_matches("0, "));
-        matches!(value.trim(), "1" | "on" | "checked")
-            || value.split_whitespace().next().is_some_and(|word| YES.contains(&word))
+    fn choice(&self) -> String {
+        simplify(self.value.trim_start_matches("0, ")).trim().to_owned()
     }
 
-    /// A checkbox may send its label instead of a yes.
+    pub(super) fn is_no(&self) -> bool {
+        NO.contains(&&*self.choice())
+    }
+
+    pub(super) fn is_yes(&self) -> bool {
+        let choice = self.choice();
+        CHECKED.contains(&&*choice) || choice.split(' ').next().is_some_and(|word| YES.contains(&word))
+    }
+
+    /// Stricter than [`Self::is_yes`], because an answer may go on with "but only by email".
     pub(super) fn is_agreement(&self) -> bool {
-        self.is_yes()
-            || [" i agree ", " i consent ", " text me "]
-                .iter()
-                .any(|start| simplify(&self.value).starts_with(start))
+        let choice = self.choice();
+        CHECKED.contains(&&*choice) || YES.contains(&&*choice) || choice.starts_with(CONSENT_LABEL)
     }
 
     /// Whether the website filled it in. An ad campaign may well be called "emergency".

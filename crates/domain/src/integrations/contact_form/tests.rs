@@ -99,8 +99,8 @@ fn only_a_positive_sms_consent_is_consent() {
     assert_eq!(
         [
             "sms_consent=on",
-            "sms_consent[]=I+agree+to+texts",
-            "SMS+consent=Yes,+text+me",
+            "sms_consent[]=Text+me+about+this+request.+Texts+come+from+Acme.+Reply+STOP+to+opt+out",
+            "SMS+consent=Yes",
             "sms_consent=0&sms_consent=1"
         ]
         .map(agrees),
@@ -111,6 +111,15 @@ fn only_a_positive_sms_consent_is_consent() {
             .map(agrees),
         [false; 6]
     );
+}
+
+#[test]
+fn unclear_consent_is_left_for_staff_to_read() {
+    for answer in ["Yes, but only by email", "I agree to calls only", "Text me never", "Yes, text me"] {
+        let lead = parse(&format!("message=Hi&SMS+consent={answer}")).unwrap();
+        assert_eq!((lead.agrees_to_texts, lead.body), (false, format!("(Form) Hi\nSMS consent: {answer}")));
+    }
+    assert_eq!(summary("message=Hi&sms_consent=No&urgent=off"), "||||(Form) Hi");
 }
 
 #[test]

@@ -30,7 +30,7 @@ export function FormRecipes({ url }: { url: string }) {
     <div>
       <p>
         <small>
-          A submission gets no auto-reply, so put your emergency number in the form's confirmation message.
+          Submissions don't get an auto-reply, so put your emergency number in the confirmation message.
         </small>
       </p>
       <Disclosure title="Elementor">
