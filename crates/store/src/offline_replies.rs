@@ -1,6 +1,6 @@
 //! Store methods for texting or emailing replies to customers, and for their incoming texts and calls.
 
-use deskbell_domain::delivery::Delivery;
+use deskbell_domain::delivery::{Delivery, DeliveryReason};
 use deskbell_domain::phone::Country;
 use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::team::recipient::Recipient;
@@ -67,6 +67,8 @@ methods! {
     pub change decline_customer_link(link: TokenHash, opt_out: OptOutReason, now: Timestamp) -> Option<ConversationId> => customer_links;
     /// Opts out an E.164 number on its owner's behalf.
     pub change stop_texting(phone: &str, entry: &AuditEntry) -> () => suppressions;
+    /// The addresses that are opted out or blocked, each with the reason.
+    pub read find_suppressed(addresses: Vec<String>) -> Vec<(String, DeliveryReason)> => suppressions;
     /// Maps a key obtained from a link to the chat's original token, which the ingest writer requires.
     pub read original_token_for(id: ConversationId, key: TokenHash) -> Option<TokenHash> => customer_links;
 }

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use uuid::Uuid;
 
 use crate::offline_replies::{enable_offline_replies, wait_for_reply_state};
+use crate::sms_replies::sms;
 
 const ADA: &str = "+14155550134";
 const FORMS: &str = "/api/v1/contact-forms";
@@ -13,6 +14,7 @@ const URL_ENCODED: &str = "application/x-www-form-urlencoded";
 
 e2e_tests! {
     lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent,
+    lead_who_opted_out_is_to_be_called,
     only_the_current_url_accepts_leads,
 }
 
@@ -63,6 +65,15 @@ async fn lead_notifies_once_in_any_encoding_and_is_texted_only_with_consent(desk
     admin.post(&format!("/api/v1/conversations/{id}/consent"), &json!({})).await;
     admin.reply_now(id, "See you then").await;
     assert!(deskbell.first_text(ADA).await.body.contains("Is ten OK?\nSee you then"));
+}
+
+async fn lead_who_opted_out_is_to_be_called(deskbell: &mut Deployment) {
+    let admin = enable_offline_replies(deskbell, json!(["text"])).await;
+    admin.change_settings(|settings| settings["types"] = json!(["new_chat"])).await;
+    deskbell.twilio.receive(sms(ADA, "STOP")).await.expect("simulator accepts the text");
+    submit(&create_url(&admin).await, URL_ENCODED, "phone=4155550134&sms_consent=yes").await;
+    let notice = deskbell.first_text(OWNER).await.body;
+    assert!(notice.contains("Can't text them. Call (415) 555-0134"), "{notice}");
 }
 
 async fn only_the_current_url_accepts_leads(deskbell: &mut Deployment) {

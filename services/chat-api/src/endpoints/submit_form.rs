@@ -63,17 +63,22 @@ pub(crate) async fn handle(
         return Ok(Json(FormReceipt { duplicate: true }));
     }
     state.limits.count_form(sender)?;
-    let stored =
-        create_conversation(&state, Source::Form(sender), trace, first_message(&state, id, lead)?).await?;
+    let first = first_message(&state, id, lead).await?;
+    let stored = create_conversation(&state, Source::Form(sender), trace, first).await?;
     // Elementor shows the customer an error for any status but 200.
     Ok(Json(FormReceipt { duplicate: stored.status != StatusCode::CREATED }))
 }
 
-fn first_message(state: &AppState, id: ClientMessageId, lead: Lead) -> Result<FirstMessage, Problem> {
+async fn first_message(state: &AppState, id: ClientMessageId, lead: Lead) -> Result<FirstMessage, Problem> {
     let Lead { name, phone, email, page_url, body, answers, agrees_to_texts, urgency } = lead;
     let settings = state.settings.current();
     let texting = state.texting(&settings);
-    let can_text = agrees_to_texts && texting.textable_number(phone.as_deref()).is_ok();
+    let can_text = match texting.textable_number(phone.as_deref()) {
+        Ok(number) if agrees_to_texts => {
+            run_query(state.store.find_suppressed(vec![number.as_e164().to_owned()])).await?.is_empty()
+        }
+        _ => false,
+    };
     let to_call =
         phone.as_ref().filter(|_| !can_text).and_then(|phone| extract_number(phone, texting.country()));
     let consent = Some(if agrees_to_texts { TextConsent::Form } else { TextConsent::CheckboxDeclined });
