@@ -71,3 +71,24 @@ test("a form lead appears in Live Chat, where staff can record consent", async (
   await expect(page.getByText("recorded that the customer agreed to texts")).toBeVisible();
   await expect(page.getByText("hasn't agreed to texts")).toBeHidden();
 });
+
+test("replying to a lead warns that their newer form didn't agree to texts", async ({
+  page,
+  freshHarness: harness,
+}) => {
+  await logIn(page, harness);
+  await turnOnTexts(page, harness);
+  const { admin } = harness.config;
+  const created = await page.request.post(`${admin}/api/v1/contact-forms`, { headers: { Origin: admin } });
+  const { url } = await created.json();
+  await page.request.post(url, { form: { phone: "4155550134", message: "Slow drain", sms_consent: "yes" } });
+  await page.request.post(url, { form: { phone: "415-555-0134", message: "Call me instead" } });
+
+  await page.goto(`${admin}/inbox`);
+  await page.getByText("(Form) Slow drain").click();
+  await page.locator("#composer").fill("Is ten OK?");
+  await expect(page.getByText("didn't agree to texts in a newer chat")).toBeVisible();
+  await expectMobileFriendly(page);
+  await page.getByRole("link", { name: "Open that chat" }).click();
+  await expect(page.getByRole("log")).toContainText("Call me instead");
+});

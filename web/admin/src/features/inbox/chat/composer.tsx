@@ -21,6 +21,7 @@ import { assigneeName, CHANNEL_NAMES, nextReplyChannel, undeliveredLabel } from 
 import { useChatActions } from "../use-chat-actions.ts";
 import styles from "./composer.module.css";
 import { ComposerTools } from "./composer-tools.tsx";
+import { DeclinedWarning } from "./declined-warning.tsx";
 import { QuickReplyList, QuickReplyRow } from "./quick-replies.tsx";
 import { ReachabilityWarning } from "./reachability-warning.tsx";
 import { SaveNumberPrompt } from "./save-number-prompt.tsx";
@@ -116,6 +117,7 @@ export function Composer({ conversation, kind, onKind, onConsent }: Props) {
     <footer className={styles.composer} data-kind={kind}>
       <StatusBanners conversation={conversation} onConsent={onConsent} />
       {!conversation.phone_uri && <SaveNumberPrompt conversation={conversation} />}
+      {isReply && <DeclinedWarning conversation={conversation} hasDraft={text !== ""} />}
       {isReply && <ReachabilityWarning conversation={conversation} text={text} onConsent={onConsent} />}
       {isReply &&
         text === "" &&
