@@ -127,9 +127,12 @@ const fn short_reason(reason: Option<DeliveryReason>) -> &'static str {
 pub const fn explain_undelivered(reason: DeliveryReason) -> &'static str {
     match reason {
         DeliveryReason::OptedOut => DeliveryReason::Silenced.title(),
-        DeliveryReason::WrongNumber => "The phone number was missing or wrong. Update it and reply again.",
-
-        DeliveryReason::WrongAddress => "The email address was missing or wrong. Update it and reply again.",
+        DeliveryReason::WrongNumber => {
+            "The phone number was missing or wrong. Reply again once it's correct."
+        }
+        DeliveryReason::WrongAddress => {
+            "The email address was missing or wrong. Reply again once it's correct."
+        }
         DeliveryReason::TooOld => "The reply expired before it could be sent.",
         DeliveryReason::CarrierRefused => "The text wasn't delivered.",
         DeliveryReason::NeverFound | DeliveryReason::ProviderSilent => {

@@ -3,6 +3,7 @@ import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { ConsentScript } from "../consent-script.tsx";
+import { undeliveredLabel } from "../strings.ts";
 import type { ChatActions } from "../use-chat-actions.ts";
 
 interface Props {
@@ -25,6 +26,9 @@ export function ConsentDialog({ conversation, actions, onClose }: Props) {
         <ConsentScript />
       </p>
       <p>We'll save your name and the time. Your next reply can then be texted, unless they've opted out.</p>
+      {undeliveredLabel(conversation) && (
+        <p>That text may include your undelivered reply. To leave it out, select Done before you reply.</p>
+      )}
     </ConfirmDialog>
   );
 }
