@@ -17,7 +17,7 @@ export function ReauthDialog({ request }: { request: ReauthRequest }) {
   return (
     <Dialog
       open
-      onOpenChange={(open) => !open && request.settle(false)}
+      onClose={() => request.settle(false)}
       title="Confirm your identity"
       description="It's been a while since you logged in, and this change affects who can access accounts or chats."
     >

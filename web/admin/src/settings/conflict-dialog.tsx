@@ -18,7 +18,7 @@ export function ConflictDialog<Values>({ model, conflict, onResolve, onClose }: 
   return (
     <Dialog
       open={conflict !== null}
-      onOpenChange={(open) => !open && onClose()}
+      onClose={onClose}
       title="Conflicting changes"
       description="Someone else changed these settings while you were editing. Choose which version to keep. All other changes will be saved."
     >

@@ -32,7 +32,7 @@ export function ConfirmDialog({
     onClose();
   };
   return (
-    <Dialog open={open} onOpenChange={(next) => !next && close()} title={title}>
+    <Dialog open={open} onClose={close} title={title}>
       <div>{children}</div>
       {mutation.error && <Notice kind="bad">{mutation.error.message}</Notice>}
       <DialogActions>

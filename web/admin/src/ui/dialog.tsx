@@ -7,7 +7,7 @@ import { NestedDialogContext } from "./nested-dialog-context.ts";
 
 interface Props {
   open: boolean;
-  onOpenChange: (open: boolean) => void;
+  onClose: () => void;
   title: string;
   description?: ReactNode;
   /** Ignores outside clicks and Escape, for content that can't be shown again. */
@@ -18,14 +18,14 @@ interface Props {
 /** Not focused on touch, to avoid opening the keyboard. */
 const INITIAL_FOCUS_SELECTOR = "input:not([type=radio], [type=checkbox]), textarea, select";
 
-export function Dialog({ open, onOpenChange, title, description, sticky = false, children }: Props) {
+export function Dialog({ open, onClose, title, description, sticky = false, children }: Props) {
   const popup = useRef<HTMLDivElement>(null);
   const nestedDialog = use(NestedDialogContext);
   return (
     <Base.Root
       open={open}
       onOpenChange={(next, { reason }) => {
-        if (next || !sticky || reason === "close-press") onOpenChange(next);
+        if (!next && (!sticky || reason === "close-press")) onClose();
       }}
     >
       <Base.Portal>

@@ -96,7 +96,7 @@ function AutoReplyRow({ kind, hint, replies, canWrite, needsBusinessHours }: Aut
           Edit
         </Button>
       )}
-      <Dialog open={isOpen} onOpenChange={setOpen} title={TITLES[kind]}>
+      <Dialog open={isOpen} onClose={() => setOpen(false)} title={TITLES[kind]}>
         <AutoReplyForm kind={kind} replies={replies} onClose={() => setOpen(false)} />
       </Dialog>
     </div>

@@ -64,7 +64,7 @@ export function HolidaysSection({ hours, canWrite, onChange }: Props) {
           )}
         </ul>
       )}
-      <Dialog open={adding} onOpenChange={setAdding} title="Add holiday">
+      <Dialog open={adding} onClose={() => setAdding(false)} title="Add holiday">
         <HolidayForm
           dates={hours.holidays}
           today={today}

@@ -25,7 +25,7 @@ const SHORTCUTS = [
 
 export function ShortcutHelp({ onClose }: { onClose: () => void }) {
   return (
-    <Dialog open onOpenChange={onClose} title="Keyboard shortcuts">
+    <Dialog open onClose={onClose} title="Keyboard shortcuts">
       <dl className={styles.help}>
         {SHORTCUTS.map(({ keys, text }) => (
           <div key={text}>

@@ -47,7 +47,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
     <Dialog
       open
       sticky={token !== undefined || create.isPending}
-      onOpenChange={onClose}
+      onClose={onClose}
       title={token ? "Your API token" : "Create token"}
     >
       {token ? (

@@ -81,7 +81,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const isDeleted = Problem.is(save.error, "hook_not_found");
   const isDuplicate = Problem.is(save.error, "hook_exists");
   return (
-    <Dialog open onOpenChange={onClose} title={webhook ? "Edit webhook" : "Add webhook"}>
+    <Dialog open onClose={onClose} title={webhook ? "Edit webhook" : "Add webhook"}>
       <form className={styles.stack} {...form}>
         <TextField
           label="Endpoint URL"

@@ -26,7 +26,7 @@ export function CoverShiftDialog(props: Props) {
   const { recipient, in_place_of } = onCall.shift;
   const [ownRecipient, from] = [schedule.ownRecipient, recipient ?? in_place_of];
   return (
-    <Dialog open onOpenChange={onClose} title="Cover shift">
+    <Dialog open onClose={onClose} title="Cover shift">
       {!ownRecipient && <UnlinkedAccountNotice onNavigate={onClose} />}
       {ownRecipient && ownRecipient.id === in_place_of?.id && <EndTimeOffPrompt {...props} />}
       {ownRecipient && ownRecipient.id !== in_place_of?.id && from && (

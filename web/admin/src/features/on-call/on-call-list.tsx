@@ -48,7 +48,7 @@ export default function OnCallList() {
           })}
       </ul>
       {dialog === "weeks" && (
-        <Dialog open onOpenChange={close} title="On-call schedule">
+        <Dialog open onClose={close} title="On-call schedule">
           <ScheduleDetails onAddTimeOff={() => setDialog("away")} />
         </Dialog>
       )}

@@ -11,7 +11,7 @@ export default function TimeOffDialog({ onClose }: { onClose: () => void }) {
   const { schedule, error } = useSchedule();
   const [added, setAdded] = useState<Schemas["AbsenceAdded"]>();
   return (
-    <Dialog open onOpenChange={onClose} title="Time off">
+    <Dialog open onClose={onClose} title="Time off">
       {!schedule && <ScheduleFallback error={error} />}
       {schedule && !added && <TimeOffForm schedule={schedule} onAdded={setAdded} onClose={onClose} />}
       {schedule && added && <TimeOffSummary schedule={schedule} added={added} onClose={onClose} />}

@@ -31,7 +31,7 @@ export function AddPasskey({ open, onClose }: Props) {
   return (
     <Dialog
       open={open}
-      onOpenChange={(next) => !next && onClose()}
+      onClose={onClose}
       title="Add a passkey"
       description="Next, your device will ask for your fingerprint, face, or PIN."
     >

@@ -24,7 +24,7 @@ export function ChangePassword({ me }: { me: Me }) {
       </Button>
       <Dialog
         open={open}
-        onOpenChange={setOpen}
+        onClose={() => setOpen(false)}
         title="Change your password"
         description="You'll be logged out on all devices, including this one."
       >

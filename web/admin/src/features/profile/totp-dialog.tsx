@@ -32,7 +32,7 @@ export function TotpDialog({ me, open, onClose }: Props) {
     <Dialog
       open={open}
       sticky={codes !== null}
-      onOpenChange={(next) => !next && close()}
+      onClose={close}
       title={codes ? "Your recovery codes" : "Set up two-factor authentication"}
     >
       {codes ? (

@@ -31,7 +31,7 @@ export function TwoFactor({ me }: { me: Me }) {
       <TotpDialog open={dialog === "on"} onClose={() => setDialog(null)} me={me} />
       <Dialog
         open={dialog === "off"}
-        onOpenChange={(open) => !open && setDialog(null)}
+        onClose={() => setDialog(null)}
         title="Turn off two-factor authentication?"
         description="You'll only need your password to log in. Your recovery codes will stop working."
       >

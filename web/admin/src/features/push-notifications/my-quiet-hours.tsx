@@ -60,7 +60,7 @@ export function AwayDialog() {
     close();
   };
   return (
-    <Dialog open={isOpen} onOpenChange={(open) => !open && close()} title="Set yourself as away for 2 hours?">
+    <Dialog open={isOpen} onClose={close} title="Set yourself as away for 2 hours?">
       <p>{description}</p>
       <DialogActions>
         <Button onClick={close}>Cancel</Button>

@@ -30,11 +30,7 @@ interface FormProps {
 /** Closing the dialog discards its input. */
 export function ReplyDialog({ open, ...rest }: FormProps & { open: boolean }) {
   return (
-    <Dialog
-      open={open}
-      onOpenChange={(next) => !next && rest.onClose()}
-      title={rest.reply ? "Edit quick reply" : "Add quick reply"}
-    >
+    <Dialog open={open} onClose={rest.onClose} title={rest.reply ? "Edit quick reply" : "Add quick reply"}>
       <ReplyForm {...rest} />
     </Dialog>
   );

@@ -46,7 +46,7 @@ export function InviteDialog({ open, onClose }: { open: boolean; onClose: () => 
     <Dialog
       open={open}
       sticky={link !== undefined}
-      onOpenChange={(next) => !next && close()}
+      onClose={close}
       title={link ? "Invitation link" : "Invite a teammate"}
     >
       {link ? (

@@ -25,7 +25,7 @@ export function ResetPasswordDialog({ member: { id, name }, open, onClose }: Pro
     <Dialog
       open={open}
       sticky={createLink.data !== undefined}
-      onOpenChange={(next) => !next && close()}
+      onClose={close}
       title={`Reset password for ${name}`}
     >
       {createLink.data ? (

@@ -30,12 +30,7 @@ interface Props {
 
 export function RoleDialog({ member, open, onClose }: Props) {
   return (
-    <Dialog
-      open={open}
-      onOpenChange={(next) => !next && onClose()}
-      title="Name and role"
-      description={member.email}
-    >
+    <Dialog open={open} onClose={onClose} title="Name and role" description={member.email}>
       <RoleForm member={member} onClose={onClose} />
     </Dialog>
   );

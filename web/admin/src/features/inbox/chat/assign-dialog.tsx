@@ -63,7 +63,7 @@ export function AssignDialog({ conversation, actions, onClose }: Props) {
   if (assignee?.id !== me.id) choices.push([me.name, "You", { user_id: me.id }]);
   if (assigneeName(conversation)) choices.push(["Unassigned", "Anyone can claim it", { user_id: null }]);
   return (
-    <Dialog open onOpenChange={onClose} title="Assign chat">
+    <Dialog open onClose={onClose} title="Assign chat">
       <div>
         <TransferOptions conversation={conversation} onClose={onClose} />
         {choices.map(([name, hint, to]) => (

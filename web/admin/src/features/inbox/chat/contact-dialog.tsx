@@ -36,7 +36,7 @@ export function ContactDialog({ conversation, actions, onClose }: Props) {
     onChange: ({ target }: ChangeEvent<HTMLInputElement>) => setChange({ ...change, [name]: target.value }),
   });
   return (
-    <Dialog open onOpenChange={onClose} title="Edit customer details">
+    <Dialog open onClose={onClose} title="Edit customer details">
       <form className={styles.form} {...form} autoComplete="off">
         {formError && <Notice kind="bad">{formError}</Notice>}
         <TextField label="Name" {...field("name")} />

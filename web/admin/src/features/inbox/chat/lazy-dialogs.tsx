@@ -38,7 +38,7 @@ export default function ChatDialogs({ dialog, ...chat }: ChatProps & { dialog: C
   const onClose = () => chat.openDialog(null);
   if (dialog === "customer")
     return (
-      <Dialog open onOpenChange={onClose} title="Customer">
+      <Dialog open onClose={onClose} title="Customer">
         <CustomerDetails {...chat} />
       </Dialog>
     );

@@ -28,7 +28,7 @@ export function ReminderDialog({
     onClose();
   });
   return (
-    <Dialog open onOpenChange={onClose} title="Remind me">
+    <Dialog open onClose={onClose} title="Remind me">
       <form className={styles.form} {...form}>
         <TextField
           label="Date"

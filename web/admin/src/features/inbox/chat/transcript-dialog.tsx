@@ -36,7 +36,7 @@ export function TranscriptDialog({ conversation: { id, email }, onClose }: Props
   const errors = { address: validateEmail(input) };
   const { form, errorOf, formError } = useForm(errors, error, () => mutate(input.trim()));
   return (
-    <Dialog open onOpenChange={onClose} title="Email transcript">
+    <Dialog open onClose={onClose} title="Email transcript">
       <form className={styles.form} {...form}>
         <TextField
           label="To"

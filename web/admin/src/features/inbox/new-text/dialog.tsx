@@ -28,7 +28,7 @@ export default function NewTextDialog({ onClose }: { onClose: () => void }) {
   const texts = settings?.customer_texts;
   const lacksLinks = settings?.needs_text_terms && texts?.enabled && !(texts.terms_url && texts.privacy_url);
   return (
-    <Dialog open onOpenChange={onClose} title="New text">
+    <Dialog open onClose={onClose} title="New text">
       {lacksLinks ? <PolicyLinksStep onCancel={onClose} /> : <TextForm onClose={onClose} />}
     </Dialog>
   );

@@ -34,7 +34,7 @@ export function RecipientDialog({ open, ...rest }: FormProps & { open: boolean }
   return (
     <Dialog
       open={open}
-      onOpenChange={(next) => !next && rest.onClose()}
+      onClose={rest.onClose}
       title={rest.recipient ? `Edit ${rest.recipient.name}` : "Add a phone number"}
     >
       <RecipientForm {...rest} />

@@ -142,7 +142,7 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
       />
       <Dialog
         open={open && dialog.kind === "contact"}
-        onOpenChange={(next) => !next && close()}
+        onClose={close}
         title="Save as contact"
         description={
           <>
