@@ -10,7 +10,6 @@ import { useForm, validateCurrentPassword } from "../ui/form.ts";
 import { Notice } from "../ui/notice.tsx";
 import { PasswordField } from "../ui/password-field.tsx";
 import { authenticateWithPasskey, PasskeyCanceled, supportsPasskeys } from "../webauthn/passkeys.ts";
-import styles from "./reauth-dialog.module.css";
 import { useMe } from "./session.ts";
 
 export function ReauthDialog({ request }: { request: ReauthRequest }) {
@@ -47,7 +46,7 @@ function ReauthForm({ request }: { request: ReauthRequest }) {
     byPassword.mutate();
   });
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <PasswordField
         label="Your password"
         autoComplete="current-password"

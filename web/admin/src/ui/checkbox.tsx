@@ -25,7 +25,7 @@ export function Checkbox({ label, hint, checked, disabled = false, onChange }: P
       <span className={styles.text}>
         <span id={`${id}-label`}>{label}</span>
         {hint && (
-          <span id={`${id}-hint`} className={styles.hint}>
+          <span id={`${id}-hint`} className="hint">
             {hint}
           </span>
         )}
@@ -43,11 +43,11 @@ interface GroupProps {
 export function CheckboxGroup({ label, error, children }: GroupProps) {
   const id = useId();
   return (
-    <fieldset className={styles.group} aria-describedby={error ? `${id}-error` : undefined}>
+    <fieldset aria-describedby={error ? `${id}-error` : undefined}>
       <legend className={styles.legend}>{label}</legend>
       {children}
       {error && (
-        <p id={`${id}-error`} className={styles.error}>
+        <p id={`${id}-error`} className="field-error">
           {error}
         </p>
       )}

@@ -19,8 +19,8 @@ export function Field({ label, hint, error, children }: FieldProps) {
     <Base.Root className={styles.field} invalid={error !== undefined}>
       <Base.Label className={styles.label}>{label}</Base.Label>
       {children}
-      {hint && <Base.Description className={styles.hint}>{hint}</Base.Description>}
-      <Base.Error className={styles.error} match={error !== undefined}>
+      {hint && <Base.Description className="hint">{hint}</Base.Description>}
+      <Base.Error className="field-error" match={error !== undefined}>
         {error}
       </Base.Error>
     </Base.Root>

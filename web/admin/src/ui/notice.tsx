@@ -11,7 +11,7 @@ export function Notice({ kind = "plain", children }: { kind?: Kind; children: Re
   return (
     <div className={`${styles.notice} ${styles[kind]}`} role={kind === "bad" ? "alert" : undefined}>
       <Icon name={ICONS[kind]} size={18} />
-      <div className={styles.text}>{children}</div>
+      <div className={`row-text ${styles.text}`}>{children}</div>
     </div>
   );
 }

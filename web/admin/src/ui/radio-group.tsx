@@ -52,9 +52,9 @@ export function RadioGroup<Id extends string>(props: Props<Id>) {
           </label>
         ))}
       </div>
-      {hint && <p className={styles.groupHint}>{hint}</p>}
+      {hint && <p className="hint">{hint}</p>}
       {error && (
-        <p id={`${id}-error`} className={styles.error}>
+        <p id={`${id}-error`} className="field-error">
           {error}
         </p>
       )}

@@ -62,7 +62,7 @@ export function Sortable<Item>({ label, items, keyOf, nameOf, onMove, children }
 
   return (
     <>
-      <ol ref={list} className={styles.list} aria-label={label}>
+      <ol ref={list} className={`plain-list ${styles.list}`} aria-label={label}>
         {items.map((item, index) => {
           const key = keyOf(item);
           const name = nameOf(item);

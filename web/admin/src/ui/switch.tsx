@@ -17,7 +17,7 @@ export function Switch({ label, hint, checked, disabled = false, onChange }: Pro
       <span className={styles.text}>
         <span id={`${id}-label`}>{label}</span>
         {hint && (
-          <span id={`${id}-hint`} className={styles.hint}>
+          <span id={`${id}-hint`} className="hint">
             {hint}
           </span>
         )}

@@ -73,7 +73,7 @@ export function TagInput({
       </label>
       {/* Above the tags, which may overflow a phone's screen. */}
       {errorMessage && (
-        <p id={`${id}-error`} className={styles.error}>
+        <p id={`${id}-error`} className="field-error">
           {errorMessage}
         </p>
       )}
@@ -125,7 +125,7 @@ export function TagInput({
         </ul>
       </div>
       {hint && (
-        <p id={`${id}-hint`} className={styles.hint}>
+        <p id={`${id}-hint`} className="hint">
           {hint}
         </p>
       )}

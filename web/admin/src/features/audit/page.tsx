@@ -45,7 +45,7 @@ export function AuditPage() {
       </p>
       {groupByDay(matches).map(([date, dayRows]) => (
         <Section key={date} title={date}>
-          <ol className={styles.rows}>
+          <ol className={`plain-list ${styles.rows}`}>
             {dayRows.map((row) => (
               <li key={row.id}>
                 <AuditRowItem row={row} />

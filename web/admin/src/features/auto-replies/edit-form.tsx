@@ -71,7 +71,7 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
   return (
     <form className={styles.form} onSubmit={submit} noValidate>
       {formError && <Notice kind="bad">{formError}</Notice>}
-      <p className={styles.note}>{HELP[kind]}</p>
+      <p className="hint">{HELP[kind]}</p>
       <MissingPhoneNotice inNewTab />
       {kind === "late" && (
         <TextField

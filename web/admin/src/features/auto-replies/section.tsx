@@ -79,14 +79,14 @@ function AutoReplyRow({ kind, hint, replies, canWrite, needsBusinessHours }: Aut
     <div className={styles.autoReply}>
       <Switch label={TITLES[kind]} hint={hint} checked={on} disabled={!canWrite} onChange={toggle} />
       {needsBusinessHours ? (
-        <p className={styles.note}>This won't be sent until you set business hours.</p>
+        <p className="hint">This won't be sent until you set business hours.</p>
       ) : (
         <p className={styles.preview} dir="auto">
           {reads_now?.[language]}
         </p>
       )}
       {!needsBusinessHours && texts[language] && defaultLanguages.length > 0 && (
-        <p className={styles.note}>
+        <p className="hint">
           Customers who write in {new Intl.ListFormat("en", { type: "disjunction" }).format(defaultLanguages)}{" "}
           still get the default message.
         </p>

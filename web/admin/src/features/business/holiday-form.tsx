@@ -5,7 +5,6 @@ import { FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { addRange, type DateRange } from "./holidays.ts";
-import styles from "./page.module.css";
 
 interface Props {
   dates: readonly string[];
@@ -34,7 +33,7 @@ export function HolidayForm({ dates, today, onAdd, onClose }: Props) {
     onClose();
   };
   return (
-    <form className={styles.fields} onSubmit={submit} noValidate>
+    <form className="stack" onSubmit={submit} noValidate>
       <TextField
         label="Start date"
         type="date"

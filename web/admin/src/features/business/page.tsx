@@ -44,8 +44,8 @@ export function BusinessPage() {
         text={<OpenStatusLabel hours={saved} />}
         actions={!canWrite && <small>Only administrators can edit these settings.</small>}
       />
-      <form className={styles.form} onSubmit={submit} noValidate>
-        <fieldset className={styles.all} disabled={!canWrite} aria-label="Business">
+      <form className="fill" onSubmit={submit} noValidate>
+        <fieldset disabled={!canWrite} aria-label="Business">
           <BusinessDetails
             draft={draft}
             phone={phone}

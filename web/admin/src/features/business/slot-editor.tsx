@@ -44,7 +44,7 @@ export function SlotEditor({ day, slot, error, onChange, onRemove }: Props) {
         )}
       </div>
       {message && (
-        <p id={id} className={error ? fieldStyles.error : fieldStyles.hint}>
+        <p id={id} className={error ? "field-error" : "hint"}>
           {message}
         </p>
       )}

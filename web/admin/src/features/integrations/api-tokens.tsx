@@ -71,7 +71,7 @@ function TokenRow({
   const revoke = () => api.DELETE("/api/v1/tokens/{id}", { params: { path: { id } } }).then(refetchTokens);
   return (
     <li className="flush">
-      <span className={styles.summary}>
+      <span className={`row-text ${styles.summary}`}>
         <span className={styles.name}>
           <bdi>{name}</bdi>
           <Badge tone={works && !expiresSoon ? "good" : "notice"}>

@@ -27,7 +27,7 @@ export function ExportSection() {
       <ul className="lines">
         {files.map(({ name, hint, links }) => (
           <li key={name} className="flush">
-            <span className={styles.summary}>
+            <span className={`row-text ${styles.summary}`}>
               {name}
               <small>{hint}</small>
             </span>

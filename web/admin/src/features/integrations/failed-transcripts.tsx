@@ -17,7 +17,7 @@ export function FailedTranscripts() {
       <ul className="lines" aria-label="Failed transcript emails">
         {emails.map(({ id, created_at, conversation_id, customer_name, address, last_error }) => (
           <li key={id} className="flush">
-            <span className={styles.summary}>
+            <span className={`row-text ${styles.summary}`}>
               <span>
                 {formatDueTime(created_at, now)}{" "}
                 {conversation_id && (

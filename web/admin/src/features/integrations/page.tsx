@@ -54,7 +54,7 @@ function Sections() {
   const error = results.find((result) => result.error)?.error;
   if (!error) return <Spinner label="Loading integrations…" />;
   return (
-    <div className={styles.stack}>
+    <div className="stack">
       <Notice kind="bad">{error.message}</Notice>
       <div className={styles.buttons}>
         <Button onClick={() => void Promise.all(results.map((result) => result.refetch()))}>Try again</Button>

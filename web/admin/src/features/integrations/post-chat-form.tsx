@@ -53,9 +53,9 @@ export function RatingsTab() {
   );
 
   return (
-    <form className={styles.form} {...form}>
+    <form className={`fill ${styles.form}`} {...form}>
       <Section title="Ratings and transcripts" anchor="after-chat">
-        <div className={styles.stack}>
+        <div className="stack">
           <Switch
             label={LABELS.ask_rating}
             hint="When you close a chat you've replied to, we'll ask once for a thumbs up or down and an optional comment."

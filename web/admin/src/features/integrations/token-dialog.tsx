@@ -11,7 +11,6 @@ import { TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { RadioGroup } from "../../ui/radio-group.tsx";
-import styles from "./page.module.css";
 import { type ApiToken, refetchTokens } from "./queries.ts";
 
 const ROLES = [
@@ -53,7 +52,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
       {token ? (
         <CreatedToken token={token} onDone={onClose} />
       ) : (
-        <form className={styles.stack} {...form}>
+        <form className="stack" {...form}>
           <TextField
             label="Name"
             hint="Where you'll use this token, such as “Our website.”"

@@ -9,7 +9,6 @@ import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import styles from "./page.module.css";
 import { refetchWebhooks, type Webhook, type WebhookEvent } from "./queries.ts";
 import { EVENT_NAMES, EVENTS } from "./strings.ts";
 import {
@@ -82,7 +81,7 @@ export function WebhookDialog({ webhook, onSaved, onClose }: Props) {
   const isDuplicate = Problem.is(save.error, "hook_exists");
   return (
     <Dialog open onClose={onClose} title={webhook ? "Edit webhook" : "Add webhook"}>
-      <form className={styles.stack} {...form}>
+      <form className="stack" {...form}>
         <TextField
           label="Endpoint URL"
           hint="Must start with https://."

@@ -54,7 +54,7 @@ function JobRow({ job, now }: { job: OutboundJob; now: number }) {
   const label = `${formatDueTime(created_at, now)} ${eventName(event)}`;
   return (
     <li className="flush">
-      <span className={styles.summary}>
+      <span className={`row-text ${styles.summary}`}>
         <span>
           {label}
           {customer_name && ", "}

@@ -54,7 +54,7 @@ export function WebhookRow({ webhook, isRevealed, onReveal }: Props) {
     <li>
       <div className={styles.webhook} role="group" aria-label={host}>
         <div className={`${styles.head} flush`}>
-          <span className={styles.summary}>
+          <span className={`row-text ${styles.summary}`}>
             <span className={styles.name}>
               {host}
               {off_reason && <Badge tone={off_reason === "by_hand" ? "plain" : "bad"}>Off</Badge>}

@@ -20,7 +20,7 @@ export default function OnCallList() {
   const close = () => setDialog(null);
   return (
     <>
-      <ul className={styles.onCallList} aria-label="On call">
+      <ul className={`plain-list ${styles.onCallList}`} aria-label="On call">
         {groups
           .toSorted((a, b) => isMember(b) - isMember(a))
           .map((group) => {

@@ -11,7 +11,6 @@ import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { createPasskey, deviceName, PasskeyCanceled } from "../../webauthn/passkeys.ts";
-import styles from "./page.module.css";
 import { passkeysQuery } from "./queries.ts";
 import { refetchAccount } from "./refetch-account.ts";
 
@@ -58,7 +57,7 @@ function PasskeyForm({ onClose }: { onClose: () => void }) {
   };
   const { form, errorOf, formError } = useForm(errors, isCanceled ? null : adding.error, adding.mutate);
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <TextField
         label="Name"
         hint="Choose a name that helps you recognize this device."

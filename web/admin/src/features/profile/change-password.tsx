@@ -12,13 +12,12 @@ import { PASSWORD_HINT, useForm, validateCurrentPassword, validateNewPassword } 
 import { Notice } from "../../ui/notice.tsx";
 import { PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
-import styles from "./page.module.css";
 
 export function ChangePassword({ me }: { me: Me }) {
   const [open, setOpen] = useState(false);
   return (
     <div className="flush">
-      <span className={styles.summary}>Password</span>
+      <span className="row-text">Password</span>
       <Button variant="quiet" aria-label="Change password" onClick={() => setOpen(true)}>
         Change…
       </Button>
@@ -49,7 +48,7 @@ function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) 
   const errors = { current: validateCurrentPassword(current), new: validateNewPassword(next) };
   const { form, errorOf, formError } = useForm(errors, change.error, change.mutate);
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <PasswordField
         label="Current password"
         autoComplete="current-password"

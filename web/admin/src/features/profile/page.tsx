@@ -31,7 +31,7 @@ export function ProfilePage() {
   return (
     <main className="page">
       <PageHeader title="Profile" text={`Logged in as ${me.email}.`} />
-      <form className={styles.fullWidth} {...form}>
+      <form className="fill" {...form}>
         <div className="columns">
           <div>
             <Section title="About you" anchor="name">

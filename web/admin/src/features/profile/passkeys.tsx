@@ -11,7 +11,6 @@ import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { supportsPasskeys } from "../../webauthn/passkeys.ts";
 import { AddPasskey } from "./add-passkey.tsx";
-import styles from "./page.module.css";
 import { passkeysQuery } from "./queries.ts";
 import { refetchAccount } from "./refetch-account.ts";
 
@@ -54,7 +53,7 @@ function PasskeyRow({ passkey: { id, name, created_at, last_used_at } }: { passk
   });
   return (
     <li className="flush">
-      <span className={styles.summary}>
+      <span className="row-text">
         <bdi>{name}</bdi>
         <small>
           Added <TimeAgo at={created_at} />

@@ -11,7 +11,6 @@ import { Notice } from "../../ui/notice.tsx";
 import { TimeAgo } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";
-import styles from "./page.module.css";
 import { sessionsQuery } from "./queries.ts";
 
 export function Sessions() {
@@ -43,7 +42,7 @@ export function Sessions() {
         <ul className="lines">
           {query.data.sessions.map(({ id, created_at, last_seen_at, current }) => (
             <li key={id} className="flush">
-              <span className={styles.summary}>
+              <span className="row-text">
                 {current ? "This browser" : "Another browser"}
                 <small>
                   Logged in <TimeAgo at={created_at} />

@@ -87,7 +87,7 @@ function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret
   const errors = { code: validateRequired(code, "Enter the 6-digit code from your app.") };
   const { form, errorOf, formError } = useForm(errors, confirm.error, confirm.mutate);
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <ol className={styles.steps}>
         <li>
           Scan this QR code with your authenticator app or password manager.

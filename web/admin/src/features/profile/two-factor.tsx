@@ -19,7 +19,7 @@ export function TwoFactor({ me }: { me: Me }) {
   const [dialog, setDialog] = useState<"on" | "off" | null>(null);
   return (
     <div className="flush">
-      <span className={styles.summary}>
+      <span className="row-text">
         <span className={styles.title}>
           Two-factor authentication {me.totp ? <Badge tone="good">On</Badge> : <Badge>Off</Badge>}
         </span>
@@ -57,7 +57,7 @@ function DisableForm({ onClose }: { onClose: () => void }) {
     disable.mutate,
   );
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <PasswordField
         label="Your password"
         autoComplete="current-password"

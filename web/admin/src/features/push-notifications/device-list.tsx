@@ -34,7 +34,7 @@ export function DeviceList({ pushSettings }: { pushSettings: PushSettings }) {
       <ul className="lines">
         {devices.map((device) => (
           <li key={device.id} className="flush">
-            <span className={styles.summary}>
+            <span className="row-text">
               <span>
                 <bdi>{device.name}</bdi>
                 {device.current && " (this device)"}

@@ -33,7 +33,7 @@ export function MyQuietHours({
     <Section title="My quiet hours" anchor="alone" text={description}>
       <div className={styles.stack}>
         <p role="status">Status: {state}</p>
-        <div className={styles.buttons}>
+        <div className="buttons">
           {choices.map(({ label, run }) => (
             <Button key={label} disabled={isOffline} onClick={run}>
               {label}

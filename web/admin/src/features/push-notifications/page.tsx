@@ -60,7 +60,7 @@ function Settings({ pushSettings }: { pushSettings: PushSettings }) {
   );
   const areTextsOff = useAreTextsOff();
   return (
-    <form className={styles.fullWidth} {...form}>
+    <form className="fill" {...form}>
       <PushWarning pushSettings={pushSettings} />
       <div className="columns">
         <div>

@@ -9,7 +9,6 @@ import { toastError } from "../../ui/toast.tsx";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { useEditRecipient } from "../notifications/recipients/mutations.ts";
 import { formatInternationalPhone } from "../notifications/strings.ts";
-import styles from "./page.module.css";
 import { currentDevice, type PushSettings, refetchPushSettings, useAreTextsOff } from "./queries.ts";
 
 const RECIPIENTS_LINK = (
@@ -98,7 +97,7 @@ function UnlinkedNumbers() {
     <ul className="lines" aria-label="Unlinked numbers">
       {unlinked.map(({ id, name, phone }) => (
         <li key={id} className="flush">
-          <span className={styles.summary}>
+          <span className="row-text">
             <bdi>{name}</bdi>
             <small>{formatInternationalPhone(phone)}</small>
           </span>

@@ -32,7 +32,7 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
   return (
     <div ref={container} id="alerts" className={styles.container} tabIndex={-1}>
       <FooterContext value={footer}>
-        <ol className={styles.steps} aria-label="Setup steps">
+        <ol className={`plain-list ${styles.steps}`} aria-label="Setup steps">
           {!isComputer && (
             <InstallStep
               state={isOnHomeScreen ? "done" : isPastInstall ? "ahead" : "open"}
@@ -59,7 +59,7 @@ export function SetupSteps({ pushSettings }: { pushSettings: PushSettings }) {
           )}
         </ol>
       </FooterContext>
-      <div ref={setFooter} className={styles.foot} />
+      <div ref={setFooter} className={`buttons ${styles.foot}`} />
     </div>
   );
 }

@@ -15,7 +15,7 @@ export function ResponseTimeChart({ report }: Props) {
   const max = Math.max(noReply, ...buckets.map(({ chats }) => chats));
   return (
     <ReportSection title="Chats by response time" anchor="waits">
-      <ul className={styles.bars}>
+      <ul className={`plain-list ${styles.bars}`}>
         {buckets.map(({ waited, chats }) => (
           <li key={waited}>
             <Bar label={WAIT_LABELS[waited].label} count={chats} max={max} filter={{ waited }} />
@@ -32,7 +32,7 @@ export function ResponseTimeChart({ report }: Props) {
 export function FunnelChart({ report: { steps, chats } }: Props) {
   return (
     <ReportSection title="Notification funnel" anchor="steps">
-      <ol className={styles.bars}>
+      <ol className={`plain-list ${styles.bars}`}>
         {steps.map(({ step, reached, stopped }) => (
           <li key={step}>
             <Bar label={FUNNEL_LABELS[step].label} count={reached} max={chats} filter={{ reached: step }} />
@@ -57,7 +57,7 @@ export function TopPagesChart({ report: { pages, other_pages } }: Props) {
   };
   return (
     <ReportSection title="Top pages" anchor="pages">
-      <ol className={styles.bars}>
+      <ol className={`plain-list ${styles.bars}`}>
         {pages.map(({ page, chats }) => (
           <li key={page}>
             <Bar label={label(page)} count={chats} max={max} filter={{ page }} />

@@ -87,7 +87,7 @@ function ChatList({ filter }: { filter: ReportChatsFilter }) {
     );
   return (
     <>
-      <ul className={styles.chats} aria-label="Chats">
+      <ul className="plain-list" aria-label="Chats">
         {chats.map((chat) => (
           <li key={chat.id}>
             <ChatRow chat={chat} startedAt={clock.formatDateTime(chat.created_at)} />

@@ -59,7 +59,7 @@ export function PreviewResultView({ preview, stored, hasGroups, isStale }: Props
           {isImmediate && "Everyone is notified immediately."}
         </p>
         <ol
-          className={styles.timeline}
+          className={`plain-list ${styles.timeline}`}
           aria-label={`Timeline starting ${formatLongDay(preview.at, clock.zone)}`}
         >
           {moments.map((moment) => (

@@ -66,7 +66,7 @@ export function PhoneStep({ me, recipients, isChanging, onDone }: Props) {
         <ul className="lines" aria-label="Current recipients">
           {recipients.map((recipient) => (
             <li key={recipient.id} className="flush">
-              <span className={styles.savedRecipient}>
+              <span className={`row-text ${styles.savedRecipient}`}>
                 <bdi>{recipient.name}</bdi>
                 <small dir="ltr">{formatInternationalPhone(recipient.phone)}</small>
               </span>

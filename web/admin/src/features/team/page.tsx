@@ -64,7 +64,7 @@ export function TeamPage() {
             <ul className="lines">
               {Object.values(ROLES).map(({ name, hint }) => (
                 <li key={name}>
-                  <span className={styles.who}>
+                  <span className="row-text">
                     {name}
                     <small>{hint}</small>
                   </span>
@@ -103,7 +103,7 @@ function MemberRow({ member, isMe, canManage }: { member: Member; isMe: boolean;
     <li className="flush">
       <Avatar name={name} />
       <span className={styles.person}>
-        <span className={styles.who}>
+        <span className="row-text">
           <span className={styles.name}>
             <bdi>{name}</bdi>
             {isMe && <Badge>You</Badge>}

@@ -7,7 +7,6 @@ import { Button } from "../../ui/button.tsx";
 import { TimeUntil } from "../../ui/relative-time.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";
-import styles from "./page.module.css";
 import { invitationsQuery } from "./queries.ts";
 import { ROLES } from "./strings.ts";
 
@@ -17,7 +16,7 @@ export function PendingInvitations({ invitations }: { invitations: readonly Invi
       <ul className="lines">
         {invitations.map((invitation) => (
           <li key={invitation.id} className="flush">
-            <span className={styles.who}>
+            <span className="row-text">
               <bdi>{invitation.name}</bdi>
               <small>{invitation.email}</small>
               <small>

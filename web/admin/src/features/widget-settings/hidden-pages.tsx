@@ -40,7 +40,7 @@ export function HiddenPages({ pages, errors, onChange }: Props) {
     >
       {pages.length > 0 && (
         <>
-          <ul ref={list} className={styles.pages}>
+          <ul ref={list} className={`plain-list ${styles.pages}`}>
             {pages.map((page, index) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: pages have no other identity while they are edited
               <li key={index} className="flush">

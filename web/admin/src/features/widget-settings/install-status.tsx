@@ -69,7 +69,7 @@ export function InstallStatus({ site, allow }: { site: Site; allow: (origin: str
     <ul className="lines" aria-label="Detected websites">
       {installations.map(({ origin, name, at, state }) => (
         <li key={origin} className="flush">
-          <span className={styles.text}>
+          <span className={`row-text ${styles.text}`}>
             <span>{name}</span>{" "}
             <small>
               <span className="dot" data-off={state === "works" ? undefined : ""} />

@@ -2,7 +2,6 @@
 import { type KeyboardEvent, useState } from "react";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, IconButton } from "../../ui/button.tsx";
-import fieldStyles from "../../ui/field.module.css";
 import { TextField } from "../../ui/field.tsx";
 import { Section } from "../../ui/section.tsx";
 import { isInsecure, parseOrigin } from "./origins.ts";
@@ -42,10 +41,10 @@ export function OriginsEditor({ origins, errors, onChange }: Props) {
         <ul className="lines">
           {origins.map((origin, index) => (
             <li key={origin} className="flush">
-              <span className={styles.text}>
+              <span className={`row-text ${styles.text}`}>
                 {origin}
                 {errors[`allowed_origins/${index}`] && (
-                  <span className={fieldStyles.error}>{errors[`allowed_origins/${index}`]}</span>
+                  <span className="field-error">{errors[`allowed_origins/${index}`]}</span>
                 )}
               </span>
               {isInsecure(origin) && <Badge tone="notice">Not secure</Badge>}

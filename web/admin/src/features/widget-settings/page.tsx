@@ -18,7 +18,6 @@ import { HiddenPages } from "./hidden-pages.tsx";
 import { InstallStatus, InstallSummary } from "./install-status.tsx";
 import { InstallSteps } from "./install-steps.tsx";
 import { OriginsEditor } from "./origins-editor.tsx";
-import styles from "./page.module.css";
 import { WidgetPreview } from "./preview.tsx";
 import { siteQuery } from "./queries.ts";
 import { AppearanceSection, AttachmentsSection, PreChatSection, withWidget } from "./sections.tsx";
@@ -61,7 +60,7 @@ export function SetupTab() {
   };
 
   return (
-    <form className={styles.form} onSubmit={submit} noValidate>
+    <form className="fill" onSubmit={submit} noValidate>
       <Section title="Installation" anchor="install">
         <InstallStatus site={site} allow={allow} />
         <InstallSteps />
@@ -74,16 +73,16 @@ export function SetupTab() {
         forceOpen={Boolean(firstError)}
       >
         <div className="columns">
-          <fieldset className={styles.all} disabled={readOnly} aria-label="Widget design">
+          <fieldset disabled={readOnly} aria-label="Widget design">
             <AppearanceSection draft={draft} errors={errors} onChange={set} />
           </fieldset>
           <WidgetPreview site={draft} />
           <div>
-            <fieldset className={styles.all} disabled={readOnly} aria-label="Widget behavior">
+            <fieldset disabled={readOnly} aria-label="Widget behavior">
               <PreChatSection draft={draft} onChange={set} disabled={readOnly} />
               <AttachmentsSection draft={draft} onChange={set} disabled={readOnly} />
             </fieldset>
-            <fieldset className={styles.all} disabled={readOnly} aria-label="Widget visibility">
+            <fieldset disabled={readOnly} aria-label="Widget visibility">
               <HiddenPages
                 pages={draft.widget.hidden_on ?? []}
                 errors={errors}

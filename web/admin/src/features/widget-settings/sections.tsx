@@ -6,7 +6,6 @@ import { Section } from "../../ui/section.tsx";
 import { Switch } from "../../ui/switch.tsx";
 import { useFileStorage } from "../health/queries.ts";
 import { ColorField } from "./color-field.tsx";
-import styles from "./page.module.css";
 
 export const POSITIONS: readonly Option<Position>[] = [
   { id: "left", label: "Left" },
@@ -29,7 +28,7 @@ export function AppearanceSection({ draft, errors, onChange }: Props) {
   const { widget } = draft;
   return (
     <Section title="Appearance" anchor="look">
-      <div className={styles.fields}>
+      <div className="stack">
         <ColorField
           value={widget.colour}
           error={errors["widget/colour"]}
@@ -66,7 +65,7 @@ export function AppearanceSection({ draft, errors, onChange }: Props) {
 export function PreChatSection({ draft, onChange, disabled }: Omit<Props, "errors"> & { disabled: boolean }) {
   return (
     <Section title="Pre-chat form" anchor="beginning">
-      <div className={styles.fields}>
+      <div className="stack">
         <Switch
           label="Ask for name and number first"
           hint={

@@ -47,7 +47,7 @@ function LinkPhonePrompt() {
         Is <b dir="ltr">{formatInternationalPhone(owner.phone)}</b> your phone? Link it so that chats you
         handle by text count as yours.
       </p>
-      <div className={styles.actions}>
+      <div className="buttons">
         <Button small busy={isPending} onClick={() => setOwn(owner, true)}>
           Link phone
         </Button>

@@ -65,7 +65,7 @@ function TextForm({ onClose }: { onClose: () => void }) {
   };
   const { form, errorOf, formError } = useForm(errors, error, () => isPending || mutate());
   return (
-    <form className={styles.form} {...form} autoComplete="off">
+    <form className="stack" {...form} autoComplete="off">
       <TextField
         label="Mobile number"
         type="tel"

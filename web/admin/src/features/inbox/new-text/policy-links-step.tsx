@@ -3,14 +3,13 @@ import { useMe } from "../../../app/session.ts";
 import { FormActions } from "../../../ui/dialog.tsx";
 import { useForm } from "../../../ui/form.ts";
 import { useCustomerTextsSection } from "../../setup/customer-texts.tsx";
-import styles from "./dialog.module.css";
 
 export function PolicyLinksStep({ onCancel }: { onCancel: () => void }) {
   const isAdmin = useMe().role === "admin";
   const { fields, save, isSaving } = useCustomerTextsSection();
   const { form } = useForm({}, null, () => save());
   return (
-    <form className={styles.form} {...form}>
+    <form className="stack" {...form}>
       <p>
         Before you can text customers, carriers require links to your terms of service and privacy policy.
       </p>

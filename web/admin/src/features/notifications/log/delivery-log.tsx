@@ -72,7 +72,7 @@ function EventList({ search, onClearFilters }: { search: NotificationsSearch; on
   return (
     <div>
       {!isEmpty && (
-        <ol className={styles.events} aria-label="Texts">
+        <ol className={`plain-list ${styles.events}`} aria-label="Texts">
           {events.map((event) => (
             <EventRow key={event[0].event_id} event={event} />
           ))}

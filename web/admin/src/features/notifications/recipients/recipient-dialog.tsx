@@ -19,7 +19,6 @@ import type { EmailWhen, NoticeType, Recipient, RecipientRole } from "../types.t
 import { useAddRecipient, useEditRecipient } from "./mutations.ts";
 import { PhoneField } from "./phone-field.tsx";
 import { QuietHoursField, useRecipientQuietHours } from "./quiet-hours-field.tsx";
-import styles from "./recipient-dialog.module.css";
 
 interface FormProps {
   /** Null when adding a recipient. */
@@ -110,7 +109,7 @@ function RecipientForm({ recipient, suggestOwner, onAdded, onClose }: FormProps)
   const fields = Problem.is(error) ? error.fields : {};
   const isFormError = error !== null && !fields.name && !fields.phone && !fields.email;
   return (
-    <form className={styles.form} onSubmit={submit} noValidate>
+    <form className="stack" onSubmit={submit} noValidate>
       {isFormError && <Notice kind="bad">{error.message}</Notice>}
       <TextField
         label="Name"

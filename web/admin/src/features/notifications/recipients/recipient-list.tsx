@@ -12,7 +12,6 @@ import { recipientsQuery, sendersQuery } from "../queries.ts";
 import { getReachability } from "../status/staff-reachability.ts";
 import type { Recipient, Settings } from "../types.ts";
 import { removeRecipient, useReorderRecipients } from "./mutations.ts";
-import dialogStyles from "./recipient-dialog.module.css";
 import { RecipientDialog } from "./recipient-dialog.tsx";
 import styles from "./recipient-row.module.css";
 import { RecipientRow } from "./recipient-row.tsx";
@@ -151,7 +150,7 @@ export function RecipientList({ settings, recipients, readOnly, onTest, onCall }
           </>
         }
       >
-        <div className={dialogStyles.form}>
+        <div className="stack">
           <SaveContact textNumber={senders?.company_number} />
         </div>
       </Dialog>

@@ -34,7 +34,7 @@ export function RecipientRow({ recipient, isNew, readOnly, onTest, menu }: Props
   return (
     <div ref={isNew ? scrollRowIntoView : undefined} className={`${styles.row} flush`}>
       <Avatar name={name} />
-      <div className={styles.text}>
+      <div className="row-text">
         <p>
           <bdi>{name}</bdi>
           {role === "owner" && !/\bowner\b/i.test(name) && ", owner"}

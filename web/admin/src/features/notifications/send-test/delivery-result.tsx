@@ -34,7 +34,7 @@ export function DeliveryResult({ delivery, late }: { delivery: Delivery; late: b
         {recipient && !isPush(delivery) && <span dir="ltr">{formatNumber(recipient.phone)}</span>}
       </p>
       {stages && (
-        <ol className={styles.stages}>
+        <ol className={`plain-list ${styles.stages}`}>
           {stages.map(({ title, mark }) => {
             const icon = ICONS[mark];
             return (

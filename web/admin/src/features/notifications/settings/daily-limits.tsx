@@ -21,7 +21,7 @@ export function DailyLimits(props: SettingsSectionProps) {
       anchor="limits"
       text="Set limits to avoid unexpected charges. A long text counts as two or more."
     >
-      <div className={styles.fields}>
+      <div className="stack">
         <div className={`${styles.pair} ${styles.narrow}`}>
           <IntegerField
             label="Team texts per day"

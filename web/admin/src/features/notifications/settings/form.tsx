@@ -8,7 +8,6 @@ import { Notice } from "../../../ui/notice.tsx";
 import { SaveBar } from "../../../ui/save-bar.tsx";
 import { settingsQuery } from "../queries.ts";
 import type { Settings, SettingsValues } from "../types.ts";
-import styles from "./form.module.css";
 import { settingsModel } from "./merge-and-save.ts";
 import { type QuietSchedule, validateSchedule } from "./quiet-schedule.ts";
 import { type SettingsErrors, validateSettings } from "./validation.ts";
@@ -75,7 +74,7 @@ export function SettingsForm({ children }: { children: (sectionProps: SettingsSe
     setInvalidSchedule,
   };
   return (
-    <form className={styles.form} noValidate onSubmit={submit}>
+    <form className="fill" noValidate onSubmit={submit}>
       {children(sectionProps)}
       <SaveBar
         changed={[...new Set(changed.map(labelForPath))]}

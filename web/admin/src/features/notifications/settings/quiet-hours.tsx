@@ -5,7 +5,6 @@ import { Button } from "../../../ui/button.tsx";
 import { Section } from "../../../ui/section.tsx";
 import { Switch } from "../../../ui/switch.tsx";
 import type { QuietHours as Hours } from "../types.ts";
-import styles from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
 import {
   DEFAULT_SCHEDULE,
@@ -40,7 +39,7 @@ export function QuietHoursSection({
   };
   return (
     <Section title="Quiet hours" anchor="quiet-hours">
-      <div className={styles.fields}>
+      <div className="stack">
         <Switch
           label="Pause texts during quiet hours"
           hint="When quiet hours end, waiting chats are combined into one text. Urgent texts are still sent immediately."

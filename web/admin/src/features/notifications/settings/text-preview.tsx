@@ -14,7 +14,6 @@ import { recipientsForTypes } from "../status/staff-reachability.ts";
 import { formatPrice, multiplyMoney, pluralize } from "../strings.ts";
 import type { NoticeType, Preview, Recipient } from "../types.ts";
 import { useDebounced } from "../use-debounced.ts";
-import form from "./form.module.css";
 import type { SettingsSectionProps } from "./form.tsx";
 import styles from "./text-preview.module.css";
 
@@ -51,7 +50,7 @@ export function TextPreview({
   });
   return (
     <Section title="Text preview" anchor="preview">
-      <div className={form.fields}>
+      <div className="stack">
         <figure className={styles.phone} aria-label="Sample text message">
           <p className={styles.text} aria-busy={!data}>
             <bdi>{data?.text}</bdi>

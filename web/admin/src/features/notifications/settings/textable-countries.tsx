@@ -46,7 +46,7 @@ export function TextableCountries({ homeCountry, selected, readOnly, error, onCh
           </option>
         ))}
       </SelectField>
-      <div className={styles.chosen}>
+      <div className={`buttons ${styles.chosen}`}>
         {picked && (
           <Button small icon="plus" onClick={add}>
             Add {countryName(picked)}
