@@ -8,7 +8,7 @@ import { Button } from "../ui/button.tsx";
 import { Dialog, DialogActions } from "../ui/dialog.tsx";
 import { useForm, validateCurrentPassword } from "../ui/form.ts";
 import { Notice } from "../ui/notice.tsx";
-import { PasswordField } from "../ui/password-field.tsx";
+import { CurrentPasswordField } from "../ui/password-field.tsx";
 import { authenticateWithPasskey, PasskeyCanceled, supportsPasskeys } from "../webauthn/passkeys.ts";
 import { useMe } from "./session.ts";
 
@@ -41,20 +41,13 @@ function ReauthForm({ request }: { request: ReauthRequest }) {
   });
   const byPasskey = useMutation({ mutationFn: confirmByPasskey, onSuccess });
   const error = byPasskey.error instanceof PasskeyCanceled ? null : (byPasskey.error ?? byPassword.error);
-  const { form, errorOf, formError } = useForm({ password: validateCurrentPassword(password) }, error, () => {
+  const { form, field, formError } = useForm({ password: validateCurrentPassword(password) }, error, () => {
     byPasskey.reset();
     byPassword.mutate();
   });
   return (
     <form className="stack" {...form}>
-      <PasswordField
-        label="Your password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={errorOf("password")}
-        onChange={(event) => setPassword(event.target.value)}
-      />
+      <CurrentPasswordField {...field("password", password, setPassword)} />
       {formError && <Notice kind="bad">{formError}</Notice>}
       <DialogActions>
         {me.passkeys > 0 && supportsPasskeys() && (

@@ -1,5 +1,5 @@
 /** Form validation that shows client and server errors under their fields. */
-import { type FormEvent, useEffect, useRef, useState } from "react";
+import { type ChangeEvent, type FormEvent, useEffect, useRef, useState } from "react";
 import { Problem } from "../api/problem.ts";
 import { focusFirstInvalid } from "./focus-invalid.ts";
 
@@ -38,9 +38,16 @@ export function useForm<Name extends string>(
     else submit();
   };
   const serverErrors = Problem.is(error) ? error.fields : {};
+  const errorOf = (name: Name) => (showErrors ? errors[name] : undefined) ?? serverErrors[name];
   return {
     form: { ref, onSubmit, noValidate: true },
-    errorOf: (name: Name) => (showErrors ? errors[name] : undefined) ?? serverErrors[name],
+    errorOf,
+    /** Props that connect a text field to its state and error. */
+    field: (name: Name, value: string, setValue: (value: string) => void) => ({
+      value,
+      error: errorOf(name),
+      onChange: (event: ChangeEvent<HTMLInputElement>) => setValue(event.target.value),
+    }),
     resetForm: () => setShowErrors(false),
     /** An error that isn't tied to a field. */
     formError: Object.keys(errors).some((name) => name in serverErrors) ? undefined : error?.message,

@@ -28,3 +28,8 @@ export function PasswordField({ label, hint, error, ...rest }: Props) {
     </Field>
   );
 }
+
+/** Asks a logged-in user for their password. */
+export function CurrentPasswordField(props: Partial<Props>) {
+  return <PasswordField label="Your password" autoComplete="current-password" required {...props} />;
+}

@@ -40,7 +40,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
     gcTime: 0,
   });
   const errors = { name: validateRequired(name, "Enter a token name.") };
-  const { form, errorOf, formError } = useForm(errors, create.error, () => create.mutate());
+  const { form, field, formError } = useForm(errors, create.error, () => create.mutate());
   const token = create.data?.token;
   return (
     <Dialog
@@ -59,9 +59,7 @@ export function TokenDialog({ onClose }: { onClose: () => void }) {
             required
             maxLength={60}
             autoComplete="off"
-            value={name}
-            error={errorOf("name")}
-            onChange={({ target }) => setName(target.value)}
+            {...field("name", name, setName)}
           />
           <RadioGroup
             label="Role"

@@ -91,7 +91,7 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
     name: isReset ? undefined : validateRequired(name, "Enter your name."),
     password: validateNewPassword(password),
   };
-  const { form, errorOf, formError } = useForm(errors, accept.error, accept.mutate);
+  const { form, field, formError } = useForm(errors, accept.error, accept.mutate);
   if (isInvalidLink(accept.error)) return <InvalidLink error={accept.error} />;
   return (
     <form className={styles.form} {...form}>
@@ -113,9 +113,7 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
           autoComplete="name"
           required
           maxLength={100}
-          value={name}
-          error={errorOf("name")}
-          onChange={(event) => setName(event.target.value)}
+          {...field("name", name, setName)}
         />
       )}
       <PasswordField
@@ -123,9 +121,7 @@ function AcceptForm({ invitation, token }: { invitation: InvitationDetails; toke
         hint={PASSWORD_HINT}
         autoComplete="new-password"
         required
-        value={password}
-        error={errorOf("password")}
-        onChange={(event) => setPassword(event.target.value)}
+        {...field("password", password, setPassword)}
       />
       <Button variant="primary" type="submit" busy={accept.isPending}>
         {isReset ? "Set password and log in" : "Join"}

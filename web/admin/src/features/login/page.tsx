@@ -35,7 +35,7 @@ export function LoginPage() {
     password: validateCurrentPassword(password),
     code: step === "code" ? validateRequired(code, "Enter the code.") : undefined,
   };
-  const { form, errorOf, formError } = useForm(
+  const { form, field, formError } = useForm(
     errors,
     displayableError(passwordLogin.error) ?? displayableError(passkeyLogin.error),
     () => {
@@ -63,18 +63,14 @@ export function LoginPage() {
               autoComplete="username"
               inputMode="email"
               required
-              value={email}
-              error={errorOf("email")}
-              onChange={(event) => setEmail(event.target.value)}
+              {...field("email", email, setEmail)}
             />
             <TextField
               label="Password"
               type="password"
               autoComplete="current-password"
               required
-              value={password}
-              error={errorOf("password")}
-              onChange={(event) => setPassword(event.target.value)}
+              {...field("password", password, setPassword)}
             />
           </>
         ) : (
@@ -84,9 +80,7 @@ export function LoginPage() {
             autoComplete="one-time-code"
             required
             autoFocus
-            value={code}
-            error={errorOf("code")}
-            onChange={(event) => setCode(event.target.value)}
+            {...field("code", code, setCode)}
           />
         )}
         <div className={styles.buttons}>

@@ -64,7 +64,7 @@ function CoverShiftForm({
     toast({ ...message, ...(message.text && { timeoutMs: SHIFT_TOAST_MS }) });
     onClose();
   };
-  const { form, errorOf, formError } = useForm({ until: validate() }, add.error, () =>
+  const { form, field, formError } = useForm({ until: validate() }, add.error, () =>
     add.mutate(
       { recipient_id: from.id, instead_id: ownRecipient.id, until: new Date(until).toISOString() },
       { onSuccess },
@@ -76,9 +76,7 @@ function CoverShiftForm({
         label={`Until${clock.zoneSuffix(now)}`}
         hint={onCall.shift.recipient && `${from.name} will be marked as away until then.`}
         type="datetime-local"
-        value={wallTime}
-        error={errorOf("until")}
-        onChange={({ target }) => setWallTime(target.value)}
+        {...field("until", wallTime, setWallTime)}
       />
       {formError && <Notice kind="bad">{formError}</Notice>}
       <FormActions submitLabel="Cover shift" busy={add.isPending} onCancel={onClose} />

@@ -8,7 +8,7 @@ import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";
 import { useForm, validateCurrentPassword, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { PasswordField } from "../../ui/password-field.tsx";
+import { CurrentPasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import { createPasskey, deviceName, PasskeyCanceled } from "../../webauthn/passkeys.ts";
 import { passkeysQuery } from "./queries.ts";
@@ -55,7 +55,7 @@ function PasskeyForm({ onClose }: { onClose: () => void }) {
     name: validateRequired(name, "Enter a name, such as “Work phone”."),
     password: validateCurrentPassword(password),
   };
-  const { form, errorOf, formError } = useForm(errors, isCanceled ? null : adding.error, adding.mutate);
+  const { form, field, formError } = useForm(errors, isCanceled ? null : adding.error, adding.mutate);
   return (
     <form className="stack" {...form}>
       <TextField
@@ -63,18 +63,9 @@ function PasskeyForm({ onClose }: { onClose: () => void }) {
         hint="Choose a name that helps you recognize this device."
         required
         maxLength={60}
-        value={name}
-        error={errorOf("name")}
-        onChange={(event) => setName(event.target.value)}
+        {...field("name", name, setName)}
       />
-      <PasswordField
-        label="Your password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={errorOf("password")}
-        onChange={(event) => setPassword(event.target.value)}
-      />
+      <CurrentPasswordField {...field("password", password, setPassword)} />
       {formError && <Notice kind="bad">{formError}</Notice>}
       {isCanceled && <Notice>No passkey was added. Try again when you're ready.</Notice>}
       <FormActions

@@ -10,7 +10,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { PASSWORD_HINT, useForm, validateCurrentPassword, validateNewPassword } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { PasswordField } from "../../ui/password-field.tsx";
+import { CurrentPasswordField, PasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 
 export function ChangePassword({ me }: { me: Me }) {
@@ -46,25 +46,16 @@ function ChangePasswordForm({ me, onCancel }: { me: Me; onCancel: () => void }) 
     },
   });
   const errors = { current: validateCurrentPassword(current), new: validateNewPassword(next) };
-  const { form, errorOf, formError } = useForm(errors, change.error, change.mutate);
+  const { form, field, formError } = useForm(errors, change.error, change.mutate);
   return (
     <form className="stack" {...form}>
-      <PasswordField
-        label="Current password"
-        autoComplete="current-password"
-        required
-        value={current}
-        error={errorOf("current")}
-        onChange={(event) => setCurrent(event.target.value)}
-      />
+      <CurrentPasswordField label="Current password" {...field("current", current, setCurrent)} />
       <PasswordField
         label="New password"
         hint={PASSWORD_HINT}
         autoComplete="new-password"
         required
-        value={next}
-        error={errorOf("new")}
-        onChange={(event) => setNext(event.target.value)}
+        {...field("new", next, setNext)}
       />
       {/* Tells password managers whose password it is. */}
       <input

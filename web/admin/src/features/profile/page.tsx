@@ -21,7 +21,7 @@ import { TwoFactor } from "./two-factor.tsx";
 export function ProfilePage() {
   const me = useMe();
   const { name, isChanged, setName, save } = useName(me.name);
-  const { form, errorOf, formError } = useForm(
+  const { form, field, errorOf, formError } = useForm(
     { name: validateRequired(name, "Enter your name.") },
     save.error,
     () => {
@@ -42,9 +42,7 @@ export function ProfilePage() {
                   autoComplete="name"
                   required
                   maxLength={100}
-                  value={name}
-                  error={errorOf("name")}
-                  onChange={(event) => setName(event.target.value)}
+                  {...field("name", name, setName)}
                 />
               </div>
             </Section>

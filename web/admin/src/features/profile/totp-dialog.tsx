@@ -85,7 +85,7 @@ function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret
     },
   });
   const errors = { code: validateRequired(code, "Enter the 6-digit code from your app.") };
-  const { form, errorOf, formError } = useForm(errors, confirm.error, confirm.mutate);
+  const { form, field, formError } = useForm(errors, confirm.error, confirm.mutate);
   return (
     <form className="stack" {...form}>
       <ol className={styles.steps}>
@@ -104,9 +104,7 @@ function VerifyCodeForm({ secret, onCodes, onCancel }: TotpSetupProps & { secret
             inputMode="numeric"
             required
             maxLength={12}
-            value={code}
-            error={errorOf("code")}
-            onChange={(event) => setCode(event.target.value)}
+            {...field("code", code, setCode)}
           />
         </li>
       </ol>

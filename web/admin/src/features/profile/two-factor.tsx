@@ -9,7 +9,7 @@ import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { useForm, validateCurrentPassword } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import { PasswordField } from "../../ui/password-field.tsx";
+import { CurrentPasswordField } from "../../ui/password-field.tsx";
 import { toast } from "../../ui/toast.tsx";
 import styles from "./page.module.css";
 import { refetchAccount } from "./refetch-account.ts";
@@ -51,21 +51,14 @@ function DisableForm({ onClose }: { onClose: () => void }) {
       toast({ title: "Two-factor authentication turned off" });
     },
   });
-  const { form, errorOf, formError } = useForm(
+  const { form, field, formError } = useForm(
     { password: validateCurrentPassword(password) },
     disable.error,
     disable.mutate,
   );
   return (
     <form className="stack" {...form}>
-      <PasswordField
-        label="Your password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={errorOf("password")}
-        onChange={(event) => setPassword(event.target.value)}
-      />
+      <CurrentPasswordField {...field("password", password, setPassword)} />
       {formError && <Notice kind="bad">{formError}</Notice>}
       <DialogActions>
         <Button onClick={onClose}>Cancel</Button>

@@ -53,7 +53,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
     },
   });
   const submit = () => (name === member.name && role === member.role ? onClose() : save.mutate());
-  const { form, errorOf, formError } = useForm(
+  const { form, field, formError } = useForm(
     { name: validateRequired(name, "Enter their name.") },
     save.error,
     submit,
@@ -61,15 +61,7 @@ function RoleForm({ member, onClose }: Omit<Props, "open">) {
   const isLastAdmin = Problem.is(save.error, "last_admin");
   return (
     <form className={styles.form} {...form}>
-      <TextField
-        label="Name"
-        required
-        maxLength={100}
-        autoComplete="off"
-        value={name}
-        error={errorOf("name")}
-        onChange={(event) => setName(event.target.value)}
-      />
+      <TextField label="Name" required maxLength={100} autoComplete="off" {...field("name", name, setName)} />
       <RadioGroup label="Role" variant="cards" options={OPTIONS} value={role} onChange={setRole} />
       {formError && (
         <Notice kind="bad">

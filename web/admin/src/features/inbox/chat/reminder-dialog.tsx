@@ -23,7 +23,7 @@ export function ReminderDialog({
     date: dueAt.getTime() > Date.now() ? undefined : "Choose a date and time in the future.",
     time: validateRequired(time, "Enter a time."),
   };
-  const { form, errorOf } = useForm(errors, null, () => {
+  const { form, field } = useForm(errors, null, () => {
     set(dueAt.toISOString());
     onClose();
   });
@@ -34,17 +34,9 @@ export function ReminderDialog({
           label="Date"
           type="date"
           min={toDateInputValue(Date.now())}
-          value={date}
-          error={errorOf("date")}
-          onChange={({ target }) => setDate(target.value)}
+          {...field("date", date, setDate)}
         />
-        <TextField
-          label="Time"
-          type="time"
-          value={time}
-          error={errorOf("time")}
-          onChange={({ target }) => setTime(target.value)}
-        />
+        <TextField label="Time" type="time" {...field("time", time, setTime)} />
         <FormActions submitLabel="Set reminder" onCancel={onClose} />
       </form>
     </Dialog>

@@ -34,7 +34,7 @@ export function TranscriptDialog({ conversation: { id, email }, onClose }: Props
     },
   });
   const errors = { address: validateEmail(input) };
-  const { form, errorOf, formError } = useForm(errors, error, () => mutate(input.trim()));
+  const { form, field, formError } = useForm(errors, error, () => mutate(input.trim()));
   return (
     <Dialog open onClose={onClose} title="Email transcript">
       <form className={styles.form} {...form}>
@@ -43,9 +43,7 @@ export function TranscriptDialog({ conversation: { id, email }, onClose }: Props
           hint="Includes messages and customer details, but not notes or attachments."
           inputMode="email"
           required
-          value={input}
-          error={errorOf("address")}
-          onChange={({ target }) => setInput(target.value)}
+          {...field("address", input, setInput)}
         />
         {formError && <Notice kind="bad">{formError}</Notice>}
         <FormActions submitLabel="Send" busy={isPending} onCancel={onClose} />
