@@ -5,11 +5,10 @@ interface Props {
   label: ReactNode;
   hint?: ReactNode;
   checked: boolean;
-  disabled?: boolean;
   onChange: (checked: boolean) => void;
 }
 
-export function Checkbox({ label, hint, checked, disabled = false, onChange }: Props) {
+export function Checkbox({ label, hint, checked, onChange }: Props) {
   const id = useId();
   return (
     <label className={styles.row}>
@@ -17,7 +16,6 @@ export function Checkbox({ label, hint, checked, disabled = false, onChange }: P
         className={styles.box}
         type="checkbox"
         checked={checked}
-        disabled={disabled}
         onChange={(event) => onChange(event.target.checked)}
         aria-labelledby={`${id}-label`}
         aria-describedby={hint ? `${id}-hint` : undefined}

@@ -11,10 +11,9 @@ interface CopyButtonProps {
   /** Names the copied content for screen readers. */
   subject: string;
   label?: string;
-  look?: "plain" | "primary";
 }
 
-export function CopyButton({ text, subject, label = "Copy", look = "plain" }: CopyButtonProps) {
+export function CopyButton({ text, subject, label = "Copy" }: CopyButtonProps) {
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return;
@@ -35,7 +34,7 @@ export function CopyButton({ text, subject, label = "Copy", look = "plain" }: Co
   };
   return (
     <>
-      <Button variant={look} icon={copied ? "check" : "copy"} onClick={() => void copy()}>
+      <Button icon={copied ? "check" : "copy"} onClick={() => void copy()}>
         {copied ? "Copied" : label} <span className="unseen">{subject}</span>
       </Button>
       <span className="unseen" role="status">
