@@ -1,6 +1,6 @@
 /** Lists possible assignees and their availability. */
 import { useQuery } from "@tanstack/react-query";
-import type { Assign, Conversation } from "../../../api/types.ts";
+import type { Assign } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { useLive } from "../../../live/provider.tsx";
@@ -12,16 +12,10 @@ import { recipientsQuery } from "../../notifications/queries.ts";
 import type { Recipient } from "../../notifications/types.ts";
 import { TransferOptions } from "../../on-call/transfer-options.tsx";
 import { assigneeName } from "../strings.ts";
-import type { ChatActions } from "../use-chat-actions.ts";
 import styles from "./customer-details.module.css";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function AssignDialog({ conversation, actions, onClose }: Props) {
+export function AssignDialog({ conversation, actions, onClose }: ChatDialogProps) {
   const me = useMe();
   const { data: users = [] } = useQuery(usersQuery);
   const { data: recipients = [] } = useQuery(recipientsQuery);

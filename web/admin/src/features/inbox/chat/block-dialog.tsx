@@ -1,16 +1,9 @@
 /** Confirms blocking a chat. */
-import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
-import type { ChatActions } from "../use-chat-actions.ts";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function BlockDialog({ conversation, actions, onClose }: Props) {
+export function BlockDialog({ conversation, actions, onClose }: ChatDialogProps) {
   return (
     <ConfirmDialog
       open

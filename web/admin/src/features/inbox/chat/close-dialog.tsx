@@ -1,20 +1,13 @@
 /** Confirms closing a chat that still needs a reply. */
 import { useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { undeliveredLabel } from "../strings.ts";
-import type { ChatActions } from "../use-chat-actions.ts";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function CloseDialog({ conversation, actions, onClose }: Props) {
+export function CloseDialog({ conversation, actions, onClose }: ChatDialogProps) {
   const { urgent_since, preview } = conversation;
   const { willAskForRating } = usePostChat(conversation);
   const [ask, setAsk] = useState(true);

@@ -1,18 +1,11 @@
 /** Records that the customer told a teammate they may be texted. */
-import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { ConsentScript } from "../consent-script.tsx";
 import { undeliveredLabel } from "../strings.ts";
-import type { ChatActions } from "../use-chat-actions.ts";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function ConsentDialog({ conversation, actions, onClose }: Props) {
+export function ConsentDialog({ conversation, actions, onClose }: ChatDialogProps) {
   return (
     <ConfirmDialog
       open

@@ -10,20 +10,14 @@ import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
 import { describeDeletion } from "../files/strings.ts";
-import type { ChatActions } from "../use-chat-actions.ts";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
 /** The maximum number of other chats to list by name. */
 const MAX_LISTED = 8;
 /** The server returns at most this many chats, so there may be more. */
 const SERVER_LIMIT = 200;
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function DeleteDialog({ conversation, actions, onClose }: Props) {
+export function DeleteDialog({ conversation, actions, onClose }: ChatDialogProps) {
   const now = useNowEverySecond();
   const storage = useFileStorage();
   const { data: others = [] } = useQuery(sameCustomerQuery(conversation));

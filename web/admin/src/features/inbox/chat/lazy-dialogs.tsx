@@ -34,6 +34,10 @@ export interface ChatProps {
   openDialog: (dialog: ChatDialogName | null) => void;
 }
 
+export interface ChatDialogProps extends Omit<ChatProps, "openDialog"> {
+  onClose: () => void;
+}
+
 export default function ChatDialogs({ dialog, ...chat }: ChatProps & { dialog: ChatDialogName }) {
   const onClose = () => chat.openDialog(null);
   if (dialog === "customer")

@@ -1,20 +1,14 @@
 /** Sets a follow-up reminder for any date. */
 import { useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { DAY_MS, toDateInputValue } from "../../../time/calendar.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm, validateRequired } from "../../../ui/form.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import styles from "./customer-details.module.css";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-export function ReminderDialog({
-  conversation,
-  onClose,
-}: {
-  conversation: Conversation;
-  onClose: () => void;
-}) {
+export function ReminderDialog({ conversation, onClose }: ChatDialogProps) {
   const { set } = useFollowUp(conversation.id);
   const [date, setDate] = useState(() => toDateInputValue(Date.now() + 7 * DAY_MS));
   const [time, setTime] = useState("08:00");

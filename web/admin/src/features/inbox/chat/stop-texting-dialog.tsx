@@ -1,16 +1,9 @@
 /** Confirms opting a customer out of texts. */
-import type { Conversation } from "../../../api/types.ts";
 import { customerName } from "../../../conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
-import type { ChatActions } from "../use-chat-actions.ts";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function StopTextingDialog({ conversation, actions, onClose }: Props) {
+export function StopTextingDialog({ conversation, actions, onClose }: ChatDialogProps) {
   return (
     <ConfirmDialog
       open

@@ -3,20 +3,15 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../../api/client.ts";
-import type { Conversation } from "../../../api/types.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm, validateEmail } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { toast } from "../../../ui/toast.tsx";
 import styles from "./customer-details.module.css";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  onClose: () => void;
-}
-
-export function TranscriptDialog({ conversation: { id, email }, onClose }: Props) {
+export function TranscriptDialog({ conversation: { id, email }, onClose }: ChatDialogProps) {
   const queries = useQueryClient();
   const [input, setInput] = useState(email ?? "");
   const { mutate, error, isPending } = useMutation({
