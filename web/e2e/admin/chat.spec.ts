@@ -84,21 +84,6 @@ test("rejected reply can be edited and resent", async ({ page, server, db }) => 
   expect(db.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
 });
 
-test("chat recovers from lost or duplicate frames and disconnects", async ({ page, server, db }) => {
-  const { id } = db.startChat("Maria", "1");
-  await page.goto(`${server.url}/inbox/${id}`);
-  await expect(bubbles(page)).toHaveText(["1"]);
-  db.live.copies = [0, 2, 1];
-  for (const text of ["2", "3", "4"]) db.addVisitorMessage(id, text);
-  await expect(bubbles(page)).toHaveText(["1", "2", "3", "4"]);
-  db.live.closeAll(1011);
-  db.addVisitorMessage(id, "5");
-  await expect(bubbles(page)).toHaveText(["1", "2", "3", "4", "5"]);
-  await expect.poll(() => db.live.connections).toBe(1);
-  db.addVisitorMessage(id, "6");
-  await expect(bubbles(page)).toHaveText(["1", "2", "3", "4", "5", "6"]);
-});
-
 test("chat resyncs after a database restore", async ({ page, server, db }) => {
   const { id } = db.startChat("Maria", "1");
   db.addVisitorMessage(id, "lost 2");

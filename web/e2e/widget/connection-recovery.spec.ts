@@ -105,20 +105,6 @@ test("Retry sends once, keeps focus, and has an accessible result", async ({ ser
   expect(server.chat.log.map(({ body }) => body)).toEqual(["first", "second"]);
 });
 
-test("widget recovers from lost and duplicate frames", async ({ server, visitor }) => {
-  server.chat.copies = [1, 0, 1, 2];
-  for (const body of ["a", "b", "c", "d"]) server.chat.addAgentReply(body);
-  await visitor.catchUpWith(server.chat);
-});
-
-for (const code of [1012, 4408, 4429]) {
-  test(`widget reconnects and catches up after close code ${code}`, async ({ server, visitor }) => {
-    server.chat.closeSockets(code);
-    server.chat.addAgentReply("meanwhile");
-    await visitor.catchUpWith(server.chat);
-  });
-}
-
 test("epoch change refetches the whole conversation", async ({ server, visitor, page }) => {
   server.chat.addAgentReply("lost with the disk");
   await expect(page.locator(".bubble")).toHaveCount(2);

@@ -42,11 +42,6 @@ export class FakeChatServer {
     if (this.token) this.#append({ author: "agent", body });
   }
 
-  markSeenByAgent(): void {
-    this.#seen.agent = this.log.length;
-    this.broadcast({ type: "seen", author: "agent", seq: this.log.length });
-  }
-
   closeAll(code: number): void {
     for (const connection of [...this.#openConnections]) connection.close(code);
   }

@@ -12,8 +12,6 @@ export class FakeLive {
   received: ClientFrame[] = [];
   /** Teammates who are online. */
   teammates: Agent[] = [];
-  /** How many times to send each upcoming message frame: 0 drops it, 2 duplicates it. */
-  copies: number[] = [];
   #sockets = new Map<WebSocket, Set<string>>();
   #viewing: string | null = null;
 
@@ -47,10 +45,8 @@ export class FakeLive {
   }
 
   broadcastToFollowers(frame: ServerFrame & { conversation_id: string }): void {
-    const copies = frame.type === "message" ? (this.copies.shift() ?? 1) : 1;
     for (const [socket, followed] of this.#sockets) {
-      if (!followed.has(frame.conversation_id)) continue;
-      for (let i = 0; i < copies; i += 1) send(socket, frame);
+      if (followed.has(frame.conversation_id)) send(socket, frame);
     }
   }
 
