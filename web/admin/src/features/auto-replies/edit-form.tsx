@@ -9,7 +9,6 @@ import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { MissingPhoneNotice } from "./missing-phone-notice.tsx";
 import { type AutoReplies, autoRepliesResource, LANGUAGES } from "./queries.ts";
-import styles from "./section.module.css";
 import type { AutoReplyKind } from "./titles.ts";
 
 const PHONE_HELP = "{phone} inserts your emergency phone number.";
@@ -69,7 +68,7 @@ export function AutoReplyForm({ kind, replies, onClose }: Props) {
     save({ onSaved: onClose, onError: () => focusFirstInvalid(form) });
   };
   return (
-    <form className={styles.form} onSubmit={submit} noValidate>
+    <form className="stack" onSubmit={submit} noValidate>
       {formError && <Notice kind="bad">{formError}</Notice>}
       <p className="hint">{HELP[kind]}</p>
       <MissingPhoneNotice inNewTab />

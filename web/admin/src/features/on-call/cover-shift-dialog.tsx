@@ -9,7 +9,6 @@ import { TextField } from "../../ui/field.tsx";
 import { useForm } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { toast } from "../../ui/toast.tsx";
-import styles from "./on-call.module.css";
 import { hasStarted, type NamedRecipient, type OnCall } from "./shifts.ts";
 import { describeCover, SHIFT_TOAST_MS } from "./strings.ts";
 import { UnlinkedAccountNotice } from "./unlinked-account-notice.tsx";
@@ -71,7 +70,7 @@ function CoverShiftForm({
     ),
   );
   return (
-    <form {...form} className={styles.fields}>
+    <form {...form} className="stack">
       <TextField
         label={`Until${clock.zoneSuffix(now)}`}
         hint={onCall.shift.recipient && `${from.name} will be marked as away until then.`}

@@ -7,7 +7,6 @@ import { FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";
 import { Notice } from "../../ui/notice.tsx";
-import styles from "./on-call.module.css";
 import { dayBounds, isAway, type NamedRecipient } from "./shifts.ts";
 import { UnlinkedAccountNotice } from "./unlinked-account-notice.tsx";
 import { type OnCallSchedule, useAddTimeOff } from "./use-schedule.ts";
@@ -60,7 +59,7 @@ export function TimeOffForm({ schedule, onAdded, onClose }: Props) {
   const endHint = errors.until ? "" : `Ends ${clock.formatDateTime(until)}${clock.zoneSuffix(now)}. `;
   if (recipients.length === 0) return <UnlinkedAccountNotice onNavigate={onClose} />;
   return (
-    <form {...form} className={styles.fields}>
+    <form {...form} className="stack">
       {!ownRecipient && <UnlinkedAccountNotice onNavigate={onClose} />}
       <SelectField label="Teammate" error={errorOf("recipient_id")} {...field("who")}>
         {!ownRecipient && <option value="">Choose…</option>}

@@ -34,7 +34,7 @@ export function TimeOffSummary({
     instead && swap.mutate({ recipient_id: instead.id, instead_id: recipient.id, from, until });
   return (
     <>
-      <div ref={summary} className={styles.summary} tabIndex={-1}>
+      <div ref={summary} className={`stack ${styles.summary}`} tabIndex={-1}>
         <p>
           {recipient.id === ownRecipient?.id ? "You're" : `${recipient.name} is`} away until{" "}
           {clock.formatDateTime(until)}. {changed.length === 0 ? "No shifts changed." : "Updated shifts:"}
