@@ -2,21 +2,15 @@
 
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, useState } from "react";
-import type { Conversation, EditContact } from "../../../api/types.ts";
+import type { EditContact } from "../../../api/types.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm } from "../../../ui/form.ts";
 import { Notice } from "../../../ui/notice.tsx";
-import type { ChatActions } from "../use-chat-actions.ts";
 import styles from "./customer-details.module.css";
+import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
-interface Props {
-  conversation: Conversation;
-  actions: ChatActions;
-  onClose: () => void;
-}
-
-export function ContactDialog({ conversation, actions, onClose }: Props) {
+export function ContactDialog({ conversation, actions, onClose }: ChatDialogProps) {
   // Send only the edited fields, because the customer may be updating the others.
   const [change, setChange] = useState<EditContact>({});
   const { mutate, error, isPending } = useMutation({
