@@ -1,5 +1,5 @@
-use actix_web::Scope;
 use actix_web::web::{Data, ServiceConfig, get, head, post, resource, scope};
+use actix_web::{FromRequest, Handler, Resource, Responder, Scope};
 use deskbell_http::{BodyLimit, Origins, Probes, StrictTransport};
 
 use crate::endpoints::{
@@ -47,54 +47,38 @@ pub(crate) struct Routes {
 impl Routes {
     pub(crate) fn configure(&self, config: &mut ServiceConfig) {
         self.probes.configure(config);
+        let loader = resource("/widget.js").app_data(self.loader.clone());
         config
-            .service(
-                resource("/widget.js")
-                    .app_data(self.loader.clone())
-                    .route(get().to(widget_loader::handle))
-                    .route(head().to(widget_loader::handle)),
-            )
-            .service(
-                resource("/deskbell-react.tgz")
-                    .route(get().to(static_files::react_package))
-                    .route(head().to(static_files::react_package)),
-            )
-            .service(
-                resource("/widget/{file}")
-                    .route(get().to(static_files::widget_chunk))
-                    .route(head().to(static_files::widget_chunk)),
-            );
+            .service(get_and_head(loader, widget_loader::handle))
+            .service(get_and_head(resource("/deskbell-react.tgz"), static_files::react_package))
+            .service(get_and_head(resource("/widget/{file}"), static_files::widget_chunk));
         // Servers post here, so it's outside the API's origin checks.
         config.service(
             resource("/forms/{key}").app_data(BodyLimit::default()).route(post().to(submit_form::handle)),
         );
-        let file = resource("/files/{key}/{grant}");
-        config.service(file.route(get().to(serve_file::handle)).route(head().to(serve_file::handle)));
+        config.service(get_and_head(resource("/files/{key}/{grant}"), serve_file::handle));
         config.app_data(Data::new(self.base_path.clone()));
         let page = resource(["/chat", "/chat/", "/c/{token:.*}"]);
-        config.service(
-            page.route(get().to(standalone_chat_page::handle)).route(head().to(standalone_chat_page::handle)),
-        );
-        config.service(
-            resource("/chat/{file}")
-                .route(get().to(static_files::page_asset))
-                .route(head().to(static_files::page_asset)),
-        );
+        config.service(get_and_head(page, standalone_chat_page::handle));
+        config.service(get_and_head(resource("/chat/{file}"), static_files::page_asset));
         if let Some(panel) = &self.demo {
             let landing = resource("/").app_data(Data::new(panel.clone()));
-            config.service(
-                landing.route(get().to(landing_page::handle)).route(head().to(landing_page::handle)),
-            );
+            config.service(get_and_head(landing, landing_page::handle));
             for path in ["/demo", "/demo/{file}"] {
-                config.service(
-                    resource(path)
-                        .route(get().to(static_files::page_asset))
-                        .route(head().to(static_files::page_asset)),
-                );
+                config.service(get_and_head(resource(path), static_files::page_asset));
             }
         }
         let api = scope(API).wrap(self.origins.cors()).wrap(self.origins.clone());
         let api = deskbell_http::resources(&Operations::routes(), API).into_iter().fold(api, Scope::service);
         config.app_data(self.state.clone()).app_data(self.strict_transport.clone()).service(api);
     }
+}
+
+fn get_and_head<F, Args>(resource: Resource, handler: F) -> Resource
+where
+    F: Handler<Args>,
+    Args: FromRequest + 'static,
+    F::Output: Responder + 'static,
+{
+    resource.route(get().to(handler.clone())).route(head().to(handler))
 }
