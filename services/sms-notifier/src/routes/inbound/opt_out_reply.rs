@@ -3,6 +3,7 @@
 use deskbell_domain::notices::templates;
 use deskbell_store::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use deskbell_twilio::callback::InboundMessage;
+use deskbell_twilio::twiml::escape;
 
 /// Whether Twilio leaves the reply to us.
 pub(super) fn is_required(message: &InboundMessage) -> bool {
@@ -29,10 +30,6 @@ pub(super) fn with_business_name(business_name: &str, body: &str) -> String {
 pub(super) fn twiml(text: Option<&str>) -> String {
     let message = text.map(|text| format!("<Message>{}</Message>", escape(text))).unwrap_or_default();
     format!(r#"<?xml version="1.0" encoding="UTF-8"?><Response>{message}</Response>"#)
-}
-
-fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 #[cfg(test)]
