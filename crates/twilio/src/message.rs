@@ -118,14 +118,9 @@ pub struct Message {
     /// Negative, such as `-0.00750`; null until known.
     #[serde(default, deserialize_with = "lenient")]
     pub price: Option<String>,
-    /// The currency of `price`, ISO 4217.
-    #[serde(default, deserialize_with = "lenient")]
-    pub price_unit: Option<String>,
     /// The failure reason; see [`crate::explain`].
     #[serde(default, deserialize_with = "lenient")]
     pub error_code: Option<u32>,
-    #[serde(default, deserialize_with = "lenient")]
-    pub error_message: Option<String>,
     /// One-second precision. For inbound messages, the time Twilio received them.
     #[serde(default, deserialize_with = "date")]
     pub date_created: Option<Timestamp>,
@@ -148,7 +143,6 @@ impl fmt::Debug for Message {
 #[derive(Clone, Debug, Deserialize)]
 pub struct Account {
     pub sid: String,
-    pub friendly_name: Option<String>,
     /// `active`, `suspended` or `closed`.
     pub status: Option<String>,
     /// `Trial` or `Full`; a trial account only texts numbers that were verified with Twilio.

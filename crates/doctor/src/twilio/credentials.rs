@@ -68,7 +68,7 @@ mod tests {
         let refused = |status, code| ReadError::Api { status, code: Some(code), retry_after: None };
         let account = |status: &str, kind: &str| {
             let (status, kind) = (Some(status.to_owned()), Some(kind.to_owned()));
-            Ok(Account { sid: String::new(), friendly_name: None, status, kind })
+            Ok(Account { sid: String::new(), status, kind })
         };
         for (list_error, details, status, title) in [
             (None, account("active", "Full"), Status::Ok, "active"),
