@@ -15,7 +15,7 @@ e2e_tests! {
     texting_one_claims_chat with with_manager(),
 }
 
-fn with_manager() -> Setup {
+pub fn with_manager() -> Setup {
     Setup::standard().with("MANAGER_PHONE_NUMBERS", MANAGER)
 }
 

@@ -1,8 +1,10 @@
 //! Recipients who have opted out or can no longer be texted.
 
-use deskbell_e2e::{Deployment, FirstMessage, MANAGER, OWNER, SENDER, SOON, Setup, e2e_tests, eventually};
+use deskbell_e2e::{Deployment, FirstMessage, MANAGER, OWNER, SOON, Setup, e2e_tests, eventually};
 use deskbell_twilio_sim::{FaultKind, FaultSpec, NewInbound, Outcome, RecipientRule};
 use serde_json::Value;
+
+use crate::sms_replies::{sms, with_manager};
 
 e2e_tests! {
     twilio_opt_out_disables_recipient with with_manager(),
@@ -16,25 +18,12 @@ e2e_tests! {
     carrier_rejection_is_explained,
 }
 
-fn with_manager() -> Setup {
-    Setup::standard().with("MANAGER_PHONE_NUMBERS", MANAGER)
-}
-
 fn reject_manager_with(code: u32) -> FaultSpec {
     FaultSpec {
         to: Some(MANAGER.to_owned()),
         status: Some(400),
         code: Some(code),
         ..FaultSpec::new(FaultKind::ApiError)
-    }
-}
-
-fn inbound(body: &str) -> NewInbound {
-    NewInbound {
-        from: OWNER.to_owned(),
-        to: Some(SENDER.to_owned()),
-        body: body.to_owned(),
-        ..NewInbound::default()
     }
 }
 
@@ -78,21 +67,21 @@ async fn trial_account_rejection_does_not_block_other_recipients(deskbell: &mut 
 
 async fn stop_opts_out_and_start_opts_back_in(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    let stopped = deskbell.twilio.receive(inbound("STOP")).await.expect("simulator accepts the text");
+    let stopped = deskbell.twilio.receive(sms(OWNER, "STOP")).await.expect("simulator accepts the text");
     assert_eq!(stopped.answers, [Some(200)]);
     assert_eq!(admin.disabled_reason(OWNER).await.as_deref(), Some("opted_out"));
     assert_eq!(admin.get("/api/v1/health").await["status"], "alarm", "no recipient is reachable");
     let chat = deskbell.website.start_chat(FirstMessage::new("Hello")).await;
     assert_eq!(admin.wait_for_delivery_state(&chat, "suppressed").await["reason"], "recipient_disabled");
 
-    deskbell.twilio.receive(inbound("Start")).await.expect("simulator accepts the text");
+    deskbell.twilio.receive(sms(OWNER, "Start")).await.expect("simulator accepts the text");
     assert_eq!(admin.disabled_reason(OWNER).await, None);
     deskbell.website.start_chat(FirstMessage::new("Hello again")).await;
     deskbell.first_text(OWNER).await;
 }
 
 async fn forged_stop_is_rejected(deskbell: &mut Deployment) {
-    let forged = NewInbound { forged: true, ..inbound("STOP") };
+    let forged = NewInbound { forged: true, ..sms(OWNER, "STOP") };
     let rejected = deskbell.twilio.receive(forged).await.expect("simulator accepts the text");
     assert_eq!(rejected.answers, [Some(403)]);
     assert_eq!(deskbell.admin().await.disabled_reason(OWNER).await, None);
@@ -160,7 +149,7 @@ async fn unreachable_phone_keeps_getting_texts_and_recovers(deskbell: &mut Deplo
 
 async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deployment) {
     let admin = deskbell.admin().await;
-    deskbell.twilio.receive(inbound("Cancel")).await.expect("simulator accepts the text");
+    deskbell.twilio.receive(sms(OWNER, "Cancel")).await.expect("simulator accepts the text");
     eventually("the owner is opted out", SOON, async || admin.disabled_reason(OWNER).await).await;
     for (name, body) in
         [("Ada", "I smell gas"), ("Ben", "A quote?"), ("Cy", "Open today?"), ("Dee", "Never mind")]
@@ -172,7 +161,7 @@ async fn start_resends_missed_chats_that_are_still_waiting(deskbell: &mut Deploy
         }
     }
     for _ in 0..2 {
-        deskbell.twilio.receive(inbound("START")).await.expect("simulator accepts the text");
+        deskbell.twilio.receive(sms(OWNER, "START")).await.expect("simulator accepts the text");
     }
     deskbell.wait_for_texts(OWNER, 2).await;
     deskbell.wait_until_settled().await;

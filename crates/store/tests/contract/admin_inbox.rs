@@ -11,6 +11,7 @@ use deskbell_store::model::conversation::{
 use deskbell_store::model::note::{Note, NoteOutcome};
 use deskbell_store::{StartConversation, Visitor};
 
+use crate::conversation_list::list_ids;
 use crate::fixtures::{append, create_chat, expect_created, reply, start, urgent_append, user};
 use crate::test_database::Db;
 
@@ -29,11 +30,6 @@ on_both_databases![
     quick_replies_are_seeded_and_versioned,
     away_status_can_be_set_and_cleared,
 ];
-
-async fn list_ids(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
-    let list = db.store.conversations(&filter, 50).await.unwrap();
-    list.into_iter().map(|conversation| conversation.id).collect()
-}
 
 /// Reads the whole list in pages of two.
 async fn list_ids_paged(db: &Db, mut filter: ConversationFilter) -> Vec<ConversationId> {

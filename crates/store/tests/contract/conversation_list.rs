@@ -22,7 +22,7 @@ on_both_databases![
     search_index_keeps_changes_made_while_indexing,
 ];
 
-async fn list_ids(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
+pub(crate) async fn list_ids(db: &Db, filter: ConversationFilter) -> Vec<ConversationId> {
     let list = db.store.conversations(&filter, 50).await.unwrap();
     list.into_iter().map(|conversation| conversation.id).collect()
 }

@@ -29,7 +29,7 @@ async fn open_link(client: &mut Client<'_>, notice: &SentNotice) {
     client.store_cookies(&response);
 }
 
-async fn chat_with_notice(app: &TestApp) -> (Chat, SentNotice) {
+pub(crate) async fn chat_with_notice(app: &TestApp) -> (Chat, SentNotice) {
     if app.store.recipients().await.unwrap().is_empty() {
         add_recipient(app).await;
     }

@@ -3,9 +3,9 @@
 use deskbell_domain::Clock as _;
 use serde_json::{Value, json};
 
-use crate::chat_links::open_in_new_browser;
+use crate::assignment::id_of;
+use crate::chat_links::{chat_with_notice, open_in_new_browser};
 use crate::client::Client;
-use crate::fake_notifier::{self, SentNotice};
 use crate::harness::TestApp;
 use crate::team::audit_entries;
 
@@ -17,22 +17,12 @@ on_each_database![
     user_links_to_at_most_one_recipient,
 ];
 
-async fn id_of(user: &Client<'_>) -> Value {
-    user.get("/api/v1/me").await.ok(200)["id"].clone()
-}
-
 /// Adds a recipient linked to Ada and returns her user path.
 async fn add_linked_recipient(app: &TestApp, ada: &Client<'_>) -> String {
     let id = id_of(ada).await;
     let phone = json!({ "name": "Ada's phone", "phone": "+14155552671", "role": "manager", "verified": true, "user_id": id });
     app.admin().await.post(RECIPIENTS, phone).await.ok(201);
     format!("/api/v1/users/{}", id.as_str().unwrap())
-}
-
-async fn chat_with_notice(app: &TestApp) -> (crate::harness::Chat, SentNotice) {
-    let chat = app.chat("Maria", "My sink leaks").await;
-    let notice = fake_notifier::notify_new_chat(app, chat.id).await.remove(0);
-    (chat, notice)
 }
 
 async fn claim_by_link_assigns_chat_to_linked_user(app: TestApp) {

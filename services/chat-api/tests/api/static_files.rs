@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::harness::{TestApp, TestResponse, message};
 
-async fn get_with_headers(app: &TestApp, path: &str, headers: &[(&str, &str)]) -> TestResponse {
+pub(crate) async fn get_with_headers(app: &TestApp, path: &str, headers: &[(&str, &str)]) -> TestResponse {
     app.call(Method::GET, path, headers, Vec::new()).await
 }
 

@@ -12,14 +12,11 @@ use deskbell_testkit::wait_until;
 use reqwest::Method;
 use serde_json::json;
 
-use crate::harness::{TestApp, TestResponse, message};
+use crate::harness::{TestApp, message};
+use crate::static_files::get_with_headers;
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 const SITE: &str = "https://www.example.com";
-
-async fn get_with_headers(app: &TestApp, path: &str, headers: &[(&str, &str)]) -> TestResponse {
-    app.call(Method::GET, path, headers, Vec::new()).await
-}
 
 /// Saves the settings as admin-api does.
 async fn save(app: &TestApp, settings: &WidgetSettings) {

@@ -3,28 +3,19 @@
 use deskbell_testkit::WebSocket;
 use serde_json::json;
 
-use crate::access::add_recipient;
+use crate::chat_links::{chat_with_notice, open_in_new_browser};
 use crate::client::Client;
-use crate::fake_notifier::SentNotice;
 use crate::harness::{Chat, TestApp};
 use crate::live::{ORIGIN, follow_frame, send_reply, wait_for_frame};
-use crate::{chat_links, fake_notifier};
 
 async fn open_page(app: &TestApp, chat: &Chat, client: &Client<'_>) -> WebSocket {
     let url = app.url(&chat.page("/live")).replacen("http", "ws", 1);
     WebSocket::connect(&url, &[("cookie", &client.cookie_header()), ("origin", ORIGIN)]).await.unwrap()
 }
 
-async fn chat_with_notice(app: &TestApp) -> (Chat, SentNotice) {
-    add_recipient(app).await;
-    let chat = app.chat("Maria", "My sink leaks").await;
-    let notice = fake_notifier::notify_new_chat(app, chat.id).await.remove(0);
-    (chat, notice)
-}
-
 async fn page_receives_own_chat_until_link_is_revoked(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
-    let client = chat_links::open_in_new_browser(&app, &notice).await;
+    let client = open_in_new_browser(&app, &notice).await;
     let agent = app.agent("Ada").await;
     let mut page = open_page(&app, &chat, &client).await;
     let other = app.chat("Jonas", "Hello").await;
@@ -40,7 +31,7 @@ async fn page_receives_own_chat_until_link_is_revoked(app: TestApp) {
 
 async fn page_sends_read_receipts_and_typing(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
-    let client = chat_links::open_in_new_browser(&app, &notice).await;
+    let client = open_in_new_browser(&app, &notice).await;
     let mut panel = app.connect_panel(&app.agent("Ada").await).await;
     panel.send_json(&follow_frame(&chat, 0)).await;
     wait_for_frame(&mut panel, "seen", |frame| frame["author"] == "agent" && frame["seq"] == 0).await;
@@ -55,7 +46,7 @@ async fn page_sends_read_receipts_and_typing(app: TestApp) {
 
 async fn socket_requires_link_cookie_and_same_origin(app: TestApp) {
     let (chat, notice) = chat_with_notice(&app).await;
-    let cookie = chat_links::open_in_new_browser(&app, &notice).await.cookie_header();
+    let cookie = open_in_new_browser(&app, &notice).await.cookie_header();
     let url = app.url(&chat.page("/live")).replacen("http", "ws", 1);
     let unauthorized =
         [vec![("origin", ORIGIN)], vec![("cookie", &*cookie), ("origin", "https://evil.example")]];
