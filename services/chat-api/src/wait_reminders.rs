@@ -77,7 +77,7 @@ pub fn check_wait(
 
 /// Like `check_wait`, for messages added since the last notice.
 pub fn check_added_messages(
-    AddedMessages { waiting, notified_unread, is_reminder_due, .. }: &AddedMessages,
+    AddedMessages { waiting, notified_unread, is_reminder_due }: &AddedMessages,
     settings: &NotificationSettings,
     clock: &dyn Clock,
     now: Timestamp,

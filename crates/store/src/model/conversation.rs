@@ -110,9 +110,7 @@ pub struct WaitingCustomer {
 #[derive(Clone, Debug)]
 pub struct AddedMessages {
     pub waiting: WaitingCustomer,
-    /// The last message covered by a notice; 0 if only the first was.
-    pub notified_seq: i64,
-    /// Unread messages up to `notified_seq`, excluding auto-replies.
+    /// Unread messages that a notice has already covered, excluding auto-replies.
     pub notified_unread: u32,
     pub is_reminder_due: bool,
 }

@@ -14,8 +14,6 @@ pub struct Totp {
     pub secret: Vec<u8>,
     /// `None` until the user has entered a valid code; login asks for codes only after that.
     pub confirmed_at: Option<Timestamp>,
-    /// The time step of the last accepted code.
-    pub last_step: i64,
 }
 
 impl std::fmt::Debug for Totp {

@@ -22,5 +22,4 @@ pub struct DeadLetter {
     pub name: String,
     pub reason: String,
     pub payload: Vec<u8>,
-    pub replayed_at: Option<Timestamp>,
 }

@@ -20,7 +20,6 @@ fn dead_letter(db: &Db, event_id: Option<EventId>) -> DeadLetter {
         name: "new_chat".to_owned(),
         reason: "unknown version 9".to_owned(),
         payload: vec![0, 159, 146, 150],
-        replayed_at: None,
     }
 }
 

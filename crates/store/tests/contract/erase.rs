@@ -74,7 +74,6 @@ async fn dead_letters_are_erased_by_chat_id_email_and_phone(db: Db) {
             name: "new_chat".to_owned(),
             reason: "unreadable".to_owned(),
             payload: [b"\0\xff", payload.as_bytes()].concat(),
-            replayed_at: None,
         };
         db.store.add_dead_letter(NOTIFIER, &letter).await.unwrap();
     }

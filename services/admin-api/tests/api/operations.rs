@@ -26,7 +26,6 @@ async fn add_dead_letter(
         name: name.to_owned(),
         reason: "the envelope is malformed".to_owned(),
         payload,
-        replayed_at: None,
     };
     app.store.add_dead_letter("sms-notifier", &letter).await.unwrap();
     letter.id

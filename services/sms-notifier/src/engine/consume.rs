@@ -74,7 +74,6 @@ impl Engine {
             name: message.name.chars().filter(|letter| *letter != '\0').take(100).collect(),
             reason: invalid.reason,
             payload: message.body.to_vec(),
-            replayed_at: None,
         };
         Ok(self.store.add_dead_letter(NOTIFIER, &letter).await?)
     }

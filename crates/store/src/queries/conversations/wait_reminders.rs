@@ -202,12 +202,7 @@ pub(crate) async fn check_added_messages(
             };
             let notified_unread = unread_up_to(conn, &conversation, notified_seq).await?;
             let waiting = describe(conn, conversation, last_reply, unanswered).await?;
-            let added = AddedMessages {
-                waiting,
-                notified_seq,
-                notified_unread,
-                is_reminder_due: reminder_at.is_some(),
-            };
+            let added = AddedMessages { waiting, notified_unread, is_reminder_due: reminder_at.is_some() };
             let (event, look) = plan(&added);
             // An imported chat has no reminders until its customer writes here.
             let resumes = notified_seq == 0
