@@ -31,7 +31,6 @@ const field = find("#body", HTMLTextAreaElement);
 const messageId = find("#answer [name=client_message_id]", HTMLInputElement);
 const notice = find("#notice", HTMLParagraphElement);
 const thread = find("#thread", HTMLDivElement);
-/** The chat's path. `location` differs after a form post. */
 const chat = new URL(form.action).pathname.replace(/\/\w+$/, "");
 const draftKey = `answer ${chat.split("/").at(-1)}`;
 const unsentKey = `unsent ${draftKey}`;
@@ -278,6 +277,8 @@ for (const eventType of ["pointermove", "pointerdown", "keydown", "scroll"]) {
   document.addEventListener(eventType, recordActivity, { capture: true, passive: true });
 }
 
+// This page may be the response to a form, which a reload would submit again.
+history.replaceState(null, "", chat);
 find("#refresh", HTMLParagraphElement).hidden = true;
 // If this fails, the plain file input still works.
 const filesLoaded = loadFiles().catch(() => undefined);

@@ -3,12 +3,12 @@
 //! The panel routes on the client, so any unmatched path returns its page. Clients that do not ask for HTML get
 //! a 404.
 
-use actix_web::http::header::{self, Accept, Header as _, HeaderValue};
+use actix_web::http::header::{self, HeaderValue};
 use actix_web::web::Data;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
 use deskbell_http::{Problem, WebFile, WebFiles};
 
-use crate::link_pages;
+use crate::link_pages::{self, accepts_html};
 use crate::state::AppState;
 
 static FILES: WebFiles = include!(concat!(env!("OUT_DIR"), "/web_files.rs"));
@@ -84,11 +84,4 @@ fn page(state: &AppState, request: &HttpRequest) -> HttpResponse {
 
 fn is_under(path: &str, root: &str) -> bool {
     path.strip_prefix(root).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-}
-
-/// Browsers accept `text/html` on navigation.
-fn accepts_html(request: &HttpRequest) -> bool {
-    Accept::parse(request).is_ok_and(|accept| {
-        accept.iter().any(|accepted| accepted.item.type_() == "text" && accepted.item.subtype() == "html")
-    })
 }

@@ -4,6 +4,7 @@
 //! add live updates. Templates escape all customer input, and each page's CSP blocks any other script.
 
 use actix_web::HttpRequest;
+use actix_web::http::header::{Accept, Header as _};
 use deskbell_domain::ConversationId;
 use deskbell_domain::business::local_time::BusinessClock;
 use deskbell_http::Problem;
@@ -40,6 +41,13 @@ async fn business_clock(state: &AppState) -> Result<BusinessClock, Problem> {
 /// Whether a script is reloading an unattended page, in which case nothing is marked as seen.
 fn is_background_refresh(request: &HttpRequest) -> bool {
     request.query_string() == "unwatched=true"
+}
+
+/// Browsers accept `text/html` on navigation.
+pub(crate) fn accepts_html(request: &HttpRequest) -> bool {
+    Accept::parse(request).is_ok_and(|accept| {
+        accept.iter().any(|accepted| accepted.item.type_() == "text" && accepted.item.subtype() == "html")
+    })
 }
 
 const CHAT_LIST_PATH: &str = "/r/chat";

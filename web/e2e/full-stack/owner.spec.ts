@@ -47,6 +47,8 @@ test("owner adds a recipient, gets a test text, and replies from the SMS link", 
   await phone.getByRole("button", { name: "Open chat" }).click();
   await expect(phone.getByText(question)).toBeVisible();
   await expectMobileFriendly(phone);
+  await expect(phone).toHaveURL(/\/r\/chat\//);
+  expect((await phone.reload())?.request().method()).toBe("GET");
   await phone.getByRole("textbox").fill("I am there in an hour.");
   await phone.getByRole("button", { name: "Send", exact: true }).click();
   await expect(visitor.log).toContainText("I am there in an hour.");

@@ -1,6 +1,5 @@
 //! The shared page layout, response headers and error pages.
 
-use actix_web::cookie::Cookie;
 use actix_web::http::{StatusCode, header};
 use actix_web::{HttpResponse, ResponseError as _};
 use deskbell_http::Problem;
@@ -72,10 +71,6 @@ fn respond(
 
 pub(super) fn see_other(path: &str) -> HttpResponse {
     HttpResponse::SeeOther().insert_header((header::LOCATION, path)).finish()
-}
-
-pub(super) fn see_other_with(path: &str, cookie: Cookie<'_>) -> HttpResponse {
-    HttpResponse::SeeOther().insert_header((header::LOCATION, path)).cookie(cookie).finish()
 }
 
 pub(super) fn error_page(status: StatusCode, title: &str, reason: &str, next_step: &str) -> HttpResponse {

@@ -3,6 +3,7 @@
 //! A browser without a cookie is identified by the session token in the form. That lets a double tap, or a
 //! retry after a lost response, succeed while the link stops working for everyone else.
 
+use actix_web::http::StatusCode;
 use actix_web::web::{Data, Path};
 use actix_web::{HttpRequest, HttpResponse};
 use deskbell_domain::ConversationId;
@@ -13,11 +14,13 @@ use deskbell_store::model::link::{Link, OpenLinkOutcome};
 use serde::Deserialize;
 use serde_json::json;
 
-use super::layout::{problem_page, see_other_with};
-use super::parse_form;
+use super::chat_view::{Draft, show};
+use super::layout::{problem_page, see_other};
 use super::show_landing_page::{
     chats_of, count_open, destination, expired_page, not_found_page, parse_token, revoked_page, used_page,
 };
+use super::{accepts_html, parse_form};
+use crate::access::find_link_holder;
 use crate::audit;
 use crate::audit::Actor;
 use crate::login::cookies::SessionCookie;
@@ -59,9 +62,9 @@ async fn respond(
     Ok(match used? {
         OpenLinkOutcome::Spent(link) => {
             let chats = chats_of(state, &token, &link).await?;
-            redirect_to_chats(state, &chats, &link, &browser).await?
+            open_chats(state, request, &chats, &link, &browser).await?
         }
-        OpenLinkOutcome::AlreadySpent => reopen_used_link(state, &token, &browser).await?,
+        OpenLinkOutcome::AlreadySpent => reopen_used_link(state, request, &token, &browser).await?,
         OpenLinkOutcome::Unknown => not_found_page(),
         OpenLinkOutcome::Expired => expired_page(state, &token),
         OpenLinkOutcome::Revoked => revoked_page(),
@@ -71,6 +74,7 @@ async fn respond(
 /// A used link still works in a browser that has one of its chats open.
 async fn reopen_used_link(
     state: &AppState,
+    request: &HttpRequest,
     token: &LinkToken,
     browser: &SessionToken,
 ) -> Result<HttpResponse, Problem> {
@@ -79,13 +83,15 @@ async fn reopen_used_link(
     let chats = chats_of(state, token, &link).await?;
     match count_open(state, browser, &link, &chats).await? {
         0 => Ok(used_page(state, token)),
-        _ => redirect_to_chats(state, &chats, &link, browser).await,
+        _ => open_chats(state, request, &chats, &link, browser).await,
     }
 }
 
-/// Redirects to the link's chats. The cookie lasts until the browser's last open chat expires.
-async fn redirect_to_chats(
+/// Redirects to the link's chats, except that a browser gets a single chat right away, which saves a round trip.
+/// The cookie lasts until the browser's last open chat expires.
+async fn open_chats(
     state: &AppState,
+    request: &HttpRequest,
     chats: &[ConversationId],
     link: &Link,
     browser: &SessionToken,
@@ -95,5 +101,16 @@ async fn redirect_to_chats(
     let until = opened.iter().map(|opened| opened.expires_at).max().unwrap_or(link.expires_at);
     let seconds = i64::try_from(until.since(now).as_secs()).unwrap_or(i64::MAX);
     let cookie = SessionCookie::Chats.with_token(&state.site, browser, Some(seconds));
-    Ok(see_other_with(&destination(chats), cookie))
+    // The link is spent, so an error must not withhold the cookie. The redirect's target reports it.
+    let mut response = if let [chat] = chats
+        && accepts_html(request)
+        && let Ok(Some(holder)) = find_link_holder(state, browser.hash(), *chat).await
+        && let Ok(page) = show(state, holder, StatusCode::OK, Draft::default(), true).await
+    {
+        page
+    } else {
+        see_other(&destination(chats))
+    };
+    response.add_cookie(&cookie).map_err(Problem::internal)?;
+    Ok(response)
 }

@@ -54,6 +54,18 @@ async fn previewing_link_does_not_redeem_it(app: TestApp) {
     open_in_new_browser(&app, &notice).await;
 }
 
+async fn browser_gets_the_chat_without_a_redirect(app: TestApp) {
+    let (chat, notice) = chat_with_notice(&app).await;
+    let mut phone = app.anonymous().with_header("accept", "text/html");
+    let page = phone.submit(&notice.path(), &[]).await;
+    assert!(page.status == 200 && page.text.contains("My sink leaks"), "{page:?}");
+    phone.store_cookies(&page);
+    assert_eq!(phone.get(&chat.page("")).await.status, 200);
+
+    let other = app.anonymous().with_header("accept", "text/html").submit(&notice.path(), &[]).await;
+    assert!(other.status == 410 && !other.text.contains("sink"), "{other:?}");
+}
+
 async fn page_shows_wait_status_and_other_recipients(app: TestApp) {
     add_recipient(&app).await;
     let manager = json!({ "name": "Mo", "phone": "+14155552672", "role": "manager", "verified": true });
@@ -465,6 +477,7 @@ on_each_database! {
     used_or_expired_link_can_be_renewed_by_text,
     renewal_is_rate_limited_and_rejects_revoked_links,
     previewing_link_does_not_redeem_it,
+    browser_gets_the_chat_without_a_redirect,
     page_shows_wait_status_and_other_recipients,
     link_is_single_use,
     double_tap_still_opens_chat,
