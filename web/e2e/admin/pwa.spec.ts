@@ -109,6 +109,18 @@ test("service worker caches only static assets", async ({ page, server }) => {
   expect(server.requests.filter((request) => request.includes("/r/some-token"))).toHaveLength(1);
 });
 
+test("page opens from the cache until the server returns a different one", async ({ page, server }) => {
+  await page.goto(`${server.url}/team`);
+  await waitForServiceWorker(page);
+  server.files.set("/index.html", "<title>Proxy login</title>");
+  await page.goto(`${server.url}/team`);
+  await expect(page).toHaveTitle(/Team/);
+  await expect(async () => {
+    await page.goto(`${server.url}/team`);
+    expect(await page.title()).toBe("Proxy login");
+  }).toPass();
+});
+
 test("new release is offered and applied on Reload", async ({ page, server }) => {
   await page.goto(`${server.url}/team`);
   await waitForServiceWorker(page);

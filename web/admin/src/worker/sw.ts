@@ -14,6 +14,8 @@ declare const PAGE_SHA256: string;
 
 const worker = globalThis as unknown as ServiceWorkerGlobalScope;
 const PAGE = "/index.html";
+/** A second copy, kept only while the server returns the same page. */
+const CURRENT_PAGE = `${PAGE}?current`;
 const PREFIX = "deskbell-shell-";
 const CACHE = `${PREFIX}${PAGE_SHA256.slice(0, 16)}`;
 const SHELL: ReadonlySet<string> = new Set(SHELL_FILES);
@@ -37,19 +39,23 @@ worker.addEventListener("sync", (event) => {
 });
 worker.addEventListener("fetch", (event) => {
   const strategy = strategyFor(event.request, worker.location.origin, SHELL);
-  if (strategy === "page") event.respondWith(servePage(event.request));
+  if (strategy === "page") event.respondWith(servePage(event));
   if (strategy === "file") event.respondWith(serveFile(event.request));
 });
 
-/** During a rollout, an old server may return its own page. If so, cache nothing. */
 async function cacheShell(): Promise<void> {
-  const cache = await caches.open(CACHE);
+  await cachePage();
+  await (await caches.open(CACHE)).addAll(SHELL_FILES.filter((path) => path !== PAGE));
+}
+
+/** Fails if the page is from another release, as it can be during a rollout. */
+async function cachePage(): Promise<void> {
   const response = await fetch(PAGE, { cache: "no-cache" });
   const hash = await crypto.subtle.digest("SHA-256", await response.clone().arrayBuffer());
   if (!response.ok || toHex(hash) !== PAGE_SHA256)
     throw new Error("the server is running a different release");
-  await cache.put(PAGE, response);
-  await cache.addAll(SHELL_FILES.filter((path) => path !== PAGE));
+  const cache = await caches.open(CACHE);
+  await Promise.all([cache.put(PAGE, response.clone()), cache.put(CURRENT_PAGE, response)]);
 }
 
 async function deleteOldCaches(): Promise<void> {
@@ -59,14 +65,20 @@ async function deleteOldCaches(): Promise<void> {
   );
 }
 
-/** Network first, so online users get the latest release. */
-async function servePage(request: Request): Promise<Response> {
-  const cached = caches.match(PAGE, { cacheName: CACHE });
-  const fresh = fetch(request);
+/**
+ * Serves the cached page and refreshes it, because its Content Security Policy depends on the server's settings. If
+ * that fails, the next visit asks the server first, and so gets a new release or a proxy's login page.
+ */
+async function servePage(event: FetchEvent): Promise<Response> {
+  const cache = await caches.open(CACHE);
+  const current = await cache.match(CURRENT_PAGE);
+  event.waitUntil(cachePage().catch(() => cache.delete(CURRENT_PAGE)));
+  if (current) return current;
+  const fresh = fetch(event.request);
   const timeout = new Promise<undefined>((resolve) => setTimeout(resolve, PAGE_TIMEOUT_MS));
   const first = await Promise.race([fresh.catch(() => undefined), timeout]);
   if (first && first.status < 500) return first;
-  return (await cached) ?? first ?? fresh;
+  return (await cache.match(PAGE)) ?? first ?? fresh;
 }
 
 async function serveFile(request: Request): Promise<Response> {
