@@ -12,7 +12,7 @@ use crate::stack::Stack;
 use crate::twilio_stub::SmsSink;
 
 /// Long enough for start-up work to finish.
-pub(super) const SETTLE: Duration = Duration::from_secs(3);
+const SETTLE: Duration = Duration::from_secs(3);
 
 pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
     let sandbox = bench.servers.sandbox()?;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::{Result, ensure};
 use tokio::time::sleep;
 
-use super::idle_memory::{SETTLE, megabytes};
+use super::idle_memory::megabytes;
 use super::ingest::WARMUP;
 use super::sms_latency::measure_after_warmup;
 use super::{Bench, Sample};
@@ -14,6 +14,8 @@ use crate::metrics;
 use crate::procfs::{cpu_time, memory};
 use crate::stack::{Deployment, Installation, Stack};
 
+/// On SQLite, background jobs slow down 30 seconds after the last change.
+const IDLE_AFTER: Duration = Duration::from_secs(35);
 /// CPU time is counted in steps of 10 ms, so this gives a resolution of 0.05%.
 const IDLE_TIME: Duration = Duration::from_secs(20);
 
@@ -42,7 +44,7 @@ pub(super) async fn run(bench: &Bench, stack: &Stack) -> Result<Vec<Sample>> {
 /// The share of one core that these processes and their children use without any traffic.
 pub(super) async fn idle_cpu_percent(pids: &[u32]) -> f64 {
     let used = || pids.iter().copied().map(cpu_time).sum::<Duration>();
-    sleep(SETTLE).await;
+    sleep(IDLE_AFTER).await;
     let before = used();
     sleep(IDLE_TIME).await;
     100.0 * used().saturating_sub(before).div_duration_f64(IDLE_TIME)

@@ -22,7 +22,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use deskbell_bus::{Bus, Event, PublishError};
 use deskbell_domain::Clock;
-use deskbell_runtime::Settings;
+use deskbell_runtime::{Settings, poll_delay};
 use deskbell_store::Store;
 use deskbell_store::model::event::OutboxEvent;
 use futures_util::FutureExt as _;
@@ -136,7 +136,8 @@ impl Worker {
 
     async fn sweep_until(&self, shutdown: CancellationToken) {
         let mut sweeper = Sweeper::new(self.settings);
-        while shutdown.run_until_cancelled(tokio::time::sleep(self.settings.sweep_interval)).await.is_some() {
+        let delay = || poll_delay(self.settings.sweep_interval, self.store.last_change());
+        while shutdown.run_until_cancelled(delay()).await.is_some() {
             if !self.bus.health().is_ready() {
                 continue;
             }

@@ -12,7 +12,7 @@ mod tasks;
 pub mod telemetry;
 pub mod tls;
 
-pub use periodic::{Job, Schedule};
+pub use periodic::{Job, Schedule, poll_delay};
 pub use process::{main, reject_arguments};
 pub use settings::{Settings, SettingsError};
 pub use tasks::Tasks;

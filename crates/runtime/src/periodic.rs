@@ -4,10 +4,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::{Clock as _, SystemClock};
-use tokio::time::sleep;
+use tokio::sync::watch;
+use tokio::time::{Instant, sleep, timeout};
 use tracing::Instrument as _;
 
 use crate::Tasks;
+
+/// Long enough for the short timers that a change starts, such as an auto-reply's.
+const IDLE_AFTER: Duration = Duration::from_secs(30);
+/// How late a longer timer, or work from a CLI command, can be noticed.
+const IDLE_INTERVAL: Duration = Duration::from_secs(5);
+
+/// Waits for `interval`. If the data hasn't changed for a while, waits longer, but only until it changes.
+pub async fn poll_delay(interval: Duration, mut last_change: Option<watch::Receiver<Instant>>) {
+    if let Some(last_change) = &mut last_change
+        && interval < IDLE_INTERVAL
+        && last_change.borrow_and_update().elapsed() >= IDLE_AFTER
+    {
+        let _changed_or_due = timeout(IDLE_INTERVAL, last_change.changed()).await;
+    } else {
+        sleep(interval).await;
+    }
+}
 
 /// Delays count from the end of the previous run, so runs never overlap.
 #[derive(Clone, Copy, Debug)]
@@ -66,9 +84,10 @@ impl Tasks {
         job: impl for<'a> Job<'a, Context, Result<T, E>> + Send + Sync + 'static,
     ) {
         let (task, context, stop) = (name.to_owned(), Arc::clone(context), self.shutdown.clone());
+        let last_change = self.last_change.clone();
         let repeat = async move {
             let (mut delay, mut is_failing) = (schedule.first_delay, false);
-            while stop.run_until_cancelled(sleep(delay)).await.is_some() {
+            while stop.run_until_cancelled(poll_delay(delay, last_change.clone())).await.is_some() {
                 let result = tokio::select! {
                     result = async { job(&context).await.map(drop).map_err(Into::into) } => result,
                     () = stop.cancelled(), if schedule.is_interruptible => return,
@@ -97,7 +116,6 @@ fn report(task: &str, result: &anyhow::Result<()>, was_failing: bool) {
 #[cfg(test)]
 mod tests {
     use tokio::sync::{Notify, mpsc};
-    use tokio::time::{Instant, timeout};
 
     use super::*;
     use crate::CancellationToken;
@@ -116,6 +134,24 @@ mod tests {
         let mut tasks = Tasks::new(CancellationToken::new());
         tasks.every("test", schedule, &Arc::new((Instant::now(), sender)), fail_at_ten);
         for expected in [0, 10, 13, 23] {
+            assert_eq!(runs.recv().await, Some(expected));
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn idle_job_slows_down_until_the_next_change() {
+        async fn report((start, runs): &(Instant, mpsc::Sender<u64>)) -> anyhow::Result<()> {
+            Ok(runs.send(start.elapsed().as_secs()).await?)
+        }
+        let ((sender, mut runs), last_change) = (mpsc::channel(4), watch::Sender::new(Instant::now()));
+        let mut tasks = Tasks::new(CancellationToken::new()).slower_while_idle(Some(last_change.subscribe()));
+        tasks.every("test", Schedule::every(SECOND), &Arc::new((Instant::now(), sender)), report);
+        for expected in (1..=30).chain([35, 40]) {
+            assert_eq!(runs.recv().await, Some(expected));
+        }
+        tokio::time::advance(SECOND * 2).await;
+        last_change.send_replace(Instant::now());
+        for expected in [42, 43, 44] {
             assert_eq!(runs.recv().await, Some(expected));
         }
     }

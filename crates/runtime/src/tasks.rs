@@ -1,5 +1,7 @@
 use anyhow::anyhow;
+use tokio::sync::watch;
 use tokio::task::JoinHandle;
+use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 
 /// Essential background tasks. If one ends before `shutdown`, for instance by a panic, the whole process stops so
@@ -7,13 +9,20 @@ use tokio_util::sync::CancellationToken;
 #[derive(Debug)]
 pub struct Tasks {
     pub(crate) shutdown: CancellationToken,
+    pub(crate) last_change: Option<watch::Receiver<Instant>>,
     watched: Vec<JoinHandle<anyhow::Result<()>>>,
 }
 
 impl Tasks {
     /// `shutdown` must stop the whole process.
     pub const fn new(shutdown: CancellationToken) -> Self {
-        Self { shutdown, watched: Vec::new() }
+        Self { shutdown, last_change: None, watched: Vec::new() }
+    }
+
+    /// Makes periodic jobs wait with [`poll_delay`](crate::poll_delay).
+    #[must_use]
+    pub fn slower_while_idle(self, last_change: Option<watch::Receiver<Instant>>) -> Self {
+        Self { last_change, ..self }
     }
 
     /// `what` names the task in errors, as in "publishing events".

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use diesel_async::pooled_connection::PoolError;
 use diesel_async::pooled_connection::deadpool::PoolError as GetError;
+use tokio::sync::watch;
+use tokio::time::Instant;
 
 use crate::error::{DAMAGED, StoreError, StoreResult};
 use crate::{pg, sqlite};
@@ -81,6 +83,15 @@ impl Store {
         }
     }
 
+    /// When this process last changed any data, apart from heartbeats. `None` for PostgreSQL, which other
+    /// servers write to as well.
+    pub fn last_change(&self) -> Option<watch::Receiver<Instant>> {
+        match &self.backend {
+            Backend::Pg(_) => None,
+            Backend::Sqlite(pools) => Some(pools.changes.last_at.subscribe()),
+        }
+    }
+
     /// Safe to call from several processes at once.
     pub async fn migrate(&self) -> StoreResult<Vec<String>> {
         match &self.backend {
@@ -142,7 +153,7 @@ impl From<GetError> for StoreError {
 /// `queries::SUBJECT::users::user` on the configured database.
 ///
 /// `read` may get a read-only connection, `change` may write, and `purge` repeats a deletion until nothing is
-/// left and returns the total.
+/// left and returns the total. `heartbeat` writes without updating [`Store::last_change`].
 macro_rules! methods {
     (
         in $subject:ident:
@@ -165,26 +176,27 @@ macro_rules! methods {
             }
         )+}
     };
-    (@read $($call:tt)+) => { methods!(@on reader $($call)+) };
-    (@change $($call:tt)+) => { methods!(@on writer $($call)+) };
+    (@read $($call:tt)+) => { methods!(@on Read $($call)+) };
+    (@change $($call:tt)+) => { methods!(@on Change $($call)+) };
+    (@heartbeat $($call:tt)+) => { methods!(@on Heartbeat $($call)+) };
     (@purge $($call:tt)+) => {{
         let mut deleted = 0;
         loop {
-            match methods!(@on writer $($call)+)? {
+            match methods!(@on Change $($call)+)? {
                 0 => break Ok(deleted),
                 some => deleted += some,
             }
         }
     }};
-    (@on $pool:ident $store:ident, $($query:ident)::+($($arg:ident),*)) => {
+    (@on $access:ident $store:ident, $($query:ident)::+($($arg:ident),*)) => {
         match &$store.backend {
             $crate::backend::Backend::Pg(pool) => {
                 $crate::pg::queries::$($query)::+(&mut *pool.get().await?, $($arg),*).await
             }
             $crate::backend::Backend::Sqlite(pools) => {
-                let mut lease = $crate::sqlite::PooledConnection::acquire(&pools.$pool).await?;
+                let mut lease = pools.acquire($crate::sqlite::Access::$access).await?;
                 let result = $crate::sqlite::queries::$($query)::+(&mut *lease, $($arg),*).await;
-                lease.release();
+                pools.release(lease, $crate::sqlite::Access::$access).await;
                 result
             }
         }

@@ -20,7 +20,7 @@ methods! {
     pub read time() -> Timestamp;
     /// When each service was last able to write.
     pub read heartbeats() -> Vec<(String, Timestamp)>;
-    change write_heartbeat(service: &str, now: Timestamp) -> ();
+    heartbeat write_heartbeat(service: &str, now: Timestamp) -> ();
 }
 
 impl Store {

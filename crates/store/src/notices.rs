@@ -82,7 +82,7 @@ methods! {
 
     /// Each notifier calls this every few seconds with the audience it can email. Returns whether any
     /// notifier can send email; if none can, pending emails are abandoned.
-    pub change announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool => email_deliveries;
+    pub heartbeat announce_email(audience: Option<EmailAudience>, now: Timestamp) -> bool => email_deliveries;
     /// Reschedules emails that were rejected under a notifier's earlier configuration.
     pub change retry_rejected_emails(now: Timestamp) -> () => email_deliveries;
     /// Prefers emails to recipients. Includes the server's last response.

@@ -2,12 +2,15 @@
 
 mod connection;
 mod ingest;
+mod lease;
 mod statement_thread;
 
 pub(crate) use connection::{Conn, PooledConnection, transaction};
 pub(crate) use ingest::{
     STARTS_ARE_ONE_STATEMENT, append_optimistically, insert_starts, lock_conversations, write_appends,
 };
+pub(crate) use lease::Access;
+use lease::Changes;
 use statement_thread::StatementThread;
 
 use std::fs::OpenOptions;
@@ -34,8 +37,9 @@ use crate::schema::outbox;
 
 #[derive(Clone)]
 pub(crate) struct SqlitePools {
-    pub(crate) writer: Pool<Conn>,
-    pub(crate) reader: Pool<Conn>,
+    writer: Pool<Conn>,
+    reader: Pool<Conn>,
+    pub(crate) changes: Arc<Changes>,
     path: String,
     /// Keeps an in-memory database alive; it vanishes with its last connection.
     _anchor: Option<Arc<Mutex<SqliteConnection>>>,
@@ -195,7 +199,8 @@ pub(crate) fn open(options: &StoreOptions) -> StoreResult<SqlitePools> {
     let reader = if in_memory { writer.clone() } else { pool(READERS)? };
     let anchor = in_memory.then(|| SqliteConnection::establish(&path)).transpose();
     let anchor = anchor.map_err(|error| StoreError::BadUrl(error.to_string()))?;
-    Ok(SqlitePools { writer, reader, path, _anchor: anchor.map(|anchor| Arc::new(Mutex::new(anchor))) })
+    let anchor = anchor.map(|anchor| Arc::new(Mutex::new(anchor)));
+    Ok(SqlitePools { writer, reader, changes: Arc::new(Changes::new()), path, _anchor: anchor })
 }
 
 /// `sqlite://data/x.sqlite` and `sqlite:///var/x.sqlite` name a file, `sqlite::memory:` an in-memory database.

@@ -60,7 +60,7 @@ impl Application {
             RelaySettings::from(settings),
             relay_stop.clone(),
         );
-        let mut tasks = Tasks::new(shutdown.clone());
+        let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("publishing events", relay.task);
         let files = Files::open(settings, store.clone(), bus.clone(), Arc::clone(&clock))?;
         let (live, live_tasks) =

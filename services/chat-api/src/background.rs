@@ -58,7 +58,7 @@ impl Background {
             events,
             publish_lease: lease,
         };
-        let mut tasks = Tasks::new(shutdown.clone());
+        let mut tasks = Tasks::new(shutdown.clone()).slower_while_idle(store.last_change());
         tasks.watch("storing messages", writer);
         tasks.spawn("reloading settings", refresher.run(shutdown.clone()));
         start_heartbeat(&mut tasks, store, clock, "chat-api");

@@ -124,7 +124,9 @@ impl Application {
 
     /// Runs until shutdown, then waits for in-flight requests to finish and be recorded.
     pub async fn run_until_stopped(self) -> anyhow::Result<()> {
-        let (mut tasks, wake) = (Tasks::new(self.shutdown.clone()), Arc::new(Notify::new()));
+        let last_change = self.engines[0].store().last_change();
+        let mut tasks = Tasks::new(self.shutdown.clone()).slower_while_idle(last_change);
+        let wake = Arc::new(Notify::new());
         for engine in &self.engines {
             self.start_engine(&mut tasks, engine, &wake);
         }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use deskbell_domain::Timestamp;
+use deskbell_runtime::poll_delay;
 use deskbell_store::{Claim, ClaimedAttempt};
 use tokio::sync::{Notify, OwnedSemaphorePermit, mpsc};
 use tokio_util::sync::CancellationToken;
@@ -70,6 +71,7 @@ impl Lane {
             tokio::select! {
                 () = woken => expects_work = true,
                 () = tokio::time::sleep(pause) => expects_work = false,
+                () = poll_delay(self.options.poll, self.engine.store().last_change()) => expects_work = false,
                 () = shutdown.cancelled() => return,
             }
         }
@@ -113,7 +115,7 @@ impl Lane {
         }
     }
 
-    /// Starts requests for due notices. Returns how long to wait, or `None` if more may be due now.
+    /// Starts requests for due notices. Returns the longest to wait, or `None` if more may be due now.
     async fn dispatch(self: &Arc<Self>, slots: OwnedSemaphorePermit, expects_work: bool) -> Option<Duration> {
         let claim = match self.claim(slots.num_permits(), expects_work).await {
             Ok(claim) => claim,
@@ -124,7 +126,7 @@ impl Lane {
         match claim.wait_until {
             Some(until) => Some(self.until(until)),
             None if is_full => None,
-            None => Some(self.options.poll),
+            None => Some(Duration::MAX),
         }
     }
 
@@ -138,19 +140,19 @@ impl Lane {
         self.engine.claim(limit, urgent_only).await.map_err(|error| log_claim_error(&error))
     }
 
-    /// `Err` holds how long to wait when nothing is due.
+    /// `Err` holds the longest to wait when nothing is due.
     async fn check_due(&self, urgent_only: bool) -> Result<(), Duration> {
         let now = self.engine.clock().now();
         let next = self.engine.store().next_due_at(now, urgent_only).await;
         match next.map_err(|error| log_claim_error(&error))? {
             Some(at) if at <= now => Ok(()),
             Some(at) => Err(self.until(at)),
-            None => Err(self.options.poll),
+            None => Err(Duration::MAX),
         }
     }
 
     fn until(&self, at: Timestamp) -> Duration {
-        at.since(self.engine.clock().now()).clamp(Duration::from_millis(1), self.options.poll)
+        at.since(self.engine.clock().now()).max(Duration::from_millis(1))
     }
 }
 

@@ -11,6 +11,17 @@ const TIMEOUT: Duration = Duration::from_secs(30);
 
 on_both_databases![heartbeat_detects_rejected_writes];
 
+#[tokio::test]
+async fn heartbeats_and_empty_polls_do_not_count_as_changes() {
+    let db = Db::sqlite().await;
+    let last_change = db.store.last_change().unwrap();
+    db.store.heartbeat("chat-api", db.now()).await.unwrap();
+    assert!(db.store.claim_outbox(db.now(), db.now(), 1).await.unwrap().is_empty());
+    assert!(!last_change.has_changed().unwrap());
+    db.store.set_can_notify(false, db.now()).await.unwrap();
+    assert!(last_change.has_changed().unwrap());
+}
+
 async fn heartbeat_detects_rejected_writes(db: Db) {
     let beat = async || db.store.heartbeat("chat-api", db.now()).await;
     beat().await.unwrap();
