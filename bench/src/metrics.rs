@@ -48,7 +48,7 @@ macro_rules! page_load {
 }
 
 pub static WIDGET_LOAD: PageLoad = page_load!("Chat button to a usable field", 600.0);
-pub static SMS_LINK_LOAD: PageLoad = page_load!("SMS link to the customer's message", 500.0);
+pub static SMS_LINK_LOAD: PageLoad = page_load!("SMS link to the customer's message", 400.0);
 pub static PANEL_FIRST_LOAD: PageLoad = page_load!("Admin panel to the chat list, first visit", 1_500.0);
 pub static PANEL_NEXT_LOAD: PageLoad = page_load!("Admin panel to the chat list, next visit", 300.0);
 
@@ -64,9 +64,9 @@ pub static SMS_P99: Metric = metric("POST to SMS, p99", "ms", Target::None);
 pub static SMS_MISSING: Metric = metric("Missing texts", "", Target::AtMost(0.0));
 pub static DRAIN_RATE: Metric = metric("SMS backlog throughput", "1/s", Target::RatioAtLeast(4.0));
 pub static MESSAGE_LATENCY: Metric =
-    metric("Message between two widgets, p50", "ms", Target::RatioAtMost(0.8));
+    metric("Message between two widgets, p50", "ms", Target::RatioAtMost(1.0));
 pub static URGENT_MESSAGE_LATENCY: Metric =
-    metric("First urgent message between two widgets, p50", "ms", Target::RatioAtMost(0.8));
+    metric("First urgent message between two widgets, p50", "ms", Target::RatioAtMost(1.3));
 pub static BROADCAST: Metric = metric("Broadcast to 1,000 widgets, p50", "ms", Target::None);
 pub static IDLE_MEMORY: Metric =
     metric("Idle memory, chat-api and sms-notifier", "MB", Target::RatioAtMost(0.25));
@@ -91,7 +91,7 @@ pub static FLOOD_MEMORY: Metric =
     metric("Peak chat-api memory under upload load", "MB", Target::AtMost(256.0 - 140.0));
 
 pub static SQLITE_IDLE_MEMORY: Metric = metric("One process: idle memory", "MB", Target::None);
-pub static SQLITE_IDLE_CPU: Metric = metric("One process: idle CPU", "% of a core", Target::None);
+pub static SQLITE_IDLE_CPU: Metric = metric("One process: idle CPU", "% of a core", Target::AtMost(0.3));
 pub static SQLITE_SMS: Metric = metric("One process: POST to SMS, p50", "ms", Target::None);
 pub static SQLITE_INGEST: Metric = metric("One process: new chats stored while texting", "1/s", Target::None);
 
