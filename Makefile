@@ -8,9 +8,12 @@ SHELL := /bin/bash
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
+# Anything that could select PostgreSQL. Without it, `make run` builds only the SQLite queries.
+DATABASE_SETTINGS = $(wildcard deskbell.toml)$(shell { env; cat .env 2>/dev/null; } | grep -Eio '^[ a-z_]*(DATABASE|DESKBELL_CONFIG)')
+
 run: web ## Run Deskbell locally on ports 8080, 8081, and 8082, with settings from .env
 	@echo "Starting Deskbell for local use. To deploy it, see docs/installation.md."
-	@exec cargo run --bin deskbell
+	@exec cargo run --bin deskbell $(if $(DATABASE_SETTINGS),,--features deskbell-store/sqlite-only)
 
 demo: web ## Run Deskbell with sample data and the Twilio simulator on port 8090
 	@scripts/demo.sh

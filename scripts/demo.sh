@@ -4,7 +4,8 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 cargo build --quiet --package deskbell-twilio-sim --bin twilio-sim
-cargo build --quiet --bin deskbell
+if [ -z "${DEMO_DATABASE_URL:-}" ]; then features=(--features deskbell-store/sqlite-only); else features=(); fi
+cargo build --quiet --bin deskbell "${features[@]}"
 
 data=$(mktemp -d)
 children=()

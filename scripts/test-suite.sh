@@ -41,4 +41,8 @@ if command -v npm >/dev/null; then
   part baseline sh -c 'npm ci --prefix bench/baseline --silent && npm run lint --prefix bench/baseline' || true
   part browsers scripts/test-web.sh || true
 fi
+if [ "$DESKBELL_TEST_SUITE" = all ]; then
+  # What `make run` builds. Only the library, so that the binary keeps its PostgreSQL support.
+  part sqlite-only env -u RUSTC_WORKSPACE_WRAPPER cargo build --quiet --lib --features deskbell-store/sqlite-only || true
+fi
 finish

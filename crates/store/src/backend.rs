@@ -4,6 +4,7 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use diesel::migration::MigrationSource;
 use diesel_async::pooled_connection::PoolError;
 use diesel_async::pooled_connection::deadpool::PoolError as GetError;
 use tokio::sync::watch;
@@ -64,6 +65,10 @@ impl Store {
     /// Creates the pool; connections are opened lazily.
     pub fn open(options: &StoreOptions) -> StoreResult<Self> {
         let backend = match options.url.split_once(':').map(|(scheme, _)| scheme) {
+            Some("postgres" | "postgresql") if cfg!(feature = "sqlite-only") => {
+                let remedy = "this build only supports SQLite; rebuild it with `cargo build`";
+                return Err(StoreError::BadUrl(remedy.to_owned()));
+            }
             Some("postgres" | "postgresql") => Backend::Pg(pg::open(options)?),
             Some("sqlite") => Backend::Sqlite(sqlite::open(options)?),
             _ => {
@@ -101,9 +106,10 @@ impl Store {
     }
 
     pub async fn migrations(&self) -> StoreResult<MigrationStatus> {
-        let (applied, known) = match &self.backend {
-            Backend::Pg(pool) => pg::versions(pool).await?,
-            Backend::Sqlite(pools) => sqlite::versions(pools).await?,
+        let applied = self.applied_migrations().await?;
+        let known = match &self.backend {
+            Backend::Pg(_) => versions::<pg::Db>(&pg::MIGRATIONS),
+            Backend::Sqlite(_) => versions::<sqlite::Db>(&sqlite::MIGRATIONS),
         };
         let difference = |all: &[String], others: &[String]| {
             all.iter().filter(|version| !others.contains(version)).cloned().collect()
@@ -134,6 +140,11 @@ impl Store {
             None => Ok(()),
         }
     }
+}
+
+fn versions<Db: diesel::backend::Backend>(source: &impl MigrationSource<Db>) -> Vec<String> {
+    let migrations = source.migrations().expect("embedded migrations are validated at build time");
+    migrations.iter().map(|migration| migration.name().version().to_string()).collect()
 }
 
 impl From<GetError> for StoreError {
@@ -190,6 +201,9 @@ macro_rules! methods {
     }};
     (@on $access:ident $store:ident, $($query:ident)::+($($arg:ident),*)) => {
         match &$store.backend {
+            #[cfg(feature = "sqlite-only")]
+            $crate::backend::Backend::Pg(_) => unreachable!("`open` rejects PostgreSQL"),
+            #[cfg(not(feature = "sqlite-only"))]
             $crate::backend::Backend::Pg(pool) => {
                 $crate::pg::queries::$($query)::+(&mut *pool.get().await?, $($arg),*).await
             }

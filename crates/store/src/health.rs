@@ -20,6 +20,7 @@ methods! {
     pub read time() -> Timestamp;
     /// When each service was last able to write.
     pub read heartbeats() -> Vec<(String, Timestamp)>;
+    pub(crate) change applied_migrations() -> Vec<String>;
     heartbeat write_heartbeat(service: &str, now: Timestamp) -> ();
 }
 

@@ -144,11 +144,12 @@ pub(crate) fn uuid_sql(id: uuid::Uuid) -> String {
     format!("CAST('{id}' AS uuid)")
 }
 
+#[cfg(not(feature = "sqlite-only"))]
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]
 #[path = "queries/mod.rs"]
 pub(crate) mod queries;
 
-const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/postgres");
+pub(crate) const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/postgres");
 /// An arbitrary advisory lock key that no other program uses.
 const MIGRATION_LOCK: i64 = 0x6465_736b_6265_6c6c;
 
@@ -191,24 +192,8 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
     applied
 }
 
-pub(crate) async fn versions(pool: &PgPool) -> StoreResult<(Vec<String>, Vec<String>)> {
-    let mut connection = pool.get().await?;
-    let applied = queries::health::applied_migrations(&mut connection).await?;
-    Ok((applied, known_versions::<diesel::pg::Pg>(&MIGRATIONS)))
-}
-
-pub(crate) fn known_versions<DB: diesel::backend::Backend>(migrations: &EmbeddedMigrations) -> Vec<String>
-where
-    EmbeddedMigrations: diesel::migration::MigrationSource<DB>,
-{
-    diesel::migration::MigrationSource::<DB>::migrations(migrations)
-        .expect("embedded migrations are validated at build time")
-        .iter()
-        .map(|migration| migration.name().version().to_string())
-        .collect()
-}
-
 /// Lets the current transaction commit without waiting for the disk. Any later, ordinary commit makes it durable.
+#[cfg(not(feature = "sqlite-only"))]
 pub(crate) async fn commit_without_flush(conn: &mut impl queries::PipelinedConn) -> QueryResult<()> {
     Statement::default().sql("SET LOCAL synchronous_commit = off").execute(conn).await.map(drop)
 }

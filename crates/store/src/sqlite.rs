@@ -32,7 +32,6 @@ use tokio::time::sleep;
 
 use crate::backend::StoreOptions;
 use crate::error::{StoreError, StoreResult};
-use crate::pg::known_versions;
 use crate::schema::outbox;
 
 #[derive(Clone)]
@@ -167,7 +166,7 @@ pub(crate) fn uuid_sql(id: uuid::Uuid) -> String {
 #[path = "queries/mod.rs"]
 pub(crate) mod queries;
 
-const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
+pub(crate) const MIGRATIONS: EmbeddedMigrations = embed_migrations!("migrations/sqlite");
 const READERS: usize = 4;
 /// `synchronous=FULL`: a commit survives a power failure (SQLite, PRAGMA synchronous). `secure_delete` overwrites deleted rows.
 const SETUP_SQL: &str = "PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; \
@@ -300,13 +299,6 @@ fn run_migrations(path: &str) -> Result<Vec<String>, Box<dyn std::error::Error +
         let applied = connection.run_pending_migrations(MIGRATIONS)?;
         Ok(applied.iter().map(ToString::to_string).collect())
     })
-}
-
-pub(crate) async fn versions(pools: &SqlitePools) -> StoreResult<(Vec<String>, Vec<String>)> {
-    let mut lease = PooledConnection::acquire(&pools.writer).await?;
-    let applied = queries::health::applied_migrations(&mut lease).await;
-    lease.release();
-    Ok((applied?, known_versions::<diesel::sqlite::Sqlite>(&MIGRATIONS)))
 }
 
 /// No-op: SQLite can't change its durability within a transaction.
