@@ -1,1 +1,0 @@
--- The release before reads settings without these words as well, and has its own.

@@ -1,1 +1,0 @@
-ALTER TABLE sender_budgets DROP COLUMN told_segments;

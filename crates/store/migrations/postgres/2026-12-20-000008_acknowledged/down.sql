@@ -1,1 +1,0 @@
-ALTER TABLE deliveries DROP COLUMN acknowledged_at;

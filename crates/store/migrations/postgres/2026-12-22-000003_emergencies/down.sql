@@ -1,2 +1,0 @@
-DROP TABLE emergencies;
-DROP TABLE daily_secrets;

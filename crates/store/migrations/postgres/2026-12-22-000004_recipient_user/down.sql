@@ -1,1 +1,0 @@
-ALTER TABLE recipients DROP COLUMN user_id;

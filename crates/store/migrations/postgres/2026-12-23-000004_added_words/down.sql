@@ -1,3 +1,0 @@
-DROP INDEX conversations_added;
-ALTER TABLE conversations DROP COLUMN added_due_at;
-ALTER TABLE conversations DROP COLUMN told_seq;

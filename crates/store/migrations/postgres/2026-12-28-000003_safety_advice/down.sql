@@ -1,1 +1,0 @@
-ALTER TABLE conversation_extras DROP COLUMN safety_seq;

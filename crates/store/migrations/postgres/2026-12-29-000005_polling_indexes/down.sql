@@ -1,2 +1,0 @@
-DROP INDEX audit_deletions;
-DROP INDEX inbox_by_event;

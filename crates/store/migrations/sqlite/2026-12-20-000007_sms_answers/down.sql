@@ -1,2 +1,0 @@
-DROP TABLE sms_choices;
-DROP TABLE sms_answers;

@@ -1,1 +1,0 @@
--- What was forgotten does not come back.

@@ -1,2 +1,0 @@
-DROP INDEX recipients_user;
-ALTER TABLE recipients DROP COLUMN user_id;

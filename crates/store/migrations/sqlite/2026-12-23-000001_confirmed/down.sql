@@ -1,2 +1,0 @@
-ALTER TABLE users DROP COLUMN browser_key;
-ALTER TABLE sessions DROP COLUMN confirmed_at;

@@ -1,2 +1,0 @@
--- The schema is unchanged.
-SELECT 1;

@@ -1,1 +1,0 @@
-ALTER TABLE customer_reach DROP COLUMN phone_since_seq;
