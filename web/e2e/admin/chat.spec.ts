@@ -19,7 +19,7 @@ test("reply is sent and marked seen, and incoming messages are announced once", 
   await expect.poll(() => db.find(id).seen_by_agent).toBe(1);
   await replyBox(page).fill("Hello Maria!\nHow can we help?");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(page.getByRole("log")).toContainText("Not seen");
   await expect(replyBox(page)).toHaveValue("");
   await expect(replyBox(page)).toBeFocused();
   expect(db.live.received.some(({ type }) => type === "typing")).toBe(true);
@@ -80,7 +80,7 @@ test("rejected reply can be edited and resent", async ({ page, server, db }) => 
   await expect(replyBox(page)).toHaveValue("Go away");
   await replyBox(page).fill("Good morning");
   await page.keyboard.press("Control+Enter");
-  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(page.getByRole("log")).toContainText("Not seen");
   expect(db.messagesOf(id).map(({ body }) => body)).toEqual(["Hello?", "Good morning"]);
 });
 

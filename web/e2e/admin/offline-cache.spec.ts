@@ -161,7 +161,7 @@ test("caches the 50 latest open chats and refetches only changed ones", async ({
 test("regular browser tab doesn't cache chats", async ({ page, server, db }) => {
   await openChat(page, server, db.startChat("Ada", "Hello?").id);
   await sendReplies(page, "Yes");
-  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(page.getByRole("log")).toContainText("Not seen");
   await expect.poll(() => dumpStorage(page)).not.toMatch(/Ada|Hello|Dana/);
 });
 

@@ -31,7 +31,7 @@ test("offline replies queue, can be canceled, then send once in order and claim 
   await button(page, "Cancel send").click();
   await expect(replyBox(page)).toHaveValue("three");
   await context.setOffline(false);
-  await expect(page.getByRole("log")).toContainText("Sent");
+  await expect(page.getByRole("log")).toContainText("Not seen");
   await expect(chatRow(page, "Ada")).not.toContainText(/repl(y|ies) pending/);
   await expect.poll(() => messageBodies(db, id)).toEqual(["Hello?", "one", "two"]);
   expect(db.find(id).assignee?.id).toBe(db.me.id);
