@@ -12,4 +12,13 @@ impl Health {
     pub const fn is_ready(&self) -> bool {
         self.connected && self.blocked.is_none()
     }
+
+    /// Fails with the reason if the broker isn't ready.
+    pub fn check(self) -> Result<(), String> {
+        match (self.connected, self.blocked) {
+            (true, None) => Ok(()),
+            (true, Some(reason)) => Err(format!("not accepting messages: {reason}")),
+            (false, _) => Err(self.last_error.unwrap_or_else(|| "not connected yet".to_owned())),
+        }
+    }
 }

@@ -31,16 +31,7 @@ pub(crate) fn probes(state: &Arc<AppState>) -> Probes {
         "broker",
         "check that RabbitMQ is running with enough memory and disk space, and that AMQP_URL is correct; \
          events are queued in the meantime",
-        move || {
-            let health = bus.health();
-            async move {
-                match (health.connected, health.blocked, health.last_error) {
-                    (true, None, _) => Ok(()),
-                    (true, Some(reason), _) => Err(format!("not accepting messages: {reason}")),
-                    (false, _, error) => Err(error.unwrap_or_else(|| "not connected yet".to_owned())),
-                }
-            }
-        },
+        move || std::future::ready(bus.health().check()),
     );
     let state = Arc::clone(state);
     let notifications =

@@ -22,16 +22,5 @@ fn database(store: Store) -> Dependency {
 fn broker(bus: Bus) -> Dependency {
     let remedy = "check that RabbitMQ is running with enough memory and disk space, and that AMQP_URL is \
                   correct; messages are still accepted, and their events are queued in the outbox";
-    Dependency::new("broker", remedy, move || {
-        let health = bus.health();
-        async move {
-            if health.is_ready() {
-                return Ok(());
-            }
-            let blocked =
-                health.blocked.map(|reason| format!("the broker isn't accepting messages: {reason}"));
-            Err(blocked.or(health.last_error).unwrap_or_else(|| "not connected yet".to_owned()))
-        }
-    })
-    .non_critical()
+    Dependency::new("broker", remedy, move || std::future::ready(bus.health().check())).non_critical()
 }

@@ -172,7 +172,7 @@ fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushServic
     Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.sms.twilio.request_timeout())?)))
 }
 
-/// Readiness checks. Late notices are reported but do not make the service unready.
+/// Only the database makes the service unready, because that's all it needs to answer calls and store incoming texts.
 fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration) -> Vec<Dependency> {
     let (database, notices, bus) = (store.clone(), store.clone(), bus.clone());
     vec![
@@ -185,15 +185,9 @@ fn dependencies(store: &Store, bus: &Bus, clock: Arc<dyn Clock>, alarm: Duration
             },
         ),
         Dependency::new("broker", "Check that RabbitMQ is running and AMQP_URL is correct.", move || {
-            let health = bus.health();
-            async move {
-                if health.is_ready() {
-                    Ok(())
-                } else {
-                    Err(health.last_error.or(health.blocked).unwrap_or_default())
-                }
-            }
-        }),
+            std::future::ready(bus.health().check())
+        })
+        .non_critical(),
         Dependency::new(
             "notices",
             "Check the delivery log and this service's logs to see why notifications are delayed.",

@@ -208,6 +208,18 @@ async fn messages_are_accepted_while_broker_is_down() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn notifier_is_ready_while_broker_is_down() {
+    let setup = Setup::standard().with("AMQP_URL", &format!("amqp://127.0.0.1:{}", free_port()));
+    let mut deskbell = Deployment::prepare(Mode::Services, setup).await;
+    deskbell.spawn(Service::SmsNotifier, "sms-notifier", &[]);
+    let url = deskbell.url(Service::SmsNotifier);
+    deskbell_e2e::eventually("sms-notifier is ready", SOON, async || {
+        deskbell_e2e::is_ready(&url).await.then_some(())
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn help_prints_usage_without_starting_server() {
     let deskbell = Deployment::prepare(Mode::Embedded, Setup::standard()).await;
     for program in ["twilio-sim", "chat-api", "admin-api", "sms-notifier"] {
