@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 use deskbell_e2e::{Admin, Database, Deployment, FirstMessage, Mode, Service, Setup};
 use deskbell_testkit::shared_servers;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use crate::attachments::download;
 
@@ -72,25 +72,34 @@ async fn assert_files_download(release: &Path, pages: &mut [Value]) {
     assert_eq!(unclaimed.len(), stored / 2, "only the other database's files are left");
 }
 
-/// Reads each table's rows. Call before the current code migrates them.
-async fn read_tables(database: &Database) -> BTreeMap<&'static str, Vec<Value>> {
+/// A table's rows, by the endpoint that returns them.
+type Rows = BTreeMap<String, Vec<Value>>;
+
+/// Call before the current code migrates the tables.
+async fn read_tables(database: &Database) -> BTreeMap<&'static str, Rows> {
     let mut stored = BTreeMap::new();
-    for (table, columns, _) in PRESERVED_TABLES {
-        let pair = |column: &&str| match *column {
+    for (table, columns, path) in PRESERVED_TABLES {
+        let chat = if table != "conversations" && path.contains("{id}") { "conversation_id" } else { "id" };
+        let mut pairs = vec![format!("'chat', {}", database.id_as_text(chat))];
+        pairs.extend(columns.iter().map(|column| match *column {
             "id" => format!("'id', {}", database.id_as_text("id")),
             column => format!("'{column}', {column}"),
-        };
-        let pairs: Vec<String> = columns.iter().map(pair).collect();
-        let filter = if table == "deliveries" { " WHERE conversation_id IS NOT NULL" } else { "" };
-        let mut rows: Vec<Value> = database.rows(&pairs.join(", "), &format!("FROM {table}{filter}")).await;
-        for row in &mut rows {
-            let id: uuid::Uuid = row["id"].as_str().and_then(|id| id.parse().ok()).expect("row has an ID");
-            row["id"] = id.to_string().into();
+        }));
+        let from = format!("FROM {table} WHERE {chat} IS NOT NULL");
+        let mut rows = Rows::new();
+        for mut row in database.rows::<Map<String, Value>>(&pairs.join(", "), &from).await {
+            row["id"] = hyphenated(&row["id"]).into();
+            let chat = hyphenated(&row.remove("chat").unwrap_or_default());
+            rows.entry(path.replace("{id}", &chat)).or_default().push(row.into());
         }
         assert!(!rows.is_empty(), "the release's {table} is empty");
         stored.insert(table, rows);
     }
     stored
+}
+
+fn hyphenated(id: &Value) -> String {
+    id.as_str().and_then(|id| id.parse::<uuid::Uuid>().ok()).expect("value is a UUID").to_string()
 }
 
 /// Whether any object in `response` has all the fields of `row`.
@@ -109,24 +118,22 @@ fn contains_row(response: &Value, row: &Value) -> bool {
 async fn assert_api_returns(
     deskbell: &Deployment,
     release: &Path,
-    stored: &BTreeMap<&str, Vec<Value>>,
+    stored: &BTreeMap<&'static str, Rows>,
 ) -> BTreeMap<&'static str, Value> {
     let admin = Admin::log_in(deskbell.url(Service::AdminApi), &read_json(&release.join("login.json"))).await;
     let mut shown = BTreeMap::new();
-    for (table, _, path) in PRESERVED_TABLES {
+    for (&table, rows_by_path) in stored {
         let mut responses = Vec::new();
-        for chat in stored["conversations"].iter().take(if path.contains("{id}") { usize::MAX } else { 1 }) {
-            let path = path.replace("{id}", chat["id"].as_str().unwrap_or_default());
-            responses.push(admin.get(&format!("/api/v1/{path}")).await);
+        for (path, rows) in rows_by_path {
+            let response = admin.get(&format!("/api/v1/{path}")).await;
+            let missing: Vec<&Value> = rows.iter().filter(|row| !contains_row(&response, row)).collect();
+            assert!(missing.is_empty(), "{} of {table} are not shown: {missing:#?}", release.display());
+            responses.push(response);
         }
         if table == "messages" {
             assert_files_download(release, &mut responses).await;
         }
-        let responses = Value::Array(responses);
-        let missing: Vec<&Value> =
-            stored[table].iter().filter(|row| !contains_row(&responses, row)).collect();
-        assert!(missing.is_empty(), "{} of {table} are not shown: {missing:#?}", release.display());
-        shown.insert(table, responses);
+        shown.insert(table, Value::Array(responses));
     }
     for settings in ["notifications/settings", "quick-replies", "site"] {
         shown.insert(settings, admin.get(&format!("/api/v1/{settings}")).await);
