@@ -25,7 +25,12 @@ async fn main() -> Result<()> {
         None | Some("embedded") => Mode::Embedded,
         Some(other) => bail!("unknown mode {other}: expected `services` or `embedded`"),
     };
-    let mut deskbell = Deployment::prepare(mode, Setup::standard()).await;
+    let setup = Setup::standard()
+        .with("DESKBELL__ADMIN__LOGINS_PER_IP_PER_MINUTE", "1000")
+        // A browser can starve the server of CPU for longer than the standard timeout.
+        .with("DESKBELL__TWILIO__REQUEST_TIMEOUT_MS", "5000")
+        .with("DESKBELL__NOTIFIER__LEASE_MS", "8000");
+    let mut deskbell = Deployment::prepare(mode, setup).await;
     let mut info = connection_info(&deskbell);
     if std::env::args().nth(2).is_some_and(|line| line == "slow") {
         let proxy = TcpProxy::start(&deskbell.url(Service::ChatApi)).await;
