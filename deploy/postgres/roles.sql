@@ -82,7 +82,7 @@ GRANT SELECT, INSERT, UPDATE (
     phone, state, reason, new_reason, code, resend, attempts, due_at, next_at, created_at, updated_at, told_with, text_after_s
 ) ON deliveries TO sms_notifier;
 GRANT SELECT, INSERT ON push_keys TO sms_notifier;
-GRANT SELECT, UPDATE (failing_since), DELETE ON push_devices TO sms_notifier;
+GRANT SELECT, UPDATE (failing_since, ticket, ticket_at), DELETE ON push_devices TO sms_notifier;
 GRANT SELECT ON absences TO sms_notifier;
 GRANT SELECT (
     id, status, waiting_since, seen_by_visitor, seen_by_agent, told_seq, unreached_seq, hand_over_id, closed_at, last_message_at, is_blocked

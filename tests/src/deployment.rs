@@ -206,6 +206,7 @@ impl Deployment {
             .envs(self.addresses.settings())
             .env("TWILIO_API_BASE_URL", &self.twilio.url)
             .env("DESKBELL__PUSH__SERVICES", &self.twilio.url)
+            .env("DESKBELL__PUSH__EXPO_URL", &self.twilio.url)
             .env("DATABASE_URL", self.backends.database_url())
             .env("AMQP_URL", self.backends.amqp_url())
             .envs(self.setup.settings());

@@ -68,6 +68,8 @@ impl Setup {
             .with("OWNER_PHONE_NUMBER", OWNER)
             .with("DESKBELL__FILES__STORE", "files")
             .with("DESKBELL__PUSH__CONTACT", ADMIN_EMAIL)
+            .with("DESKBELL__PUSH__EXPO_ENABLED", "true")
+            .with("DESKBELL__PUSH__EXPO_ACCESS_TOKEN", "e2e-expo-token")
             .with("DESKBELL__OUTGOING__PRIVATE_HOSTS", "127.0.0.1")
             .with("BUSINESS_NAME", BUSINESS)
             .with("ADMIN_EMAIL", ADMIN_EMAIL)

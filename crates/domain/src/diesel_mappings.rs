@@ -109,6 +109,7 @@ enums! {
     incoming_calls::CallOutcome incoming_calls::EmergencyKey integrations::webhooks::WebhookDisabledReason
     delivery::AttemptOutcome delivery::DeliveryReason delivery::DeliveryState delivery::Resend NoticeKind
     team::recipient::DisabledReason team::recipient::RecipientRole team::user::UserRole crate::reports::ChatSource
+    team::push_device::Platform
 }
 
 column!(Timestamp as Instant);

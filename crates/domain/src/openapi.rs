@@ -87,6 +87,7 @@ pub fn describe_enums(components: &mut Components) {
     describe_values::<crate::routing::CallHandling>(components);
     describe_values::<crate::routing::RotationInterval>(components);
     describe_values::<crate::sms::Encoding>(components);
+    describe_values::<crate::team::push_device::Platform>(components);
     describe_values::<crate::team::recipient::RecipientRole>(components);
     describe_values::<crate::team::recipient::DisabledReason>(components);
     describe_values::<crate::team::recipient::EmailPolicy>(components);

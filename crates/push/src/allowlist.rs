@@ -3,6 +3,8 @@
 use deskbell_http::ssrf::SsrfGuard;
 use url::{Origin, Url};
 
+use crate::expo;
+
 /// Vendor, host (or host suffix) and path prefix.
 const KNOWN_SERVICES: [(&str, &str, &str); 5] = [
     ("Google", "fcm.googleapis.com", "/"),
@@ -23,6 +25,9 @@ fn find_vendor(host: &str, path: &str) -> Option<&'static str> {
 
 /// The vendor's name, capitalized to start a sentence.
 pub fn service_name(endpoint: &str) -> &'static str {
+    if expo::is_expo_token(endpoint) {
+        return expo::NAME;
+    }
     let name = Url::parse(endpoint).ok().and_then(|url| find_vendor(url.host_str()?, url.path()));
     name.unwrap_or("The push service")
 }

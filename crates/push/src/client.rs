@@ -68,8 +68,7 @@ impl Client {
         let service = service_name(&device.endpoint);
         match request.send().await {
             Ok(response) => classify_response(response, service).await,
-            Err(error) if error.is_timeout() => PushOutcome::Unavailable(format!("{service} didn't respond")),
-            Err(_) => PushOutcome::Unavailable(format!("{service} was unreachable")),
+            Err(error) => unanswered(service, &error),
         }
     }
 
@@ -102,14 +101,22 @@ impl Client {
     }
 }
 
+pub(crate) fn unanswered(service: &str, error: &reqwest::Error) -> PushOutcome {
+    let failure = if error.is_timeout() { "didn't respond" } else { "was unreachable" };
+    PushOutcome::Unavailable(format!("{service} {failure}"))
+}
+
+pub(crate) fn retry_after(response: &Response) -> Option<Duration> {
+    response.headers().get(RETRY_AFTER)?.to_str().ok()?.parse().ok().map(Duration::from_secs)
+}
+
 async fn classify_response(response: Response, service: &str) -> PushOutcome {
     let status = response.status().as_u16();
-    let seconds = response.headers().get(RETRY_AFTER).and_then(|after| after.to_str().ok()?.parse().ok());
     match status {
         200..=299 => PushOutcome::Accepted,
         404 | 410 => PushOutcome::Gone,
         // Microsoft throttles with 406.
-        406 | 429 => PushOutcome::Throttled(seconds.map(Duration::from_secs)),
+        406 | 429 => PushOutcome::Throttled(retry_after(&response)),
         408 | 500.. => PushOutcome::Unavailable(format!("{service} returned {status}")),
         _ => {
             let body = preview(&ssrf::read_body_prefix(response).await, REJECTION_MAX_CHARS);

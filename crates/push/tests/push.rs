@@ -35,6 +35,8 @@ async fn delivers_payload_and_maps_responses_to_outcomes() {
         created_at: SystemClock.now(),
         shown_at: None,
         failing_since: None,
+        platform: None,
+        shows_previews: false,
     };
     let push = async |client: &Client, key: &[u8], body: &str| {
         let content = json!(body).to_string();

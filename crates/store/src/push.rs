@@ -21,12 +21,19 @@ methods! {
     /// Replaces any other device with the same session or endpoint. `None` if the user has too many.
     pub change save_device(user: UserId, device: &Device, entry: &AuditEntry) -> Option<Device> => devices;
     pub change remove_device(id: DeviceId, entry: &AuditEntry) -> () => devices;
+    /// A change of state also drops the pending ticket, whose receipt would be out of date.
     pub change record_device_outcome(id: DeviceId, outcome: DevicePushResult, now: Timestamp) -> () => devices;
     /// Includes each device's recipient id and name.
     pub read failing_devices() -> Vec<(Device, RecipientId, String)> => devices;
     pub change purge_failing_devices(before: Timestamp) -> usize => devices;
     /// `None` if the recipient is gone or has no user, or there is no key.
     pub read push_target(recipient: RecipientId) -> Option<PushTarget> => devices;
+
+    /// Does nothing if the device already has a ticket, so that a busy device's receipt still comes due.
+    pub change save_push_ticket(device: DeviceId, ticket: &str, now: Timestamp) -> () => tickets;
+    /// Oldest first.
+    pub read push_tickets(before: Timestamp) -> Vec<(DeviceId, String)> => tickets;
+    pub change clear_push_ticket(device: DeviceId, ticket: &str) -> () => tickets;
 
     /// Plans a test push or test call, neither of which has an event.
     pub change plan_test_delivery(delivery: &Delivery) -> () => push_deliveries;

@@ -65,6 +65,8 @@ async fn route(sim: &Arc<Sim>, path: &str, request: &Request<Bytes>) -> Result<R
             }
             json!({ "pushes": device.pushes })
         }
+        ("PUT", ["expo", name]) => json!({ "token": sim.state().expo.set_device(name, parse(request)?) }),
+        ("GET", ["expo", name]) => json!({ "pushes": sim.state().expo.pushes(name) }),
         _ => return Err(unknown()),
     };
     Ok(json_reply(StatusCode::OK, &content))

@@ -17,7 +17,7 @@ use serde_json::Value;
 use tokio::net::{TcpListener, TcpStream};
 
 use crate::state::Sim;
-use crate::{api, control_api, media, phones_page, web_push_service};
+use crate::{api, control_api, expo_push_service, media, phones_page, web_push_service};
 
 /// Fits a Base64-encoded 5 MB MMS.
 const BODY_BYTES_MAX: usize = 7_000_000;
@@ -74,6 +74,8 @@ async fn route(sim: Arc<Sim>, request: Request<Incoming>) -> WireResponse {
         full_response(media::download(&sim.state(), sid, &request))
     } else if let Some(device) = path.strip_prefix(web_push_service::ROOT) {
         full_response(web_push_service::handle(&sim, device, &request).await)
+    } else if let Some(action) = path.strip_prefix(expo_push_service::ROOT) {
+        full_response(sim.state().expo.handle(action, &request))
     } else {
         full_response(phones_page::handle(&sim, path))
     }

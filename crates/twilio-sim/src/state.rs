@@ -14,6 +14,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::account::Account;
 use crate::call::{self, CallAction, NewIncomingCall, PhoneCall, SimCall};
+use crate::expo_push_service::{Expo, ExpoBehavior, ExpoPush};
 use crate::faults::{FaultSpec, Faults};
 use crate::inbound::{self, InboundReceipt, NewInbound};
 use crate::message::{AcceptedMessage, Direction, Message};
@@ -63,6 +64,7 @@ pub(crate) struct State {
     pub requests: Vec<RequestRecord>,
     pub callbacks: Vec<CallbackRecord>,
     pub devices: Vec<Device>,
+    pub expo: Expo,
     sids: StdRng,
 }
 
@@ -79,6 +81,7 @@ impl State {
             requests: Vec::new(),
             callbacks: Vec::new(),
             devices: Vec::new(),
+            expo: Expo::default(),
             // SIDs are unordered, like Twilio's, but deterministic.
             sids: StdRng::seed_from_u64(1),
         }
@@ -231,6 +234,15 @@ impl SimHandle {
     /// Sets the response status for pushes to a device; `None` hangs. Pushes are delivered only with 201.
     pub fn set_push_status(&self, device: usize, status: Option<u16>) {
         self.sim.state().devices[device].status = status;
+    }
+
+    /// Adds or updates a device that has the native app. Returns its Expo push token.
+    pub fn set_expo_device(&self, name: &str, behavior: ExpoBehavior) -> String {
+        self.sim.state().expo.set_device(name, behavior)
+    }
+
+    pub fn expo_pushes(&self, name: &str) -> Vec<ExpoPush> {
+        self.sim.state().expo.pushes(name)
     }
 
     /// Waits for the webhook to respond or fail.

@@ -108,6 +108,7 @@ api! {
     UserSession:  push::show,
     UserSession:  push::edit_preferences,
     UserSession:  push::save_device,
+    UserSession:  push::save_native_device,
     UserSession:  push::remove_device,
     UserSession:  push::send_test,
     UserSession:  push::record_shown,

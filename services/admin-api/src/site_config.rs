@@ -27,6 +27,7 @@ pub(crate) struct SiteConfig {
     pub(crate) backup_days: u16,
     pub(crate) doctor: Doctor,
     pub(crate) push_disabled_reason: Option<&'static str>,
+    pub(crate) native_push_disabled_reason: Option<&'static str>,
     pub(crate) push_services: ServiceAllowlist,
     pub(crate) call_number: Option<String>,
 }
@@ -48,6 +49,7 @@ impl SiteConfig {
             doctor: Doctor::new(settings).for_single_service(),
             call_number: settings.sms_provider().ok().and_then(|provider| provider.call_number()),
             push_disabled_reason: settings.push_contact().err(),
+            native_push_disabled_reason: settings.native_push_disabled_reason(),
             push_services: ServiceAllowlist::new(&settings.push.services),
         }
     }

@@ -20,7 +20,7 @@ use crate::fault_injection::Faults;
 use crate::inbound_sms::InboundSmsReceiver;
 use crate::incoming_calls::IncomingCalls;
 use crate::mms::MmsFetcher;
-use crate::providers::PushService;
+use crate::providers::{NativePush, PushService};
 use crate::routes::{AppState, configure, document};
 use crate::{background, consumer, dispatcher, providers};
 
@@ -32,6 +32,7 @@ pub struct Application {
     engines: Vec<Engine>,
     inbound_sms: Arc<InboundSmsReceiver>,
     mms: Option<MmsFetcher>,
+    native_push: Option<Arc<NativePush>>,
     bus: Bus,
     clock: Arc<dyn Clock>,
     claim_poll: Duration,
@@ -57,9 +58,11 @@ impl Application {
         let calls = provider.defers_to().is_none().then(|| provider.call_provider());
         let options = EngineOptions::from(settings);
         let email_timeout = options.clone().for_channel(Channel::Email).policy.request_timeout;
+        let native_push = native_push(settings, &store, &clock)?;
         let engine = Engine::new(store, Arc::clone(&clock), provider, options, faults, rand::random())
             .with_hints(bus.clone());
-        let mut engines = vec![engine.clone(), engine.for_pushes(push_service(settings)?)];
+        let mut engines =
+            vec![engine.clone(), engine.for_pushes(push_service(settings)?, native_push.clone())];
         engines.extend(calls.map(|calls| engine.with_provider(calls)));
         if let Some(account) = settings.email.account() {
             let mailer = Mailer::new(account, email_timeout).context("MAIL_URL")?;
@@ -105,6 +108,7 @@ impl Application {
             engines,
             inbound_sms,
             mms,
+            native_push,
             bus,
             clock,
             claim_poll: settings.notifier.claim_poll(),
@@ -138,6 +142,10 @@ impl Application {
                 MmsFetcher::fetch_due,
             );
         }
+        if let Some(push) = &self.native_push {
+            let schedule = Schedule::every(Duration::from_secs(5)).retry_after(Duration::from_secs(60));
+            tasks.every("push receipts", schedule.interruptible(), push, NativePush::check_receipts);
+        }
         let served = self.bound.run_until_stopped().await;
         self.shutdown.cancel();
         let mut finished = Ok(());
@@ -170,6 +178,19 @@ fn push_service(settings: &Settings) -> anyhow::Result<Option<Arc<dyn PushServic
     let Ok(contact) = settings.push_contact() else { return Ok(None) };
     let services = deskbell_push::ServiceAllowlist::new(&settings.push.services);
     Ok(Some(Arc::new(deskbell_push::Client::new(services, contact, settings.sms.twilio.request_timeout())?)))
+}
+
+fn native_push(
+    settings: &Settings,
+    store: &Store,
+    clock: &Arc<dyn Clock>,
+) -> anyhow::Result<Option<Arc<NativePush>>> {
+    if settings.native_push_disabled_reason().is_some() {
+        return Ok(None);
+    }
+    let (push, timeout) = (&settings.push, settings.sms.twilio.request_timeout());
+    let expo = deskbell_push::ExpoClient::new(&push.expo_url, push.expo_access_token.clone(), timeout)?;
+    Ok(Some(Arc::new(NativePush { expo, store: store.clone(), clock: Arc::clone(clock) })))
 }
 
 /// Only the database makes the service unready, because that's all it needs to answer calls and store incoming texts.

@@ -25,7 +25,7 @@ pub(crate) use call::{call_status_report, call_twiml};
 pub use dry_run::DryRun;
 pub use email::Smtp;
 pub(crate) use push::PushProvider;
-pub use push::PushService;
+pub use push::{NativePush, PushService};
 pub use twilio::Twilio;
 pub(crate) use twilio::{message_status_report, sms_from_webhook};
 

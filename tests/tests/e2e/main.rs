@@ -25,6 +25,7 @@ mod malformed_events;
 mod missed_inbound_sms;
 mod mms;
 mod multiple_processes;
+mod native_push;
 mod new_text;
 mod notification_settings;
 mod offline_replies;

@@ -21,6 +21,9 @@ pub struct NoticeFacts {
     /// For an urgent chat: whether it reports gas, carbon monoxide, or fire.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_hazard: bool,
+    /// For a test push notification: whether it sounds like an urgent chat.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_urgent_test: bool,
     /// Whether the recipient is actively chatting with the customer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_in_conversation: bool,

@@ -3,6 +3,8 @@
 use std::fmt;
 use std::time::Duration;
 
+use serde::{Deserialize, Serialize};
+
 use crate::ids::DeviceId;
 use crate::time::Timestamp;
 
@@ -13,6 +15,28 @@ pub const FAILING_MAX: Duration = Duration::from_secs(7 * 86_400);
 const PHONES: [&str; 3] = ["iPhone", "iPad", "Android"];
 const COMPUTERS: [&str; 3] = ["Mac", "Windows", "Linux"];
 
+/// The operating system that the native app runs on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "openapi", derive(utoipa::ToSchema, strum::EnumMessage, strum::VariantArray))]
+pub enum Platform {
+    /// An iPhone.
+    Ios,
+    /// An Android phone.
+    Android,
+}
+
+crate::stable_names!(Platform { Ios = "ios", Android = "android" });
+
+impl Platform {
+    pub const fn device_name(self) -> &'static str {
+        match self {
+            Self::Ios => "iPhone app",
+            Self::Android => "Android app",
+        }
+    }
+}
+
 /// Field order must match the store's column order.
 #[derive(Clone, PartialEq, Eq)]
 #[cfg_attr(feature = "diesel", derive(diesel::Queryable))]
@@ -20,9 +44,9 @@ pub struct Device {
     pub id: DeviceId,
     /// The hash of the session token.
     pub session: Vec<u8>,
-    /// The subscription URL at the browser's push service.
+    /// The subscription URL at the browser's push service, or the native app's Expo push token.
     pub endpoint: String,
-    /// The public key, used with the `auth` secret for encryption (RFC 8291).
+    /// The public key, used with the `auth` secret for encryption (RFC 8291). Empty for the native app.
     pub p256dh: Vec<u8>,
     pub auth: Vec<u8>,
     pub name: String,
@@ -31,6 +55,10 @@ pub struct Device {
     pub shown_at: Option<Timestamp>,
     /// When the push service began rejecting every notification.
     pub failing_since: Option<Timestamp>,
+    /// Set for the native app.
+    pub platform: Option<Platform>,
+    /// Whether the native app's notifications, which aren't encrypted end to end, include names and messages.
+    pub shows_previews: bool,
 }
 
 impl Device {
@@ -40,7 +68,7 @@ impl Device {
 
     /// Whether this is a phone or tablet rather than a computer.
     pub fn is_phone(&self) -> bool {
-        PHONES.contains(&&*self.name)
+        self.platform.is_some() || PHONES.contains(&&*self.name)
     }
 }
 

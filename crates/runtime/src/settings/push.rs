@@ -1,4 +1,5 @@
 use deskbell_domain::conversations::message_input::normalize_email;
+use secrecy::SecretString;
 use serde::Deserialize;
 use url::{Host, Url};
 
@@ -14,6 +15,10 @@ pub struct PushSettings {
     /// Push services allowed in addition to the browser vendors'.
     #[serde(deserialize_with = "deserializers::parsed_list")]
     pub services: Vec<Url>,
+    expo_enabled: bool,
+    #[serde(deserialize_with = "deserializers::url")]
+    pub expo_url: Url,
+    pub expo_access_token: Option<SecretString>,
 }
 
 impl PushSettings {
@@ -35,6 +40,7 @@ impl Section for PushSettings {
     fn check(&self, check: &mut Validator<'_>) {
         let is_usable = self.contact.is_none() || self.mailto().is_some();
         check.expect("contact", is_usable, "expected a public email address, such as office@example.com");
+        check.base_url("expo_url", &self.expo_url);
         for service in &self.services {
             check.base_url("services", service);
         }
@@ -54,6 +60,12 @@ impl Settings {
             "Set PUBLIC_ADMIN_URL to a public HTTPS URL, or set DESKBELL__PUSH__CONTACT to your \
              email address.",
         )
+    }
+
+    /// Why the native app gets no push notifications, if it doesn't.
+    pub fn native_push_disabled_reason(&self) -> Option<&'static str> {
+        let is_off = !self.push.expo_enabled;
+        self.push_contact().err().or(is_off.then_some("Set DESKBELL__PUSH__EXPO_ENABLED to true."))
     }
 }
 

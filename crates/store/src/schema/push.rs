@@ -9,7 +9,7 @@ diesel::table! {
 }
 
 diesel::table! {
-    use crate::sql::{Binary, Id, Instant, Nullable, Text};
+    use crate::sql::{Binary, Bool, Id, Instant, Nullable, Text};
     push_devices (id) {
         id -> Id,
         user_id -> Id,
@@ -21,5 +21,9 @@ diesel::table! {
         created_at -> Instant,
         shown_at -> Nullable<Instant>,
         failing_since -> Nullable<Instant>,
+        platform -> Nullable<Text>,
+        shows_previews -> Bool,
+        ticket -> Nullable<Text>,
+        ticket_at -> Nullable<Instant>,
     }
 }

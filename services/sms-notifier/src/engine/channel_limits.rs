@@ -8,7 +8,7 @@ use deskbell_domain::delivery::Channel;
 use deskbell_domain::offline_replies::SenderKind;
 
 use super::{Engine, EngineOptions};
-use crate::providers::{Provider, PushProvider, PushService, SMS_PROVIDER_NAMES};
+use crate::providers::{NativePush, Provider, PushProvider, PushService, SMS_PROVIDER_NAMES};
 
 impl EngineOptions {
     /// Adjusts the configured options, which are those for SMS.
@@ -52,10 +52,10 @@ impl Engine {
 
     /// Without a `service`, pushes fail and the fallback texts go out immediately.
     #[must_use]
-    pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>) -> Self {
+    pub fn for_pushes(&self, service: Option<Arc<dyn PushService>>, native: Option<Arc<NativePush>>) -> Self {
         let (store, clock) = (self.store.clone(), Arc::clone(&self.clock));
         let are_texts_sent = self.sms.kind() != SenderKind::Simulated;
-        self.with_provider(Arc::new(PushProvider { store, clock, service, are_texts_sent }))
+        self.with_provider(Arc::new(PushProvider { store, clock, service, native, are_texts_sent }))
     }
 
     pub(crate) fn channel(&self) -> Channel {

@@ -1,21 +1,23 @@
 //! Sends push notifications. One attempt covers all of a recipient's devices.
 
+mod native;
+mod notification;
+
 use std::fmt::Debug;
 use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
 use deskbell_domain::delivery::{Delivery, PUSH, ProviderStatus, Rejection, SendOutcome};
-use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::notices::templates::PushText;
 use deskbell_domain::team::push_device::{Device, DevicePushResult};
-use deskbell_domain::{Clock, ConversationId, Timestamp};
+use deskbell_domain::{Clock, DeviceId, Timestamp};
 use deskbell_push::{Message, PushOutcome};
-use deskbell_store::model::push::PushTarget;
 use deskbell_store::{Store, StoreResult};
 use futures_util::future::join_all;
-use serde_json::json;
 
+pub use self::native::NativePush;
+use self::notification::Notification;
 use super::{Provider, SendRequest, SendResult};
 
 /// How long after the fallback text a push may still reach a phone that was offline.
@@ -40,6 +42,7 @@ pub(crate) struct PushProvider {
     pub(crate) store: Store,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) service: Option<Arc<dyn PushService>>,
+    pub(crate) native: Option<Arc<NativePush>>,
     pub(crate) are_texts_sent: bool,
 }
 
@@ -68,90 +71,60 @@ impl PushProvider {
             return Ok(Vec::new());
         };
         let Some(target) = self.store.push_target(recipient).await? else { return Ok(Vec::new()) };
-        Ok(join_all(
-            target.devices.iter().map(|device| self.push_to_device(&**service, request, &target, device)),
-        )
-        .await)
+        let text_after = Duration::from_secs(target.recipient.text_after_s.unsigned_abs().into());
+        let is_texted = self.are_texts_sent && !target.recipient.is_sms_unreachable();
+        let push = Notification {
+            delivery: request.delivery,
+            text: PushText::parse(request.body),
+            time_to_live: if is_texted { text_after + TTL_AFTER_TEXT } else { TTL_WITHOUT_TEXT },
+            waiting: target.waiting,
+        };
+        let pushes =
+            target.devices.iter().map(|device| self.push_to_device(&**service, &target.key, &push, device));
+        Ok(join_all(pushes).await)
     }
 
     async fn push_to_device(
         &self,
         service: &dyn PushService,
-        request: &SendRequest<'_>,
-        to: &PushTarget,
+        key: &[u8],
+        push: &Notification<'_>,
         device: &Device,
     ) -> PushOutcome {
-        let text_after = Duration::from_secs(to.recipient.text_after_s.unsigned_abs().into());
-        let is_texted = self.are_texts_sent && !to.recipient.is_sms_unreachable();
-        let (content, topic) =
-            build_payload(request.delivery, &PushText::parse(request.body), device, to.waiting);
-        let message = Message {
-            content: content.as_bytes(),
-            time_to_live: if is_texted { text_after + TTL_AFTER_TEXT } else { TTL_WITHOUT_TEXT },
-            topic: &topic,
-        };
-        let response = service.push(&to.key, device, &message, self.clock.now()).await;
-        let outcome = match &response {
-            PushOutcome::Accepted if device.failing_since.is_some() => DevicePushResult::Accepted,
-            PushOutcome::Gone => {
-                tracing::info!(
-                    device.id = %device.id,
-                    "removing device: its push subscription no longer exists"
-                );
-                DevicePushResult::Gone
+        let response = match (device.platform, &self.native) {
+            (Some(platform), Some(native)) => return native.push(push, device, platform).await,
+            (Some(_), None) => PushOutcome::Rejected("DESKBELL__PUSH__EXPO_ENABLED is false".to_owned()),
+            (None, _) => {
+                let (content, topic) = (push.web_payload(device), push.topic());
+                let message =
+                    Message { content: content.as_bytes(), time_to_live: push.time_to_live, topic: &topic };
+                service.push(key, device, &message, self.clock.now()).await
             }
-            PushOutcome::Rejected(refusal) => {
-                tracing::warn!(
-                    device.id = %device.id,
-                    refusal,
-                    "push notification rejected; see Settings > Health"
-                );
-                DevicePushResult::Rejected
-            }
-            _ => return response,
         };
-        if let Err(error) = self.store.record_device_outcome(device.id, outcome, self.clock.now()).await {
-            tracing::warn!(
-                error = %error,
-                "failed to save device state; the next push notification will update it"
-            );
+        if response != PushOutcome::Accepted || device.failing_since.is_some() {
+            record_outcome(&self.store, device.id, &response, self.clock.now()).await;
         }
         response
     }
 }
 
-/// Returns the payload and its topic. Uses Declarative Web Push, which iPhones show even if the service
-/// worker fails.
-fn build_payload(delivery: &Delivery, text: &PushText, device: &Device, waiting: usize) -> (String, String) {
-    // A bundle links to the inbox, not to one chat.
-    let chat = delivery.conversation_id.filter(|chat| text.link.ends_with(&chat.to_string()));
-    let kind = delivery.kind.as_str();
-    let written_at = delivery.created_at.minus(Duration::from_secs(delivery.facts.waiting_s));
-    let (id, own) = (delivery.id, delivery.facts.is_in_conversation);
-    let metadata = json!({ "delivery": id, "device": device.id, "chat": chat, "kind": kind, "own": own });
-    let content = json!({
-        "web_push": 8030,
-        "mutable": true,
-        "app_badge": waiting,
-        "notification": {
-            "title": text.title,
-            "body": text.body,
-            "lang": "en",
-            "dir": "auto",
-            // macOS plays no sound unless this is explicit.
-            "silent": delivery.kind == NoticeKind::ChatClaimed,
-            "navigate": text.link,
-            "tag": chat.map_or_else(|| format!("deskbell-{kind}"), |chat| format!("chat-{chat}")),
-            "timestamp": written_at.as_unix_millis(),
-            "app_badge": waiting,
-            // Safari passes only the `notification` object to the service worker.
-            "data": metadata,
-        },
-        "deskbell": metadata,
-    });
-    // Apple requires a topic that decodes as Base64, which 32 hex digits do.
-    let topic = chat.map_or(delivery.event_id.as_uuid(), ConversationId::as_uuid);
-    (content.to_string(), topic.simple().to_string())
+/// Updates whether the device is failing, or removes it. Temporary failures change nothing.
+async fn record_outcome(store: &Store, device: DeviceId, response: &PushOutcome, now: Timestamp) {
+    let outcome = match response {
+        PushOutcome::Accepted => DevicePushResult::Accepted,
+        PushOutcome::Gone => {
+            tracing::info!(device.id = %device, "removing device: its push subscription no longer exists");
+            DevicePushResult::Gone
+        }
+        PushOutcome::Rejected(refusal) => {
+            tracing::warn!(device.id = %device, refusal, "push notification rejected; see Settings > Health");
+            DevicePushResult::Rejected
+        }
+        PushOutcome::Throttled(_) | PushOutcome::Unavailable(_) => return,
+    };
+    if let Err(error) = store.record_device_outcome(device, outcome, now).await {
+        tracing::warn!(error = %error, "failed to save device state; the next push notification will update it");
+    }
 }
 
 /// Succeeds if any device accepted the push. Otherwise prefers a retryable failure.

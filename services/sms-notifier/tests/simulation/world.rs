@@ -122,7 +122,7 @@ impl World {
         );
         Self {
             email_engine: engine.with_provider(Arc::new(FlakyEmailServer(Arc::clone(&provider)))),
-            push_engine: engine.for_pushes(Some(Arc::new(FlakyPushService(Arc::clone(&rng))))),
+            push_engine: engine.for_pushes(Some(Arc::new(FlakyPushService(Arc::clone(&rng)))), None),
             has_push_devices: seed.is_multiple_of(PUSH_SEED_INTERVAL),
             views: Vec::new(),
             store,

@@ -5,7 +5,7 @@ use std::fmt;
 use super::ComposeInput;
 use crate::conversations::message_input::preview;
 use crate::notices::kind::NoticeKind;
-use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UrgentChat};
+use crate::notices::kind::NoticeType::{CustomerReply, NewChat, OfflineHours, UnassignedChat, UrgentChat};
 use crate::sms::disable_links::unlink;
 
 /// In characters. At four bytes each, the payload stays within the 2,048 bytes it's padded to.
@@ -42,6 +42,21 @@ impl PushText {
             body.push_str(if body.ends_with(':') { " tap here." } else { " Tap for details." });
         }
         Self { title, body, link: input.link.to_owned() }
+    }
+
+    /// A title and body that name and quote no one.
+    pub const fn without_preview(kind: NoticeKind) -> (&'static str, &'static str) {
+        let title = match kind {
+            NoticeKind::Chat(UnassignedChat) => "A customer is still waiting",
+            NoticeKind::ChatClaimed => "Urgent chat claimed",
+            NoticeKind::RecipientUnreachable => "Can't text a teammate",
+            NoticeKind::ReplyUndelivered => "Reply not delivered",
+            NoticeKind::Assigned => "A chat was assigned to you",
+            NoticeKind::FollowUp => "Follow-up reminder",
+            NoticeKind::OnCall => return ("On-call update", "See your text or the admin panel for details."),
+            _ => kind.rules().headline.text,
+        };
+        (title, "Tap for details.")
     }
 
     /// Reads the `Display` form.

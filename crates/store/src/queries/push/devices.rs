@@ -1,4 +1,4 @@
-use deskbell_domain::team::push_device::{DEVICES_PER_USER_MAX, Device, DevicePushResult};
+use deskbell_domain::team::push_device::{DEVICES_PER_USER_MAX, Device, DevicePushResult, Platform};
 use deskbell_domain::{ConversationId, DeviceId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
@@ -25,6 +25,8 @@ fn columns() -> _ {
         devices::created_at,
         devices::shown_at,
         devices::failing_since,
+        devices::platform,
+        devices::shows_previews,
     )
 }
 
@@ -62,8 +64,10 @@ pub(crate) async fn save_device(
         diesel::update(users::table.find(user)).set(users::name.eq(users::name)).execute(conn).await?;
         let (replaced, others): (Vec<_>, Vec<_>) = (user_devices(conn, user).await?.into_iter())
             .partition(|existing| existing.session == device.session || existing.endpoint == device.endpoint);
-        let subscription =
-            |of: &Device| (of.session.clone(), of.endpoint.clone(), of.p256dh.clone(), of.auth.clone());
+        let subscription = |of: &Device| {
+            let keys = (of.p256dh.clone(), of.auth.clone());
+            (of.session.clone(), of.endpoint.clone(), keys, of.platform, of.shows_previews)
+        };
         if let Some(same) =
             replaced.into_iter().find(|existing| subscription(existing) == subscription(device))
         {
@@ -83,6 +87,8 @@ pub(crate) async fn save_device(
             devices::auth.eq(&device.auth),
             devices::name.eq(&device.name),
             devices::created_at.eq(device.created_at),
+            devices::platform.eq(device.platform.map(Platform::as_str)),
+            devices::shows_previews.eq(device.shows_previews),
         );
         diesel::insert_into(devices::table).values(row).execute(conn).await?;
         audit::write_audit(conn, entry).await?;
@@ -111,7 +117,8 @@ pub(crate) async fn record_device_outcome(
     }
     let since = (outcome == DevicePushResult::Rejected).then_some(now);
     let changed = device.filter(devices::failing_since.is_null().eq(since.is_some()));
-    diesel::update(changed).set(devices::failing_since.eq(since)).execute(conn).await.map(drop)
+    let state = (devices::failing_since.eq(since), devices::ticket.eq(None::<&str>));
+    diesel::update(changed).set(state).execute(conn).await.map(drop)
 }
 
 pub(crate) async fn failing_devices(conn: &mut Conn) -> QueryResult<Vec<(Device, RecipientId, String)>> {

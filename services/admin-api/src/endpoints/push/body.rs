@@ -24,6 +24,15 @@ pub(crate) struct PushSettings {
     /// receive notifications.
     recipient: Option<OwnRecipient>,
     devices: Vec<DeviceView>,
+    /// Optional features that this server supports, for apps that may be newer than it: `native_app` and
+    /// `urgent_test`. Absent before version 1.1.
+    #[schema(required = false)]
+    features: Vec<&'static str>,
+    /// Why the native app can't receive push notifications. Intended for the server administrator.
+    native_off_because: Option<&'static str>,
+    /// When this session and its push notifications end. Using the session postpones this, up to its maximum
+    /// lifetime.
+    session_expires_at: Option<Timestamp>,
 }
 
 /// The recipient linked to your account.
@@ -55,6 +64,8 @@ pub(crate) struct DeviceView {
     /// When the push service started rejecting notifications to this device. The device is removed after 7
     /// days of failures.
     failing_since: Option<Timestamp>,
+    /// Whether the native app's notifications include names and messages. Null for a browser.
+    previews: Option<bool>,
     /// Whether the device belongs to the current session.
     current: bool,
 }
@@ -62,8 +73,9 @@ pub(crate) struct DeviceView {
 impl DeviceView {
     pub(crate) fn new(device: Device, user: &CurrentUser) -> Self {
         let current = user.is_current_device(&device);
+        let previews = device.platform.map(|_| device.shows_previews);
         let Device { id, name, created_at, shown_at, failing_since, .. } = device;
-        Self { id, name, created_at, shown_at, failing_since, current }
+        Self { id, name, created_at, shown_at, failing_since, previews, current }
     }
 }
 
@@ -72,7 +84,13 @@ impl PushSettings {
         let store = &state.store;
         let key = store.public_push_key().await?.filter(|_| state.site.push_disabled_reason.is_none());
         let no_key = key.is_none().then_some("Start sms-notifier to generate the push notification key.");
+        let session = store.session(user.session, state.now()).await?;
         Ok(Self {
+            features: vec!["native_app", "urgent_test"],
+            native_off_because: state.site.native_push_disabled_reason.or(no_key),
+            session_expires_at: session.map(|(session, _)| {
+                session.expires_at.min(session.created_at.plus(state.site.session_lifetime))
+            }),
             off_because: state.site.push_disabled_reason.or(no_key),
             public_key: key.map(|key| BASE64.encode(key)),
             company_number: store.business_number().await?,

@@ -2,7 +2,6 @@ use actix_web::HttpRequest;
 use actix_web::http::StatusCode;
 use actix_web::http::header::USER_AGENT;
 use actix_web::web::{Data, Json};
-use deskbell_domain::DeviceId;
 use deskbell_domain::team::push_device::Device;
 use deskbell_http::{JsonBody, Problem};
 use deskbell_push::parse_device_keys;
@@ -11,6 +10,7 @@ use utoipa::ToSchema;
 use validator::Validate;
 
 use super::body::DeviceView;
+use super::{new_device, register};
 use crate::principal::CurrentUser;
 use crate::state::AppState;
 
@@ -49,29 +49,10 @@ pub(crate) async fn handle(
     let endpoint = state.site.push_services.validate_endpoint(&body.endpoint).ok_or_else(unknown_service)?;
     let (p256dh, auth) = parse_device_keys(&body.keys.p256dh, &body.keys.auth)
         .ok_or_else(|| Problem::invalid_field("/keys", "must be valid push subscription keys"))?;
-    if let Some(reason) = state.site.push_disabled_reason {
-        return Err(Problem::conflict(
-            "alerts_off",
-            format!("Push notifications aren't available on this server. {reason}"),
-        ));
-    }
     let user_agent = request.headers().get(USER_AGENT).and_then(|name| name.to_str().ok());
-    let device = Device {
-        id: DeviceId::mint(&*state.clock),
-        session: user.session.as_bytes().to_vec(),
-        endpoint: endpoint.into(),
-        p256dh,
-        auth,
-        name: Device::name_from(user_agent.unwrap_or_default()).to_owned(),
-        created_at: state.now(),
-        shown_at: None,
-        failing_since: None,
-    };
-    let entry = super::device_audit_entry(&state, &user, "device.add", &device);
-    let saved = state.store.save_device(user.id, &device, &entry).await?;
-    let too_many =
-        || Problem::conflict("too_many_devices", "You can have up to 10 devices. Remove one first.");
-    Ok(Json(DeviceView::new(saved.ok_or_else(too_many)?, &user)))
+    let name = Device::name_from(user_agent.unwrap_or_default());
+    let device = Device { p256dh, auth, ..new_device(&state, &user, endpoint.into(), name) };
+    register(&state, &user, &device, state.site.push_disabled_reason).await
 }
 
 fn unknown_service() -> Problem {

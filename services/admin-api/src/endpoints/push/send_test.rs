@@ -24,6 +24,9 @@ pub(crate) struct TestPush {
     #[validate(range(max = 30))]
     #[schema(maximum = 30)]
     in_s: u32,
+    /// Whether the native app treats the test as an urgent chat.
+    #[serde(default)]
+    urgent: bool,
 }
 
 /// A scheduled test push notification.
@@ -54,9 +57,10 @@ pub(crate) async fn handle(
     state.limits.test_pushes.check(&user.id)?;
     let (clock, now) = (&*state.clock, state.now());
     let (event_id, due_at) = (EventId::mint(clock), now.plus(Duration::from_secs(body.in_s.into())));
-    let preview = "This is how you'll be notified of new chats.".to_owned();
-    let test =
-        NewDelivery::new(PUSH, NoticeKind::Test, NoticeFacts { preview, ..NoticeFacts::default() }, clock);
+    let chats = if body.urgent { "urgent" } else { "new" };
+    let preview = format!("This is how you'll be notified of {chats} chats.");
+    let facts = NoticeFacts { preview, is_urgent_test: body.urgent, ..NoticeFacts::default() };
+    let test = NewDelivery::new(PUSH, NoticeKind::Test, facts, clock);
     let delivery = NewDelivery { event_id, due_at, recipient: Some((&recipient).into()), ..test };
     state.store.plan_test_delivery(&Delivery::planned(delivery, now)).await?;
     Ok(HttpResponse::Accepted().json(ScheduledTestPush { event_id, due_at }))

@@ -63,7 +63,7 @@ impl System {
         texts.register_sender().await.unwrap();
         texts.ensure_push_key().await.unwrap();
         let engines =
-            [texts.clone(), texts.for_pushes(Some(phones(PUSH))), texts.with_provider(phones(CALL))];
+            [texts.clone(), texts.for_pushes(Some(phones(PUSH)), None), texts.with_provider(phones(CALL))];
         let settings = NotificationSettings {
             country: "GB".parse().ok(),
             daily_cap_segments: 1_000,

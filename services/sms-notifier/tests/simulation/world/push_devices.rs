@@ -73,6 +73,8 @@ pub async fn user_with_device(
         created_at: now,
         shown_at: None,
         failing_since: None,
+        platform: None,
+        shows_previews: false,
     };
     store.save_device(id, &device, &entry()).await.unwrap();
     id
