@@ -8,7 +8,11 @@ export default defineConfig({
     projects: [
       {
         oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
-        test: { name: "units", include: ["{widget,react,admin}/test/*.test.{ts,tsx}"], restoreMocks: true },
+        test: {
+          name: "units",
+          include: ["{widget,react,core,admin}/test/*.test.{ts,tsx}"],
+          restoreMocks: true,
+        },
       },
       {
         test: {

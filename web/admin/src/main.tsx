@@ -2,11 +2,11 @@
 import "../../tokens/tokens.css";
 import "./ui/base.css";
 import { CSPProvider } from "@base-ui/react/csp-provider";
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { QueryClientProvider } from "@tanstack/react-query";
 import { RouterProvider } from "@tanstack/react-router";
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { Problem } from "./api/problem.ts";
 import { dropInvalidLanguages } from "./app/browser-language-patch.ts";
 import { patchDomForTranslation } from "./app/browser-translation-patch.ts";
 import { ignoreKeysDuringComposition } from "./app/ime-composition.ts";

@@ -1,5 +1,5 @@
+import type { Delivery } from "@deskbell/core/api/types.ts";
 import { expect, test } from "vitest";
-import type { Delivery } from "../src/api/types.ts";
 import { summarizeNotices } from "../src/features/inbox/chat/notice-summary.ts";
 
 /** Each argument is "name step [provider]", such as "Sam delivered" or "Ana sent mail". */

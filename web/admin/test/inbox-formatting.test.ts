@@ -1,11 +1,16 @@
+import type { Delivery } from "@deskbell/core/api/types.ts";
+import { safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
+import { parseFrame } from "@deskbell/core/live/frames.ts";
+import {
+  formatRelativeTime,
+  formatTime,
+  formatUpcoming,
+  formatWaitTime,
+} from "@deskbell/core/time/format.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Delivery } from "../src/api/types.ts";
 import { describeDeliveryOutcome } from "../src/features/inbox/chat/delivery-outcome.ts";
 import { describeChange } from "../src/features/inbox/chat/describe-change.ts";
-import { safeHttpUrl } from "../src/features/inbox/strings.ts";
-import { parseFrame } from "../src/live/frames.ts";
-import { formatRelativeTime, formatTime, formatUpcoming, formatWaitTime } from "../src/time/format.ts";
 
 test("only HTTP and HTTPS URLs become links", () => {
   expect(safeHttpUrl("https://a.example/x?y=1")).toBe("https://a.example/x?y=1");

@@ -1,7 +1,7 @@
+import { locale } from "@deskbell/core/time/locale.ts";
 import { afterEach, expect, test, vi } from "vitest";
 import { dropInvalidLanguages } from "../src/app/browser-language-patch.ts";
 import { guessCountry } from "../src/features/business/countries.ts";
-import { locale } from "../src/ui/locale.ts";
 
 afterEach(() => void vi.unstubAllGlobals());
 

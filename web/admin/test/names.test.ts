@@ -1,9 +1,9 @@
+import { interpolateName } from "@deskbell/core/conversations/customer-name.ts";
+import { pageName } from "@deskbell/core/conversations/strings.ts";
+import { tomorrowMorning } from "@deskbell/core/time/calendar.ts";
+import { locale, setCountry } from "@deskbell/core/time/locale.ts";
 import { afterEach, expect, test, vi } from "vitest";
 import { matchesQuery, splitAtMatch } from "../src/app/command-palette/match.ts";
-import { interpolateName } from "../src/conversations/customer-name.ts";
-import { pageName } from "../src/features/inbox/strings.ts";
-import { tomorrowMorning } from "../src/time/calendar.ts";
-import { locale, setCountry } from "../src/ui/locale.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,3 +1,5 @@
+import { formatLogTime } from "@deskbell/core/time/format.ts";
+import { setCountry } from "@deskbell/core/time/locale.ts";
 import fc from "fast-check";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { describeResend } from "../src/features/notifications/log/format.ts";
@@ -13,8 +15,6 @@ import {
   multiplyMoney,
 } from "../src/features/notifications/strings.ts";
 import type { Delivery, DeliveryStep } from "../src/features/notifications/types.ts";
-import { formatLogTime } from "../src/time/format.ts";
-import { setCountry } from "../src/ui/locale.ts";
 
 describe("money", () => {
   it("shows extra decimals only for small amounts", () => {

@@ -1,8 +1,8 @@
+import type { Conversation, Message } from "@deskbell/core/api/types.ts";
+import { blockedReplies } from "@deskbell/core/live/outbox.ts";
+import { reduce } from "@deskbell/core/live/reducer.ts";
+import { INITIAL_STATE, isLate, type LiveEvent, type StoredReply } from "@deskbell/core/live/state.ts";
 import { describe, expect, test } from "vitest";
-import type { Conversation, Message } from "../src/api/types.ts";
-import { blockedReplies } from "../src/live/outbox.ts";
-import { reduce } from "../src/live/reducer.ts";
-import { INITIAL_STATE, isLate, type LiveEvent, type StoredReply } from "../src/live/state.ts";
 import { mergeConversations, selectMessagesToCache } from "../src/offline/cache-policy.ts";
 import { cachedList, formatCacheTime } from "../src/offline/lists-from-cache.ts";
 

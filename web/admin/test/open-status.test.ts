@@ -1,7 +1,7 @@
+import { addDays } from "@deskbell/core/time/calendar.ts";
 import { expect, test, vi } from "vitest";
 import { defaultHours, type Hours } from "../src/features/business/hours.ts";
 import { formatOpenStatus, getOpenStatus } from "../src/features/business/open-status.ts";
-import { addDays } from "../src/time/calendar.ts";
 
 const plain = (time: string) => time;
 /** Weekdays 9:00 AM to 5:00 PM, plus Friday night until 2:00 AM, in New York (UTC-5 in winter). */

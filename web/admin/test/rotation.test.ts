@@ -1,3 +1,4 @@
+import { parseWallClock } from "@deskbell/core/time/calendar.ts";
 import { expect, test } from "vitest";
 import {
   newGroup,
@@ -8,7 +9,6 @@ import {
 } from "../src/features/routing/rotation.ts";
 import type { Group, Rotation } from "../src/features/routing/types.ts";
 import { BusinessClock } from "../src/time/business-clock.ts";
-import { parseWallClock } from "../src/time/calendar.ts";
 
 const turns: Rotation = { every: "week", since: "2026-12-14", at: "08:00" };
 const group: Group = { ...newGroup("Plumbers", ["sam", "ana", "ben"]), turns };

@@ -1,8 +1,8 @@
+import type { Conversation, ConversationPage } from "@deskbell/core/api/types.ts";
+import { invalidate, reconcileStaleResponses } from "@deskbell/core/live/stale-responses.ts";
 import { InfiniteQueryObserver, QueryClient, QueryObserver } from "@tanstack/react-query";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import type { Conversation, ConversationPage } from "../src/api/types.ts";
 import { updateConversation } from "../src/live/cache-updates.ts";
-import { invalidate, reconcileStaleResponses } from "../src/live/stale-responses.ts";
 
 const ME = "018f0000-0000-7000-8000-0000000000aa";
 

@@ -1,7 +1,7 @@
+import type { Delivery, Message, TimelineEntry } from "@deskbell/core/api/types.ts";
+import { toPending } from "@deskbell/core/live/outbox.ts";
 import { expect, test } from "vitest";
-import type { Delivery, Message, TimelineEntry } from "../src/api/types.ts";
 import { buildTimelineItems } from "../src/features/inbox/chat/timeline-items.ts";
-import { toPending } from "../src/live/outbox.ts";
 
 const at = (hour: number, day = 2) => new Date(2026, 2, day, hour).toISOString();
 

@@ -1,6 +1,7 @@
 /** Helpers for testing offline behavior. */
+
+import { SEND_LOCK } from "@deskbell/core/live/state.ts";
 import type { BrowserContext, Page } from "@playwright/test";
-import { SEND_LOCK } from "../../admin/src/live/state.ts";
 import type { FakeDb } from "../fake/admin/db.ts";
 import type { FakeAdmin } from "../fake/admin/server.ts";
 import { send } from "./attachment-helpers.ts";

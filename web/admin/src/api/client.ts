@@ -1,7 +1,7 @@
 /** Typed admin-api client. Error responses are thrown as a `Problem`. */
 import type { paths } from "@deskbell/api-client/admin";
+import { Problem, parseProblem } from "@deskbell/core/api/problem.ts";
 import createClient, { type Middleware } from "openapi-fetch";
-import { Problem } from "./problem.ts";
 import { requestReauth } from "./reauth.ts";
 
 const errorMiddleware: Middleware = {
@@ -39,15 +39,4 @@ export const api = createClient<paths>({
 // Response middleware runs in reverse order.
 api.use(errorMiddleware, reauthMiddleware);
 
-/** Returns the response data, or throws a `Problem` if the request failed. */
-export async function unwrap<T>(response: Promise<{ data?: T }>): Promise<T> {
-  const { data } = await response;
-  return data as T;
-}
-
-async function parseProblem(response: Response): Promise<Problem> {
-  const retryAfter = Number(response.headers.get("Retry-After"));
-  const seconds = Number.isFinite(retryAfter) && retryAfter > 0 ? retryAfter : null;
-  const body: unknown = await response.json().catch(() => null);
-  return new Problem(response.status, typeof body === "object" && body !== null ? body : {}, seconds);
-}
+export { unwrap } from "@deskbell/core/api/client.ts";

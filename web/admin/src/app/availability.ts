@@ -1,10 +1,11 @@
 /** The current user's availability, and actions to change it. */
+
+import type { Me } from "@deskbell/core/api/types.ts";
+import { inHours, tomorrowMorning } from "@deskbell/core/time/calendar.ts";
+import { formatAwayUntil, formatTime, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../api/client.ts";
-import type { Me } from "../api/types.ts";
 import { recipientsQuery } from "../features/notifications/queries.ts";
-import { inHours, tomorrowMorning } from "../time/calendar.ts";
-import { formatAwayUntil, formatTime, formatUpcoming } from "../time/format.ts";
 import { useNow } from "../time/use-now.ts";
 import type { IconName } from "../ui/icon.tsx";
 import { toastError } from "../ui/toast.tsx";

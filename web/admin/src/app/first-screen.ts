@@ -1,6 +1,7 @@
 /** Requests the first screen's data together with the session, instead of one round trip after another. */
+
+import { getSections } from "@deskbell/core/conversations/filter-and-sort.ts";
 import type { ParsedLocation } from "@tanstack/react-router";
-import { getSections } from "../conversations/filter-and-sort.ts";
 import { listQuery } from "../conversations/queries.ts";
 import { parseInboxSearch } from "../features/inbox/search-params.ts";
 import { settingsQuery } from "../features/notifications/queries.ts";

@@ -1,6 +1,7 @@
 /** The shared cache of server data. */
+
+import { NO_NETWORK, Problem } from "@deskbell/core/api/problem.ts";
 import { QueryClient } from "@tanstack/react-query";
-import { NO_NETWORK, Problem } from "../api/problem.ts";
 
 const MAX_RETRIES = 3;
 const STALE_TIME_MS = 5_000;

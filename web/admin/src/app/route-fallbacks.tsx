@@ -1,8 +1,9 @@
 /** Loading, not-found, and error states for routes. */
+
+import { Problem, UNREACHABLE } from "@deskbell/core/api/problem.ts";
 import { type ErrorComponentProps, Link, useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useState } from "react";
 import { api } from "../api/client.ts";
-import { Problem, UNREACHABLE } from "../api/problem.ts";
 import { Button } from "../ui/button.tsx";
 import { EmptyState } from "../ui/empty-state.tsx";
 import { ChunkLoadError } from "../ui/lazy-import.tsx";

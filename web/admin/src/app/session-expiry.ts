@@ -1,7 +1,8 @@
 /** Redirects to the login page when the session expires, and returns after login. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
-import { Problem } from "../api/problem.ts";
 
 /** If the session turns out to be valid, the login page redirects back. */
 export async function redirectToLogin(router: AnyRouter, queries: QueryClient): Promise<void> {

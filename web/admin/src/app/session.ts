@@ -1,9 +1,10 @@
 /** The current user and route guards. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Me } from "@deskbell/core/api/types.ts";
 import { queryOptions, useSuspenseQuery } from "@tanstack/react-query";
 import { type ParsedLocation, redirect } from "@tanstack/react-router";
 import { api, unwrap } from "../api/client.ts";
-import { Problem } from "../api/problem.ts";
-import type { Me } from "../api/types.ts";
 import { isInstalled, loadOffline } from "../offline/lazy.ts";
 import { prefetchFirstScreen } from "./first-screen.ts";
 import { queryClient } from "./query-client.ts";

@@ -1,11 +1,13 @@
 /** The engine's browser I/O: WebSocket, HTTP, and storage. */
+
+import { classifyError } from "@deskbell/core/live/classify-error.ts";
+import type { Ports, SocketEvents } from "@deskbell/core/live/engine.ts";
+import { isLate, SEND_LOCK, SEND_TIMEOUT_MS, type StoredReply } from "@deskbell/core/live/state.ts";
+import { adaptWebSocket } from "@deskbell/core/live/web-socket.ts";
 import { api, unwrap } from "../api/client.ts";
-import { Problem } from "../api/problem.ts";
 import { loadOffline } from "../offline/lazy.ts";
 import { ChunkLoadError } from "../ui/lazy-import.tsx";
-import type { Ports, SocketEvents } from "./engine.ts";
 import { replyStorage } from "./reply-storage.ts";
-import { isLate, SEND_LOCK, SEND_TIMEOUT_MS, type StoredReply } from "./state.ts";
 
 export function browserPorts(userId: string, emit: Ports["emit"]): Ports {
   return {
@@ -22,7 +24,10 @@ export function browserPorts(userId: string, emit: Ports["emit"]): Ports {
       // Without HTTPS, there are no Web Locks and no service worker.
       return navigator.locks?.request(SEND_LOCK, { mode: "shared" }, send) ?? send();
     },
-    classifyError,
+    classifyError: (error) =>
+      error instanceof ChunkLoadError
+        ? { kind: "refused", reason: "Reload the page to send it." }
+        : classifyError(error),
     storage: replyStorage(userId),
     random: Math.random,
     newId,
@@ -51,36 +56,5 @@ export function newId(): string {
 function openSocket(events: SocketEvents) {
   const url = new URL("/api/v1/live", location.href);
   url.protocol = url.protocol.replace("http", "ws");
-  const socket = new WebSocket(url);
-  socket.onopen = () => events.opened();
-  socket.onmessage = ({ data }) => events.frame(data);
-  socket.onclose = ({ code }) => events.closed(code);
-  return {
-    send(text: string) {
-      if (socket.readyState === WebSocket.OPEN) socket.send(text);
-    },
-    close() {
-      socket.onopen = socket.onmessage = socket.onclose = null;
-      socket.close(1000);
-    },
-  };
-}
-
-function classifyError(error: unknown): ReturnType<Ports["classifyError"]> {
-  if (error instanceof ChunkLoadError) return { kind: "refused", reason: "Reload the page to send it." };
-  if (!(error instanceof Problem) || error.status === 0) return { kind: "passing", retryAfterMs: 0 };
-  if (error.status === 401) return "expired";
-  // Retrying until storage is available would block later replies.
-  if (error.code === "files_off" || error.code === "files_full")
-    return {
-      kind: "refused",
-      reason: "Attachments are unavailable right now. Edit your reply and send it without them.",
-    };
-  if (error.isTransient)
-    return {
-      kind: "passing",
-      retryAfterMs: (error.retryAfterS ?? 0) * 1000,
-      reason: "Waiting for the server",
-    };
-  return { kind: "refused", reason: error.fields.body ?? error.message };
+  return adaptWebSocket(new WebSocket(url), events);
 }

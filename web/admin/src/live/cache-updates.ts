@@ -1,12 +1,13 @@
 /** Applies socket updates to the query cache. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import type { LiveUpdate } from "@deskbell/core/live/engine.ts";
+import { cacheConversation, invalidate } from "@deskbell/core/live/stale-responses.ts";
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
-import type { Conversation } from "../api/types.ts";
 import { redirectToLogin } from "../app/session-expiry.ts";
 import { loadOffline } from "../offline/lazy.ts";
 import { getAttachmentStore } from "./attachment-store.ts";
-import type { LiveUpdate } from "./engine.ts";
-import { cacheConversation, invalidate } from "./stale-responses.ts";
 
 interface UpdateContext {
   queries: QueryClient;

@@ -2,17 +2,18 @@
  * Notifies the user of waiting chats, assignments, offers, and follow-up reminders. Fires in one tab only, and not
  * again until a teammate has viewed the chat.
  */
+
+import type { Conversation, FollowUp } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { flattenPages, needsAttention } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { previewWarning, unseenAssignment } from "@deskbell/core/conversations/strings.ts";
+import type { LiveEngine } from "@deskbell/core/live/engine.ts";
 import type { QueryClient } from "@tanstack/react-query";
 import type { AnyRouter } from "@tanstack/react-router";
-import type { Conversation, FollowUp } from "../api/types.ts";
 import { isSoundEnabled } from "../app/sound-preference.ts";
-import { customerName } from "../conversations/customer-name.ts";
-import { flattenPages, needsAttention } from "../conversations/filter-and-sort.ts";
 import { listQuery } from "../conversations/queries.ts";
-import { previewWarning, unseenAssignment } from "../features/inbox/strings.ts";
 import { toast } from "../ui/toast.tsx";
 import { playChime } from "./chime.ts";
-import type { LiveEngine } from "./engine.ts";
 
 /** All waiting chats. Shares its cache with Live Chat. */
 export const waitingQuery = listQuery({ needs_answer: true, order: "waiting" });

@@ -1,4 +1,8 @@
 /** Provides the live engine and its hooks while a user is logged in. */
+
+import { LiveEngine } from "@deskbell/core/live/engine.ts";
+import { reconcileStaleResponses } from "@deskbell/core/live/stale-responses.ts";
+import type { LiveState } from "@deskbell/core/live/state.ts";
 import { useInfiniteQuery, useQuery, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { createContext, type ReactNode, use, useEffect, useRef, useState, useSyncExternalStore } from "react";
@@ -8,9 +12,6 @@ import { getAttachmentStore } from "./attachment-store.ts";
 import { browserPorts } from "./browser-ports.ts";
 import { applyLiveUpdate } from "./cache-updates.ts";
 import { notifyChatChange, waitingQuery, watchFollowUps } from "./chat-notifications.ts";
-import { LiveEngine } from "./engine.ts";
-import { reconcileStaleResponses } from "./stale-responses.ts";
-import type { LiveState } from "./state.ts";
 
 const Context = createContext<LiveEngine | null>(null);
 

@@ -1,6 +1,7 @@
 /** Persists unconfirmed replies in browser storage. */
+
+import type { StoredReply } from "@deskbell/core/live/state.ts";
 import { LocalStore } from "../app/local-store.ts";
-import type { StoredReply } from "./state.ts";
 
 export const replyStorage = (userId: string) =>
   new LocalStore(`deskbell:answer:${userId}:`, (value) => (isStoredReply(value) ? value : null));

@@ -1,11 +1,12 @@
 /** While offline, fills empty queries and threads from the cache. Never overwrites server data. */
+
+import type { Filter } from "@deskbell/core/conversations/filter-and-sort.ts";
+import type { LiveEngine } from "@deskbell/core/live/engine.ts";
+import { setCountry } from "@deskbell/core/time/locale.ts";
 import type { Query } from "@tanstack/react-query";
 import { setServerUnreachable } from "../app/offline-status.ts";
 import { queryClient } from "../app/query-client.ts";
 import { meQuery } from "../app/session.ts";
-import type { Filter } from "../conversations/filter-and-sort.ts";
-import type { LiveEngine } from "../live/engine.ts";
-import { setCountry } from "../ui/locale.ts";
 import { currentCache, loadCache } from "./cache.ts";
 import { connectivity } from "./connectivity.ts";
 import { cachedList, formatCacheTime } from "./lists-from-cache.ts";

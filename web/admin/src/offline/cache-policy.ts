@@ -1,6 +1,6 @@
 /** Pure functions that choose which chats and messages to cache. */
-import type { Conversation, Message } from "../api/types.ts";
-import { type Thread, visibleMessages } from "../live/thread.ts";
+import type { Conversation, Message } from "@deskbell/core/api/types.ts";
+import { type Thread, visibleMessages } from "@deskbell/core/live/thread.ts";
 
 export const CHATS_MAX = 50;
 export const MESSAGES_MAX = 30;

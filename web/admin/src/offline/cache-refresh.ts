@@ -1,10 +1,11 @@
 /** Refreshes the offline cache: two list requests, then one request at a time for each chat with new messages. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import type { LiveEngine } from "@deskbell/core/live/engine.ts";
 import { api, unwrap } from "../api/client.ts";
-import type { Conversation } from "../api/types.ts";
 import { queryClient } from "../app/query-client.ts";
 import { meQuery } from "../app/session.ts";
 import { settingsQuery } from "../features/notifications/queries.ts";
-import type { LiveEngine } from "../live/engine.ts";
 import { currentCache, type OfflineCache } from "./cache.ts";
 import { CHATS_MAX, MESSAGES_MAX, mergeConversations, selectMessagesToCache } from "./cache-policy.ts";
 import { connectivity } from "./connectivity.ts";

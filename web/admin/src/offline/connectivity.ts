@@ -2,9 +2,10 @@
  * Tracks whether the installed app can reach the server. A stalled network counts as offline. While offline, GET
  * requests fail immediately, except for the `/me` poll.
  */
+
+import { NO_NETWORK, Problem } from "@deskbell/core/api/problem.ts";
+import type { Me } from "@deskbell/core/api/types.ts";
 import { api, unwrap } from "../api/client.ts";
-import { NO_NETWORK, Problem } from "../api/problem.ts";
-import type { Me } from "../api/types.ts";
 import { queryClient } from "../app/query-client.ts";
 import { meQuery } from "../app/session.ts";
 import { currentCache, purgeCache } from "./cache.ts";

@@ -2,8 +2,8 @@
  * IndexedDB access for the page and the service worker. If storage is unavailable, reads are empty and writes are
  * no-ops.
  */
-import type { Conversation, Me, Message } from "../api/types.ts";
-import type { StoredReply } from "../live/state.ts";
+import type { Conversation, Me, Message } from "@deskbell/core/api/types.ts";
+import type { StoredReply } from "@deskbell/core/live/state.ts";
 
 export interface CachedAccount {
   me: Me;

@@ -1,7 +1,11 @@
 /** Pure functions that turn the offline cache into display data. */
-import type { Conversation } from "../api/types.ts";
-import { type ConversationPages, type Filter, upsertConversation } from "../conversations/filter-and-sort.ts";
-import { formatDayHeading, formatTime } from "../time/format.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import {
+  type ConversationPages,
+  type Filter,
+  upsertConversation,
+} from "@deskbell/core/conversations/filter-and-sort.ts";
+import { formatDayHeading, formatTime } from "@deskbell/core/time/format.ts";
 
 const EMPTY: ConversationPages = { pages: [{ conversations: [], next_cursor: null }], pageParams: [""] };
 

@@ -1,7 +1,7 @@
 /** Logout purges all chat data from the browser, including that of teammates whose sessions expired here. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { api } from "../api/client.ts";
-import { Problem } from "../api/problem.ts";
 import { LocalStore } from "../app/local-store.ts";
 import { queryClient } from "../app/query-client.ts";
 import { draftStores } from "../features/inbox/drafts.ts";

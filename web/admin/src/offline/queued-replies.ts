@@ -1,8 +1,8 @@
 /** Handles queued replies after the user leaves the chat or closes the page. */
-import type { LiveEngine } from "../live/engine.ts";
+import type { LiveEngine } from "@deskbell/core/live/engine.ts";
+import { describeReplyConflict } from "@deskbell/core/live/strings.ts";
 import { toast } from "../ui/toast.tsx";
 import { SYNC_TAG, transact, type UnsentReply } from "./database.ts";
-import { describeReplyConflict } from "./strings.ts";
 
 const TOAST_TIMEOUT_MS = 12_000;
 

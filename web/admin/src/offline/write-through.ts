@@ -1,9 +1,13 @@
 /** Writes data to the offline cache as soon as the page receives it, since the network may drop at any moment. */
-import type { Conversation } from "../api/types.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import {
+  type ConversationPages,
+  type Filter,
+  flattenPages,
+} from "@deskbell/core/conversations/filter-and-sort.ts";
+import type { LiveEngine } from "@deskbell/core/live/engine.ts";
+import type { LiveState } from "@deskbell/core/live/state.ts";
 import { queryClient } from "../app/query-client.ts";
-import { type ConversationPages, type Filter, flattenPages } from "../conversations/filter-and-sort.ts";
-import type { LiveEngine } from "../live/engine.ts";
-import type { LiveState } from "../live/state.ts";
 import type { OfflineCache } from "./cache.ts";
 import { selectChatsToCache, selectMessagesToCache } from "./cache-policy.ts";
 

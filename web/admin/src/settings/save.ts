@@ -1,6 +1,7 @@
 /** Saves settings that the API versions. It responds with 409 if someone else saved first. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { type FetchQueryOptions, useMutation } from "@tanstack/react-query";
-import { Problem } from "../api/problem.ts";
 import { queryClient } from "../app/query-client.ts";
 import {
   dropUnchanged,

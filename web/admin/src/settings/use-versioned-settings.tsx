@@ -1,6 +1,7 @@
 /** A settings form's draft, saving, undo, and conflict dialog. Unedited fields follow the server. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useEffect, useRef, useState } from "react";
-import { Problem } from "../api/problem.ts";
 import { toastError, toastSaved } from "../ui/toast.tsx";
 import { ConflictDialog } from "./conflict-dialog.tsx";
 import {

@@ -2,9 +2,10 @@
  * Dates and times in the business's time zone, which shifts follow regardless of the browser's zone.
  * Import this only from lazily loaded code, to keep the date library out of the initial bundle.
  */
+
+import { dateOf, daysBetween } from "@deskbell/core/time/calendar.ts";
+import { formatDay, formatTime, formatWeekday, type Instant } from "@deskbell/core/time/format.ts";
 import { fromDate, parseDateTime } from "@internationalized/date";
-import { dateOf, daysBetween } from "./calendar.ts";
-import { formatDay, formatTime, formatWeekday, type Instant } from "./format.ts";
 import { browserTimeZone, zoneLabel } from "./zones.ts";
 
 export class BusinessClock {

@@ -1,6 +1,7 @@
 /** Form validation that shows client and server errors under their fields. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { type ChangeEvent, type FormEvent, useEffect, useRef, useState } from "react";
-import { Problem } from "../api/problem.ts";
 import { focusFirstInvalid } from "./focus-invalid.ts";
 
 const PASSWORD_CHARS_MIN = 8;

@@ -1,6 +1,6 @@
 /** Self-updating relative times, with the exact time on hover. */
 
-import { formatTimeAgo, formatTimestamp, formatTimeUntil } from "../time/format.ts";
+import { formatTimeAgo, formatTimestamp, formatTimeUntil } from "@deskbell/core/time/format.ts";
 import { useNow } from "../time/use-now.ts";
 import styles from "./relative-time.module.css";
 

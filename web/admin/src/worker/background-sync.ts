@@ -1,10 +1,10 @@
 /** Sends queued replies when the network returns and no page is visible. */
 
-import { Problem } from "../api/problem.ts";
-import { SEND_LOCK } from "../live/state.ts";
+import { Problem } from "@deskbell/core/api/problem.ts";
+import { sendQueuedReply } from "@deskbell/core/live/send-queued-reply.ts";
+import { SEND_LOCK } from "@deskbell/core/live/state.ts";
+import { describeReplyConflict } from "@deskbell/core/live/strings.ts";
 import { clearStores, getAllRows, transact, type UnsentReply } from "../offline/database.ts";
-import { sendQueuedReply } from "../offline/send-queued-reply.ts";
-import { describeReplyConflict } from "../offline/strings.ts";
 import { withNotificationLock } from "./notification-lock.ts";
 import { ICON, type NotificationData } from "./push-payload.ts";
 

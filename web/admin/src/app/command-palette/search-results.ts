@@ -1,16 +1,17 @@
 /** Command palette results. Cached data appears immediately, and a server search adds older chats. */
+
+import { NO_NETWORK, Problem } from "@deskbell/core/api/problem.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { type ConversationPages, flattenPages } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { formatRelativeTime, formatWaitTime } from "@deskbell/core/time/format.ts";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import type { NavigateOptions } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { NO_NETWORK, Problem } from "../../api/problem.ts";
-import type { Conversation } from "../../api/types.ts";
-import { customerName } from "../../conversations/customer-name.ts";
-import { type ConversationPages, flattenPages } from "../../conversations/filter-and-sort.ts";
 import { usersQuery } from "../../conversations/queries.ts";
 import type { InboxSearch } from "../../features/inbox/search-params.ts";
 import { recipientsQuery } from "../../features/notifications/queries.ts";
-import { formatRelativeTime, formatWaitTime } from "../../time/format.ts";
 import type { IconName } from "../../ui/icon.tsx";
 import { getNavGroups, USER_MENU_ITEMS } from "../navigation.ts";
 import { useMe } from "../session.ts";

@@ -1,5 +1,5 @@
 /** Formats each audit action as a phrase that follows the actor's name. */
-import { describeFile } from "../inbox/strings.ts";
+import { describeFile } from "@deskbell/core/conversations/strings.ts";
 import { describeAutoReplies } from "./describe-auto-replies.ts";
 import { INTEGRATION_ACTIONS } from "./describe-integrations.ts";
 import { describeQuickReplies } from "./describe-quick-replies.ts";

@@ -1,6 +1,6 @@
 /** Audit log formatters for routing and time off. */
-import { formatWeekday } from "../../time/format.ts";
-import { locale } from "../../ui/locale.ts";
+import { formatWeekday } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { pluralize } from "../notifications/strings.ts";
 import type { ActionFormatter } from "./action-labels.ts";
 import { type ChangeFormatter, diffFields, diffList, diffToggle, diffValue, parseChange } from "./diff.ts";

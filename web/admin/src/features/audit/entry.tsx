@@ -1,7 +1,7 @@
 /** An audit log row, linked to the affected chat or page. */
 
+import { formatTime, formatTimestamp } from "@deskbell/core/time/format.ts";
 import { Link } from "@tanstack/react-router";
-import { formatTime, formatTimestamp } from "../../time/format.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { type AuditRow, CATEGORIES } from "./build-rows.ts";
 import styles from "./page.module.css";

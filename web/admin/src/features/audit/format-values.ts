@@ -1,6 +1,6 @@
 /** Formats logged values for display. Entries may come from older releases, so no shape is assumed. */
-import { formatTimeOfDay } from "../../time/format.ts";
-import { locale } from "../../ui/locale.ts";
+import { formatTimeOfDay } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 
 export type ValueFormatter = (value: unknown) => string;
 export type Fields = Readonly<Record<string, unknown>>;

@@ -1,7 +1,8 @@
 /** The audit log, newest first. Filters apply only to loaded entries, and older pages load on demand. */
+
+import { formatFullDate } from "@deskbell/core/time/format.ts";
 import { useQuery, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
-import { formatFullDate } from "../../time/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";

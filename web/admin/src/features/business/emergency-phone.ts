@@ -1,6 +1,7 @@
 /** The emergency phone number on the Business page. The API stores it with the widget's settings. */
+
+import type { Site } from "@deskbell/core/api/types.ts";
 import { useSuspenseQuery } from "@tanstack/react-query";
-import type { Site } from "../../api/types.ts";
 import type { SettingsModel } from "../../settings/save.ts";
 import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { toast, toastSaved } from "../../ui/toast.tsx";

@@ -1,8 +1,8 @@
 /** Converts between the individual dates the API stores and the date ranges the UI shows. */
 
-import { addDays, daysBetween, parseWallClock } from "../../time/calendar.ts";
-import { formatWeekday } from "../../time/format.ts";
-import { locale } from "../../ui/locale.ts";
+import { addDays, daysBetween, parseWallClock } from "@deskbell/core/time/calendar.ts";
+import { formatWeekday } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 
 export interface DateRange {
   first: string;

@@ -1,8 +1,8 @@
 /** Computes whether the business is open and when that next changes, so users can check their hours. */
 
+import { addDays, DAY_MS, dateOf, MINUTE_MS, weekdayOf } from "@deskbell/core/time/calendar.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { addDays, DAY_MS, dateOf, MINUTE_MS, weekdayOf } from "../../time/calendar.ts";
-import { locale } from "../../ui/locale.ts";
 import {
   DAYS,
   type Day,

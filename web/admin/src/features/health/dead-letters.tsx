@@ -1,10 +1,10 @@
 /** Lists events that failed processing, so an administrator can retry or dismiss them. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { api } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { OperatorDetails } from "../../ui/disclosure.tsx";

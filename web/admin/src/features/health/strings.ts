@@ -1,7 +1,7 @@
 /** Formats health checks for display, separating out the details meant for server administrators. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import type { HealthItem } from "../../api/types.ts";
-import { locale } from "../../ui/locale.ts";
+import type { HealthItem } from "@deskbell/core/api/types.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 
 type Severity = "good" | "warning" | "bad";
 

@@ -1,5 +1,5 @@
 /** URL search parameters for the inbox. */
-import { isView, type View } from "../../conversations/filter-and-sort.ts";
+import { isView, type View } from "@deskbell/core/conversations/filter-and-sort.ts";
 
 export interface InboxSearch {
   view?: View;

@@ -1,16 +1,18 @@
 /** Conversation actions. Each updates the cache with the server's response. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Assign, Conversation, EditContact } from "@deskbell/core/api/types.ts";
+import { type Command, ERROR_TITLES, perform } from "@deskbell/core/conversations/commands.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { type ConversationPages, findNextWaiting } from "@deskbell/core/conversations/filter-and-sort.ts";
+import { assigneeName } from "@deskbell/core/conversations/strings.ts";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useRouter } from "@tanstack/react-router";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import type { Assign, Conversation, EditContact } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { suspendTyping } from "../../app/shortcuts.ts";
-import { customerName } from "../../conversations/customer-name.ts";
-import { type ConversationPages, findNextWaiting } from "../../conversations/filter-and-sort.ts";
 import { purgeConversation, updateConversation } from "../../live/cache-updates.ts";
 import { toast, toastError } from "../../ui/toast.tsx";
-import { assigneeName } from "./strings.ts";
 
 const UNDO_TIMEOUT_MS = 10_000;
 
@@ -37,58 +39,6 @@ export interface ChatActions {
   busy: boolean;
 }
 
-type Command =
-  | { do: "claim" | "reopen" | "sendNow" }
-  /** `seen` is the sequence number of the last message displayed. */
-  | { do: "endWait" | "close"; seen: number; ask?: boolean }
-  | { do: "logCall"; seen: number; spoke: boolean }
-  | { do: "assign"; to: Assign };
-
-async function perform(id: string, command: Command): Promise<Conversation> {
-  const params = { path: { id } };
-  switch (command.do) {
-    case "claim":
-      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
-    case "endWait":
-      return unwrap<Conversation>(
-        api.POST("/api/v1/conversations/{id}/end-wait", {
-          params: { ...params, query: { seen: command.seen } },
-        }),
-      );
-    case "close":
-      return unwrap<Conversation>(
-        api.POST("/api/v1/conversations/{id}/close", {
-          params: { ...params, query: { seen: command.seen, ...(command.ask === false && { ask: false }) } },
-        }),
-      );
-    case "logCall":
-      return unwrap<Conversation>(
-        api.POST("/api/v1/conversations/{id}/calls", {
-          params,
-          body: { spoke: command.spoke, seen: command.seen },
-        }),
-      );
-    case "sendNow":
-      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
-    case "reopen":
-      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
-    case "assign":
-      return unwrap<Conversation>(
-        api.POST("/api/v1/conversations/{id}/assign", { params, body: command.to }),
-      );
-  }
-}
-
-const ERROR_TITLES = {
-  claim: "Couldn't claim the chat",
-  endWait: "Couldn't mark the chat as replied",
-  logCall: "Couldn't log the call",
-  sendNow: "Couldn't send the text now",
-  close: "Couldn't close the chat",
-  reopen: "Couldn't reopen the chat",
-  assign: "Couldn't assign the chat",
-};
-
 export function useChatActions(): ChatActions {
   const queries = useQueryClient();
   const me = useMe();
@@ -100,7 +50,7 @@ export function useChatActions(): ChatActions {
     void queries.invalidateQueries({ queryKey: ["timeline", conversation.id] });
   };
   const { mutate, isPending } = useMutation({
-    mutationFn: ({ id, command }: { id: string; command: Command }) => perform(id, command),
+    mutationFn: ({ id, command }: { id: string; command: Command }) => perform(api, id, command),
     // Handled here because the caller may unmount before the response arrives.
     onSuccess: (conversation, { command }) => {
       updateCache(conversation);

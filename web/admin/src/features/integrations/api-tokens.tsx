@@ -1,8 +1,9 @@
 /** Lists, creates, and revokes API tokens. */
+
+import { formatFullDate, formatTimeAgo } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
-import { formatFullDate, formatTimeAgo } from "../../time/format.ts";
 import { useNow } from "../../time/use-now.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";

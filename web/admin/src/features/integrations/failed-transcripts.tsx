@@ -1,7 +1,8 @@
 /** Lists recent transcript emails that failed to send. */
+
+import { formatDueTime } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import { formatDueTime } from "../../time/format.ts";
 import { useNow } from "../../time/use-now.ts";
 import styles from "./page.module.css";
 import { failedEmailsQuery } from "./queries.ts";

@@ -1,8 +1,9 @@
 /** Manages the secret the business's website uses to sign tokens for logged-in customers. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";

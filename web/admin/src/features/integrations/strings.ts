@@ -1,7 +1,7 @@
 /** Strings for the Integrations page. */
 
-import { formatUpcoming } from "../../time/format.ts";
-import { locale } from "../../ui/locale.ts";
+import { formatUpcoming } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { isSending, type OutboundJob } from "./job-status.ts";
 import type { Webhook, WebhookEvent } from "./queries.ts";
 

@@ -1,9 +1,9 @@
 /** Adds a webhook, or edits its URL, format, credentials, and events. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { Checkbox, CheckboxGroup } from "../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";

@@ -1,7 +1,8 @@
 /** A webhook's delivery log. */
+
+import { formatDueTime } from "@deskbell/core/time/format.ts";
 import { useInfiniteQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
-import { formatDueTime } from "../../time/format.ts";
 import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";

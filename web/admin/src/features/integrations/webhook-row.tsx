@@ -1,8 +1,9 @@
 /** A webhook's status and actions. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button, buttonClass } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";

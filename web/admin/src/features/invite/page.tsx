@@ -3,12 +3,12 @@
  * logs.
  */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { InvitationDetails } from "@deskbell/core/api/types.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import type { InvitationDetails } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";

@@ -1,9 +1,9 @@
 /** Login with a password (plus a two-factor code, if enabled) or a passkey. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate, useRouter, useSearch } from "@tanstack/react-router";
 import { useState } from "react";
-import { Problem } from "../../api/problem.ts";
 import { LocalStore } from "../../app/local-store.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,8 +1,9 @@
 /** Queries for the Mobile Notifications pages. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
+import { setCountry } from "@deskbell/core/time/locale.ts";
 import { infiniteQueryOptions, queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import { setCountry } from "../../ui/locale.ts";
 import type {
   DeliveryPage,
   DeliveryStep,

@@ -1,5 +1,5 @@
 /** Labels and formatters for delivery statuses, prices, and phone numbers. */
-import { locale } from "../../ui/locale.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { isCall, isEmail, isForCustomer, isPush, isUnanswered } from "./channel.ts";
 import type { Delivery, DeliveryStep, Money } from "./types.ts";
 

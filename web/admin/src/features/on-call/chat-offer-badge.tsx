@@ -1,5 +1,5 @@
 /** Shows who a chat is offered to, with a countdown if it's the current user. */
-import type { Conversation } from "../../api/types.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { useNowEverySecond } from "../../time/use-now.ts";
 import { Badge } from "../../ui/badge.tsx";

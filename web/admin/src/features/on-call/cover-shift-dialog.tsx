@@ -1,8 +1,8 @@
 /** Covers a shift by adding time off for the on-call person, with the current user as substitute. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
+import { DAY_MS } from "@deskbell/core/time/calendar.ts";
 import { useState } from "react";
-import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";

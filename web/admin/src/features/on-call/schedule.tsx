@@ -1,7 +1,8 @@
 /** The next six weeks of shifts, and scheduled time off. */
+
+import { DAY_MS } from "@deskbell/core/time/calendar.ts";
 import { useRef, useState } from "react";
 import { queryClient } from "../../app/query-client.ts";
-import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toast, toastError } from "../../ui/toast.tsx";

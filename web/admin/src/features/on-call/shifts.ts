@@ -1,7 +1,7 @@
 /** Pure helpers for shifts and time off. */
 import type { Schemas } from "@deskbell/api-client/admin";
+import { addDays, DAY_MS } from "@deskbell/core/time/calendar.ts";
 import type { BusinessClock } from "../../time/business-clock.ts";
-import { addDays, DAY_MS } from "../../time/calendar.ts";
 
 export type Shift = Schemas["Shift"];
 export type TimeOff = Schemas["Absence"];

@@ -1,5 +1,5 @@
 /** Formats shifts for display. */
-import { DAY_MS } from "../../time/calendar.ts";
+import { DAY_MS } from "@deskbell/core/time/calendar.ts";
 import { changedShifts, hasStarted, type Shift, type TimeOff } from "./shifts.ts";
 import type { OnCallSchedule } from "./use-schedule.ts";
 

@@ -1,8 +1,8 @@
 /** Collects the teammate, dates, and substitute for time off. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
+import { addDays } from "@deskbell/core/time/calendar.ts";
 import { useState } from "react";
-import { addDays } from "../../time/calendar.ts";
 import { FormActions } from "../../ui/dialog.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { useForm, validateRequired } from "../../ui/form.ts";

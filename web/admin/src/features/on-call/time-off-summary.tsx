@@ -1,7 +1,7 @@
 /** Shows the shifts affected by new time off and offers a swap. */
 import type { Schemas } from "@deskbell/api-client/admin";
+import { DAY_MS } from "@deskbell/core/time/calendar.ts";
 import { useEffect, useRef } from "react";
-import { DAY_MS } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";

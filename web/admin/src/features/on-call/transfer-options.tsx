@@ -1,7 +1,8 @@
 /** Lists the groups a chat can be transferred to, in the assign dialog. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import type { Conversation } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { updateConversation } from "../../live/cache-updates.ts";
 import { Avatar } from "../../ui/avatar.tsx";

@@ -1,13 +1,13 @@
 /** Hooks for reading the on-call schedule and editing time off. */
 
 import type { Schemas } from "@deskbell/api-client/admin";
+import type { Me } from "@deskbell/core/api/types.ts";
+import { MINUTE_MS } from "@deskbell/core/time/calendar.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import type { Me } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { meQuery, useMe } from "../../app/session.ts";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { MINUTE_MS } from "../../time/calendar.ts";
 import { useNow } from "../../time/use-now.ts";
 import { recipientsQuery } from "../notifications/queries.ts";
 import { onCallQuery, routingQuery } from "./queries.ts";

@@ -1,10 +1,10 @@
 /** Changes the password, which ends every session, including this one. */
 
+import type { Me } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
-import type { Me } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";

@@ -1,8 +1,9 @@
 /** Lists, adds, and removes the user's passkeys. */
+
+import type { Passkey } from "@deskbell/core/api/types.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
-import type { Passkey } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";

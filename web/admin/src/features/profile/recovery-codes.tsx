@@ -1,5 +1,5 @@
 /** Shows two-factor recovery codes to copy or print. */
-import type { Me } from "../../api/types.ts";
+import type { Me } from "@deskbell/core/api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyButton } from "../../ui/clipboard.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";

@@ -1,10 +1,11 @@
 /** Lists the user's active sessions. */
+
+import { formatTimestamp } from "@deskbell/core/time/format.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
 import { loadOffline } from "../../offline/lazy.ts";
-import { formatTimestamp } from "../../time/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/confirm-dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";

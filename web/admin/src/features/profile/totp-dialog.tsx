@@ -1,9 +1,9 @@
 /** TOTP setup: shows the secret, verifies a code, then shows the recovery codes once. */
 
+import type { Me, TotpSecret } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import type { Me, TotpSecret } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { Dialog, DialogActions, FormActions } from "../../ui/dialog.tsx";

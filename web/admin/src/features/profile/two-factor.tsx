@@ -1,9 +1,9 @@
 /** Turns two-factor authentication on or off. */
 
+import type { Me } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api } from "../../api/client.ts";
-import type { Me } from "../../api/types.ts";
 import { Badge } from "../../ui/badge.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";

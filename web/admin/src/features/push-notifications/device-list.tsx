@@ -1,7 +1,8 @@
 /** The user's devices registered for push notifications. */
+
+import { formatLogTime } from "@deskbell/core/time/format.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useMe } from "../../app/session.ts";
-import { formatLogTime } from "../../time/format.ts";
 import { Button } from "../../ui/button.tsx";
 import { Section } from "../../ui/section.tsx";
 import { toastError } from "../../ui/toast.tsx";

@@ -1,7 +1,7 @@
 /** Local notifications from the open admin panel. They share a tag with the chat's push, so one replaces the other. */
 
-import type { Conversation } from "../../api/types.ts";
-import { customerName } from "../../conversations/customer-name.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { withNotificationLock } from "../../worker/notification-lock.ts";
 import { ACTIONS, chatTag, ICON, type NotificationData } from "../../worker/push-payload.ts";
 import { platform } from "./platform.ts";

@@ -1,9 +1,9 @@
 /** The user's away status and quiet hours. */
 
+import { inHours } from "@deskbell/core/time/calendar.ts";
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useAvailability } from "../../app/availability.ts";
 import { useIsOffline } from "../../app/offline-status.ts";
-import { inHours } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { Section } from "../../ui/section.tsx";

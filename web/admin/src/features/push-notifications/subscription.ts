@@ -1,6 +1,7 @@
 /** Manages this browser's push subscription and its registration with the server. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { matchesServerKey, subscribe } from "../../worker/subscription.ts";
 import { getPushPreference, getPushStatus, setPushPreference, updatePushPreference } from "./preference.ts";
 import { currentDevice, type Device, type PushSettings, refetchPushSettings } from "./queries.ts";

@@ -1,15 +1,15 @@
 /** Dialog for adding or editing a quick reply. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { QuickReplies, QuickReply } from "@deskbell/core/api/types.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { type FormEvent, type MouseEvent, useState } from "react";
 import { flushSync } from "react-dom";
-import { Problem } from "../../api/problem.ts";
-import type { QuickReplies, QuickReply } from "../../api/types.ts";
 import { type Undo, useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextArea, TextField } from "../../ui/field.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";
-import { locale } from "../../ui/locale.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { toastSaved } from "../../ui/toast.tsx";
 import { BODY_CHARS_MAX, countChars, TITLE_CHARS_MAX, validateReply } from "./list-edits.ts";

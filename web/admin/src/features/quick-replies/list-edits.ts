@@ -1,6 +1,6 @@
 /** Quick reply list updates that can be reapplied to any version of the list. */
-import type { QuickReply } from "../../api/types.ts";
-import { locale } from "../../ui/locale.ts";
+import type { QuickReply } from "@deskbell/core/api/types.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { moveItem } from "../../ui/reorder.ts";
 
 export type RepliesUpdate = (replies: readonly QuickReply[]) => QuickReply[];

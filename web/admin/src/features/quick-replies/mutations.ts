@@ -1,6 +1,7 @@
 /** Saves quick reply changes. */
+
+import type { QuickReplies, QuickReply } from "@deskbell/core/api/types.ts";
 import { api, unwrap } from "../../api/client.ts";
-import type { QuickReplies, QuickReply } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { quickRepliesQuery } from "../../conversations/queries.ts";
 import { type SettingsModel, type SettingsResource, useUpdateSettings } from "../../settings/save.ts";

@@ -1,7 +1,8 @@
 /** The tab for managing quick replies. */
+
+import type { QuickReply } from "@deskbell/core/api/types.ts";
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { QuickReply } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { quickRepliesQuery } from "../../conversations/queries.ts";
 import { Button, buttonClass, IconButton } from "../../ui/button.tsx";

@@ -1,11 +1,12 @@
 /** Lists the chats behind a metric, with links to Live Chat. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { formatWaitTime } from "@deskbell/core/time/format.ts";
 import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
 import { getRouteApi, Link, Navigate } from "@tanstack/react-router";
-import type { Conversation } from "../../api/types.ts";
 import { useIsOffline } from "../../app/offline-status.ts";
-import { customerName } from "../../conversations/customer-name.ts";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { formatWaitTime } from "../../time/format.ts";
 import { Button, buttonClass } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/empty-state.tsx";
 import { Icon } from "../../ui/icon.tsx";

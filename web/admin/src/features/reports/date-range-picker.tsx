@@ -1,11 +1,12 @@
 /** Chooses a rolling period, a calendar month, or a custom range. */
+
+import { addDays } from "@deskbell/core/time/calendar.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { addDays } from "../../time/calendar.ts";
 import { Button } from "../../ui/button.tsx";
 import { SelectField, TextField } from "../../ui/field.tsx";
-import { locale } from "../../ui/locale.ts";
 import { settingsQuery } from "../notifications/queries.ts";
 import styles from "./page.module.css";
 import { PERIODS, type ReportsSearch, rangeError, splitRange } from "./search-params.ts";

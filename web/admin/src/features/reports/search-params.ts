@@ -1,6 +1,6 @@
 /** URL search parameters for Reports. */
 
-import { daysBetween } from "../../time/calendar.ts";
+import { daysBetween } from "@deskbell/core/time/calendar.ts";
 import { FUNNEL_LABELS, RATING_LABELS, SOURCE_LABELS, WAIT_LABELS } from "./strings.ts";
 import type { DateRange, Interval, ReportChatsFilter, ReportParams } from "./types.ts";
 

@@ -1,6 +1,7 @@
 /** Labels for report metrics and their chat lists. */
-import { locale } from "../../ui/locale.ts";
-import { pageName, safeHttpUrl } from "../inbox/strings.ts";
+
+import { pageName, safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import type { ChatSource, DateRange, FunnelStep, ReportChatsFilter, WaitBucket } from "./types.ts";
 
 /** `chats` follows "Chats" in a heading. */

@@ -1,8 +1,9 @@
 /** Shows the routing preview as a timeline. */
+
+import { DAY_MS } from "@deskbell/core/time/calendar.ts";
+import { formatLongDay } from "@deskbell/core/time/format.ts";
 import { Fragment } from "react";
 import { BusinessClock } from "../../time/business-clock.ts";
-import { DAY_MS } from "../../time/calendar.ts";
-import { formatLongDay } from "../../time/format.ts";
 import { Disclosure } from "../../ui/disclosure.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import styles from "./preview-result.module.css";

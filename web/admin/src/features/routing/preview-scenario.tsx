@@ -1,7 +1,7 @@
 /** Preset and custom scenarios for the routing preview. */
 
-import { nextDate, WEEKDAYS } from "../../time/calendar.ts";
-import { formatTimeOfDay } from "../../time/format.ts";
+import { nextDate, WEEKDAYS } from "@deskbell/core/time/calendar.ts";
+import { formatTimeOfDay } from "@deskbell/core/time/format.ts";
 import { zoneLabel } from "../../time/zones.ts";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import styles from "./page.module.css";

@@ -1,6 +1,6 @@
 /** Shift calculations for a group being edited, ignoring time off. `now` is a wall-clock timestamp. */
 
-import { addDays, DAY_MS, dateOf, parseWallClock, weekdayOf } from "../../time/calendar.ts";
+import { addDays, DAY_MS, dateOf, parseWallClock, weekdayOf } from "@deskbell/core/time/calendar.ts";
 import type { Group, Rotation } from "./types.ts";
 
 const shiftLengthMs = ({ every }: Rotation) => (every === "week" ? 7 : 1) * DAY_MS;

@@ -1,7 +1,7 @@
 /** Fields for the shift schedule and the current shift. */
 
-import { WEEKDAYS, weekdayOf } from "../../time/calendar.ts";
-import { formatLongDay, formatTime } from "../../time/format.ts";
+import { WEEKDAYS, weekdayOf } from "@deskbell/core/time/calendar.ts";
+import { formatLongDay, formatTime } from "@deskbell/core/time/format.ts";
 import { zoneLabel } from "../../time/zones.ts";
 import { SelectField, TextField } from "../../ui/field.tsx";
 import { type GroupEditorProps, recipientName } from "./group-members.tsx";

@@ -1,5 +1,5 @@
 /** Routing validation errors, keyed by the server's field paths. */
-import { Problem } from "../../api/problem.ts";
+import { Problem } from "@deskbell/core/api/problem.ts";
 import type { Routing } from "./types.ts";
 
 export type RoutingErrors = Readonly<Record<string, string>>;

@@ -1,10 +1,10 @@
 /** Creates the first account and names the business. Requires the setup code from the server log. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { api } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { browserTimeZone } from "../../time/zones.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,7 +1,8 @@
 /** Collects the two links that US and Canadian carriers require before a business can text customers. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useSuspenseQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Problem } from "../../api/problem.ts";
 import { useUpdateSettings } from "../../settings/save.ts";
 import { TextField } from "../../ui/field.tsx";
 import { Notice } from "../../ui/notice.tsx";

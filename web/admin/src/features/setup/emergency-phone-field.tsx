@@ -1,7 +1,8 @@
 /** The number that customers are told to call when a request can't wait. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Problem } from "../../api/problem.ts";
 import { useUpdateSettings } from "../../settings/save.ts";
 import { TextField } from "../../ui/field.tsx";
 import { siteQuery, siteResource } from "../widget-settings/queries.ts";

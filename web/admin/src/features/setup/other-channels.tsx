@@ -1,7 +1,8 @@
 /** Offers push notifications and email while texts can't be delivered. */
+
+import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import type { Me } from "../../api/types.ts";
 import { Checkbox } from "../../ui/checkbox.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { Notice } from "../../ui/notice.tsx";

@@ -1,8 +1,8 @@
 /** Collects the owner's phone number and the emergency phone number. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Me } from "@deskbell/core/api/types.ts";
 import { type FormEvent, useState } from "react";
-import { Problem } from "../../api/problem.ts";
-import type { Me } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { Checkbox } from "../../ui/checkbox.tsx";
 import { focusFirstInvalid } from "../../ui/focus-invalid.ts";

@@ -1,8 +1,8 @@
 /** Shows what's missing for two-way texts and calls. Credentials are set on the server, not here. */
 import type { Schemas } from "@deskbell/api-client/admin";
+import type { Me } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import type { Me } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { Notice } from "../../ui/notice.tsx";

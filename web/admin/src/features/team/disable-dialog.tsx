@@ -1,7 +1,8 @@
 /** Confirms disabling a teammate, and offers to remove whatever would still send them chats. */
+
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Member } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { useMe } from "../../app/session.ts";
 import { Checkbox } from "../../ui/checkbox.tsx";

@@ -1,9 +1,9 @@
 /** Asks for a new teammate's details, then shows their invitation link. */
 
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import type { Member } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";
 import { TextField } from "../../ui/field.tsx";

@@ -1,6 +1,7 @@
 /** Administrator actions for a team member. */
+
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useState } from "react";
-import type { Member } from "../../api/types.ts";
 import buttonStyles from "../../ui/button.module.css";
 import { Icon } from "../../ui/icon.tsx";
 import { MenuButton } from "../../ui/menu-button.tsx";

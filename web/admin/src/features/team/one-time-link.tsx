@@ -1,5 +1,5 @@
 /** An invitation or reset link. It can't be retrieved later, so it stays until dismissed. */
-import type { PersonalLink } from "../../api/types.ts";
+import type { PersonalLink } from "@deskbell/core/api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { CopyBox } from "../../ui/clipboard.tsx";
 import { DialogActions } from "../../ui/dialog.tsx";

@@ -1,8 +1,9 @@
 /** The Team page. Administrators can invite, edit, and disable members; agents can only view. */
+
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
-import type { Member } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { Avatar } from "../../ui/avatar.tsx";
 import { AwayBadge } from "../../ui/away-badge.tsx";

@@ -1,7 +1,7 @@
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Invitation } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import type { Invitation } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { Button } from "../../ui/button.tsx";
 import { TimeUntil } from "../../ui/relative-time.tsx";

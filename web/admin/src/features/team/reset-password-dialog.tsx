@@ -1,7 +1,8 @@
 /** Creates a password reset link for a teammate. */
+
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import type { Member } from "../../api/types.ts";
 import { Button } from "../../ui/button.tsx";
 import { Dialog, DialogActions } from "../../ui/dialog.tsx";
 import { Notice } from "../../ui/notice.tsx";

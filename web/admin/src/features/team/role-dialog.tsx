@@ -1,10 +1,10 @@
 /** Edits a teammate's name and role. The server won't demote the last administrator. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Member } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useState } from "react";
 import { api, unwrap } from "../../api/client.ts";
-import { Problem } from "../../api/problem.ts";
-import type { Member } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import { meQuery } from "../../app/session.ts";
 import { Dialog, FormActions } from "../../ui/dialog.tsx";

@@ -1,4 +1,4 @@
-import type { Member } from "../../api/types.ts";
+import type { Member } from "@deskbell/core/api/types.ts";
 
 export const ROLES = {
   admin: { name: "Administrator", hint: "Can reply to chats, change all settings, and manage the team." },

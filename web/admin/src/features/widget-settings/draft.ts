@@ -1,5 +1,5 @@
 /** Draft state for the widget settings. */
-import type { Site } from "../../api/types.ts";
+import type { Site } from "@deskbell/core/api/types.ts";
 import { useUpdateSettings } from "../../settings/save.ts";
 import { useVersionedSettings } from "../../settings/use-versioned-settings.tsx";
 import { toast } from "../../ui/toast.tsx";

@@ -1,5 +1,5 @@
 /** Fields and validation for the widget settings form. */
-import type { Site } from "../../api/types.ts";
+import type { Site } from "@deskbell/core/api/types.ts";
 import type { SettingsModel } from "../../settings/save.ts";
 import { isHexColor, toLongHex } from "./colors.ts";
 import { siteResource } from "./queries.ts";

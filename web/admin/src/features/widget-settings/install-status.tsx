@@ -1,8 +1,8 @@
 /** Shows where and when the widget was last detected. */
 
+import type { Site } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import type { Site } from "../../api/types.ts";
 import { useMe } from "../../app/session.ts";
 import { useNow } from "../../time/use-now.ts";
 import { Button } from "../../ui/button.tsx";

@@ -1,8 +1,9 @@
 /** A non-interactive mockup of the widget with the draft settings. */
+
+import type { Site } from "@deskbell/core/api/types.ts";
 import { useEffect, useRef } from "react";
 import { applyAccent } from "../../../../widget/src/loader/color.ts";
 import { words } from "../../../../widget/src/ui/strings/en.ts";
-import type { Site } from "../../api/types.ts";
 import { Icon } from "../../ui/icon.tsx";
 import { Section } from "../../ui/section.tsx";
 import styles from "./preview.module.css";

@@ -1,6 +1,6 @@
+import type { Site } from "@deskbell/core/api/types.ts";
 import { queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../api/client.ts";
-import type { Site } from "../../api/types.ts";
 import { queryClient } from "../../app/query-client.ts";
 import type { SettingsResource } from "../../settings/save.ts";
 

@@ -1,5 +1,5 @@
 /** The appearance, pre-chat form, and attachment settings. */
-import type { Position, Site } from "../../api/types.ts";
+import type { Position, Site } from "@deskbell/core/api/types.ts";
 import { TextField } from "../../ui/field.tsx";
 import { type Option, RadioGroup } from "../../ui/radio-group.tsx";
 import { Section } from "../../ui/section.tsx";

@@ -1,17 +1,18 @@
 /** Lists possible assignees and their availability. */
+
+import type { Assign } from "@deskbell/core/api/types.ts";
+import { assigneeName } from "@deskbell/core/conversations/strings.ts";
+import { formatAwayUntil, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import type { Assign } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { formatAwayUntil, formatUpcoming } from "../../../time/format.ts";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { receivesTexts } from "../../notifications/channel.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
 import type { Recipient } from "../../notifications/types.ts";
 import { TransferOptions } from "../../on-call/transfer-options.tsx";
-import { assigneeName } from "../strings.ts";
 import styles from "./customer-details.module.css";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 

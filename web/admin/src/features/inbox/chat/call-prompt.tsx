@@ -1,6 +1,7 @@
 /** Asks how a call went, after a tap on any phone number in the chat. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { useEffect, useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useChatActions } from "../use-chat-actions.ts";
 import { OnlineOnlyButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";

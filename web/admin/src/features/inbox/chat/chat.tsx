@@ -1,9 +1,11 @@
 /** The chat view: header, messages, composer, and customer details on wide screens. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { unseenAssignment } from "@deskbell/core/conversations/strings.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation, useNavigate, useParams } from "@tanstack/react-router";
 import { lazy, useEffect, useEffectEvent, useState } from "react";
-import { Problem } from "../../../api/problem.ts";
-import type { Conversation } from "../../../api/types.ts";
 import { useIsWide } from "../../../app/breakpoints.ts";
 import { useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
@@ -18,7 +20,6 @@ import { Spinner } from "../../../ui/spinner.tsx";
 import { toast, toastChunkLoadError } from "../../../ui/toast.tsx";
 import { type DraftKind, useDraft, useDraftKind } from "../drafts.ts";
 import { FileOverlays } from "../files/file-overlays.tsx";
-import { unseenAssignment } from "../strings.ts";
 import { type ChatActions, useChatActions } from "../use-chat-actions.ts";
 import { CallPrompt } from "./call-prompt.tsx";
 import styles from "./chat.module.css";

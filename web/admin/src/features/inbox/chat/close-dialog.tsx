@@ -1,9 +1,10 @@
 /** Confirms closing a chat that still needs a reply. */
+
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { useState } from "react";
-import { customerName } from "../../../conversations/customer-name.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
-import { undeliveredLabel } from "../strings.ts";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";
 

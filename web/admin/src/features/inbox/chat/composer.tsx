@@ -1,14 +1,15 @@
 /** The input for replies and internal notes. Drafts are saved until they're sent. */
 
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { assigneeName, replyPlaceholder, undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type KeyboardEvent, lazy, useRef, useState } from "react";
 import { flushSync } from "react-dom";
 import { api } from "../../../api/client.ts";
-import type { Conversation } from "../../../api/types.ts";
 import { useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { HAS_KEYBOARD, isTypingSuspended, useReplyField } from "../../../app/shortcuts.ts";
-import { customerName, firstName } from "../../../conversations/customer-name.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
@@ -17,7 +18,6 @@ import { type Draft, type DraftKind, useDraft } from "../drafts.ts";
 import { AttachmentTray } from "../files/attachment-tray.tsx";
 import { FileInput } from "../files/file-input.tsx";
 import { useDraftAttachments } from "../files/use-draft-attachments.ts";
-import { assigneeName, CHANNEL_NAMES, nextReplyChannel, undeliveredLabel } from "../strings.ts";
 import { useChatActions } from "../use-chat-actions.ts";
 import styles from "./composer.module.css";
 import { ComposerTools } from "./composer-tools.tsx";
@@ -111,7 +111,11 @@ export function Composer({ conversation, kind, onKind, onConsent }: Props) {
     flushSync(() => setRecording(false));
     textarea.current?.focus();
   };
-  const prompt = hasFiles ? "Add a message (optional)" : replyPlaceholder(conversation, isSuspended);
+  const invitation =
+    isSuspended && HAS_KEYBOARD.matches
+      ? `Click to reply to ${customerName(conversation)}`
+      : replyPlaceholder(conversation);
+  const prompt = hasFiles ? "Add a message (optional)" : invitation;
 
   return (
     <footer className={styles.composer} data-kind={kind}>
@@ -177,14 +181,6 @@ export function Composer({ conversation, kind, onKind, onConsent }: Props) {
       </div>
     </footer>
   );
-}
-
-function replyPlaceholder(conversation: Conversation, isSuspended: boolean): string {
-  if (isSuspended && HAS_KEYBOARD.matches) return `Click to reply to ${customerName(conversation)}`;
-  const channel =
-    (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextReplyChannel(conversation);
-  const name = firstName(conversation.name);
-  return ["Reply", name && `to ${name}`, channel && `by ${CHANNEL_NAMES[channel]}`].filter(Boolean).join(" ");
 }
 
 /** Claims a chat offered to the current user, once per offer. */

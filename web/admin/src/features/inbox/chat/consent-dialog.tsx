@@ -1,8 +1,8 @@
 /** Records that the customer told a teammate they may be texted. */
-import { customerName } from "../../../conversations/customer-name.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { ConsentScript } from "../consent-script.tsx";
-import { undeliveredLabel } from "../strings.ts";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
 export function ConsentDialog({ conversation, actions, onClose }: ChatDialogProps) {

@@ -1,8 +1,8 @@
 /** Edits the customer's name, phone number, and email address. */
 
+import type { EditContact } from "@deskbell/core/api/types.ts";
 import { useMutation } from "@tanstack/react-query";
 import { type ChangeEvent, useState } from "react";
-import type { EditContact } from "../../../api/types.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm } from "../../../ui/form.ts";

@@ -1,19 +1,19 @@
 /** The customer's contact details, source page, other chats, and assignee. */
 
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName, firstName } from "@deskbell/core/conversations/customer-name.ts";
+import { assigneeName, pageName, safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
+import { formatDayHeading } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { lazy, useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
-import { customerName, firstName } from "../../../conversations/customer-name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
-import { formatDayHeading } from "../../../time/format.ts";
 import { Avatar } from "../../../ui/avatar.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { usePhoneFormatter } from "../../notifications/use-phone-formatter.ts";
-import { assigneeName, pageName, safeHttpUrl } from "../strings.ts";
 import styles from "./customer-details.module.css";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { OnlineOnlyButton } from "./online-only-button.tsx";

@@ -1,9 +1,11 @@
-/** Consent applies to one chat, and anyone can type a number, so staff decide what a later refusal means. */
+/** Warns that the customer declined texts in a newer chat. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { DECLINED_WARNING, findDeclinedChat } from "@deskbell/core/conversations/reachability.ts";
+import { nextReplyChannel } from "@deskbell/core/conversations/strings.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
-import type { Conversation } from "../../../api/types.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
-import { nextReplyChannel } from "../strings.ts";
 import styles from "./composer.module.css";
 
 interface Props {
@@ -14,17 +16,11 @@ interface Props {
 export function DeclinedWarning({ conversation, hasDraft }: Props) {
   const isTexted = nextReplyChannel(conversation) === "text";
   const { data: others } = useQuery({ ...sameCustomerQuery(conversation), enabled: isTexted && hasDraft });
-  // Every other reason not to text a number would apply to this chat too.
-  const declined = others?.find(
-    (other) =>
-      other.phone_uri === conversation.phone_uri &&
-      nextReplyChannel(other) !== "text" &&
-      Date.parse(other.created_at) > Date.parse(conversation.created_at),
-  );
-  if (!isTexted || !declined) return null;
+  const declined = findDeclinedChat(conversation, others);
+  if (!declined) return null;
   return (
     <p className={styles.hint} role="status">
-      <span>This number didn't agree to texts in a newer chat. Replies here are still texted.</span>
+      <span>{DECLINED_WARNING}</span>
       <Link to="/inbox/$id" params={{ id: declined.id }} search={true}>
         Open that chat
       </Link>

@@ -1,15 +1,16 @@
 /** Confirms deleting a chat, or all of a customer's chats at their request. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { describeDeletion } from "@deskbell/core/conversations/file-strings.ts";
+import { formatRelativeTime } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
-import { customerName } from "../../../conversations/customer-name.ts";
 import { sameCustomerQuery } from "../../../conversations/queries.ts";
-import { formatRelativeTime } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import { describeDeletion } from "../files/strings.ts";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 
 /** The maximum number of other chats to list by name. */

@@ -1,6 +1,6 @@
 /** Describes delivery outcomes for the chat timeline. */
-import type { Delivery } from "../../../api/types.ts";
-import { formatTimeWithSeconds } from "../../../time/format.ts";
+import type { Delivery } from "@deskbell/core/api/types.ts";
+import { formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import {
   deliveredAt,
   isCall,

@@ -1,14 +1,14 @@
 /** The customer's name, presence, and chat actions. */
 
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { assigneeName, describePresence } from "@deskbell/core/conversations/strings.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link, useLocation } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
 import { useMe } from "../../../app/session.ts";
-import { customerName } from "../../../conversations/customer-name.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { formatTimeAgo, formatWaitTime } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
@@ -16,7 +16,6 @@ import { Icon } from "../../../ui/icon.tsx";
 import { ChatOfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { routingQuery } from "../../on-call/queries.ts";
 import { isFocusLost } from "../is-focus-lost.ts";
-import { assigneeName } from "../strings.ts";
 import styles from "./header.module.css";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { MoreMenu } from "./more-menu.tsx";
@@ -115,12 +114,4 @@ function StatusLine({ conversation }: { conversation: Conversation }) {
       {(urgent_since || offer ? " · " : "") + labels.filter(Boolean).join(" · ")}
     </small>
   );
-}
-
-/** Shows whether the customer is still around to see a reply. */
-function describePresence(chat: Conversation, now: number): string {
-  if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
-  if (chat.visitor_online) return "On the website";
-  if (chat.visitor_left_at) return `Left the website ${formatTimeAgo(chat.visitor_left_at, now)}`;
-  return chat.waiting_since ? `Waiting ${formatWaitTime(chat.waiting_since, now)}` : "Replied";
 }

@@ -1,5 +1,5 @@
 /** All chat dialogs, lazy-loaded together on first use. */
-import type { Conversation } from "../../../api/types.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { Dialog } from "../../../ui/dialog.tsx";
 import type { ChatActions } from "../use-chat-actions.ts";
 import { AssignDialog } from "./assign-dialog.tsx";

@@ -1,6 +1,7 @@
 /** Renders user text with clickable links. */
+
+import { linkify } from "@deskbell/core/conversations/linkify.ts";
 import { memo } from "react";
-import { linkify } from "./linkify.ts";
 
 const EXTERNAL_LINK_PROPS = { target: "_blank", rel: "noreferrer noopener nofollow" };
 

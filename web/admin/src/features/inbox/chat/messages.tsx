@@ -1,16 +1,17 @@
 /** A chat's virtualized message list. New messages are announced once to screen readers. */
+
+import type { Conversation, Message } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { screenReaderText } from "@deskbell/core/conversations/file-strings.ts";
+import { seqBeforeFirst, type Thread, visibleMessages } from "@deskbell/core/live/thread.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
-import type { Conversation, Message } from "../../../api/types.ts";
-import { customerName } from "../../../conversations/customer-name.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
-import { seqBeforeFirst, type Thread, visibleMessages } from "../../../live/thread.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { isUserActive, onUserReturn } from "../../../ui/idle-detection.ts";
 import { Spinner } from "../../../ui/spinner.tsx";
-import { screenReaderText } from "../files/strings.ts";
 import styles from "./messages.module.css";
 import { buildTimelineItems, type TimelineItem } from "./timeline-items.ts";
 import { type Timeline, timelineQuery } from "./timeline-query.ts";

@@ -1,14 +1,14 @@
 /** Overflow menu for less common chat actions. */
 
+import { assigneeName, mayRecordConsent } from "@deskbell/core/conversations/strings.ts";
+import { inHours, tomorrowMorning } from "@deskbell/core/time/calendar.ts";
+import { formatTime } from "@deskbell/core/time/format.ts";
 import { useIsPhone, useIsWide } from "../../../app/breakpoints.ts";
 import { useDisabledWhenOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
-import { inHours, tomorrowMorning } from "../../../time/calendar.ts";
-import { formatTime } from "../../../time/format.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import { assigneeName, mayRecordConsent } from "../strings.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import type { ChatProps } from "./lazy-dialogs.tsx";
 import { usePostChat } from "./use-post-chat.ts";

@@ -1,5 +1,5 @@
 /** Summarizes notifications: "Texted Sam and Ana in 3 sec · 3 people not notified". */
-import type { Delivery } from "../../../api/types.ts";
+import type { Delivery } from "@deskbell/core/api/types.ts";
 import { isCall, isEmail, isPush, isText, isUnanswered } from "../../notifications/channel.ts";
 
 const NAMES_MAX = 3;

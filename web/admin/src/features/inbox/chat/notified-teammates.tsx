@@ -1,5 +1,5 @@
 /** Shows who was notified, collapsed to one line so the customer's messages stand out. */
-import type { Delivery } from "../../../api/types.ts";
+import type { Delivery } from "@deskbell/core/api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { isForCustomer, sortPushFirst } from "../../notifications/channel.ts";
 import { deliveryHeading, describeDeliveryOutcome } from "./delivery-outcome.ts";

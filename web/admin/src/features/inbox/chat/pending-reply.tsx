@@ -1,15 +1,15 @@
 /** A reply that is sending, queued, or failed. */
+
+import { blockedReplies } from "@deskbell/core/live/outbox.ts";
+import type { PendingReply, ReplyConflict } from "@deskbell/core/live/state.ts";
+import { NO_NETWORK, sendStatusText } from "@deskbell/core/live/strings.ts";
 import { useMe } from "../../../app/session.ts";
 import { getAttachmentStore } from "../../../live/attachment-store.ts";
-import { blockedReplies } from "../../../live/outbox.ts";
 import { useEngine, useLive } from "../../../live/provider.tsx";
-import type { LiveState, PendingReply, ReplyConflict } from "../../../live/state.ts";
 import { Button } from "../../../ui/button.tsx";
 import { useDraft } from "../drafts.ts";
 import { Attachments } from "../files/attachments.tsx";
 import styles from "./timeline-row.module.css";
-
-const NO_NETWORK = "Waiting for connection";
 
 export function PendingReplyRow({ pending }: { pending: PendingReply }) {
   const { body, files, phase, meanwhile } = pending;
@@ -53,13 +53,6 @@ function Progress({ pending }: { pending: PendingReply }) {
       )}
     </>
   );
-}
-
-/** A chat's first pending reply blocks the rest. */
-function sendStatusText(state: LiveState, chat: string): string {
-  const [first] = blockedReplies(state, chat);
-  if (!first) return "Sending…";
-  return first.meanwhile ? "On hold until you review the reply above" : (first.reason ?? NO_NETWORK);
 }
 
 function SendFailure({ pending }: { pending: PendingReply }) {

@@ -1,7 +1,7 @@
 /** Timeline entries for ratings and emailed transcripts, which few chats have. */
-import type { Conversation } from "../../../api/types.ts";
-import { firstName } from "../../../conversations/customer-name.ts";
-import { formatTime, formatUpcoming } from "../../../time/format.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { firstName } from "@deskbell/core/conversations/customer-name.ts";
+import { formatTime, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { isSending, type OutboundJob } from "../../integrations/job-status.ts";
 import type { TimelineItem } from "./timeline-items.ts";

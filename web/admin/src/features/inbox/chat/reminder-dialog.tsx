@@ -1,6 +1,7 @@
 /** Sets a follow-up reminder for any date. */
+
+import { DAY_MS, toDateInputValue } from "@deskbell/core/time/calendar.ts";
 import { useState } from "react";
-import { DAY_MS, toDateInputValue } from "../../../time/calendar.ts";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { TextField } from "../../../ui/field.tsx";
 import { useForm, validateRequired } from "../../../ui/form.ts";

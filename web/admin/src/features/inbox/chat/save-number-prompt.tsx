@@ -1,11 +1,12 @@
 /** Offers to save a phone number that the customer typed inside a message. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { linkify } from "@deskbell/core/conversations/linkify.ts";
 import { useMutation } from "@tanstack/react-query";
 import { useMemo } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useLive } from "../../../live/provider.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { useChatActions } from "../use-chat-actions.ts";
-import { linkify } from "./linkify.ts";
 import { OnlineOnlyButton } from "./online-only-button.tsx";
 import styles from "./status-banners.module.css";
 

@@ -1,16 +1,16 @@
 /** Banners at the end of a chat for undelivered replies, scheduled texts, and reminders. */
 
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { undeliveredLabel } from "@deskbell/core/conversations/strings.ts";
+import { formatTime, formatUpcoming } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { formatTime, formatUpcoming } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { receivesTexts } from "../../notifications/channel.ts";
 import { recipientsQuery } from "../../notifications/queries.ts";
-import { undeliveredLabel } from "../strings.ts";
 import { useChatActions } from "../use-chat-actions.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import { OnlineOnlyButton } from "./online-only-button.tsx";

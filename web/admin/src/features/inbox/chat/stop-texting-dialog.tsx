@@ -1,5 +1,5 @@
 /** Confirms opting a customer out of texts. */
-import { customerName } from "../../../conversations/customer-name.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import type { ChatDialogProps } from "./lazy-dialogs.tsx";
 

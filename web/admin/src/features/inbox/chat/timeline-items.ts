@@ -1,7 +1,7 @@
 /** Merges a chat's messages, notes, notifications, and changes into one chronological list. */
-import type { Conversation, Delivery, Message, Note, TimelineEntry } from "../../../api/types.ts";
-import type { PendingReply } from "../../../live/state.ts";
-import { isSameDay } from "../../../time/calendar.ts";
+import type { Conversation, Delivery, Message, Note, TimelineEntry } from "@deskbell/core/api/types.ts";
+import type { PendingReply } from "@deskbell/core/live/state.ts";
+import { isSameDay } from "@deskbell/core/time/calendar.ts";
 import type { OutboundJob } from "../../integrations/job-status.ts";
 import { isForCustomer } from "../../notifications/channel.ts";
 import { getKindInfo } from "../../notifications/notice-kinds.ts";

@@ -1,7 +1,8 @@
 /** Fetches a chat's timeline, excluding messages. */
+
+import type { TimelineEntry } from "@deskbell/core/api/types.ts";
 import { queryOptions } from "@tanstack/react-query";
 import { api, unwrap } from "../../../api/client.ts";
-import type { TimelineEntry } from "../../../api/types.ts";
 import { nextPollDelay, type OutboundJob } from "../../integrations/job-status.ts";
 
 export interface Timeline {

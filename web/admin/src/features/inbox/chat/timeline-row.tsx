@@ -1,26 +1,24 @@
 /** Renders one item in a chat's timeline. User content is always rendered as text. */
+
+import type { Conversation, Message, Note } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { replyAuthor, replyStatusLabel, wasTexted } from "@deskbell/core/conversations/strings.ts";
+import type { Thread } from "@deskbell/core/live/thread.ts";
+import { formatDayHeading, formatTime, formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { lazy, memo } from "react";
-import type { Conversation, Message, Note } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
-import { customerName } from "../../../conversations/customer-name.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
-import type { Thread } from "../../../live/thread.ts";
-import { formatDayHeading, formatTime, formatTimeWithSeconds } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Attachments } from "../files/attachments.tsx";
-import { replyStatusLabel } from "../strings.ts";
 import { describeChange } from "./describe-change.ts";
 import { LinkifiedText } from "./linkified-text.tsx";
 import { NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 import type { TimelineItem } from "./timeline-items.ts";
 import styles from "./timeline-row.module.css";
-
-/** The server stores a missed call as a text that starts with this. */
-const CALL_PREFIX = /^\((Missed|Answered) call\)/;
 
 const PostChatTimelineEntry = lazy(lazyImport(() => import("./post-chat-timeline-entry.tsx")));
 
@@ -88,13 +86,9 @@ interface MessageBubbleProps {
 
 function MessageBubble({ message, isContinued, conversation, thread }: MessageBubbleProps) {
   const me = useMe();
-  const { author, agent, by_link, body, created_at, files, seq, via } = message;
+  const { author, agent, body, created_at, files, seq, via } = message;
   const isOutgoing = author === "agent";
-  const senderName = isOutgoing
-    ? agent?.id === me.id
-      ? "You"
-      : (agent?.name ?? (by_link ? `${by_link} (by text)` : "By text"))
-    : customerName(conversation);
+  const senderName = isOutgoing ? replyAuthor(message, me.id) : customerName(conversation);
   // Don't show a delivery status until all files have uploaded.
   const hasProgress = seq === thread.lastSeq && !files?.some(({ state }) => state === "coming");
   // A new reply arrives before the conversation updates, so the status may still describe the previous reply.
@@ -122,7 +116,7 @@ function MessageBubble({ message, isContinued, conversation, thread }: MessageBu
         <time dateTime={created_at} title={formatTimeWithSeconds(created_at)}>
           {formatTime(created_at)}
         </time>
-        {via === "text" && !CALL_PREFIX.test(body) && <span> · by text</span>}
+        {wasTexted(message) && <span> · by text</span>}
         {isOutgoing && hasProgress && <span> · {thread.seenByVisitor >= seq ? "Seen" : progress}</span>}
       </p>
     </div>

@@ -1,6 +1,7 @@
 /** Post-chat options available for this chat. Closing a chat never waits for them to load. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { useQuery } from "@tanstack/react-query";
-import type { Conversation } from "../../../api/types.ts";
 import { postChatQuery } from "../../integrations/post-chat-query.ts";
 
 export function usePostChat({ status, first_reply_at, was_asked }: Conversation) {

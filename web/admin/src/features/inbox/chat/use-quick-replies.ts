@@ -1,9 +1,10 @@
 /** Quick replies for a chat, with the customer's name filled in. A leading `/` in the composer searches them. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { interpolateName } from "@deskbell/core/conversations/customer-name.ts";
 import { useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useState } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useShortcuts } from "../../../app/shortcuts.ts";
-import { interpolateName } from "../../../conversations/customer-name.ts";
 import { quickRepliesQuery } from "../../../conversations/queries.ts";
 
 export const LIST_ID = "quick-replies";

@@ -1,5 +1,5 @@
 /** Shows the name and ID verified by the business's website, regardless of what the customer typed. */
-import type { Conversation } from "../../../api/types.ts";
+import type { Conversation } from "@deskbell/core/api/types.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import styles from "./customer-details.module.css";
 

@@ -1,11 +1,12 @@
 /** Shows draft attachments above the composer. */
+
+import { TOO_MANY_FILES } from "@deskbell/core/conversations/file-strings.ts";
 import { type Draft, FILES_MAX } from "../../../../../files/prepare.js";
 import { HAS_KEYBOARD } from "../../../app/shortcuts.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";
 import styles from "./attachment-tray.module.css";
-import { TOO_MANY_FILES } from "./strings.ts";
 import type { DraftAttachments } from "./use-draft-attachments.ts";
 import { useFileStore } from "./use-file-store.ts";
 import { VoicePlayer } from "./voice-player.tsx";

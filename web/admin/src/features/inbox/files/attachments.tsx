@@ -1,21 +1,26 @@
 /** The attachments of one message, each with its own state. */
+
+import type { ChatFile } from "@deskbell/core/api/types.ts";
+import {
+  fileKindTitle,
+  formatFileSize,
+  uploadErrorMessage,
+} from "@deskbell/core/conversations/file-strings.ts";
+import { FILE_NOUNS } from "@deskbell/core/conversations/strings.ts";
+import { isWithinUploadWindow } from "@deskbell/core/live/thread-sync.ts";
+import { formatTime } from "@deskbell/core/time/format.ts";
 import { use } from "react";
 import type { Upload } from "../../../../../files/uploads.js";
-import type { ChatFile } from "../../../api/types.ts";
 import { useDisabledWhenOffline, useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
-import { isWithinUploadWindow } from "../../../live/thread-sync.ts";
-import { formatTime } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Button, buttonClass } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { MenuButton } from "../../../ui/menu-button.tsx";
-import { FILE_NOUNS } from "../strings.ts";
 import styles from "./attachments.module.css";
 import { OpenOverlayContext } from "./file-overlays.tsx";
 import { MediaPlayer } from "./media-player.tsx";
 import { RefreshingImage } from "./refreshing-image.tsx";
-import { fileKindTitle, formatFileSize, uploadErrorMessage } from "./strings.ts";
 import { useFileStore } from "./use-file-store.ts";
 import { downloadFile, type MessageRef, useRefreshFileUrl } from "./use-refresh-file-url.ts";
 import { VoicePlayer } from "./voice-player.tsx";

@@ -1,6 +1,7 @@
 /** Hosts the photo viewer and remove dialog outside the virtualized list, whose rows unmount off screen. */
+
+import type { ChatFile } from "@deskbell/core/api/types.ts";
 import { createContext, lazy, type ReactNode, useState } from "react";
-import type { ChatFile } from "../../../api/types.ts";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { toastChunkLoadError } from "../../../ui/toast.tsx";
 

@@ -1,6 +1,7 @@
 /** Plays video and audio with the browser's own player. */
+
+import type { ChatFile } from "@deskbell/core/api/types.ts";
 import { type SyntheticEvent, useRef, useState } from "react";
-import type { ChatFile } from "../../../api/types.ts";
 import styles from "./attachments.module.css";
 import type { RefreshFile } from "./use-refresh-file-url.ts";
 

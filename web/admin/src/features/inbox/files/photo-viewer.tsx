@@ -1,11 +1,11 @@
 /** Lightbox for browsing a chat's photos. */
 
 import { Dialog } from "@base-ui/react/dialog";
+import { formatTime } from "@deskbell/core/time/format.ts";
 import { type KeyboardEvent, useEffect, useRef } from "react";
 import { useIsOffline } from "../../../app/offline-status.ts";
 import { useMe } from "../../../app/session.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { formatTime } from "../../../time/format.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import dialog from "../../../ui/dialog.module.css";
 import type { OverlayState } from "./file-overlays.tsx";

@@ -1,13 +1,14 @@
 /** Confirms removing a file from a chat, such as a credit card photo or an offensive image. */
+
+import type { ChatFile } from "@deskbell/core/api/types.ts";
+import { describeDeletion, fileKindTitle } from "@deskbell/core/conversations/file-strings.ts";
+import { FILE_NOUNS } from "@deskbell/core/conversations/strings.ts";
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef } from "react";
 import { api } from "../../../api/client.ts";
-import type { ChatFile } from "../../../api/types.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { ConfirmDialog } from "../../../ui/confirm-dialog.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import { FILE_NOUNS } from "../strings.ts";
-import { describeDeletion, fileKindTitle } from "./strings.ts";
 
 interface Props {
   chat: string;

@@ -1,11 +1,16 @@
 /** Attachments for a chat's next reply. Processing continues when the user switches chats. */
+
+import {
+  REJECTION_MESSAGES,
+  STORAGE_NOT_CONFIGURED,
+  TOO_MANY_FILES,
+} from "@deskbell/core/conversations/file-strings.ts";
 import { useSyncExternalStore } from "react";
 import { announce, type Draft, FILES_MAX, prepare } from "../../../../../files/prepare.js";
 import { useLive } from "../../../live/provider.tsx";
 import { ChunkLoadError } from "../../../ui/lazy-import.tsx";
 import { toastChunkLoadError } from "../../../ui/toast.tsx";
 import { useFileStorage } from "../../health/queries.ts";
-import { REJECTION_MESSAGES, STORAGE_NOT_CONFIGURED, TOO_MANY_FILES } from "./strings.ts";
 import { useFileStore } from "./use-file-store.ts";
 
 interface PreparationState {

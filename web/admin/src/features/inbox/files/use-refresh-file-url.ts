@@ -1,5 +1,5 @@
 /** File URLs expire after an hour or two. Refetching the message returns a new URL. */
-import type { ChatFile } from "../../../api/types.ts";
+import type { ChatFile } from "@deskbell/core/api/types.ts";
 import { useEngine } from "../../../live/provider.tsx";
 import { toast, toastError } from "../../../ui/toast.tsx";
 

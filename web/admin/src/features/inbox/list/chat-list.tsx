@@ -1,9 +1,10 @@
 /** Virtualized chat list with infinite scrolling. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { NEEDS_REPLY } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { lazy, useEffect, useRef } from "react";
-import type { Conversation } from "../../../api/types.ts";
-import { NEEDS_REPLY } from "../../../conversations/filter-and-sort.ts";
 import { formatWaitingCount } from "../../../conversations/queries.ts";
 import { EmptyState } from "../../../ui/empty-state.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";

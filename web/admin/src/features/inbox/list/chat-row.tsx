@@ -1,20 +1,26 @@
 /** A chat list row: customer, wait time, last message, and assignee. */
+
+import type { Conversation } from "@deskbell/core/api/types.ts";
+import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import {
+  assigneeName,
+  previewWarning,
+  undeliveredLabel,
+  unseenAssignment,
+} from "@deskbell/core/conversations/strings.ts";
+import { blockedReplies } from "@deskbell/core/live/outbox.ts";
+import { formatDueTime, formatRelativeTime, formatWaitTime } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import { memo } from "react";
-import type { Conversation } from "../../../api/types.ts";
 import { useMe } from "../../../app/session.ts";
-import { customerName } from "../../../conversations/customer-name.ts";
-import { blockedReplies } from "../../../live/outbox.ts";
 import { useLive } from "../../../live/provider.tsx";
-import { formatDueTime, formatRelativeTime, formatWaitTime } from "../../../time/format.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Badge } from "../../../ui/badge.tsx";
 import { settingsQuery } from "../../notifications/queries.ts";
 import { ChatOfferBadge } from "../../on-call/chat-offer-badge.tsx";
 import { useHasDraft } from "../drafts.ts";
 import { useHasDraftAttachments } from "../files/use-file-store.ts";
-import { assigneeName, previewWarning, undeliveredLabel, unseenAssignment } from "../strings.ts";
 import { useFollowUp } from "../use-follow-up.ts";
 import styles from "./chat-row.module.css";
 import { rowElementId } from "./use-restore-focus.ts";

@@ -1,9 +1,10 @@
 /** Search, filters, and view tabs above the chat list. */
+
+import type { View } from "@deskbell/core/conversations/filter-and-sort.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { openCommandPalette } from "../../../app/command-palette/command-palette.tsx";
 import { useMe } from "../../../app/session.ts";
-import type { View } from "../../../conversations/filter-and-sort.ts";
 import { usersQuery } from "../../../conversations/queries.ts";
 import { buttonClass, IconButton } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";

@@ -1,8 +1,6 @@
 /** Loads the chat lists for the view selected in the URL. */
-import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
-import { useSearch } from "@tanstack/react-router";
-import type { Conversation, FollowUp } from "../../../api/types.ts";
-import { useMe } from "../../../app/session.ts";
+
+import type { Conversation, FollowUp } from "@deskbell/core/api/types.ts";
 import {
   flattenPages,
   getSections,
@@ -10,7 +8,10 @@ import {
   needsReply,
   REPLIED,
   type View,
-} from "../../../conversations/filter-and-sort.ts";
+} from "@deskbell/core/conversations/filter-and-sort.ts";
+import { useInfiniteQuery, useQuery } from "@tanstack/react-query";
+import { useSearch } from "@tanstack/react-router";
+import { useMe } from "../../../app/session.ts";
 import { followUpsQuery, listQuery, waitingCountQuery } from "../../../conversations/queries.ts";
 import { waitingQuery } from "../../../live/chat-notifications.ts";
 import { useNowEverySecond } from "../../../time/use-now.ts";

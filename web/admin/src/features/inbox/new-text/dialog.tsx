@@ -1,14 +1,14 @@
 /** Texts a phone number, then opens its chat. */
 import type { Schemas } from "@deskbell/api-client/admin";
+import { toSentence } from "@deskbell/core/api/problem.ts";
+import { interpolateName } from "@deskbell/core/conversations/customer-name.ts";
+import { formatTime } from "@deskbell/core/time/format.ts";
 import { useMutation, useQuery } from "@tanstack/react-query";
 import { Link, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import { api, unwrap } from "../../../api/client.ts";
-import { toSentence } from "../../../api/problem.ts";
-import { interpolateName } from "../../../conversations/customer-name.ts";
 import { quickRepliesQuery } from "../../../conversations/queries.ts";
 import { newId } from "../../../live/browser-ports.ts";
-import { formatTime } from "../../../time/format.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";

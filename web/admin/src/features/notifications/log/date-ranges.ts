@@ -1,7 +1,7 @@
 /** Date filters for the delivery log. Days use the device's time zone, like the log's timestamps. */
 
-import { formatFullDate } from "../../../time/format.ts";
-import { locale } from "../../../ui/locale.ts";
+import { formatFullDate } from "@deskbell/core/time/format.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 
 /** `from` and `until` are day offsets from today. */
 export const DATE_PRESETS: Record<string, { label: string; from: number; until?: number }> = {

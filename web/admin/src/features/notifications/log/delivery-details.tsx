@@ -1,5 +1,5 @@
 /** Full details of a delivery: recipient, timestamps, and each provider request. */
-import { formatTimestamp } from "../../../time/format.ts";
+import { formatTimestamp } from "@deskbell/core/time/format.ts";
 import { isPush, isText } from "../channel.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";
 import { pluralize, recipientLabel, stepTitle } from "../strings.ts";

@@ -1,8 +1,9 @@
 /** Dismisses the warning for a text whose delivery status is unknown. */
+
+import { formatTimestamp } from "@deskbell/core/time/format.ts";
 import { useMutation } from "@tanstack/react-query";
 import { api } from "../../../api/client.ts";
 import { queryClient } from "../../../app/query-client.ts";
-import { formatTimestamp } from "../../../time/format.ts";
 import { Button } from "../../../ui/button.tsx";
 import { toastError } from "../../../ui/toast.tsx";
 import { healthQuery } from "../../health/queries.ts";

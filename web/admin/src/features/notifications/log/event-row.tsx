@@ -1,7 +1,8 @@
 /** A delivery log event that expands to show each recipient's status. */
+
+import { formatLogTime, formatTimestamp } from "@deskbell/core/time/format.ts";
 import { Link } from "@tanstack/react-router";
 import { Fragment, useState } from "react";
-import { formatLogTime, formatTimestamp } from "../../../time/format.ts";
 import { Disclosure } from "../../../ui/disclosure.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { deliveredAt, isCall, isEmail, isPush, isText, isUnanswered, sortPushFirst } from "../channel.ts";

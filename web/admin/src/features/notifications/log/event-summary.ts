@@ -1,6 +1,6 @@
 /** Groups deliveries by event and summarizes each event's outcome. */
 
-import { formatLogTime } from "../../../time/format.ts";
+import { formatLogTime } from "@deskbell/core/time/format.ts";
 import { deliveredAt, isCall, isEmail, isForCustomer, isPush, isUnanswered } from "../channel.ts";
 import { NOTICE_KINDS } from "../notice-kinds.ts";
 import { scheduledSendTime } from "../scheduled-time.ts";

@@ -1,7 +1,8 @@
 /** Delivery log filters: date, search text, status, type, and recipient. */
+
+import { toDateInputValue } from "@deskbell/core/time/calendar.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
-import { toDateInputValue } from "../../../time/calendar.ts";
 import { buttonClass } from "../../../ui/button.tsx";
 import { SelectField, TextField } from "../../../ui/field.tsx";
 import { Icon } from "../../../ui/icon.tsx";

@@ -1,7 +1,8 @@
 /** Phone number input, validated by the server as the user types. */
+
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Problem } from "../../../api/problem.ts";
 import { TextField } from "../../../ui/field.tsx";
 import { countryName, formatInternationalPhone } from "../strings.ts";
 import { useDebounced } from "../use-debounced.ts";

@@ -1,8 +1,8 @@
 /** Dialog for adding or editing a recipient. */
 
+import { Problem } from "@deskbell/core/api/problem.ts";
 import { useQuery } from "@tanstack/react-query";
 import { type FormEvent, useState } from "react";
-import { Problem } from "../../../api/problem.ts";
 import { Checkbox, CheckboxGroup } from "../../../ui/checkbox.tsx";
 import { Dialog, FormActions } from "../../../ui/dialog.tsx";
 import { OperatorDetails } from "../../../ui/disclosure.tsx";

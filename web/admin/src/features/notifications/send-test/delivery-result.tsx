@@ -1,6 +1,7 @@
 /** Status of one test text, email, or push notification. */
+
+import { formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
-import { formatTimeWithSeconds } from "../../../time/format.ts";
 import { Icon, type IconName } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { deliveredAt, isEmail, isPush, isText } from "../channel.ts";

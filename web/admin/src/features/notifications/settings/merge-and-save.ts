@@ -1,8 +1,9 @@
 /** How notification and business settings are merged and saved. */
+
+import { setCountry } from "@deskbell/core/time/locale.ts";
 import { api, unwrap } from "../../../api/client.ts";
 import { queryClient } from "../../../app/query-client.ts";
 import type { SettingsModel } from "../../../settings/save.ts";
-import { setCountry } from "../../../ui/locale.ts";
 import { settingsQuery } from "../queries.ts";
 import type { Settings, SettingsValues } from "../types.ts";
 import { FIELD_LABELS, formatFieldValue } from "./field-labels.ts";

@@ -1,5 +1,5 @@
 /** Client-side settings validation. Errors are keyed by the API's field names. */
-import { locale } from "../../../ui/locale.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import type { Settings } from "../types.ts";
 import { KEYWORDS_MAX } from "./keyword-languages.ts";
 

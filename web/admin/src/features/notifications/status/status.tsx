@@ -1,8 +1,9 @@
 /** One-line text delivery status, with a suggested fix if delivery is failing. */
+
+import { formatLogTime } from "@deskbell/core/time/format.ts";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { formatLogTime } from "../../../time/format.ts";
 import { Disclosure } from "../../../ui/disclosure.tsx";
 import { healthQuery } from "../../health/queries.ts";
 import { isForCustomer, isText } from "../channel.ts";

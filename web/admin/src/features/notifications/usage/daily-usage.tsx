@@ -1,7 +1,8 @@
 /** Recent daily usage as a chart and a list. */
+
+import { locale } from "@deskbell/core/time/locale.ts";
 import { useState } from "react";
 import { Disclosure } from "../../../ui/disclosure.tsx";
-import { locale } from "../../../ui/locale.ts";
 import { formatUsage } from "../strings.ts";
 import type { Spend } from "../types.ts";
 import styles from "./daily-usage.module.css";

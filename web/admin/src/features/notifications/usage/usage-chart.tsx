@@ -1,5 +1,5 @@
 /** Bar chart of daily usage. Screen readers use the list below it instead. */
-import { locale } from "../../../ui/locale.ts";
+import { locale } from "@deskbell/core/time/locale.ts";
 import type { Spend } from "../types.ts";
 import styles from "./usage-chart.module.css";
 

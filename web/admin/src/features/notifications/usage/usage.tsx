@@ -1,6 +1,7 @@
 /** Text usage and cost compared with the daily limits. */
+
+import { locale } from "@deskbell/core/time/locale.ts";
 import { useQuery } from "@tanstack/react-query";
-import { locale } from "../../../ui/locale.ts";
 import { Meter } from "../../../ui/meter.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { Spinner } from "../../../ui/spinner.tsx";

@@ -1,7 +1,7 @@
 /** Strings for attachments. */
-import type { ChatFile, Message } from "../../../api/types.ts";
-import { locale } from "../../../ui/locale.ts";
-import { FILE_NOUNS } from "../strings.ts";
+import type { ChatFile, Message } from "../api/types.ts";
+import { locale } from "../time/locale.ts";
+import { FILE_NOUNS } from "./strings.ts";
 
 export const TOO_MANY_FILES = "You can attach up to 10 files at a time.";
 export const STORAGE_NOT_CONFIGURED = "File storage isn't set up. Contact your server administrator.";

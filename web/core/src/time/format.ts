@@ -1,6 +1,7 @@
 /** Date and duration formatting, in the browser's time zone unless another is given. */
-import { locale } from "../ui/locale.ts";
+
 import { DAY_MS, daysSince, HOUR_MS, MINUTE_MS, parseWallClock } from "./calendar.ts";
+import { locale } from "./locale.ts";
 
 export type Instant = string | number;
 

@@ -1,6 +1,7 @@
 /** Labels for chat state. */
-import type { ChatFile, Conversation } from "../../api/types.ts";
-import { formatTime } from "../../time/format.ts";
+import type { ChatFile, Conversation, Message } from "../api/types.ts";
+import { formatTime, formatTimeAgo, formatWaitTime } from "../time/format.ts";
+import { firstName } from "./customer-name.ts";
 
 /** The assigned teammate, or the person who claimed the chat from a text link. */
 export function assigneeName({ assignee, taker }: Conversation): string | null {
@@ -104,3 +105,29 @@ export function mayRecordConsent({ phone_uri, reach: { next } }: Conversation): 
   const reasons = ["no_consent", "number_limit", "new_numbers_limit"];
   return !!phone_uri && (next?.by === "mail" || reasons.includes(next?.reason ?? ""));
 }
+
+/** Shows whether the customer is still around to see a reply. */
+export function describePresence(chat: Conversation, now: number): string {
+  if (chat.status === "closed") return chat.blocked ? "Blocked" : "Closed";
+  if (chat.visitor_online) return "On the website";
+  if (chat.visitor_left_at) return `Left the website ${formatTimeAgo(chat.visitor_left_at, now)}`;
+  return chat.waiting_since ? `Waiting ${formatWaitTime(chat.waiting_since, now)}` : "Replied";
+}
+
+export function replyPlaceholder(conversation: Conversation): string {
+  const channel =
+    (conversation.visitor_left_at || conversation.reach.next?.text_only) && nextReplyChannel(conversation);
+  const name = firstName(conversation.name);
+  return ["Reply", name && `to ${name}`, channel && `by ${CHANNEL_NAMES[channel]}`].filter(Boolean).join(" ");
+}
+
+/** Who wrote a reply. */
+export function replyAuthor({ agent, by_link }: Message, userId: string): string {
+  if (agent) return agent.id === userId ? "You" : agent.name;
+  return by_link ? `${by_link} (by text)` : "By text";
+}
+
+/** The server stores a missed call as a text that starts with this. */
+const CALL_PREFIX = /^\((Missed|Answered) call\)/;
+
+export const wasTexted = ({ via, body }: Message) => via === "text" && !CALL_PREFIX.test(body);

@@ -1,5 +1,5 @@
 /** Detects URLs, email addresses, phone numbers, and street addresses in messages. */
-import { safeHttpUrl } from "../strings.ts";
+import { safeHttpUrl } from "./strings.ts";
 
 interface TextSegment {
   text: string;

@@ -1,6 +1,5 @@
 /** Runs the live reducer and executes its effects. Network and storage are injected as ports. */
 import type { Conversation, Message } from "../api/types.ts";
-import type { LocalStore } from "../app/local-store.ts";
 import { parseFrame } from "./frames.ts";
 import { reduce } from "./reducer.ts";
 import {
@@ -24,6 +23,15 @@ export interface SocketEvents {
   closed(code: number): void;
 }
 
+/** Unconfirmed replies, by client ID. */
+export interface ReplyStorage {
+  all(): ReadonlyMap<string, StoredReply>;
+  set(clientId: string, reply: StoredReply): void;
+  remove(clientId: string): void;
+  /** Reports changes made by other tabs. Returns an unsubscribe function. */
+  subscribe?(onChange: (clientId: string, reply: StoredReply | null) => void): () => void;
+}
+
 export interface Ports {
   openSocket(events: SocketEvents): Socket;
   fetchMessages(
@@ -33,8 +41,7 @@ export interface Ports {
   ): Promise<{ messages: Message[]; has_more: boolean }>;
   sendReply(reply: StoredReply): Promise<Message | ReplyConflict>;
   classifyError(error: unknown): SendFailure | "expired";
-  /** Unconfirmed replies, by client ID. */
-  storage: LocalStore<StoredReply>;
+  storage: ReplyStorage;
   random(): number;
   newId(): string;
   /** Publishes an update to the rest of the app. */
@@ -51,7 +58,7 @@ export class LiveEngine {
   #socket: Socket | null = null;
   #timers = new Map<string, ReturnType<typeof setTimeout>>();
   #listeners = new Set<() => void>();
-  #unsubscribe = () => {};
+  #unsubscribe: (() => void) | undefined;
 
   constructor(readonly ports: Ports) {}
 
@@ -66,7 +73,7 @@ export class LiveEngine {
 
   start(): void {
     const { storage } = this.ports;
-    this.#unsubscribe = storage.subscribe((clientId, reply) =>
+    this.#unsubscribe = storage.subscribe?.((clientId, reply) =>
       this.dispatch(reply ? { type: "written_elsewhere", reply } : { type: "settled_elsewhere", clientId }),
     );
     const outbox = [...storage.all().values()].sort((a, b) => a.writtenAt - b.writtenAt);
@@ -74,7 +81,7 @@ export class LiveEngine {
   }
 
   stop(): void {
-    this.#unsubscribe();
+    this.#unsubscribe?.();
     this.dispatch({ type: "stopped" });
     for (const timer of this.#timers.values()) clearTimeout(timer);
     this.#timers.clear();

@@ -1,13 +1,19 @@
-/**
- * Sends a queued reply from the page or service worker, only if its author is logged in and hasn't missed new messages.
- */
+/** Sends a queued reply, only if its author is logged in and hasn't missed new messages. */
 import type { Schemas } from "@deskbell/api-client/admin";
-import { Problem } from "../api/problem.ts";
+import { Problem, parseProblem } from "../api/problem.ts";
 import type { Conversation, Me, Member, Message } from "../api/types.ts";
-import { isLate, type ReplyConflict, SEND_TIMEOUT_MS, type StoredReply } from "../live/state.ts";
+import { isLate, type ReplyConflict, SEND_TIMEOUT_MS, type StoredReply } from "./state.ts";
+
+type Fetch = (path: string, init: RequestInit) => Promise<Response>;
+type JsonRequest = <T>(path: string, body?: object) => Promise<T>;
 
 /** Returns the stored message, or a conflict for the author to resolve. Otherwise throws a `Problem`. */
-export async function sendQueuedReply(reply: StoredReply, userId: string): Promise<Message | ReplyConflict> {
+export async function sendQueuedReply(
+  reply: StoredReply,
+  userId: string,
+  send: Fetch = fetch,
+): Promise<Message | ReplyConflict> {
+  const request = jsonRequests(send);
   const { conversationId, clientId, body, files, claim, seenSeq } = reply;
   if ((await request<Me>("me")).id !== userId) throw new Problem(401, { code: "other_user" });
   const post = (last_seen_seq?: number) =>
@@ -22,14 +28,18 @@ export async function sendQueuedReply(reply: StoredReply, userId: string): Promi
     return await post(isLate(reply, Date.now()) ? seenSeq : undefined);
   } catch (error) {
     if (!Problem.is(error, "answered_meanwhile")) throw error;
-    return (await findConflict(reply, userId)) ?? post();
+    return (await findConflict(request, reply, userId)) ?? post();
   }
 }
 
 /** The server reports a conflict for any closed chat, even if the author knew it was closed. */
-async function findConflict(reply: StoredReply, userId: string): Promise<ReplyConflict | undefined> {
+async function findConflict(
+  request: JsonRequest,
+  reply: StoredReply,
+  userId: string,
+): Promise<ReplyConflict | undefined> {
   const chatPath = `conversations/${reply.conversationId}`;
-  const messages = await fetchMessagesAfter(chatPath, reply.seenSeq ?? 0);
+  const messages = await fetchMessagesAfter(request, chatPath, reply.seenSeq ?? 0);
   const others = messages.filter(({ agent, automatic }) => !automatic && agent?.id !== userId);
   const last = others.at(-1);
   const teammate = others.findLast(({ author }) => author === "agent");
@@ -38,19 +48,21 @@ async function findConflict(reply: StoredReply, userId: string): Promise<ReplyCo
   if (last) return { by: reply.to ?? null, said: last.body, isCustomer: true, upTo: last.seq };
   if (reply.wasClosed || (await request<Conversation>(chatPath)).status !== "closed") return undefined;
   return {
-    by: await fetchClosedBy(chatPath, userId).catch(() => null),
+    by: await fetchClosedBy(request, chatPath, userId).catch(() => null),
     said: null,
     upTo: reply.seenSeq ?? 0,
   };
 }
 
-async function fetchMessagesAfter(chatPath: string, seq: number): Promise<Message[]> {
+async function fetchMessagesAfter(request: JsonRequest, chatPath: string, seq: number): Promise<Message[]> {
   const { messages, has_more } = await request<Schemas["Messages"]>(`${chatPath}/messages?after_seq=${seq}`);
   const last = messages.at(-1);
-  return has_more && last ? [...messages, ...(await fetchMessagesAfter(chatPath, last.seq))] : messages;
+  return has_more && last
+    ? [...messages, ...(await fetchMessagesAfter(request, chatPath, last.seq))]
+    : messages;
 }
 
-async function fetchClosedBy(chatPath: string, userId: string): Promise<string | null> {
+async function fetchClosedBy(request: JsonRequest, chatPath: string, userId: string): Promise<string | null> {
   const [{ entries }, { users }] = await Promise.all([
     request<Schemas["Timeline"]>(`${chatPath}/timeline`),
     request<{ users: Member[] }>("users"),
@@ -63,17 +75,18 @@ async function fetchClosedBy(chatPath: string, userId: string): Promise<string |
   return user.id === userId ? "You" : user.name;
 }
 
-async function request<T>(path: string, body?: object): Promise<T> {
-  const unreachable = () => Promise.reject(Problem.unreachable());
-  const response = await fetch(`/api/v1/${path}`, {
-    signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
-    ...(body && {
-      method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify(body),
-    }),
-  }).catch(unreachable);
-  if (response.ok) return response.json().catch(unreachable);
-  const problem = await response.json().catch(() => null);
-  throw new Problem(response.status, problem ?? {}, Number(response.headers.get("Retry-After")) || null);
-}
+const jsonRequests =
+  (send: Fetch): JsonRequest =>
+  async (path, body) => {
+    const unreachable = () => Promise.reject(Problem.unreachable());
+    const response = await send(`/api/v1/${path}`, {
+      signal: AbortSignal.timeout(SEND_TIMEOUT_MS),
+      ...(body && {
+        method: "POST",
+        headers: { "Content-Type": "application/json" },
+        body: JSON.stringify(body),
+      }),
+    }).catch(unreachable);
+    if (!response.ok) throw await parseProblem(response);
+    return response.json().catch(unreachable);
+  };

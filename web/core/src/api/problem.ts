@@ -66,3 +66,10 @@ export function toSentence(text: string): string {
   const sentence = text.charAt(0).toUpperCase() + text.slice(1);
   return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
 }
+
+export async function parseProblem(response: Response): Promise<Problem> {
+  const retryAfter = Number(response.headers.get("Retry-After"));
+  const seconds = Number.isFinite(retryAfter) && retryAfter > 0 ? retryAfter : null;
+  const body: unknown = await response.json().catch(() => null);
+  return new Problem(response.status, typeof body === "object" && body !== null ? body : {}, seconds);
+}

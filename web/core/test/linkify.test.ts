@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linkify } from "../src/features/inbox/chat/linkify.ts";
+import { linkify } from "../src/conversations/linkify.ts";
 
 const linked = (text: string) => linkify(text).filter(({ href }) => href);
 

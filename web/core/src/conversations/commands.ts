@@ -1,0 +1,55 @@
+/** Actions that change a chat's state and return the updated chat. */
+import { type Api, unwrap } from "../api/client.ts";
+import type { Assign, Conversation } from "../api/types.ts";
+
+export type Command =
+  | { do: "claim" | "reopen" | "sendNow" }
+  /** `seen` is the sequence number of the last message displayed. */
+  | { do: "endWait" | "close"; seen: number; ask?: boolean }
+  | { do: "logCall"; seen: number; spoke: boolean }
+  | { do: "assign"; to: Assign };
+
+export async function perform(api: Api, id: string, command: Command): Promise<Conversation> {
+  const params = { path: { id } };
+  switch (command.do) {
+    case "claim":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/claim", { params }));
+    case "endWait":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/end-wait", {
+          params: { ...params, query: { seen: command.seen } },
+        }),
+      );
+    case "close":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/close", {
+          params: { ...params, query: { seen: command.seen, ...(command.ask === false && { ask: false }) } },
+        }),
+      );
+    case "logCall":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/calls", {
+          params,
+          body: { spoke: command.spoke, seen: command.seen },
+        }),
+      );
+    case "sendNow":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/send-now", { params }));
+    case "reopen":
+      return unwrap<Conversation>(api.POST("/api/v1/conversations/{id}/reopen", { params }));
+    case "assign":
+      return unwrap<Conversation>(
+        api.POST("/api/v1/conversations/{id}/assign", { params, body: command.to }),
+      );
+  }
+}
+
+export const ERROR_TITLES = {
+  claim: "Couldn't claim the chat",
+  endWait: "Couldn't mark the chat as replied",
+  logCall: "Couldn't log the call",
+  sendNow: "Couldn't send the text now",
+  close: "Couldn't close the chat",
+  reopen: "Couldn't reopen the chat",
+  assign: "Couldn't assign the chat",
+};
