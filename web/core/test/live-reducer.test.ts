@@ -294,3 +294,23 @@ describe("files", () => {
     expect(harness.state.threads[ID]?.messages).toEqual([photo(1, "removed")]);
   });
 });
+
+describe("stopping and resuming", () => {
+  test("stopping clears the typing indicator, whose timer is canceled", () => {
+    const harness = connectedHarness(message(1));
+    harness.dispatch({ type: "frame", frame: { type: "typing", conversation_id: ID, author: "visitor" } });
+    harness.dispatch({ type: "stopped" });
+    expect(harness.state.threads[ID]?.isVisitorTyping).toBe(false);
+  });
+
+  test("a chat shown from the cache is followed and caught up once it loads", () => {
+    const harness = createHarness();
+    harness.dispatch({ type: "started", outbox: [] }, welcome());
+    harness.dispatch({ type: "opened", conversation: conversation(3) });
+    harness.dispatch({ type: "recalled", conversationId: ID, messages: [message(1)] });
+    expect(harness.dispatch(loaded(2, message(3)))).toMatchObject([
+      { type: "load", afterSeq: 1 },
+      { type: "send", frame: { type: "follow", after_seq: 1 } },
+    ]);
+  });
+});

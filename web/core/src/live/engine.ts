@@ -194,6 +194,8 @@ export class LiveEngine {
 
   #setTimer(name: string, ms: number): void {
     this.#cancelTimer(name);
+    // A request can fail after `stop`. Its retry waits for the next `start`.
+    if (this.#state.connection === "off") return;
     const timer = setTimeout(() => {
       this.#timers.delete(name);
       this.dispatch({ type: "timer", name });

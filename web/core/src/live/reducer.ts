@@ -67,6 +67,8 @@ function handle(step: ReducerStep, event: LiveEvent): void {
       return connect(step);
     case "stopped":
       step.state.connection = "off";
+      for (const id of step.state.recent)
+        updateThread(step, id, { isVisitorTyping: false, typingAgent: null });
       return void step.effects.push({ type: "disconnect" });
     case "woke":
       return onWake(step);

@@ -67,7 +67,8 @@ export function onLoaded(step: ReducerStep, event: Extract<LiveEvent, { type: "l
   updateThread(step, id, { ...withMessages(thread, messages), loadingOlder: false, isCached: false });
   for (const message of messages) settle(step, id, message);
   const updated = step.state.threads[id];
-  if (updated && hasGap(updated) && hasMore) load(step, id, updated.upTo);
+  if (updated && hasGap(updated) && (hasMore || thread.isCached)) load(step, id, updated.upTo);
+  if (thread.isCached) follow(step, id);
 }
 
 /** Falls back to the offline cache when messages can't be loaded. */
