@@ -3,7 +3,7 @@ SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
 
-.PHONY: help run demo check test test-all test-web test-compose lint rules advisories bench chaos simulate fuzz web setup package package-test
+.PHONY: help run demo check test test-all test-web test-mobile test-compose lint rules advisories bench chaos simulate fuzz web setup package package-test
 
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -29,6 +29,9 @@ test-all: ## Before a release: every test on every database, all crash tests and
 
 test-web: ## Run the browser tests against the binaries from `make test` (ARGS is passed to Playwright)
 	@scripts/test-web.sh $(ARGS)
+
+test-mobile: ## Lint and type-check the native app, and run its screens against a real server
+	@scripts/test-mobile.sh
 
 test-compose: ## Build the images, then test scaling, restarts, backups, and restores on Docker Compose
 	@deploy/try.sh --build $(ARGS)

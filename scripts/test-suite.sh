@@ -42,6 +42,7 @@ if command -v npm >/dev/null; then
   part browsers scripts/test-web.sh || true
 fi
 if [ "$DESKBELL_TEST_SUITE" = all ]; then
+  if command -v npm >/dev/null; then part mobile scripts/test-mobile.sh all || true; fi
   # What `make run` builds. Only the library, so that the binary keeps its PostgreSQL support.
   part sqlite-only env -u RUSTC_WORKSPACE_WRAPPER cargo build --quiet --lib --features deskbell-store/sqlite-only || true
 fi
