@@ -27,7 +27,7 @@ afterAll(() => deskbell.stop());
 beforeEach(async () => {
   Object.assign(disk, { entries: {}, isFull: false });
   Object.assign(network, { isUp: true, intercept: null });
-  Object.assign(hardware, { isAllowed: true, photo: PHOTO, played: [] });
+  Object.assign(hardware, { isAllowed: true, photo: PHOTO, played: [], whilePicking: null });
   Object.assign(AppState, { currentState: "active" });
   for (const map of [notificationCenter.channels, notificationCenter.scheduled, notificationCenter.shown])
     map.clear();
@@ -86,8 +86,11 @@ export async function logIn(): Promise<void> {
 }
 
 export async function openChat(name: string): Promise<void> {
-  await fireEvent.press(await see(name));
-  await screen.findByLabelText("Reply");
+  // A row is replaced when it moves to another section.
+  await waitFor(async () => {
+    if (!screen.queryByLabelText("Reply")) await fireEvent.press(screen.getByText(name));
+    screen.getByLabelText("Reply");
+  });
 }
 
 /** Logs in and opens a new chat. Names must be unique, because tests share the server. */

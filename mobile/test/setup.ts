@@ -6,6 +6,7 @@ jest.mock("expo-camera", () => require("./fakes/hardware.ts").camera);
 jest.mock("expo-crypto", () => require("node:crypto"));
 jest.mock("expo-image-manipulator", () => require("./fakes/hardware.ts").imageManipulator);
 jest.mock("expo-image-picker", () => require("./fakes/hardware.ts").imagePicker);
+jest.mock("expo-keep-awake", () => ({ useKeepAwake() {} }));
 jest.mock("expo-network", () => require("./fakes/hardware.ts").networkMonitor);
 
 configure({ asyncUtilTimeout: 30_000 });

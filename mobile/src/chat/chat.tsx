@@ -9,14 +9,16 @@ import { Button } from "../ui/button.tsx";
 import { Header, Screen } from "../ui/screen.tsx";
 import { useNow } from "../ui/use-now.ts";
 import { Banners } from "./banners.tsx";
-import { Composer } from "./composer.tsx";
+import { Composer, type ComposerMode } from "./composer.tsx";
 import { Messages } from "./messages.tsx";
 import { MoreActions } from "./more-actions.tsx";
 import { type ChatActions, useChatActions } from "./use-chat-actions.ts";
 
 export function Chat({ chat }: { chat: Conversation }) {
   const isActive = useAppState() === "active";
-  const isVisible = useIsFocused() && isActive;
+  const [mode, setMode] = useState<ComposerMode>("typing");
+  // On an iPhone, the app stays active behind the camera and photo picker.
+  const isVisible = useIsFocused() && isActive && mode !== "picking";
   const actions = useChatActions(chat);
   const [hasMore, setHasMore] = useState(false);
   useFollow(chat, isVisible);
@@ -43,7 +45,7 @@ export function Chat({ chat }: { chat: Conversation }) {
       >
         <Banners chat={chat} actions={actions} />
       </ScrollView>
-      <Composer chat={chat} />
+      <Composer chat={chat} mode={mode} setMode={setMode} />
     </Screen>
   );
 }

@@ -20,7 +20,15 @@ import { VoiceRecorder } from "./voice-recorder.tsx";
 
 const LENGTH_MAX = 4_000;
 
-export function Composer({ chat }: { chat: Conversation }) {
+export type ComposerMode = "typing" | "quickReplies" | "picking" | "recording";
+
+interface Props {
+  chat: Conversation;
+  mode: ComposerMode;
+  setMode: (mode: ComposerMode) => void;
+}
+
+export function Composer({ chat, mode, setMode }: Props) {
   const session = useSession();
   const { drafts, attachments, engine, inbox } = session;
   const { id } = chat;
@@ -28,7 +36,6 @@ export function Composer({ chat }: { chat: Conversation }) {
   useRows(attachments.table);
   const files = attachments.inDraft(id);
   const quickReplies = useQuery(inbox.quickRepliesQuery).data?.replies ?? [];
-  const [mode, setMode] = useState<"typing" | "quickReplies" | "picking" | "recording">("typing");
   const [error, setError] = useState<unknown>();
   const excess = [...text.trim()].length - LENGTH_MAX;
   const isPicking = mode === "picking";

@@ -9,12 +9,12 @@ import { Text } from "../ui/text.tsx";
 import { Bubble } from "./message.tsx";
 
 /** A reply that is sending, queued, or waiting for the user's decision. */
-export function PendingReplyRow({ reply }: { reply: PendingReply }) {
+export function PendingReplyRow({ reply, canEdit = true }: { reply: PendingReply; canEdit?: boolean }) {
   const session = useSession();
   const { clientId, body, files = [], phase, meanwhile, reason } = reply;
   const status = useLive((state) => sendStatusText(state, reply.conversationId));
   const dispatch = (type: "retried" | "insisted") => session.engine.dispatch({ type, clientId });
-  const edit = <Button label="Edit" onPress={() => session.editReply(reply)} />;
+  const edit = canEdit && <Button label="Edit" onPress={() => session.editReply(reply)} />;
   const discard = <Button label="Discard" onPress={() => session.discardReply(reply)} />;
   return (
     <View style={{ alignItems: "flex-end", gap: 3 }}>

@@ -2,6 +2,13 @@ import { setAudioModeAsync, useAudioPlayer, useAudioPlayerStatus } from "expo-au
 import { useEffect, useState } from "react";
 import { Button } from "../ui/button.tsx";
 
+/** Plays through the speaker, even in silent mode. On an iPhone, this stops any recording. */
+export function resetAudioMode(): void {
+  setAudioModeAsync({ allowsRecording: false, playsInSilentMode: true }).catch(() => undefined);
+}
+
+resetAudioMode();
+
 /** "1:05". */
 export function formatDuration(ms: number): string {
   const seconds = Math.round(ms / 1_000);
@@ -13,8 +20,13 @@ export function VoicePlayer({ uri, durationMs }: { uri: string; durationMs: numb
   /** Fixed during playback, because refetching the message renews its URL. */
   const [playing, setPlaying] = useState<string | null>(null);
   if (playing) return <Playback uri={playing} onEnd={() => setPlaying(null)} />;
-  const play = () => setAudioModeAsync({ playsInSilentMode: true }).finally(() => setPlaying(uri));
-  return <Button icon="play" label={`Play voice message, ${formatDuration(durationMs)}`} onPress={play} />;
+  return (
+    <Button
+      icon="play"
+      label={`Play voice message, ${formatDuration(durationMs)}`}
+      onPress={() => setPlaying(uri)}
+    />
+  );
 }
 
 function Playback({ uri, onEnd }: { uri: string; onEnd: () => void }) {

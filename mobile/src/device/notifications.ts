@@ -2,8 +2,10 @@
 import Constants from "expo-constants";
 import * as Notifications from "expo-notifications";
 import { Linking, Platform } from "react-native";
+import { Table } from "./table.ts";
 
 const TOKEN_TIMEOUT_MS = 15_000;
+const TAPS_MAX = 200;
 
 /** Notifications can be forged with the device's token, so check these before using them. */
 export type NotificationData = Partial<Record<"chat" | "page" | "delivery" | "device", unknown>>;
@@ -28,10 +30,11 @@ async function createChannels(): Promise<void> {
     importance: AndroidImportance.MAX,
     sound: "urgent.wav",
     audioAttributes: { usage: AndroidAudioUsage.ALARM },
+    enableVibrate: true,
     vibrationPattern: [0, 800, 300, 800, 300, 800],
     bypassDnd: true,
   });
-  await create("chats", { name: "Chats", importance: AndroidImportance.HIGH });
+  await create("chats", { name: "Chats", importance: AndroidImportance.HIGH, enableVibrate: true });
   await create("updates", { name: "Updates", importance: AndroidImportance.LOW, sound: null });
 }
 
@@ -100,12 +103,17 @@ export function cancelReminder(identifier: string): void {
 
 export function dismissChatNotifications(chat: string): void {
   inOrder(async () => {
+    // One that Android displayed in the background has no data, but its ID includes the tag.
     for (const shown of await Notifications.getPresentedNotificationsAsync())
-      if (dataOf(shown).chat === chat) await Notifications.dismissNotificationAsync(shown.request.identifier);
+      if (dataOf(shown).chat === chat || shown.request.identifier.includes(`chat-${chat}`))
+        await Notifications.dismissNotificationAsync(shown.request.identifier);
   });
 }
 
-export const setBadge = (count: number) => inOrder(() => Notifications.setBadgeCountAsync(count));
+/** On Android, a count of 0 would dismiss every notification. */
+export function setBadge(count: number): void {
+  if (Platform.OS === "ios") inOrder(() => Notifications.setBadgeCountAsync(count));
+}
 
 export function clearNotifications(): void {
   inOrder(Notifications.cancelAllScheduledNotificationsAsync);
@@ -116,6 +124,18 @@ export function clearNotifications(): void {
 /** Invalidates this phone's token with Apple or Google. */
 export const revokePushToken = () => inOrder(Notifications.unregisterForNotificationsAsync);
 
+/** Android repeats the tap that launched the app whenever it restores the app. */
+function isNewTap(notification: Notifications.Notification): boolean {
+  const table = new Table<string[]>("taps:");
+  const id = String(
+    dataOf(notification).delivery ?? `${notification.request.identifier} ${notification.date}`,
+  );
+  const recent = table.get("recent") ?? [];
+  if (recent.includes(id)) return false;
+  table.set("recent", [id, ...recent].slice(0, TAPS_MAX));
+  return true;
+}
+
 /**
  * Includes the tap that launched the app. `useLastNotificationResponse` won't do, because it ignores a repeated ID and
  * a chat's notifications share one. Returns an unsubscribe function.
@@ -125,7 +145,7 @@ export function watchNotifications(
 ): () => void {
   const onTap = ({ notification }: Notifications.NotificationResponse) => {
     Notifications.clearLastNotificationResponse();
-    listener(dataOf(notification), true);
+    if (isNewTap(notification)) listener(dataOf(notification), true);
   };
   const launchedBy = Notifications.getLastNotificationResponse();
   if (launchedBy) onTap(launchedBy);

@@ -11,12 +11,16 @@ export const RECORDING = dataUrl("../crates/media/tests/recordings/chromium.m4a"
 export const hardware = {
   isAllowed: true,
   photo: PHOTO,
+  whilePicking: null as (() => Promise<void>) | null,
   played: [] as string[],
   networkListeners: new Set<(state: { isConnected: boolean }) => void>(),
 };
 
 const askPermission = async () => ({ granted: hardware.isAllowed });
-const pick = async () => ({ assets: [{ uri: hardware.photo, width: 1_024, height: 1_024 }] });
+async function pick() {
+  await hardware.whilePicking?.();
+  return { assets: [{ uri: hardware.photo, width: 1_024, height: 1_024 }] };
+}
 
 export const imagePicker = {
   requestCameraPermissionsAsync: askPermission,

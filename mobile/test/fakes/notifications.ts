@@ -1,3 +1,4 @@
+import { Platform } from "react-native";
 import { disk } from "./disk.ts";
 
 interface Content {
@@ -19,7 +20,9 @@ export const notificationCenter = {
   shown: new Map<string, Content>(),
   setPermission: (permission: "granted" | "denied") => disk.write("permission", permission),
   tap(content: Content): void {
-    const response = { notification: { request: { identifier: "tapped", content } } };
+    const response = {
+      notification: { request: { identifier: "tapped", content }, date: Math.random() },
+    };
     lastTap = response;
     for (const listener of tapListeners) listener(response);
   },
@@ -74,5 +77,6 @@ export function addNotificationResponseReceivedListener(
 }
 
 export const addNotificationReceivedListener = () => ({ remove() {} });
-export const setBadgeCountAsync = async () => true;
+export const setBadgeCountAsync = async (count: number) =>
+  Platform.OS === "android" && count === 0 && shown.clear();
 export function setNotificationHandler() {}

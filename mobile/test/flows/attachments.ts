@@ -41,6 +41,32 @@ describe("attachments", () => {
     await eventually(() => hardware.played, [expect.stringContaining("/files/")]);
   });
 
+  test("leaving the chat keeps a recording, and canceling doesn't", async () => {
+    await chatWith("Lea");
+    await press("Record a voice message");
+    await press("Cancel");
+    await press("Record a voice message");
+    await see(/Stop recording/);
+    await press("Back to inbox");
+    await openChat("Lea");
+    expect(await screen.findAllByLabelText("Remove voice message")).toHaveLength(1);
+  });
+
+  test("a message that arrives behind the camera isn't marked as seen", async () => {
+    const customer = await chatWith("Cam");
+    const picker = Promise.withResolvers<void>();
+    hardware.whilePicking = () => picker.promise;
+    await press("Take a photo");
+    for (const text of ["Hurry", "Please"]) {
+      await customer.write(text);
+      await see(text);
+    }
+    const { last_seq, seen_by_agent } = await customer.details();
+    expect(seen_by_agent).toBeLessThan(last_seq - 1);
+    picker.resolve();
+    await eventually(customer.details, { seen_by_agent: last_seq });
+  });
+
   test("a rejected photo is flagged until it's removed", async () => {
     await chatWith("Rex");
     hardware.photo = "data:,not a photo";

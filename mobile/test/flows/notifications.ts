@@ -3,6 +3,7 @@ import { Platform } from "react-native";
 import { notificationCenter } from "../fakes/notifications.ts";
 import { network } from "../network.ts";
 import {
+  chatWith,
   deskbell,
   email,
   eventually,
@@ -32,7 +33,7 @@ describe("notifications", () => {
   test("an urgent chat is pushed without its text, and a tap opens it from a cold start", async () => {
     const pushes = await turnOn();
     await see(/Notifications are on/);
-    await deskbell.startChat("Uma", "Emergency! The basement is flooding");
+    const { id } = await deskbell.startChat("Uma", "Emergency! The basement is flooding");
     const urgency = Platform.OS === "ios" ? { interruptionLevel: "time-sensitive" } : { channelId: "urgent" };
     await eventually(pushes, [{ title: "URGENT chat", body: "Tap for details.", ...urgency }]);
     const [push = { data: {} }] = await pushes();
@@ -40,12 +41,16 @@ describe("notifications", () => {
       expect(notificationCenter.channels.get("urgent")).toMatchObject({ sound: "urgent.wav" });
 
     notificationCenter.shown.set("earlier", push);
+    notificationCenter.shown.set(`foreign_notifications?tag=chat-${id}`, {});
     await restart(() => notificationCenter.tap(push));
     await screen.findByPlaceholderText("Reply to Uma");
     await eventually(() => notificationCenter.shown.size, 0);
     await expectDevices([{ shown_at: expect.any(String) }]);
-    await press("Back to inbox");
-    await act(() => notificationCenter.tap(push));
+
+    await restart(() => notificationCenter.tap(push));
+    await see("Inbox");
+    expect(screen.queryByLabelText("Reply")).toBeNull();
+    await act(() => notificationCenter.tap({ data: { chat: id } }));
     await screen.findByPlaceholderText("Reply to Uma");
   });
 
@@ -102,6 +107,17 @@ describe("notifications", () => {
     await restart();
     await press("Set up");
     await see(/Tell your server administrator: It's off\./);
+  });
+
+  test("an empty inbox leaves other notifications in place", async () => {
+    const customer = await chatWith("Bo");
+    notificationCenter.shown.set("daily limit", {});
+    notificationCenter.scheduled.delete("session-expiry");
+    await deskbell.asAdmin("POST", `conversations/${customer.id}/close`);
+    await restart();
+    await see("No chats here.");
+    await eventually(() => notificationCenter.scheduled.has("session-expiry"), true);
+    expect([...notificationCenter.shown.keys()]).toEqual(["daily limit"]);
   });
 
   test("a notification can open only its own server's pages", async () => {

@@ -82,6 +82,8 @@ describe("offline", () => {
     await deskbell.asAdmin("DELETE", `conversations/${id}`);
     await setOnline(true);
     await see("Not sent: Chat not found.");
+    await see("This chat was deleted.");
+    expect(screen.queryByText("Edit")).toBeNull();
     await press("Discard");
     expect(screen.queryByText("Too late")).toBeNull();
   });

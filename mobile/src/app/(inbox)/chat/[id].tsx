@@ -33,7 +33,10 @@ export default function ChatScreen() {
           </ErrorNotice>
         )}
         {outbox.map(
-          (reply) => reply.conversationId === id && <PendingReplyRow key={reply.clientId} reply={reply} />,
+          (reply) =>
+            reply.conversationId === id && (
+              <PendingReplyRow key={reply.clientId} reply={reply} canEdit={!isDeleted} />
+            ),
         )}
       </Page>
     </Screen>
