@@ -52,6 +52,16 @@ describe("queued reply", () => {
     ]);
   });
 
+  test("is late after a failed attempt, however short the outage", () => {
+    const failed: LiveEvent = {
+      type: "not_stored",
+      clientId: "a",
+      failure: { kind: "passing", retryAfterMs: 0 },
+    };
+    const { posts } = applyEvents(written("a"), failed, { type: "timer", name: "resend" });
+    expect(posts.map((reply) => isLate(reply, NOW))).toEqual([false, true]);
+  });
+
   test("is never late if saved by the previous release", () => {
     const old = { clientId: "a", conversationId: "c", body: "a", writtenAt: 0 };
     expect(applyEvents({ type: "started", outbox: [old] }).posts.map((reply) => isLate(reply, NOW))).toEqual([

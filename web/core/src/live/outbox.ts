@@ -176,11 +176,13 @@ export function onSendFailed(step: ReducerStep, clientId: string, failure: SendF
   const attempts = pending.attempts + 1;
   const isExhausted = attempts >= ATTEMPTS_MAX;
   const heldBy = failure.reason ?? "";
+  // However short the outage, the author may have missed a message during it.
+  const held = { heldBy, ...(pending.lateAt !== undefined && { lateAt: 0 }) };
   if (heldBy !== pending.heldBy)
-    step.effects.push({ type: "keep_again", reply: { ...toStored(pending), heldBy } });
+    step.effects.push({ type: "keep_again", reply: { ...toStored(pending), ...held } });
   updateWhere(step, (entry) => entry === pending, {
+    ...held,
     attempts,
-    heldBy,
     phase: isExhausted ? "unsent" : "queued",
     reason: failure.reason ?? null,
   });
