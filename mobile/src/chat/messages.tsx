@@ -1,5 +1,4 @@
-import { unwrap } from "@deskbell/core/api/client.ts";
-import type { Conversation, Message, Note } from "@deskbell/core/api/types.ts";
+import type { Conversation, Message } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
 import type { PendingReply } from "@deskbell/core/live/state.ts";
 import { newThread, seqBeforeFirst, visibleMessages } from "@deskbell/core/live/thread.ts";
@@ -12,13 +11,14 @@ import { useLive, useSession } from "../session/provider.tsx";
 import { Button } from "../ui/button.tsx";
 import { Notice } from "../ui/notice.tsx";
 import { Text } from "../ui/text.tsx";
+import { type ChatEvent, eventsQuery, withEvents } from "./events.ts";
 import { MessageRow } from "./message.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";
 
 /** How far from the latest message still counts as viewing it. */
 const END_MARGIN = 80;
 
-type Row = Message | Note | PendingReply;
+type Row = Message | ChatEvent | PendingReply;
 
 interface Props {
   chat: Conversation;
@@ -27,14 +27,11 @@ interface Props {
 }
 
 export function Messages({ chat, isVisible, onCall }: Props) {
-  const { engine, server } = useSession();
+  const { engine, server, queries } = useSession();
   const { id } = chat;
   const thread = useLive(({ threads }) => threads[id]) ?? newThread(chat.last_seq);
   const pending = useLive(({ outbox }) => outbox).filter(({ conversationId }) => conversationId === id);
-  const { data: { notes } = { notes: [] } } = useQuery({
-    queryKey: ["notes", id],
-    queryFn: () => unwrap(server.api.GET("/api/v1/conversations/{id}/notes", { params: { path: { id } } })),
-  });
+  const { data: events = [] } = useQuery(eventsQuery(server.api, queries, id));
   const list = useRef<FlatList<Row>>(null);
   const [isAtEnd, setAtEnd] = useState(true);
   const scrollToEnd = () => list.current?.scrollToOffset({ offset: 0 });
@@ -44,7 +41,7 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   }, [newestReply]);
   useMarkSeen(id, isVisible && isAtEnd && thread.isCached === false ? thread.upTo : 0);
 
-  const rows = [...withNotes(visibleMessages(thread), notes), ...pending].reverse();
+  const rows = [...withEvents(visibleMessages(thread), events), ...pending].reverse();
   const typing = thread.isVisitorTyping ? customerName(chat) : thread.typingAgent?.name;
   const isBehind = thread.isCached && thread.upTo < chat.last_seq;
   return (
@@ -62,8 +59,12 @@ export function Messages({ chat, isVisible, onCall }: Props) {
         renderItem={({ item }) => {
           if ("clientId" in item) return <PendingReplyRow reply={item} />;
           if ("seq" in item) return <MessageRow message={item} chat={chat} thread={thread} onCall={onCall} />;
-          const heading = `Internal note from ${item.author.name}, ${formatLogTime(item.created_at, Date.now())}`;
-          return <Notice tone="warning" text={`${heading}\n${item.body}`} />;
+          const time = formatLogTime(item.created_at, Date.now());
+          if (item.noteBy)
+            return (
+              <Notice tone="warning" text={`Internal note from ${item.noteBy}, ${time}\n${item.text}`} />
+            );
+          return <Text variant="small" style={styles.change}>{`${item.text} · ${time}`}</Text>;
         }}
         ListHeaderComponent={
           <>
@@ -92,16 +93,6 @@ export function Messages({ chat, isVisible, onCall }: Props) {
   );
 }
 
-/** Places each note by its time, without reordering the messages. */
-function withNotes(messages: readonly Message[], notes: readonly Note[]): (Message | Note)[] {
-  const rows: (Message | Note)[] = [...messages];
-  for (const note of notes) {
-    const next = rows.findIndex((row) => Date.parse(row.created_at) > Date.parse(note.created_at));
-    rows.splice(next < 0 ? rows.length : next, 0, note);
-  }
-  return rows;
-}
-
 /** Seeing a chat cancels the backup text, so `seq` must be 0 unless that message is on screen. */
 function useMarkSeen(chat: string, seq: number): void {
   const { engine } = useSession();
@@ -114,6 +105,7 @@ function useMarkSeen(chat: string, seq: number): void {
 }
 
 const styles = StyleSheet.create({
+  change: { textAlign: "center" },
   list: { flex: 1 },
   content: { gap: 10, padding: 12 },
 });

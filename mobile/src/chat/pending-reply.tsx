@@ -1,6 +1,7 @@
 import { fileKindTitle } from "@deskbell/core/conversations/file-strings.ts";
+import { blockedReplies } from "@deskbell/core/live/outbox.ts";
 import type { PendingReply } from "@deskbell/core/live/state.ts";
-import { describeReplyConflict, sendStatusText } from "@deskbell/core/live/strings.ts";
+import { describeReplyConflict, NO_NETWORK, sendStatusText } from "@deskbell/core/live/strings.ts";
 import { View } from "react-native";
 import { useLive, useSession } from "../session/provider.tsx";
 import { Button } from "../ui/button.tsx";
@@ -13,6 +14,10 @@ export function PendingReplyRow({ reply, canEdit = true }: { reply: PendingReply
   const session = useSession();
   const { clientId, body, files = [], phase, meanwhile, reason } = reply;
   const status = useLive((state) => sendStatusText(state, reply.conversationId));
+  const isLast = useLive(
+    (state) => blockedReplies(state, reply.conversationId).at(-1)?.clientId === clientId,
+  );
+  const canCancel = canEdit && isLast && status === NO_NETWORK;
   const dispatch = (type: "retried" | "insisted") => session.engine.dispatch({ type, clientId });
   const edit = canEdit && <Button label="Edit" onPress={() => session.editReply(reply)} />;
   const discard = <Button label="Discard" onPress={() => session.discardReply(reply)} />;
@@ -37,7 +42,17 @@ export function PendingReplyRow({ reply, canEdit = true }: { reply: PendingReply
           {discard}
         </Notice>
       ) : (
-        <Text variant="small">{status}</Text>
+        <>
+          <Text variant="small">{status}</Text>
+          {canCancel && (
+            <Button
+              variant="quiet"
+              label="Cancel send"
+              disabled={phase === "sending"}
+              onPress={() => session.editReply(reply)}
+            />
+          )}
+        </>
       )}
     </View>
   );

@@ -37,5 +37,5 @@ function Playback({ uri, onEnd }: { uri: string; onEnd: () => void }) {
     if (didJustFinish) onEnd();
   }, [didJustFinish, onEnd]);
   if (error) return <Button icon="alert" label="Couldn't play it. Try again." onPress={onEnd} />;
-  return <Button icon="pause" label={`Stop, ${formatDuration(currentTime * 1_000)}`} onPress={onEnd} />;
+  return <Button icon="close" label={`Stop, ${formatDuration(currentTime * 1_000)}`} onPress={onEnd} />;
 }

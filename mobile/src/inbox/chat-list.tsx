@@ -23,6 +23,7 @@ export function ChatList({ view, search, header }: Props) {
   const definitions = getSections(view, search);
   const options = (index: number) => ({
     ...listQuery(definitions[index]?.filter ?? {}),
+    ...(search && { gcTime: 0 }),
     enabled: index < definitions.length,
   });
   const lists = [
@@ -37,6 +38,7 @@ export function ChatList({ view, search, header }: Props) {
     data: flattenPages(list.data, listed),
     list,
   }));
+  const names = sections.flatMap(({ data }) => data.map(({ name }) => name));
   const error = lists.find(({ error }) => error)?.error;
   return (
     <SectionList
@@ -64,7 +66,13 @@ export function ChatList({ view, search, header }: Props) {
           {section.title}
         </Text>
       )}
-      renderItem={({ item }) => <ChatRow chat={item} now={now} />}
+      renderItem={({ item }) => (
+        <ChatRow
+          chat={item}
+          now={now}
+          hasNamesake={names.indexOf(item.name) !== names.lastIndexOf(item.name)}
+        />
+      )}
       renderSectionFooter={({ section: { list } }) =>
         list.hasNextPage ? (
           <Button

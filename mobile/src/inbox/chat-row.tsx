@@ -9,7 +9,14 @@ import { useSession } from "../session/provider.tsx";
 import { Badge, Text } from "../ui/text.tsx";
 import { useColors } from "../ui/theme.ts";
 
-export function ChatRow({ chat, now }: { chat: Conversation; now: number }) {
+interface Props {
+  chat: Conversation;
+  now: number;
+  /** Another listed chat has the same name. */
+  hasNamesake: boolean;
+}
+
+export function ChatRow({ chat, now, hasNamesake }: Props) {
   const { account, drafts, queries, inbox } = useSession();
   const { line, raised } = useColors();
   const { id, preview, hit, waiting_since, urgent_since, last_message_at } = chat;
@@ -17,6 +24,7 @@ export function ChatRow({ chat, now }: { chat: Conversation; now: number }) {
   const assignee = chat.assignee?.id === account.userId ? "You" : assigneeName(chat);
   const author = preview?.by && `${preview.by === account.name ? "You" : preview.by}: `;
   const undelivered = undeliveredLabel(chat);
+  const contact = hasNamesake && chat.name && (chat.phone ?? chat.email);
   const open = () => {
     // Lets the chat open without a request.
     queries.setQueryData(inbox.conversationQuery(id).queryKey, (saved) =>
@@ -43,6 +51,10 @@ export function ChatRow({ chat, now }: { chat: Conversation; now: number }) {
       </Text>
       <View style={styles.badges}>
         {!!urgent_since && <Badge tone="error" label="Urgent" />}
+        {chat.last_seq > chat.seen_by_agent && preview?.author === "visitor" && (
+          <Badge tone="good" label="Unread" />
+        )}
+        {!!contact && <Badge label={contact} />}
         {!!undelivered && <Badge tone="error" label={undelivered} />}
         {chat.offer?.to.id === account.userId && <Badge tone="good" label="Offered to you" />}
         {!!waiting_since && !!assignee && <Badge label={assignee} />}

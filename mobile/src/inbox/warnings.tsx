@@ -12,10 +12,10 @@ import { Button } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 
 export function InboxWarnings() {
-  const { server, attachments } = useSession();
-  const { data: push, error } = useQuery(pushStatusQuery(server));
+  const session = useSession();
+  const { data: push, error } = useQuery(pushStatusQuery(session));
   const outbox = useLive((state) => state.outbox);
-  const unsent = unsentChats(outbox, useRows(attachments.table));
+  const unsent = unsentChats(outbox, useRows(session.attachments.table));
   const isPushOff = (push && !isPushOn(push)) || (Problem.is(error) && !error.isTransient);
   return (
     <>
@@ -24,8 +24,14 @@ export function InboxWarnings() {
         <UnsentWarning key={chat} chat={chat} />
       ))}
       {isPushOff && (
-        <Notice tone="warning" text="Notifications are off.">
-          <Button label="Set up" onPress={() => router.push("/notifications")} />
+        <Notice
+          tone="warning"
+          text={push?.permission === "granted" ? "Notifications may not arrive." : "Notifications are off."}
+        >
+          <Button
+            label={push?.previews == null ? "Set up" : "See why"}
+            onPress={() => router.push("/notifications")}
+          />
         </Notice>
       )}
       {!!push?.sessionEndsAt && <ExpiryWarning endsAt={push.sessionEndsAt} />}

@@ -1,20 +1,19 @@
 import { useMutation, useQuery } from "@tanstack/react-query";
-import { ActivityIndicator, Linking, Switch, View } from "react-native";
+import { ActivityIndicator, Linking } from "react-native";
 import { openUrgentSettings, requestPermission } from "../device/notifications.ts";
 import { useSession } from "../session/provider.tsx";
 import { Button, ButtonRow } from "../ui/button.tsx";
 import { ErrorNotice, Notice } from "../ui/notice.tsx";
 import { Section } from "../ui/screen.tsx";
-import { Text } from "../ui/text.tsx";
-import { useColors } from "../ui/theme.ts";
+import { Toggle } from "../ui/toggle.tsx";
 import { isPushOn, type PushStatus, pushStatusQuery, syncPush } from "./push-status.ts";
 
 /** Time to lock the phone. */
 const TEST_DELAY_S = 10;
+const BACKUP_TEXT_DELAY_S = 60;
 
 export function PushSettings() {
-  const { server } = useSession();
-  const { data: status, error, refetch } = useQuery({ ...pushStatusQuery(server), staleTime: 0 });
+  const { data: status, error, refetch } = useQuery({ ...pushStatusQuery(useSession()), staleTime: 0 });
   const retry = <Button label="Try again" onPress={() => refetch()} />;
   if (!status) return error ? <ErrorNotice error={error}>{retry}</ErrorNotice> : <ActivityIndicator />;
   const turnOn = () => requestPermission().finally(() => refetch());
@@ -22,7 +21,7 @@ export function PushSettings() {
     <>
       <ErrorNotice error={error}>{retry}</ErrorNotice>
       {status.problem && <Notice tone="warning" text={status.problem} />}
-      {isPushOn(status) && <Notice tone="good" text={`Notifications are on. ${describeTexts(status)}`} />}
+      {isPushOn(status) && <Notice tone="good" text="Notifications are on." />}
       {status.permission === "askable" && (
         <Section title="Notifications are off" text="Get notified of new chats, even when the app is closed.">
           <Button variant="primary" label="Turn on notifications" onPress={turnOn} />
@@ -39,16 +38,11 @@ export function PushSettings() {
       {status.previews !== null && (
         <>
           <UrgentChats status={status} />
-          <Previews isOn={status.previews} />
+          <Preferences status={status} />
         </>
       )}
     </>
   );
-}
-
-function describeTexts({ textAfterS }: PushStatus): string {
-  if (textAfterS === 0) return "They don't delay your texts.";
-  return `Non-urgent texts wait ${textAfterS} seconds, in case you open the chat first.`;
 }
 
 function UrgentChats({ status: { overridesDoNotDisturb } }: { status: PushStatus }) {
@@ -83,30 +77,31 @@ function UrgentChats({ status: { overridesDoNotDisturb } }: { status: PushStatus
   );
 }
 
-function Previews({ isOn }: { isOn: boolean }) {
-  const { server, queries } = useSession();
-  const { accent, lineStrong } = useColors();
-  const { mutate, isPending, variables, error } = useMutation({
-    mutationFn: (previews: boolean) => syncPush(server, previews),
-    onSuccess: (status) => queries.setQueryData(pushStatusQuery(server).queryKey, status),
-  });
-  const label = "Show names and messages";
+function Preferences({ status }: { status: PushStatus }) {
+  const session = useSession();
+  const { queryKey } = pushStatusQuery(session);
+  const setPreviews = async (isOn: boolean) =>
+    session.queries.setQueryData(queryKey, await syncPush(session, isOn));
+  const setBackupTexts = async (isOn: boolean) => {
+    const textAfterS = isOn ? BACKUP_TEXT_DELAY_S : 0;
+    await session.server.api.PATCH("/api/v1/me/push", { body: { text_after_s: textAfterS } });
+    session.queries.setQueryData(queryKey, (status) => status && { ...status, textAfterS });
+  };
+  const delay = status.textAfterS || BACKUP_TEXT_DELAY_S;
   return (
-    <Section
-      title="Previews"
-      text="Notifications pass through Expo and Apple or Google, which can read them."
-    >
-      <View style={{ flexDirection: "row", alignItems: "center", gap: 12, minHeight: 44 }}>
-        <Text style={{ flex: 1 }}>{label}</Text>
-        <Switch
-          aria-label={label}
-          trackColor={{ true: accent, false: lineStrong }}
-          value={isPending ? variables : isOn}
-          disabled={isPending}
-          onValueChange={(previews) => mutate(previews)}
-        />
-      </View>
-      <ErrorNotice error={error} />
-    </Section>
+    <>
+      <Section
+        title="Backup texts"
+        text={`We can wait ${delay} seconds before texting you, and skip the text if you open the chat first. Urgent texts never wait.`}
+      >
+        <Toggle label="Wait before texting me" isOn={status.textAfterS > 0} save={setBackupTexts} />
+      </Section>
+      <Section
+        title="Previews"
+        text="Notifications pass through Expo and Apple or Google, which can read them."
+      >
+        <Toggle label="Show names and messages" isOn={!!status.previews} save={setPreviews} />
+      </Section>
+    </>
   );
 }

@@ -3,7 +3,6 @@ import { unwrap } from "@deskbell/core/api/client.ts";
 import { DAY_MS } from "@deskbell/core/time/calendar.ts";
 import { queryOptions } from "@tanstack/react-query";
 import { Platform } from "react-native";
-import type { Server } from "../account/server.ts";
 import { UserError } from "../device/errors.ts";
 import {
   getPermission,
@@ -11,6 +10,7 @@ import {
   overridesDoNotDisturb,
   scheduleReminder,
 } from "../device/notifications.ts";
+import type { Session } from "../session/session.ts";
 
 /** How long before the session ends the user is told. */
 export const EXPIRY_NOTICE_MS = 2 * DAY_MS;
@@ -29,13 +29,16 @@ export interface PushStatus {
   sessionEndsAt: string | null;
 }
 
-export const pushStatusQuery = (server: Server) =>
-  queryOptions({ queryKey: ["push"], queryFn: () => syncPush(server), staleTime: 60_000 });
+export const pushStatusQuery = (session: Session) =>
+  queryOptions({ queryKey: ["push"], queryFn: () => syncPush(session), staleTime: 60_000 });
 
 export const isPushOn = ({ permission, problem }: PushStatus) => permission === "granted" && !problem;
 
 /** Also turns previews on or off, if `previews` is given. */
-export async function syncPush({ api }: Server, previews?: boolean): Promise<PushStatus> {
+export async function syncPush(
+  { server: { api }, preferences }: Session,
+  previews?: boolean,
+): Promise<PushStatus> {
   const settings = await unwrap(api.GET("/api/v1/me/push"));
   const { recipient, native_off_because: offBecause, session_expires_at: sessionEndsAt = null } = settings;
   if (sessionEndsAt) remindBeforeExpiry(Date.parse(sessionEndsAt));
@@ -45,8 +48,9 @@ export async function syncPush({ api }: Server, previews?: boolean): Promise<Pus
   let device = settings.devices.find(({ current }) => current);
   if (token) {
     const platform = Platform.OS === "ios" ? "ios" : "android";
-    const body = { token, platform, previews: previews ?? device?.previews ?? false } as const;
+    const body = { token, platform, previews: previews ?? preferences.get("previews") ?? false } as const;
     device = await unwrap(api.PUT("/api/v1/me/push/native-device", { body }));
+    if (previews !== undefined) preferences.set("previews", previews);
   } else if (device && !isWanted) {
     // Otherwise, backup texts would keep waiting for notifications that never appear.
     await api.DELETE("/api/v1/me/push/devices/{id}", { params: { path: { id: device.id } } });
@@ -59,7 +63,7 @@ export async function syncPush({ api }: Server, previews?: boolean): Promise<Pus
     !recipient?.verified && "Ask an admin to confirm your phone number, in Mobile Notifications.",
     isWanted && !device && NO_TOKEN,
     device?.failing_since &&
-      "Recent notifications couldn't be delivered. Ask an admin to check Settings > Health.",
+      "Recent notifications couldn't be delivered. Ask an admin to check Settings > Health. This warning clears 15 minutes after one gets through.",
   ];
   return {
     permission,

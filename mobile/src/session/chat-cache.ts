@@ -11,11 +11,13 @@ import type { Query, QueryClient } from "@tanstack/react-query";
 import { Table } from "../device/table.ts";
 
 const RETENTION_MS = 7 * DAY_MS;
-const ROWS_MAX = 60;
+const CHATS_MAX = 60;
+/** Two for each chat, plus the lists. */
+const RESPONSES_MAX = 2 * CHATS_MAX + 20;
 const MESSAGES_MAX = 100;
 /** How many chats at the top of each list are saved before they're opened. */
 const PREFETCH_MAX = 10;
-const SAVED_QUERIES: readonly unknown[] = ["conversations", "conversation", "quick-replies"];
+const SAVED_QUERIES: readonly unknown[] = ["conversations", "conversation", "timeline", "quick-replies"];
 
 interface Saved<T> {
   data: T;
@@ -39,8 +41,8 @@ export class ChatCache {
   ) {
     this.#responses = new Table(`${prefix}response:`);
     this.#threads = new Table(`${prefix}thread:`);
-    prune(this.#responses);
-    prune(this.#threads);
+    prune(this.#responses, RESPONSES_MAX);
+    prune(this.#threads, CHATS_MAX);
     for (const [hash, { data, at }] of this.#responses.all())
       queries.setQueryData(JSON.parse(hash), data, { updatedAt: at });
     queries.getQueryCache().subscribe((event) => {
@@ -64,7 +66,7 @@ export class ChatCache {
     this.#deleted.add(chat);
     this.#threads.remove(chat);
     for (const [hash, { data }] of this.#responses.all())
-      if (JSON.stringify(data).includes(chat)) this.#responses.remove(hash);
+      if ((hash + JSON.stringify(data)).includes(chat)) this.#responses.remove(hash);
   }
 
   /** Deletes everything, and ignores responses that are still on their way. */
@@ -79,7 +81,7 @@ export class ChatCache {
     if (this.#isClosed || !SAVED_QUERIES.includes(kind) || filter?.q) return;
     if (this.#responses.get(queryHash)?.data !== data)
       this.#responses.set(queryHash, { data, at: Date.now() });
-    prune(this.#responses);
+    prune(this.#responses, RESPONSES_MAX);
     if (kind === "conversations" && !filter?.status)
       for (const chat of flattenPages(data as ConversationPages).slice(0, PREFETCH_MAX))
         void this.#prefetch(chat);
@@ -88,7 +90,7 @@ export class ChatCache {
   #saveThread(chat: string, messages: readonly Message[]): void {
     if (this.#isClosed || this.#deleted.has(chat)) return;
     this.#threads.set(chat, { data: messages.slice(-MESSAGES_MAX), at: Date.now() });
-    prune(this.#threads);
+    prune(this.#threads, CHATS_MAX);
   }
 
   async #prefetch({ id, last_seq }: Conversation): Promise<void> {
@@ -105,8 +107,8 @@ export class ChatCache {
   }
 }
 
-function prune<T>(table: Table<Saved<T>>): void {
+function prune<T>(table: Table<Saved<T>>, rowsMax: number): void {
   const newestFirst = [...table.all()].sort(([, a], [, b]) => b.at - a.at);
   for (const [index, [key, { at }]] of newestFirst.entries())
-    if (index >= ROWS_MAX || Date.now() - at > RETENTION_MS) table.remove(key);
+    if (index >= rowsMax || Date.now() - at > RETENTION_MS) table.remove(key);
 }

@@ -31,6 +31,7 @@ export class Session {
   readonly drafts: Table<string>;
   /** When the user called each chat's customer, until they say how it went. */
   readonly calls: Table<number>;
+  readonly preferences: Table<boolean>;
   /** The engine refetches every 15 seconds and on reconnecting, so queries don't retry. */
   readonly queries = new QueryClient({
     defaultOptions: { queries: { retry: false, gcTime: Infinity }, mutations: { gcTime: 0 } },
@@ -56,6 +57,7 @@ export class Session {
     this.inbox = inboxQueries(server.api);
     this.drafts = new Table(`${prefix}draft:`);
     this.calls = new Table(`${prefix}call:`);
+    this.preferences = new Table(`${prefix}preference:`);
     this.#replies = new Table(`${prefix}reply:`);
     this.attachments = new Attachments(`${prefix}attachment:`, server);
     this.engine = new LiveEngine({
@@ -146,25 +148,26 @@ export class Session {
     this.end("ended");
     for (const reply of [...this.engine.state.outbox].reverse()) this.discardReply(reply);
     for (const id of this.attachments.table.all().keys()) this.attachments.remove(id);
-    for (const table of [this.drafts, this.calls]) table.clear();
+    for (const table of [this.drafts, this.calls, this.preferences]) table.clear();
     clearNotifications();
   }
 
   #apply(update: LiveUpdate): void {
     switch (update.type) {
       case "reread":
-        for (const key of ["conversations", "counts", "conversation", "notes"])
+        for (const key of ["conversations", "counts", "conversation", "timeline"])
           invalidate(this.queries, [key]);
         break;
       case "changed":
         cacheConversation(this.queries, update.conversation, this.account.userId);
         invalidate(this.queries, ["counts"]);
+        invalidate(this.queries, ["timeline", update.conversation.id]);
         break;
       case "delivered":
         if (update.conversationId) invalidate(this.queries, ["conversation", update.conversationId]);
         break;
       case "noted":
-        invalidate(this.queries, ["notes", update.conversationId]);
+        invalidate(this.queries, ["timeline", update.conversationId]);
         break;
       case "deleted":
         this.forgetChat(update.conversationId);

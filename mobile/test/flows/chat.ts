@@ -85,6 +85,7 @@ describe("chat", () => {
     await openChat("Cal");
     await press("I spoke to them");
     await eventually(customer.details, { waiting_since: null, first_spoke_at: expect.any(String) });
+    await see(/^Sam spoke to the customer/);
     await eventually(() => screen.queryByText("How did the call go?"), null);
   });
 
@@ -100,6 +101,18 @@ describe("chat", () => {
     await customer.write("Hello?");
     await setAppState("active");
     await eventually(customer.details, { seen_by_agent: last_seq + 1 });
+  });
+
+  test("searches as the user types, and tells namesakes apart", async () => {
+    await chatWith("Maria", { phone: "415-555-0171" });
+    await deskbell.startChat("Maria", "The water heater hums", { phone: "415-555-0172" });
+    await press("Back to inbox");
+    await see("415-555-0171");
+    await see("Unread");
+    await press("Search");
+    await type("Search chats", "heater ");
+    await see("Results");
+    expect(screen.getAllByText("Maria")).toHaveLength(1);
   });
 
   test("erases a deleted chat from the phone", async () => {

@@ -13,6 +13,7 @@ import {
   restart,
   see,
   setAppState,
+  submitLogin,
 } from "../phone.ts";
 
 async function turnOn() {
@@ -54,11 +55,16 @@ describe("notifications", () => {
     await screen.findByPlaceholderText("Reply to Uma");
   });
 
-  test("previews can be turned on, and logging out stops notifications", async () => {
+  test("preferences outlast the session, and logging out stops notifications", async () => {
     const pushes = await turnOn();
     await fireEvent(await screen.findByLabelText("Show names and messages"), "valueChange", true);
     await expectDevices([{ previews: true }]);
-    await restart();
+    await fireEvent(screen.getByLabelText("Wait before texting me"), "valueChange", true);
+    const agent = await deskbell.logIn(email);
+    await eventually(() => agent("GET", "me/push"), { recipient: { text_after_s: 60 } });
+    await agent("DELETE", "me/sessions");
+    await see(/Your login has expired/);
+    await submitLogin();
     await press("Notifications");
     await press("Send urgent test");
     await see(/We'll send it in 10 seconds/);

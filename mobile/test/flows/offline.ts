@@ -63,11 +63,12 @@ describe("offline", () => {
     await expectReplies(customer, "We'll be there at noon", "Noon it is");
   });
 
-  test("a held reply goes out when the user insists", async () => {
+  test("a waiting reply can be taken back, and is held if the customer writes during a short outage", async () => {
     const customer = await chatWith("Ivan");
     await setOnline(false);
-    await restart();
-    await openChat("Ivan");
+    await reply("It's $90");
+    await press("Cancel send");
+    await expectDraft("It's $90");
     await reply("Coming");
     await customer.write("Never mind");
     await setOnline(true);

@@ -1,4 +1,5 @@
 import type { Delivery } from "@deskbell/core/api/types.ts";
+import { describeChange } from "@deskbell/core/conversations/describe-change.ts";
 import { safeHttpUrl } from "@deskbell/core/conversations/strings.ts";
 import { parseFrame } from "@deskbell/core/live/frames.ts";
 import {
@@ -10,7 +11,6 @@ import {
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { describeDeliveryOutcome } from "../src/features/inbox/chat/delivery-outcome.ts";
-import { describeChange } from "../src/features/inbox/chat/describe-change.ts";
 
 test("only HTTP and HTTPS URLs become links", () => {
   expect(safeHttpUrl("https://a.example/x?y=1")).toBe("https://a.example/x?y=1");

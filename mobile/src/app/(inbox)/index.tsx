@@ -16,6 +16,7 @@ export default function InboxScreen() {
   const [view, setView] = useState("all");
   /** Null while the search box is hidden. */
   const [search, setSearch] = useState<string | null>(null);
+  const query = useDebounced(search?.trim() ?? "");
   useAppBadge();
   return (
     <Screen>
@@ -36,14 +37,23 @@ export default function InboxScreen() {
             placeholder="Name, number, or message"
             enterKeyHint="search"
             maxLength={100}
-            onSubmitEditing={({ nativeEvent }) => setSearch(nativeEvent.text.trim())}
+            onChangeText={setSearch}
           />
         </View>
       )}
       <ViewTabs view={view} onChange={setView} />
-      <ChatList key={`${view} ${search}`} view={view} search={search ?? ""} header={<InboxWarnings />} />
+      <ChatList key={`${view} ${query}`} view={view} search={query} header={<InboxWarnings />} />
     </Screen>
   );
+}
+
+function useDebounced(text: string): string {
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), 300);
+    return () => clearTimeout(timer);
+  }, [text]);
+  return settled;
 }
 
 /** Shows the number of waiting customers on the app's icon. */

@@ -18,7 +18,7 @@ export default function NotificationsScreen() {
       <Header hasBack title="Notifications" />
       <Page>
         <PushSettings />
-        <Section title="Admin panel" text="Change backup texts, quiet hours, and more in your browser.">
+        <Section title="Admin panel" text="Quiet hours, reports, and settings open in your browser.">
           <ButtonRow>
             {ADMIN_PAGES.map(([label, path]) => (
               <Button key={path} label={label} onPress={() => Linking.openURL(origin + path)} />

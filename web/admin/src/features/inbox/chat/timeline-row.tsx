@@ -2,6 +2,7 @@
 
 import type { Conversation, Message, Note } from "@deskbell/core/api/types.ts";
 import { customerName } from "@deskbell/core/conversations/customer-name.ts";
+import { describeChange } from "@deskbell/core/conversations/describe-change.ts";
 import { replyAuthor, replyStatusLabel, wasTexted } from "@deskbell/core/conversations/strings.ts";
 import type { Thread } from "@deskbell/core/live/thread.ts";
 import { formatDayHeading, formatTime, formatTimeWithSeconds } from "@deskbell/core/time/format.ts";
@@ -13,7 +14,6 @@ import { useNowEverySecond } from "../../../time/use-now.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { LazyBoundary, lazyImport } from "../../../ui/lazy-import.tsx";
 import { Attachments } from "../files/attachments.tsx";
-import { describeChange } from "./describe-change.ts";
 import { LinkifiedText } from "./linkified-text.tsx";
 import { NotifiedTeammates } from "./notified-teammates.tsx";
 import { PendingReplyRow } from "./pending-reply.tsx";

@@ -1,5 +1,5 @@
 /** Describes a timeline event, such as "Luis Ortega claimed the chat". */
-import { describeFile } from "@deskbell/core/conversations/strings.ts";
+import { describeFile } from "./strings.ts";
 
 export function describeChange(
   action: string,
