@@ -59,6 +59,7 @@ test("server crash doesn't lose, duplicate, or reorder replies", { tag: "@quick"
   db.addVisitorMessage(id, "Are you there?");
   server.down = false;
   await page.goto(`${server.url}/inbox/${id}`);
+  await page.getByRole("button", { name: "Send anyway" }).click();
   await expect
     .poll(() => db.messagesOf(id).map(({ body }) => body))
     .toEqual(["Hello?", "Are you there?", "one", "two", "three"]);
