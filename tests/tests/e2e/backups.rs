@@ -101,8 +101,11 @@ async fn move_to_postgres_and_backup_preserve_data() {
     assert!(String::from_utf8_lossy(&again.stderr).contains("won't overwrite it"), "{again:?}");
     back_up_and_restore_postgresql(&deskbell, target.url()).await;
     load.stop().await;
-    // The checker would flag the seeded chats for having no notices.
+    // The checker would flag the seeded chats for having no notices. Deleting them can deadlock with a running
+    // server.
+    deskbell.stop();
     deskbell.database().execute("DELETE FROM conversations WHERE status = 'closed'").await;
+    deskbell.start_all().await;
     deskbell.wait_until_settled().await;
     deskbell.check_invariants().await;
     deskbell.stop();
