@@ -54,7 +54,7 @@ if [ -f "$backup/SHA256SUMS" ]; then
 elif [ -f "$backup" ] && cmp --silent --bytes=15 "$backup" <(echo "SQLite format 3"); then
   [ ! -s "$backup-wal" ] || fail "$1 is a live database. Create a copy with \`deskbell backup\`, and restore that."
   load=load_sqlite
-  needed_kb=$(($(wc -c <"$backup") * 4 / 1024))
+  needed_kb=$(($(wc -c <"$backup") * 5 / 1024))
   if [ -d "$backup.files" ]; then needed_kb=$((needed_kb + $(du -sk "$backup.files" | cut -f 1))); fi
 else
   fail "$1 isn't a backup. Use a folder from deploy/backup.sh or a file from \`deskbell backup\`."

@@ -14,6 +14,7 @@ pub use attachments::FileCounts;
 pub use lock::{InUseError, Lock};
 pub use nightly::{Backup, NightlyBackups};
 pub use restore::RestoreOutcome;
+pub use snapshot::Snapshot;
 
 use std::fs::{self, File, OpenOptions};
 use std::io;

@@ -18,7 +18,8 @@ const TEMP_SUFFIX: &str = ".deskbell-unfinished";
 const SQLITE_MAGIC: &[u8; 16] = b"SQLite format 3\0";
 
 /// A verified, synced copy under a temporary name. Deleted on drop unless persisted.
-pub(crate) struct Snapshot {
+#[derive(Debug)]
+pub struct Snapshot {
     pub(crate) copy: SqliteFile,
     pub(crate) file: File,
 }
@@ -43,15 +44,7 @@ impl SqliteFile {
             !to.exists() || to.is_backup()?,
             "{display_path} already exists and isn't a backup; choose a different file"
         );
-        remove_abandoned(to.folder());
-        // A missing folder gets a clearer error below.
-        if let Ok(disk) = DiskSpace::at(to.folder()) {
-            disk.require(self.total_bytes()?)?;
-        }
-        let snapshot = self
-            .connect("mode=rw")
-            .and_then(|mut source| Snapshot::take(&mut source, &to))
-            .map_err(with_remedy)?;
+        let snapshot = self.snapshot_next_to(&to)?;
         let bytes = snapshot.file.metadata()?.len();
         let counts = match files {
             [] => Ok(FileCounts::default()),
@@ -62,6 +55,18 @@ impl SqliteFile {
         };
         snapshot.persist(&to)?;
         Ok((bytes, counts))
+    }
+
+    /// Creates a temporary copy in the folder of `destination`, if the disk has room for it.
+    pub fn snapshot_next_to(&self, destination: &Self) -> anyhow::Result<Snapshot> {
+        remove_abandoned(destination.folder());
+        // A missing folder gets a clearer error below.
+        if let Ok(disk) = DiskSpace::at(destination.folder()) {
+            disk.require(self.total_bytes()?)?;
+        }
+        self.connect("mode=rw")
+            .and_then(|mut source| Snapshot::take(&mut source, destination))
+            .map_err(with_remedy)
     }
 
     pub(crate) fn is_sqlite(&self) -> anyhow::Result<bool> {
@@ -79,6 +84,10 @@ impl SqliteFile {
 }
 
 impl Snapshot {
+    pub fn path(&self) -> &Path {
+        &self.copy.path
+    }
+
     pub(crate) fn take(source: &mut SqliteConnection, destination: &SqliteFile) -> anyhow::Result<Self> {
         let copy =
             SqliteFile { path: destination.with_suffix(&format!(".{}{TEMP_SUFFIX}", std::process::id())) };
@@ -118,7 +127,7 @@ fn remove_abandoned(folder: &Path) {
 
 impl Drop for Snapshot {
     fn drop(&mut self) {
-        for suffix in ["", "-journal"] {
+        for suffix in ["", "-journal", "-wal", "-shm"] {
             let _may_not_exist = fs::remove_file(self.copy.with_suffix(suffix));
         }
     }

@@ -1,5 +1,5 @@
 use anyhow::{Context as _, ensure};
-use deskbell_backup::InUseError;
+use deskbell_backup::{InUseError, Snapshot, SqliteFile};
 use deskbell_runtime::Settings;
 use deskbell_store::{CopiedTable, Store, StoreError, StoreOptions};
 use tokio_util::sync::CancellationToken;
@@ -30,7 +30,7 @@ pub(super) async fn execute(
         Err(error) if error.is::<InUseError>() => None,
         lock => Some(lock?),
     };
-    let source = deskbell_relay::open_store(settings, shutdown).await?;
+    let source = deskbell_relay::open_store_unchecked(settings, shutdown).await?;
     let target = open_target(url).await.context("--to")?;
     for store in [&source, &target] {
         let is_known = store.migrations().await?.unknown.is_empty();
@@ -39,7 +39,9 @@ pub(super) async fn execute(
             "a newer release has upgraded one of these databases; use that release to run this command"
         );
     }
-    let copied = shutdown.run_until_cancelled(target.replace_with(file.path())).await;
+    let upgraded = upgraded_copy(&source, &file).await.context("nothing was moved")?;
+    let path = upgraded.as_ref().map_or(file.path(), Snapshot::path);
+    let copied = shutdown.run_until_cancelled(target.replace_with(path)).await;
     let copied = copied.context("interrupted; nothing was moved")?.context("nothing was moved")?;
     print_line(format_args!("{:<20} {:>10} {:>10}", "Rows", "SQLite", "PostgreSQL"))?;
     for CopiedTable { name, in_sqlite, in_postgres } in copied.iter().filter(|table| table.in_sqlite > 0) {
@@ -55,6 +57,18 @@ pub(super) async fn execute(
             folder.display()
         ))
     })
+}
+
+/// Migrates a temporary copy of an older release's file, which leaves the original usable as a backup.
+async fn upgraded_copy(source: &Store, file: &SqliteFile) -> anyhow::Result<Option<Snapshot>> {
+    let migrations = source.migrations().await?;
+    ensure!(!migrations.is_empty, "{} contains no Deskbell data", file.path().display());
+    if migrations.pending.is_empty() {
+        return Ok(None);
+    }
+    let copy = file.snapshot_next_to(file)?;
+    deskbell_store::migrate_sqlite_file(copy.path())?;
+    Ok(Some(copy))
 }
 
 async fn open_target(url: String) -> anyhow::Result<Store> {
