@@ -2,11 +2,13 @@
 //!
 //! These are public, so readiness is only yes, yes with a warning, or no. The monitoring listener has the reasons.
 
+use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
 use actix_web::http::header::{self, CacheControl, CacheDirective};
 use actix_web::web::{self, Bytes, Data, ServiceConfig};
 use actix_web::{HttpResponse, Responder, Route};
+use utoipa::openapi::OpenApi;
 
 use crate::api_docs;
 use crate::dependency_checks::{Dependency, DependencyChecks, Readiness, readiness_status};
@@ -19,20 +21,18 @@ const STATUS_CACHE_TTL: Duration = Duration::from_secs(10);
 pub struct Probes {
     readiness: DependencyChecks,
     status: Option<DependencyChecks>,
-    openapi: Bytes,
+    openapi: fn() -> OpenApi,
+    /// Built on first request, because most processes never serve it.
+    openapi_json: Arc<OnceLock<Bytes>>,
 }
 
 impl Probes {
-    pub fn new(
-        service: &'static str,
-        dependencies: Vec<Dependency>,
-        openapi: &utoipa::openapi::OpenApi,
-    ) -> Self {
-        let openapi = serde_json::to_vec(openapi).expect("an OpenAPI document serializes to JSON").into();
+    pub fn new(service: &'static str, dependencies: Vec<Dependency>, openapi: fn() -> OpenApi) -> Self {
         Self {
             readiness: DependencyChecks::new(service, dependencies, READINESS_CACHE_TTL),
             status: None,
             openapi,
+            openapi_json: Arc::default(),
         }
     }
 
@@ -77,5 +77,9 @@ async fn summary(checks: Data<DependencyChecks>) -> impl Responder {
 }
 
 async fn openapi(probes: Data<Probes>) -> impl Responder {
-    HttpResponse::Ok().insert_header((header::CONTENT_TYPE, "application/json")).body(probes.openapi.clone())
+    let json = probes.openapi_json.get_or_init(|| {
+        let document = (probes.openapi)();
+        serde_json::to_vec(&document).expect("an OpenAPI document serializes to JSON").into()
+    });
+    HttpResponse::Ok().insert_header((header::CONTENT_TYPE, "application/json")).body(json.clone())
 }

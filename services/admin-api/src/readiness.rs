@@ -39,7 +39,7 @@ pub(crate) fn probes(state: &Arc<AppState>) -> Probes {
             let state = Arc::clone(&state);
             async move { check_notifications(&state).await }
         });
-    Probes::new("admin-api", vec![database.clone(), broker.clone().non_critical()], &openapi::document())
+    Probes::new("admin-api", vec![database.clone(), broker.clone().non_critical()], openapi::document)
         .with_status(vec![database, broker, notifications])
 }
 

@@ -8,7 +8,7 @@ use crate::openapi;
 
 pub(crate) fn probes(store: &Store, bus: &Bus) -> Probes {
     let dependencies = vec![database(store.clone()), broker(bus.clone())];
-    Probes::new("chat-api", dependencies, &openapi::document())
+    Probes::new("chat-api", dependencies, openapi::document)
 }
 
 fn database(store: Store) -> Dependency {

@@ -72,7 +72,7 @@ impl Application {
         let probes = Probes::new(
             "sms-notifier",
             dependencies(engine.store(), &bus, Arc::clone(&clock), oldest_due_alarm),
-            &document(),
+            document,
         );
         let inbound_sms = Arc::new(InboundSmsReceiver::new());
         let state = Data::new(AppState {

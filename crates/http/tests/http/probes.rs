@@ -13,7 +13,7 @@ use crate::test_server::{TestServer, http_settings};
 struct Api;
 
 fn probes(dependencies: Vec<Dependency>) -> Probes {
-    Probes::new("test", dependencies, &Api::openapi())
+    Probes::new("test", dependencies, Api::openapi)
 }
 
 fn broken_database() -> Dependency {
