@@ -28,6 +28,7 @@ mod push;
 mod reports;
 mod retention;
 mod routing;
+mod run_query;
 mod schema;
 mod sql;
 mod sqlite;

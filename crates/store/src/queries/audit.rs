@@ -3,10 +3,10 @@
 use deskbell_domain::{AuditId, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::audit;
 use crate::sql::SqlJson;
 

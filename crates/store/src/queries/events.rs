@@ -11,7 +11,6 @@ use diesel::QueryResult;
 use diesel::dsl::not;
 use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::integrations::{enqueue, webhooks};
@@ -21,6 +20,7 @@ use crate::model::bulk_rows::{DeliveryInsert, InboxInsert, OutboxInsert};
 use crate::model::delivery_claim::{PlanEvent, RecordedEvent, plan_events};
 use crate::model::event::{DeadLetter, OutboxEvent};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{dead_letters, deliveries, inbox, outbox};
 use crate::statement_cache::Prepared;
 

@@ -12,13 +12,13 @@ use diesel::dsl::{Eq, count_star, sql};
 use diesel::prelude::*;
 use diesel::result::DatabaseErrorKind::{ForeignKeyViolation, UniqueViolation};
 use diesel::result::Error::DatabaseError;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::conversation;
 use super::{Conn, audit};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, FileRow, FileUsage, MessageFile};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{files, messages};
 use crate::sql::BigInt;
 

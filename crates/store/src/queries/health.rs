@@ -2,9 +2,9 @@ use deskbell_domain::Timestamp;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, DISK_PROBE_SQL, NOW_SQL};
+use crate::run_query::RunQueryDsl;
 use crate::schema::heartbeats;
 use crate::schema::heartbeats::dsl;
 use crate::sql::Instant;

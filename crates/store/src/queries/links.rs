@@ -3,13 +3,13 @@ use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::notices::chat_numbers;
 use super::team::recipients;
 use super::{Conn, audit};
 use crate::model::link::{DescribeLinkOpened, Link, OpenLinkOutcome, OpenedChat};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{link_chats, links, opened_chats};
 
 pub(crate) async fn peek_link(conn: &mut Conn, token: TokenHash) -> QueryResult<Option<Link>> {

@@ -14,11 +14,11 @@ use diesel::dsl::{count_star, sql, sum};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::{BigInt, Integer, Nullable, Text};
-use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
 use super::{Conn, Db, PAGE_SQL, instant_sql, seconds_sql, uuid_sql, wait_sql};
 use crate::model::report::TextUsage;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries};
 use crate::sql::Id;
 

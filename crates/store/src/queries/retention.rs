@@ -1,9 +1,9 @@
 use deskbell_domain::{AuditId, ConversationId, DeadLetterId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{
     audit, conversations, dead_letters, deliveries, follow_ups, link_chats, links, opened_chats, outgoing,
     visitor_keys, visitor_presence,

@@ -4,10 +4,10 @@ use deskbell_domain::conversations::quick_reply::QuickReplies;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit};
 use crate::model::settings_and_audit::{AuditEntry, VersionedReplies};
+use crate::run_query::RunQueryDsl;
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
 

@@ -3,7 +3,6 @@ use deskbell_domain::settings::NotificationSettings;
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -13,6 +12,7 @@ use super::team::recipients;
 use super::{Conn, PipelinedConn, audit, events};
 use crate::model::settings_and_audit::{AuditEntry, SettingsChange, VersionedSettings};
 use crate::model::settings_json::{merge_settings, read_settings};
+use crate::run_query::RunQueryDsl;
 use crate::schema::settings as table;
 use crate::sql::SqlJson;
 

@@ -12,13 +12,13 @@ use diesel::dsl::{sql, sum};
 use diesel::prelude::*;
 use diesel::result::Error::RollbackTransaction;
 use diesel::sql_types::BigInt;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, events, seconds_sql, settings};
 use crate::model::settings_and_audit::VersionedSettings;
 use crate::model::widget_settings::{
     Installation, VersionedWidgetSettings, WidgetLoad, WidgetSettingsChange,
 };
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, installations};
 
 const SITE: &str = "site";

@@ -6,12 +6,12 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, ConversationId, EventId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, audit, conversation, lifecycle};
 use crate::model::conversation::{Assignee, Assignment, ChangeOutcome, Conversation, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::conversations;
 
 pub(crate) async fn assign_conversation(

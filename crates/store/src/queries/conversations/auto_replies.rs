@@ -12,11 +12,11 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ClientMessageId, Clock, ConversationId, DeliveryId, MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::integrations::chat_extras;
 use super::{Conn, conversation, lifecycle, wait_reminders};
 use crate::model::conversation::{Conversation, Message};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, deliveries, messages};
 
 const ACCEPTED_STATES: [DeliveryState; 3] =

@@ -6,10 +6,10 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::exists;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, lifecycle};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, conversations, customer_reach, messages};
 
 const LIST_LIMIT: i64 = 5_000;

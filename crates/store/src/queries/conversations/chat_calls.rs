@@ -9,7 +9,6 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, ManualClock, MessageId, RecipientId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use uuid::Uuid;
 
 use super::offline_replies::{consent, reachability};
@@ -17,6 +16,7 @@ use super::{Conn, customer_matching, lifecycle};
 use crate::model::chat_call::ChatCall;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
 use crate::model::offline_reply::{InboundText, TextedChat};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{chat_calls, conversations, customer_texts, messages};
 
 const CALLS_MAX: i64 = 10_000;

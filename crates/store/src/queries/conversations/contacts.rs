@@ -10,13 +10,13 @@ use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
-use diesel_async::RunQueryDsl;
 
 use super::offline_replies::{consent, customer_links, reachability, undelivered};
 use super::{Conn, audit};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::{ContactAuthor, ContactChange, ContactChangeOutcome, OfflineReplyRow};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_reach, messages};
 
 /// Stops a customer from having each reply sent to a different stranger.

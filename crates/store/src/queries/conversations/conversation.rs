@@ -6,11 +6,11 @@ use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::dsl::case_when;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::offline_replies::{customer_links, reachability, reply_visibility};
 use super::{Conn, blocking, files, lifecycle};
 use crate::model::conversation::{Conversation, Message, MessagePage, NewReply, ReplyOutcome};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::Instant;
 

@@ -5,11 +5,11 @@ use deskbell_domain::conversations::Author;
 use deskbell_domain::offline_replies::sms_sender_name;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::integrations::chat_extras;
 use crate::model::conversation::{Contact, Conversation};
+use crate::run_query::RunQueryDsl;
 use crate::schema::conversations::dsl;
 use crate::schema::{conversation_extras, conversations, customer_reach, messages};
 

@@ -11,13 +11,13 @@ use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Binary, Bool};
-use diesel_async::RunQueryDsl;
 
 use super::notices::lock_due::lock_deliveries;
 use super::notices::reply_topics;
 use super::{Conn, PAYLOAD_CONTAINS_SQL, audit, events, files, retention};
 use crate::model::delivery_claim::NOTIFIER;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, dead_letters, deliveries, link_chats, links, messages, outbox};
 use crate::sql::{SqlJson, substr};
 

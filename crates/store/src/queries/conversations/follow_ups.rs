@@ -5,12 +5,12 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, EventId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::assignment::{DirectNotice, notify};
 use super::team::users;
 use super::{Conn, conversation, lifecycle};
 use crate::model::conversation::{Assignee, FollowUp};
+use crate::run_query::RunQueryDsl;
 use crate::schema::follow_ups::{dsl, table};
 use crate::schema::recipients;
 

@@ -7,7 +7,6 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::integrations::chat_extras;
 use super::offline_replies::consent;
@@ -19,6 +18,7 @@ use crate::ingest::{
     StartConversation, plan_appends,
 };
 use crate::model::conversation::Message;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 
 /// Writes the batch atomically. Appends to conversations locked by others are skipped and get no outcome; a

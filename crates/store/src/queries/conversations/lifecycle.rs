@@ -5,7 +5,6 @@ use deskbell_domain::{ConversationId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::{Eq, Filter};
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::integrations::enqueue;
@@ -14,6 +13,7 @@ use super::team::{recipients, users};
 use super::{Conn, audit, auto_replies, blocking, conversation};
 use crate::model::conversation::{Assignee, ChangeOutcome, ConversationChange};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::conversations as table;
 use crate::schema::conversations::dsl;
 

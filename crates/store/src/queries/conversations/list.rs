@@ -9,7 +9,6 @@ use diesel::QueryResult;
 use diesel::dsl::{count, not, sql};
 use diesel::prelude::*;
 use diesel::sql_types::{BigInt, Bool};
-use diesel_async::RunQueryDsl;
 
 use super::files::{self, MessageContent};
 use super::search::SearchScope;
@@ -18,6 +17,7 @@ use super::{Conn, reports, uuid_sql};
 use crate::model::conversation::{
     Conversation, ConversationCounts, ConversationFilter, ConversationOrder, Preview,
 };
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::{Instant, substr};
 

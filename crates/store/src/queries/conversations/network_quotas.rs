@@ -5,11 +5,11 @@ use deskbell_domain::{MessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn, commit_without_flush};
 use crate::model::bulk_rows::UrgentMarkInsert;
 use crate::model::conversation::NewUrgentMark;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{daily_secrets, emergencies};
 
 pub(crate) async fn daily_secret(

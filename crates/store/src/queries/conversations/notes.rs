@@ -1,10 +1,10 @@
 use deskbell_domain::ConversationId;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, conversation};
 use crate::model::note::{Note, NoteOutcome};
+use crate::run_query::RunQueryDsl;
 use crate::schema::notes;
 
 /// Idempotent on the client id.

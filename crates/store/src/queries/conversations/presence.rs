@@ -5,10 +5,10 @@ use std::collections::{HashMap, HashSet};
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use crate::model::bulk_rows::PresenceInsert;
+use crate::run_query::RunQueryDsl;
 use crate::schema::visitor_presence as table;
 
 pub(crate) async fn set_online_chunk(

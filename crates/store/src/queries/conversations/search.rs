@@ -4,12 +4,12 @@ use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::{Bool, Text};
-use diesel_async::RunQueryDsl;
 
 use super::search_index::NOTES_MAX;
 use super::{
     ASCII_COLLATION_SQL, Conn, Db, FIND_SQL, MATCHES_SQL, WORD_INDEX_SQL, contains_pattern, word_query,
 };
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries, messages, notes};
 use crate::sql::Id;
 

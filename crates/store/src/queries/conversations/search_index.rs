@@ -4,10 +4,10 @@ use deskbell_domain::ConversationId;
 use deskbell_domain::conversations::search::SearchDocument;
 use diesel::dsl::sql;
 use diesel::{QueryResult, sql_query};
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, WORDS_TYPE_SQL, lock_name, uuid_sql};
 use crate::model::conversation::ChatPart;
+use crate::run_query::RunQueryDsl;
 use crate::sql::{BigInt, Id, Text};
 
 /// Must match the triggers.

@@ -6,10 +6,10 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::settings::NotificationSettings;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, wait_reminders};
 use crate::model::conversation::Conversation;
+use crate::run_query::RunQueryDsl;
 use crate::schema::deliveries;
 use crate::sql::SqlJson;
 

@@ -8,7 +8,6 @@ use deskbell_domain::notices::template_facts::Callback;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::integrations::chat_extras;
 use super::notices::lock_due;
@@ -18,6 +17,7 @@ use crate::model::conversation::{
     AddedMessages, AddedPlan, Conversation, Message, WaitPlan, WaitingCustomer,
 };
 use crate::model::event::OutboxEvent;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, messages};
 use crate::sql::Bool;
 

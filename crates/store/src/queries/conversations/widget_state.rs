@@ -9,12 +9,12 @@ use diesel::dsl::{not, sql};
 use diesel::prelude::*;
 use diesel::result::Error::DeserializationError;
 use diesel::sql_types::Bool;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::offline_replies::{customer_links, reply_visibility};
 use super::reports::IS_STAFF_STARTED;
 use crate::model::widget_state::{FirstReply, LiveView};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras, conversations, settings, users};
 use crate::sql::SqlJson;
 

@@ -4,11 +4,11 @@ use deskbell_domain::team::recipient::DisabledReason;
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 pub(crate) use super::conversations::blocking::add as import_blocked_number;
 use crate::model::offline_reply::OptOutReason;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, recipients, silenced};
 
 const PAGE_SIZE: i64 = 1_000;

@@ -6,7 +6,6 @@ use deskbell_domain::reports::FunnelStep;
 use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use serde_json::Value;
 
 use super::conversations::chat_calls;
@@ -15,6 +14,7 @@ use super::{Conn, reports};
 use crate::model::conversation::{Conversation, FollowUp, Message};
 use crate::model::export::{ChatNumber, ChatSelection, ContactRecord, FullConversation};
 use crate::model::note::Note;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{
     attempts, chat_numbers, conversations, customer_reach, deliveries, follow_ups, messages, notes, settings,
 };

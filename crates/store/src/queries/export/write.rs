@@ -9,7 +9,6 @@ use deskbell_domain::team::time_off::TimeOff;
 use deskbell_domain::{ClientMessageId, EventId, ManualClock, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use serde_json::Value;
 
 use super::Conn;
@@ -17,6 +16,7 @@ use super::conversations::{chat_calls, notes};
 use super::team::{recipients, time_off};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::export::FullConversation;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{
     chat_numbers, conversation_extras as extras, conversations, customer_reach, follow_ups, messages,
     settings,

@@ -7,12 +7,12 @@ use deskbell_domain::conversations::files::Attachments;
 use deskbell_domain::{ConversationId, FileId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, attach_all, new_row};
 use crate::model::conversation::Message;
 use crate::model::file::{FileMetadata, MmsFile};
 use crate::model::sms_reply::InboundSms;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_reach, files, messages};
 
 /// How long files are kept before they're attached to a chat.

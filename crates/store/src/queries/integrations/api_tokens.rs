@@ -2,11 +2,11 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ApiTokenId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit};
 use crate::model::integration::ApiToken;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::api_tokens as table;
 
 const TOKENS_MAX: i64 = 20;

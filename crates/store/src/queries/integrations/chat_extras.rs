@@ -9,11 +9,11 @@ use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::lifecycle;
 use super::{Conn, enqueue};
 use crate::model::integration::{ConversationExtras, RatingOutcome};
+use crate::run_query::RunQueryDsl;
 use crate::schema::conversation_extras as table;
 
 pub(crate) async fn extras_by_conversation(

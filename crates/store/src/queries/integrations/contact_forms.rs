@@ -5,11 +5,11 @@ use deskbell_domain::reports::ChatSource;
 use deskbell_domain::{ClientMessageId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::business::settings::{change_section, section};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversation_extras as extras, conversations};
 
 const SECTION: &str = "contact_forms";

@@ -12,13 +12,13 @@ use deskbell_domain::integrations::webhooks::{TEST_EVENT, WebhookEvent};
 use deskbell_domain::{ConversationId, ManualClock, OutboundJobId, Timestamp, WebhookId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::{conversation, lifecycle};
 use super::offline_replies::suppressions;
 use super::{Conn, audit, chat_extras, settings_sections, webhooks};
 use crate::model::integration::{TranscriptRequestOutcome, WebhookSubscription};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::outgoing;
 
 const DEDUPE_WINDOW: Duration = Duration::from_secs(120);

@@ -8,12 +8,12 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock, OutboundJobId, Timestamp, WebhookId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::{enqueue, planning_context};
 use super::{Conn, audit, webhooks};
 use crate::model::integration::{AttemptResult, OutboundJob, OutboundJobFilter};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{hooks, outgoing as table};
 use crate::sql::coalesce;
 

@@ -2,12 +2,12 @@ use deskbell_domain::integrations::webhooks::{WEBHOOKS_MAX, Webhook, WebhookDisa
 use deskbell_domain::{Timestamp, WebhookId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn, audit};
 use crate::model::integration::{EditWebhook, WebhookSubscription};
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::settings_json::read_settings;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{hooks, outgoing};
 use crate::sql::SqlJson;
 

@@ -9,9 +9,9 @@ use deskbell_domain::notices::call_limits::CallCapability;
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, PipelinedConn};
+use crate::run_query::RunQueryDsl;
 use crate::schema::sender_budgets::dsl;
 use crate::statement_cache::Prepared;
 

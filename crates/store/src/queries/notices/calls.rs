@@ -6,10 +6,10 @@ use deskbell_domain::notices::kind::NoticeType;
 use deskbell_domain::{AttemptId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, budgets};
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients, sender_budgets, sms_answers};
 
 pub(crate) async fn announce_calling(conn: &mut Conn, calling: Option<CallCapability>) -> QueryResult<()> {

@@ -5,12 +5,12 @@ use deskbell_domain::conversations::{Author, ConversationStatus};
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::{lifecycle, widget_state};
 use super::{Conn, notified_chats};
 use crate::model::conversation::{ChangeOutcome, ConversationChange};
 use crate::model::sms_reply::SmsReplyOutcome;
+use crate::run_query::RunQueryDsl;
 use crate::schema::messages;
 
 /// A teammate may have closed or blocked the chat since the notification, so don't reopen it.

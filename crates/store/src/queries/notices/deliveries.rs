@@ -8,7 +8,6 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{AttemptId, ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::conversations::search;
@@ -16,6 +15,7 @@ use super::team::recipients;
 use super::{Conn, audit, budgets};
 use crate::model::delivery::{Attempt, DeliveryFilter, NoticeHealth, delivery_columns};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, dead_letters, deliveries, outbox};
 
 /// States of a delivery that still needs work.

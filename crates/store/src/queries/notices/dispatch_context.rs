@@ -12,12 +12,12 @@ use deskbell_domain::notices::kind::{NoticeKind, NoticeType};
 use deskbell_domain::{ConversationId, DeliveryId, EventId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::deliveries::has_known_kind;
 use super::lock_due::lock_deliveries;
 use super::{Conn, PipelinedConn, calls, email_deliveries};
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, follow_ups};
 
 /// Maximum notices added to the claimed ones.

@@ -5,13 +5,13 @@ use deskbell_domain::offline_replies::EmailAudience;
 use deskbell_domain::{DeliveryId, EventId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::deliveries::UNSETTLED;
 use super::team::recipients;
 use super::transitions::write_deliveries;
 use super::{Conn, budgets, health};
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, sender_budgets};
 
 /// Email stays enabled this long after an email-capable notifier's last heartbeat, to cover a restart.

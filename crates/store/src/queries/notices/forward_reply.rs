@@ -11,13 +11,13 @@ use deskbell_domain::offline_replies::ReplyForecast;
 use deskbell_domain::{ClientMessageId, ConversationId, MessageId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::{conversation, wait_reminders};
 use super::offline_replies::unseen_replies;
 use super::{Conn, files, notified_chats};
 use crate::model::conversation::{Message, NewReply};
 use crate::model::sms_reply::{SettleSmsReply, SmsReplyOutcome};
+use crate::run_query::RunQueryDsl;
 use crate::schema::messages;
 
 /// Minimum time between receipts saying that a text is held until morning.

@@ -5,7 +5,6 @@ use deskbell_domain::conversations::files::{Attachments, MmsPart};
 use deskbell_domain::offline_replies::{OPTED_OUT_PREFIX, is_opt_out_request};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::files::mms;
 use super::offline_replies::{customer_texts, suppressions};
@@ -14,6 +13,7 @@ use super::{Conn, chat_numbers, missed_notices};
 use crate::model::inbound_sms::{InboundSmsOutcome, SmsKeyword};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::sms_reply::InboundSms;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{inbound_sms, sms_answers};
 
 /// Key of the row that stores when ID tracking started.

@@ -7,13 +7,13 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::deliveries::has_known_kind;
 use super::{Conn, PipelinedConn};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries};
 
 /// Locks in id order.

@@ -8,12 +8,12 @@ use deskbell_domain::notices::kind::NoticeKind;
 use deskbell_domain::{DeliveryId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::deliveries::has_known_kind;
 use super::events::insert_deliveries;
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries};
 
 const LOOK_BACK: Duration = Duration::from_hours(7 * 24);

@@ -10,13 +10,13 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::{conversation, list};
 use super::team::recipients;
 use super::{Conn, chat_numbers};
 use crate::model::conversation::Assignee;
 use crate::model::sms_reply::TextedCustomer;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, audit, conversations, deliveries, link_chats, links, messages};
 use crate::sql::SqlJson;
 

@@ -9,9 +9,9 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, deliveries, messages};
 
 pub(super) const LOOK_BACK: Duration = Duration::from_secs(48 * 3_600);

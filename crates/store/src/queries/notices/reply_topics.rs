@@ -6,10 +6,10 @@ use deskbell_domain::incoming_calls::{CALL_TIME_LIMIT, RING_TIME};
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::recipient_activity::{LOOK_BACK, ROWS_MAX};
+use crate::run_query::RunQueryDsl;
 use crate::schema::reply_topics::dsl::{caller, ends_at, id, recipient_id, reply_topics, started_at};
 
 pub(crate) async fn start_forwarded_call(

@@ -9,7 +9,6 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::deliveries::UNSETTLED;
@@ -17,6 +16,7 @@ use super::dispatch_context::DEFERRED_REASONS;
 use super::lock_due::lock_deliveries;
 use super::transitions::write_deliveries;
 use super::{Conn, team};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, push_devices, recipients};
 
 /// Maximum notices per transaction.

@@ -10,7 +10,6 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::claim_by_phone::claim_unless_closed;
@@ -20,6 +19,7 @@ use super::team::recipients;
 use super::{Conn, audit, events, notified_chats, recipient_activity};
 use crate::model::event::OutboxEvent;
 use crate::model::sms_reply::{SettleSmsReply, SmsQuestion, SmsReply, SmsReplyOutcome, SmsReplyRow};
+use crate::run_query::RunQueryDsl;
 use crate::schema::sms_answers;
 
 /// Minimum time between receipts saying that attachments weren't delivered.

@@ -7,12 +7,12 @@ use deskbell_domain::conversations::sms_replies::{
 use deskbell_domain::team::recipient::Recipient;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::recipient_activity::{self, LOOK_BACK};
 use super::team::recipients;
 use super::{Conn, notified_chats, reply_topics};
 use crate::model::sms_reply::SmsReplyRow;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{sms_answers, sms_threads};
 use crate::sql::SqlJson;
 

@@ -6,11 +6,11 @@ use deskbell_domain::notices::staff_reachability::{ChannelStatus, NotificationBl
 use deskbell_domain::offline_replies::{EmailAudience, SenderKind};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use serde::{Deserialize, Serialize};
 
 use super::business::settings;
 use super::{Conn, budgets, deliveries};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{push_devices, recipients};
 
 const SECTION: &str = "staff_reach";

@@ -6,12 +6,12 @@ use deskbell_domain::delivery::{Delivery, DeliveryPolicy, DeliveryState, next_po
 use deskbell_domain::{DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::lock_due::lock_deliveries;
 use super::transitions::write_deliveries;
 use crate::model::delivery::Attempt;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients};
 
 pub(crate) async fn claim_ambiguous(

@@ -11,7 +11,6 @@ use deskbell_domain::team::recipient::{DisabledReason, TEXTS_FAIL_AFTER};
 use deskbell_domain::{AttemptId, DeliveryId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::push::push_deliveries;
@@ -19,6 +18,7 @@ use super::{Conn, PipelinedConn, budgets};
 use crate::model::bulk_rows::{AttemptUpdate, DeliveryUpdate};
 use crate::model::delivery::{Attempt, delivery_columns};
 use crate::model::delivery_claim::{AppliedChange, DeliveryChange};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, deliveries, recipients};
 
 pub(crate) async fn apply_transitions(

@@ -15,7 +15,6 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::auto_reply_rules;
 use super::conversations::{auto_replies, conversation, urgent_offer};
@@ -24,6 +23,7 @@ use super::notices::staff_reachability;
 use super::{Conn, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::OfflineReplyRow;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_reach, deliveries};
 use crate::sql::SqlJson;
 

@@ -5,12 +5,12 @@ use deskbell_domain::offline_replies::TextConsent;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, reachability};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::OfflineReplyRow;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::customer_reach;
 
 /// The chat must be locked.

@@ -5,12 +5,12 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::{contacts, conversation};
 use super::{Conn, reachability, suppressions, undelivered};
 use crate::model::conversation::Conversation;
 use crate::model::offline_reply::{ContactChange, OfflineReplyRow, OptOutReason};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, visitor_keys as keys};
 
 /// Maximum keys per chat; a new one evicts the oldest.

@@ -13,7 +13,6 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::{settings, widget_settings};
 use super::conversations::{blocking, conversation};
@@ -22,6 +21,7 @@ use super::{Conn, automatic_texts, consent, files, lock_name, reachability};
 use crate::model::conversation::{Conversation, Message};
 use crate::model::offline_reply::{InboundText, OfflineReplyRow, TextedChat};
 use crate::model::sms_reply::InboundSms;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_reach, customer_texts, recipients, visitor_keys};
 
 /// Maximum chats to compare with the sender's number.

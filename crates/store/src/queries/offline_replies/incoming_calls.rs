@@ -12,7 +12,6 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{ClientMessageId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::auto_reply_rules::auto_reply_rules;
 use super::conversations::blocking;
@@ -21,6 +20,7 @@ use super::notices::inbound_sms::record_id;
 use super::notices::staff_reachability;
 use super::{Conn, reachability};
 use crate::model::incoming_call::{Call, CallContext, CallEvent};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_texts, inbound_sms};
 
 /// Twilio rings a few seconds longer than asked.

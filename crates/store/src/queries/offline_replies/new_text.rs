@@ -12,7 +12,6 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ClientMessageId, ConversationId, ManualClock, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::widget_settings;
 use super::conversations::{conversation, customer_matching, lifecycle};
@@ -22,6 +21,7 @@ use super::notices::enqueue::planning_context;
 use super::{Conn, consent, lock_name, reachability, reply_visibility, send_checks, unseen_replies};
 use crate::model::conversation::{Conversation, ConversationChange, Message, NewReply};
 use crate::model::new_text::{NewText, NewTextOutcome, TextPreview};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_texts, messages};
 
 /// A short text with its link and opt-out notice.

@@ -10,7 +10,6 @@ use deskbell_domain::phone::Country;
 use deskbell_domain::{Clock, ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::notices::enqueue::planning_context;
 use super::{Conn, events, reply_visibility, send_checks, suppressions};
@@ -19,6 +18,7 @@ use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{
     OfflineReplyProgress, OfflineReplyRow, OfflineReplyStatus, PlanningContext, VisitorChannels,
 };
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_reach, deliveries};
 
 pub(crate) fn row(id: ConversationId) -> diesel::dsl::Find<customer_reach::table, ConversationId> {

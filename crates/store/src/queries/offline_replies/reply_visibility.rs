@@ -6,11 +6,11 @@ use deskbell_domain::offline_replies::chat_matching::SharedThread;
 use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::widget_state;
 use super::{Conn, suppressions};
 use crate::model::offline_reply::OfflineReplyRow;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_reach, messages, visitor_keys};
 
 /// The chats whose next reply may only be texted.

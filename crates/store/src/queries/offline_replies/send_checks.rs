@@ -11,12 +11,12 @@ use deskbell_domain::offline_replies::{
 use deskbell_domain::{ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::notices::dispatch_context;
 use super::{Conn, suppressions};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OfflineReplyRow;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{attempts, conversations, customer_reach, deliveries};
 
 /// The length of the day that daylight saving time ends.

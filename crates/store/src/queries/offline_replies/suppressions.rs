@@ -7,12 +7,12 @@ use deskbell_domain::conversations::message_input::is_same_mailbox;
 use deskbell_domain::delivery::DeliveryReason;
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::team::recipients::INBOUND_DELAY_MAX;
 use super::{Conn, audit};
 use crate::model::offline_reply::OptOutReason;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{blocked_numbers, silenced};
 
 /// Applies a request made at `at`, unless a later one is known. `None` is START.

@@ -11,7 +11,6 @@ use diesel::QueryResult;
 use diesel::dsl::sql;
 use diesel::prelude::*;
 use diesel::sql_types::Bool;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::conversation;
 use super::notices::enqueue::{enqueue, planning_context};
@@ -19,6 +18,7 @@ use super::{Conn, reachability, suppressions};
 use crate::model::conversation::Conversation;
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::OptOutReason;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, customer_reach, deliveries};
 
 /// Must match the condition of the partial index `deliveries_missed_customer`.

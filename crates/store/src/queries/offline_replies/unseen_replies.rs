@@ -13,7 +13,6 @@ use deskbell_domain::time::CLOCK_SKEW_MAX;
 use deskbell_domain::{Clock, ConversationId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::presence;
 use super::notices::enqueue::planning_context;
@@ -22,6 +21,7 @@ use crate::model::conversation::{Conversation, Message};
 use crate::model::delivery::delivery_columns;
 use crate::model::offline_reply::{OfflineReplyRow, PlanningContext};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{customer_reach, deliveries, messages};
 
 /// Limits on replies and characters per email. Texts are truncated much sooner. The link opens the full chat.

@@ -2,12 +2,12 @@ use deskbell_domain::team::push_device::{DEVICES_PER_USER_MAX, Device, DevicePus
 use deskbell_domain::{ConversationId, DeviceId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::team::recipients;
 use super::{Conn, audit};
 use crate::model::push::PushTarget;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{self, conversations, push_devices as devices, push_keys, users};
 
 const BADGE_MAX: i64 = 99;

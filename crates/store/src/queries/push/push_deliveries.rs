@@ -4,7 +4,6 @@ use deskbell_domain::delivery::{CALL, Delivery, PUSH};
 use deskbell_domain::{ConversationId, DeliveryId, DeviceId, EventId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::conversations::auto_replies;
@@ -14,6 +13,7 @@ use super::notices::transitions::write_deliveries;
 use super::team::recipients;
 use crate::model::conversation::Assignee;
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{self, conversations, deliveries, push_devices};
 
 pub(crate) async fn plan_test_delivery(conn: &mut Conn, push: &Delivery) -> QueryResult<()> {

@@ -3,9 +3,9 @@
 use deskbell_domain::{DeviceId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
+use crate::run_query::RunQueryDsl;
 use crate::schema::push_devices as devices;
 
 const BATCH_MAX: i64 = 100;

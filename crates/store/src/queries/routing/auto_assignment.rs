@@ -9,13 +9,13 @@ use deskbell_domain::routing::auto_assignment::{AvailableAgent, UnclaimedChat};
 use deskbell_domain::{ConversationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::business::settings;
 use super::conversations::{lifecycle, wait_reminders};
 use super::team::recipients;
 use crate::model::conversation::{Assignee, Conversation, ConversationChange};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, offers};
 
 /// Maximum chats per pass, longest wait first.

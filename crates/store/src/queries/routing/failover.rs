@@ -9,7 +9,6 @@ use deskbell_domain::routing::failover::failover_deliveries;
 use deskbell_domain::{ConversationId, DeliveryId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::business::settings;
@@ -18,6 +17,7 @@ use super::notices::lock_due::lock_deliveries;
 use super::notices::transitions::write_deliveries;
 use super::team::recipients;
 use crate::model::delivery::delivery_columns;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{conversations, deliveries};
 
 /// Longer than quiet hours and retries combined can delay a notice.

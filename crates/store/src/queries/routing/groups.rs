@@ -1,7 +1,6 @@
 use deskbell_domain::{ConversationId, GroupId, RecipientId, Timestamp};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::conversations::{lifecycle, wait_reminders};
@@ -10,6 +9,7 @@ use super::{Conn, audit, auto_assignment, events};
 use crate::model::conversation::{ChangeOutcome, Conversation, ConversationChange};
 use crate::model::event::OutboxEvent;
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::conversations;
 
 pub(crate) async fn transfer_to_group(

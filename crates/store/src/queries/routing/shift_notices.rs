@@ -10,13 +10,13 @@ use deskbell_domain::team::recipient::Recipient;
 use deskbell_domain::{Clock, GroupId, RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::Conn;
 use super::business::settings;
 use super::conversations::wait_reminders;
 use super::notices::enqueue::{enqueue, planning_context};
 use super::team::recipients;
+use crate::run_query::RunQueryDsl;
 use crate::schema::duties;
 
 type ShiftRow = (GroupId, Option<RecipientId>, Timestamp);

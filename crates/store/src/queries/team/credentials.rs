@@ -4,7 +4,6 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use deskbell_domain::{ChallengeId, PasskeyId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 use serde_json::Value;
 
 use super::{Conn, audit};
@@ -12,6 +11,7 @@ use crate::model::credential::{
     AddPasskeyOutcome, CHALLENGES_MAX, NewChallenge, PASSKEYS_MAX, Passkey, Totp, TotpConfirmation,
 };
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{passkey_challenges, passkeys, recovery_codes, totp};
 use crate::sql::SqlJson;
 

@@ -5,7 +5,6 @@ use deskbell_domain::{InvitationId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, credentials, users};
 use crate::model::invitation::{
@@ -13,6 +12,7 @@ use crate::model::invitation::{
 };
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::User;
+use crate::run_query::RunQueryDsl;
 use crate::schema::invitations as table;
 use crate::schema::invitations::dsl;
 

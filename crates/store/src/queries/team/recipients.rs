@@ -6,7 +6,6 @@ use deskbell_domain::{RecipientId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::{DatabaseErrorKind, Error};
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::conversations::lifecycle;
@@ -16,6 +15,7 @@ use crate::model::conversation::Assignee;
 use crate::model::delivery_claim::PlanUnreachable;
 use crate::model::recipient::{EditRecipient, RecipientEditOutcome, RecipientRow};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::recipients::dsl;
 use crate::sql::SqlJson;
 

@@ -3,12 +3,12 @@ use deskbell_domain::{Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
-use diesel_async::RunQueryDsl;
 
 use super::{Conn, audit, invitations};
 use crate::model::account::OpenSession;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Session, User};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{sessions, users};
 
 pub(crate) async fn end_sessions(conn: &mut Conn, id: UserId) -> QueryResult<usize> {

@@ -5,11 +5,11 @@ use deskbell_domain::team::bearer_token::TokenHash;
 use diesel::QueryResult;
 use diesel::prelude::*;
 use diesel::result::Error;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::{Conn, audit, events, users};
 use crate::model::account::{Setup, SetupOutcome};
+use crate::run_query::RunQueryDsl;
 use crate::schema::setup_codes;
 
 /// Maximum valid setup codes, enough for all processes that may start together.

@@ -3,11 +3,11 @@ use deskbell_domain::team::time_off::{TIME_OFF_MAX, TimeOff};
 use deskbell_domain::{Clock, RecipientId, TimeOffId, Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::business::settings;
 use super::{Conn, PipelinedConn, audit, recipients};
 use crate::model::settings_and_audit::AuditEntry;
+use crate::run_query::RunQueryDsl;
 use crate::schema::{absences, users};
 
 type Row = (RecipientId, TimeOffId, Option<RecipientId>, Timestamp, Timestamp, Option<UserId>);

@@ -5,7 +5,6 @@ use deskbell_domain::{Timestamp, UserId};
 use diesel::QueryResult;
 use diesel::dsl::max;
 use diesel::prelude::*;
-use diesel_async::RunQueryDsl;
 
 use super::conversations::lifecycle;
 use super::{Conn, audit, invitations, recipients};
@@ -14,6 +13,7 @@ use crate::model::conversation::Assignee;
 use crate::model::recipient::EditRecipient;
 use crate::model::settings_and_audit::AuditEntry;
 use crate::model::user::{Teammate, User};
+use crate::run_query::RunQueryDsl;
 use crate::schema::{passkeys, sessions, totp, users};
 use crate::sql::coalesce;
 
