@@ -8,20 +8,17 @@ SHELL := /bin/bash
 help: ## List these commands
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-12s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-# Anything that could select PostgreSQL. Without it, `make run` builds only the SQLite queries.
-DATABASE_SETTINGS = $(wildcard deskbell.toml)$(shell { env; cat .env 2>/dev/null; } | grep -Eio '^[ a-z_]*(DATABASE|DESKBELL_CONFIG)')
-
 run: web ## Run Deskbell locally on ports 8080, 8081, and 8082, with settings from .env
 	@echo "Starting Deskbell for local use. To deploy it, see docs/installation.md."
-	@exec cargo run --bin deskbell $(if $(DATABASE_SETTINGS),,--features deskbell-store/sqlite-only)
+	@exec cargo run --bin deskbell
 
 demo: web ## Run Deskbell with sample data and the Twilio simulator on port 8090
 	@scripts/demo.sh
 
-check: ## After each change: formatting, linters, and Rust and web unit tests
+check: lint ## After each change: linters, and Rust and web unit tests
 	@scripts/check.sh
 
-test: ## Before each push: linters, unit and API tests, and the main flows on real servers and in a browser
+test: ## Before each push: unit and API tests, and the main flows on real servers and in a browser
 	@scripts/test-suite.sh quick
 
 test-all: ## Before a release: every test on every database, all crash tests and seeds, and API fuzzing
@@ -36,8 +33,8 @@ test-mobile: ## Lint and type-check the native app, and run its screens against 
 test-compose: ## Build the images, then test scaling, restarts, backups, and restores on Docker Compose
 	@deploy/try.sh --build $(ARGS)
 
-lint: rules ## Check formatting and project rules, and run Clippy
-	cargo clippy --workspace --all-targets --quiet -- -D warnings
+lint: ## Check formatting and project rules, and run Clippy and the other linters and type checkers
+	@scripts/lint.sh
 
 rules: ## Check formatting and project rules, plus licenses, the Caddyfile, and alerts if their tools are installed
 	cargo fmt --all --check
@@ -59,7 +56,7 @@ chaos: setup ## Run the long crash tests, which kill each process at every step 
 
 simulate: ## Run the notifier simulation with new seeds (FIRST: first seed; SEEDS: seeds for each of ten shards)
 	DESKBELL_SIM_FIRST="$${FIRST:-$$(date +%s)000000}" DESKBELL_SIM_SEEDS="$${SEEDS:-2000}" \
-	  cargo test --package deskbell-sms-notifier --test simulation
+	  cargo test --test simulation
 
 fuzz: setup ## Fuzz both APIs using their OpenAPI documents (options: FUZZ_SEED, FUZZ_EXAMPLES)
 	@scripts/fuzz.sh $(ARGS)

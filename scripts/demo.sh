@@ -3,9 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-cargo build --quiet --package deskbell-twilio-sim --bin twilio-sim
-if [ -z "${DEMO_DATABASE_URL:-}" ]; then features=(--features deskbell-store/sqlite-only); else features=(); fi
-cargo build --quiet --bin deskbell "${features[@]}"
+cargo build --quiet --bin deskbell --bin twilio-sim
 
 data=$(mktemp -d)
 children=()

@@ -25,7 +25,9 @@ forbid 'This path is machine-specific. Make it relative or configurable.' '(?<![
 forbid "Don't hard-code a package registry. Each machine configures its own." \
   'registry[.]npmjs|(index|static)[.]crates[.]io|pypi[.]org|python[h]osted|deb[.]debian[.]org|arti[f]actory' .
 forbid 'Versions belong in the root Cargo.toml. Use `name.workspace = true`.' '^[\w-]+ = (\{ *version *= *)?"[\d.]+"' '*/Cargo.toml'
-forbid "The store library is built without tests. Move this to crates/store/tests." '#\[cfg\(test\)\]' crates/store/src
+forbid "This target is built without tests. Move the test to a tests folder." '#\[cfg\(test\)\]' \
+  crates/store/src '*/src/bin/*' '*/src/main.rs' ':(glob)services/deskbell/src/*.rs'
+forbid 'Import crate::run_query::RunQueryDsl, which compiles much faster.' 'diesel_async::.*RunQueryDsl' crates/store/src/queries
 # stack.py implements that wait for the Compose tests.
 forbid 'Wait on a condition with a deadline.' '\bsleep\(' "${tests[@]}" ':!tests/compose/stack.py'
 report 'Wait on a condition with a deadline.' "$(sources 'in_tests && /[^_a-z]sleep\(/ { print FILENAME ":" FNR }')"
@@ -35,7 +37,7 @@ report "Don't treat a query error as an empty result. Handle or propagate it." \
 report 'PostgreSQL and SQLite must have the same migrations.' "$(cd crates/store/migrations && diff <(ls postgres) <(ls sqlite))"
 report '.config/nextest.toml refers to a missing test or module. Update the name there.' "$(
   grep -oP '\btest\(\K[^ ]+' .config/nextest.toml | grep -oP '\b[a-z]\w*[a-z]\b' |
-    while read -r name; do git grep --untracked -qP "(fn|mod|\\\$test,) $name\b" -- '*.rs' || echo "$name"; done
+    while read -r name; do git grep --untracked -qP "(fn|mod|\\\$test,) $name\b|^ +$name: \"" -- '*.rs' || echo "$name"; done
 )"
 report 'Regenerate it: scripts/configuration-docs.sh > docs/configuration.md' \
   "$(scripts/configuration-docs.sh | diff --brief - docs/configuration.md)"
@@ -52,4 +54,7 @@ report "admin-api's top-level modules import each other in a cycle. Move the sha
     awk -F : '{ split($1, path, /[.\/]+/); split($2, used, /[{, ]+/); for (i in used) if (used[i]) print path[2], used[i] }' |
     tsort 2>&1 >/dev/null
 )"
+features() { cargo tree --quiet --edges "$1" --prefix none --format '{p} {f}' | sed '/^deskbell-testkit/d; s/ (\*)$//' | sort -u; }
+report 'Tests enable more features of this crate, so `make test` would compile it again. Enable them in tests/Cargo.toml.' \
+  "$(comm -23 <(features normal,build) <(features normal,build,dev))"
 exit $status

@@ -27,8 +27,6 @@ fi
 
 part packages scripts/setup.sh || finish
 part web scripts/web.sh || finish
-part rules make --no-print-directory rules || true
-part deploy scripts/lint-deployment.sh || true
 part build build_tests || finish
 # Tests create and delete about a thousand databases, which is cheaper in memory. Containers often have too little of it.
 if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$(df --output=avail --block-size=1G /dev/shm | tail -n 1)" -ge 6 ]; then
@@ -38,12 +36,9 @@ part rust "$with_servers" "${runner[@]}" --workspace || true
 if [ "$DESKBELL_TEST_SUITE" = all ]; then DESKBELL_IS_BUILT=1 part fuzz "$with_servers" scripts/fuzz.sh || true; fi
 if command -v npm >/dev/null; then
   part web-units npm run units --prefix web || true
-  part baseline sh -c 'npm ci --prefix bench/baseline --silent && npm run lint --prefix bench/baseline' || true
   part browsers scripts/test-web.sh || true
 fi
 if [ "$DESKBELL_TEST_SUITE" = all ]; then
   if command -v npm >/dev/null; then part mobile scripts/test-mobile.sh all || true; fi
-  # What `make run` builds. Only the library, so that the binary keeps its PostgreSQL support.
-  part sqlite-only env -u RUSTC_WORKSPACE_WRAPPER cargo build --quiet --lib --features deskbell-store/sqlite-only || true
 fi
 finish

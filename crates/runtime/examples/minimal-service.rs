@@ -1,5 +1,5 @@
 //! A minimal process on this runtime: waits for its database, then for a stop signal.
-//! `cargo run -p deskbell-runtime --example minimal-service`
+//! `cargo run --example minimal-service`
 
 use std::process::ExitCode;
 use std::time::Duration;

@@ -65,10 +65,6 @@ impl Store {
     /// Creates the pool; connections are opened lazily.
     pub fn open(options: &StoreOptions) -> StoreResult<Self> {
         let backend = match options.url.split_once(':').map(|(scheme, _)| scheme) {
-            Some("postgres" | "postgresql") if cfg!(feature = "sqlite-only") => {
-                let remedy = "this build only supports SQLite; rebuild it with `cargo build`";
-                return Err(StoreError::BadUrl(remedy.to_owned()));
-            }
             Some("postgres" | "postgresql") => Backend::Pg(pg::open(options)?),
             Some("sqlite") => Backend::Sqlite(sqlite::open(options)?),
             _ => {
@@ -201,9 +197,6 @@ macro_rules! methods {
     }};
     (@on $access:ident $store:ident, $($query:ident)::+($($arg:ident),*)) => {
         match &$store.backend {
-            #[cfg(feature = "sqlite-only")]
-            $crate::backend::Backend::Pg(_) => unreachable!("`open` rejects PostgreSQL"),
-            #[cfg(not(feature = "sqlite-only"))]
             $crate::backend::Backend::Pg(pool) => {
                 $crate::pg::queries::$($query)::+(&mut *pool.get().await?, $($arg),*).await
             }

@@ -6,8 +6,6 @@
 //!
 //! Business rules live in `deskbell_domain`, and queries call them inside their transactions.
 
-#![cfg_attr(feature = "sqlite-only", allow(unused, reason = "PostgreSQL's helpers have no callers"))]
-
 mod audit;
 mod backend;
 mod business;

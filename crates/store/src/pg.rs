@@ -144,7 +144,6 @@ pub(crate) fn uuid_sql(id: uuid::Uuid) -> String {
     format!("CAST('{id}' AS uuid)")
 }
 
-#[cfg(not(feature = "sqlite-only"))]
 #[expect(clippy::duplicate_mod, reason = "written once, compiled for each database")]
 #[path = "queries/mod.rs"]
 pub(crate) mod queries;
@@ -193,7 +192,6 @@ pub(crate) async fn migrate(pool: &PgPool) -> StoreResult<Vec<String>> {
 }
 
 /// Lets the current transaction commit without waiting for the disk. Any later, ordinary commit makes it durable.
-#[cfg(not(feature = "sqlite-only"))]
 pub(crate) async fn commit_without_flush(conn: &mut impl queries::PipelinedConn) -> QueryResult<()> {
     Statement::default().sql("SET LOCAL synchronous_commit = off").execute(conn).await.map(drop)
 }

@@ -4,17 +4,18 @@ use std::time::Duration;
 
 use futures_util::{SinkExt as _, StreamExt as _};
 use serde_json::Value;
-use tokio::net::TcpStream;
+use socket2::SockRef;
+use tokio::net::{TcpSocket, TcpStream};
 use tokio_tungstenite::tungstenite::client::IntoClientRequest as _;
 use tokio_tungstenite::tungstenite::http::{HeaderName, HeaderValue};
 use tokio_tungstenite::tungstenite::protocol::CloseFrame;
 use tokio_tungstenite::tungstenite::{Bytes, Error, Message};
-use tokio_tungstenite::{MaybeTlsStream, WebSocketStream, connect_async};
+use tokio_tungstenite::{WebSocketStream, client_async};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 
 #[derive(Debug)]
-pub struct WebSocket(WebSocketStream<MaybeTlsStream<TcpStream>>);
+pub struct WebSocket(WebSocketStream<TcpStream>);
 
 #[derive(Debug, Clone, PartialEq)]
 pub enum ReceivedFrame {
@@ -33,13 +34,34 @@ pub struct HandshakeRejection {
 impl WebSocket {
     /// Connects to a `ws://` URL. Panics if there is no server.
     pub async fn connect(url: &str, headers: &[(&str, &str)]) -> Result<Self, HandshakeRejection> {
+        let socket = TcpSocket::new_v4().expect("failed to create a socket");
+        Self::connect_from(socket, url, headers).await
+    }
+
+    /// Connects so that less than 200 kB of unread frames stall the server. Loopback normally buffers megabytes.
+    pub async fn connect_with_small_buffers(url: &str, headers: &[(&str, &str)]) -> Self {
+        let socket = TcpSocket::new_v4().expect("failed to create a socket");
+        socket.set_recv_buffer_size(8_192).expect("failed to set the buffer size");
+        // Linux sizes the server's send buffer by the segment size.
+        SockRef::from(&socket).set_tcp_mss(536).expect("failed to set the segment size");
+        Self::connect_from(socket, url, headers).await.expect("the handshake was rejected")
+    }
+
+    async fn connect_from(
+        socket: TcpSocket,
+        url: &str,
+        headers: &[(&str, &str)],
+    ) -> Result<Self, HandshakeRejection> {
         let mut request = url.into_client_request().expect("invalid URL");
         for (name, value) in headers {
             let name = HeaderName::from_bytes(name.as_bytes()).expect("invalid header name");
             let value = HeaderValue::from_str(value).expect("invalid header value");
             request.headers_mut().insert(name, value);
         }
-        match connect_async(request).await {
+        let address = request.uri().authority().and_then(|authority| authority.as_str().parse().ok());
+        let address = address.expect("the URL needs an IP address and a port");
+        let stream = socket.connect(address).await.unwrap_or_else(|error| panic!("{url}: {error}"));
+        match client_async(request, stream).await {
             Ok((stream, _)) => Ok(Self(stream)),
             Err(Error::Http(response)) => Err(HandshakeRejection {
                 status: response.status().as_u16(),

@@ -4,8 +4,12 @@
 //! are committed together with their audit entry. This service sends no texts: even a test is published as an
 //! event.
 
+// Unit tests leave out the entry points, which would make rustc generate code for the whole service again.
+#![cfg_attr(test, allow(dead_code, unused_imports, reason = "only the entry points use some items"))]
+
 mod access;
 mod admin_panel;
+#[cfg(not(test))]
 mod application;
 mod audit;
 mod background;
@@ -28,17 +32,22 @@ mod rate_limits;
 mod readiness;
 mod routes;
 mod site_config;
+#[cfg(not(test))]
 mod standalone;
 mod state;
 mod view;
 
 pub use access::Access;
+#[cfg(not(test))]
 pub use application::Application;
 pub use background::sms_replies::settle_sms_reply;
 pub use bootstrap::{create_admin, generate_password};
 pub use export::excluded_data::EXCLUDED;
 pub use export::import::{ImportOptions, ImportSummary, import};
 pub use login::password_reset::reset_link;
+#[cfg(not(test))]
 pub use openapi::document as openapi_document;
+#[cfg(not(test))]
 pub use routes::{Endpoint, endpoints};
+#[cfg(not(test))]
 pub use standalone::run;

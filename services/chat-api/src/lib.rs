@@ -3,6 +3,10 @@
 //! Endpoints never publish events directly or see recipients' numbers: events go through the outbox, and the
 //! notifier decides who to notify. A message is committed before it's acknowledged.
 
+// Unit tests leave out the entry points, which would make rustc generate code for the whole service again.
+#![cfg_attr(test, allow(dead_code, unused_imports, reason = "only the entry points use some items"))]
+
+#[cfg(not(test))]
 mod application;
 mod background;
 mod business_hours;
@@ -20,6 +24,7 @@ mod readiness;
 mod routes;
 mod serve_file;
 mod settings_watch;
+#[cfg(not(test))]
 mod standalone;
 mod standalone_chat_page;
 mod state;
@@ -33,6 +38,8 @@ pub mod wait_reminders;
 mod widget_installations;
 mod widget_loader;
 
+#[cfg(not(test))]
 pub use application::Application;
 pub use openapi::document as openapi_document;
+#[cfg(not(test))]
 pub use standalone::run;

@@ -10,6 +10,10 @@
 //! Each step is a plain [`engine`] function over the store, clock, and provider, so a simulation can run them
 //! one at a time.
 
+// Unit tests leave out the entry points, which would make rustc generate code for the whole service again.
+#![cfg_attr(test, allow(dead_code, unused_imports, reason = "only the entry points use some items"))]
+
+#[cfg(not(test))]
 mod application;
 mod background;
 mod concurrency_slots;
@@ -23,7 +27,10 @@ mod incoming_calls;
 mod mms;
 pub mod providers;
 mod routes;
+#[cfg(not(test))]
 mod standalone;
 
+#[cfg(not(test))]
 pub use application::Application;
+#[cfg(not(test))]
 pub use standalone::run;

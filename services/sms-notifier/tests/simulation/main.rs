@@ -4,7 +4,7 @@
 //! Each run ends with fault-free rounds until everything settles. [`invariants`] then checks that every
 //! message is stored, every notice has one final state with a reason, and any duplicate SMS is flagged. To
 //! rerun a failing seed:
-//! `DESKBELL_SIM_SEED=17 cargo test -p deskbell-sms-notifier --test simulation`
+//! `DESKBELL_SIM_SEED=17 cargo test --test simulation`
 #![expect(
     clippy::unwrap_used,
     clippy::disallowed_methods,
