@@ -3,6 +3,7 @@
 use std::fs;
 
 use deskbell_e2e::{Chat, ChatLink, Deployment, FirstMessage, Mode, OWNER, SOON, Service, Setup};
+use deskbell_runtime::disk_space::DiskSpace;
 use deskbell_testkit::on_small_disk;
 use serde_json::Value;
 use tokio::io::AsyncWriteExt as _;
@@ -15,6 +16,14 @@ const MB: usize = 1_000_000;
 
 fn video(megabytes: usize) -> Vec<u8> {
     [&b"\0\0\0\x10ftypmp42"[..], &vec![0; megabytes * MB]].concat()
+}
+
+/// Fills the disk until only this much is free, apart from the reserve.
+fn leave_free(deskbell: &Deployment, megabytes: usize) {
+    let disk = DiskSpace::at(deskbell.folder()).expect("the disk has a size");
+    let available = usize::try_from(disk.free_bytes - disk.reserve_bytes).expect("the disk is small");
+    fs::write(deskbell.folder().join("other data"), vec![0; available - megabytes * MB])
+        .expect("the data fits");
 }
 
 async fn announce_video(deskbell: &Deployment) -> (Chat, Value) {
@@ -53,11 +62,12 @@ async fn failed_save_leaves_no_partial_file() {
     on_small_disk(DISK_MB, async || {
         let deskbell = Deployment::start(Mode::Embedded, Setup::standard()).await;
         let ((chat, file), url) = (announce_video(&deskbell).await, deskbell.url(Service::ChatApi));
-        // The upload fits, but its stored copy doesn't.
-        assert_eq!(chat.upload(&url, &file, &video(61)).await.unwrap().json()["code"], "files_full");
-        assert_eq!(deskbell.files().len(), 0);
         let link = ChatLink::open(&ChatLink::find(&deskbell.first_text(OWNER).await.body)).await.unwrap();
-        let page = link.send_files(uuid::Uuid::new_v4(), "Like this", &[("fix.mp4", &video(61))]).await;
+        leave_free(&deskbell, 5);
+        // The upload fits, but its stored copy doesn't.
+        assert_eq!(chat.upload(&url, &file, &video(3)).await.unwrap().json()["code"], "files_full");
+        assert_eq!(deskbell.files().len(), 0);
+        let page = link.send_files(uuid::Uuid::new_v4(), "Like this", &[("fix.mp4", &video(3))]).await;
         assert!(format!("{page:?}").contains("Your message was sent, but"), "{page:?}");
         chat.upload(&url, &file, &video(1)).await.unwrap().assert_success();
     })

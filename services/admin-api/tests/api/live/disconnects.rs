@@ -3,7 +3,6 @@
 use std::time::Duration;
 
 use deskbell_testkit::{ReceivedFrame, WebSocket};
-use futures_util::future::join_all;
 use serde_json::json;
 
 use crate::harness::TestApp;
@@ -100,15 +99,19 @@ async fn slow_reader_is_disconnected_and_can_resume() {
     let app = TestApp::on_sqlite().await;
     let agent = app.agent("Ada").await;
     let chat = app.chat("Maria", "Hello").await;
-    let mut slow = app.connect_panel(&agent).await;
+    let headers = [("cookie", &*agent.cookie_header()), ("origin", ORIGIN)];
+    let mut slow = WebSocket::connect_with_small_buffers(&app.live_url(), &headers).await;
+    slow.send_json(&json!({ "type": "hello" })).await;
     slow.send_json(&follow_frame(&chat, 1)).await;
     slow.frame_of_type("seen").await;
-    let body = "🔥".repeat(4_000);
+    // Long messages fill the socket's buffers, and short ones then overflow the server's queue.
+    let long = "🔥".repeat(4_000);
     let mut sent = 1;
     while !deskbell_runtime::metrics::install().render().contains(r#"live_closed_total{code="4408"}"#) {
-        sent +=
-            i64::try_from(join_all((0..10).map(|_| send_reply(&agent, &chat, &body))).await.len()).unwrap();
-        assert!(sent < 5_000, "the per-connection buffer is bounded");
+        let body = if sent <= 10 { &long } else { "Hi" };
+        send_reply(&agent, &chat, body).await;
+        sent += 1;
+        assert!(sent < 1_000, "the per-connection buffer is bounded");
     }
     let mut last = 1;
     let code = loop {

@@ -48,15 +48,17 @@ async fn flooding_client_is_closed_without_blocking_others() {
 async fn slow_reader_is_disconnected_and_can_resume() {
     let app = TestApp::on_sqlite().await;
     let chat = app.start_chat(&message("Hello")).await;
-    let mut slow = app.connect_widget(&chat, 1).await;
-    let body = "🔥".repeat(4_000);
+    let mut slow = WebSocket::connect_with_small_buffers(&app.live_url(&chat.id), &[]).await;
+    slow.send_json(&hello(&chat, 1)).await;
+    slow.frame_of_type("status").await;
+    // Long messages fill the socket's buffers, and short ones then overflow the server's queue.
+    let long = "🔥".repeat(4_000);
     let mut sent = 1;
     while !deskbell_runtime::metrics::install().render().contains(r#"live_closed_total{code="4408"}"#) {
-        let messages = futures_util::future::join_all((0..50).map(|_| async {
-            assert_eq!(app.send(&chat, &message(&body)).await.status, 201);
-        }));
-        sent += i64::try_from(messages.await.len()).unwrap();
-        assert!(sent < 5_000, "the per-connection buffer is bounded");
+        let body = if sent <= 10 { &long } else { "Hi" };
+        assert_eq!(app.send(&chat, &message(body)).await.status, 201);
+        sent += 1;
+        assert!(sent < 1_000, "the per-connection buffer is bounded");
     }
     let mut seen = Vec::new();
     let code = loop {
