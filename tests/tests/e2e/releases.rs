@@ -1,7 +1,10 @@
 //! Backward compatibility of stored data and the API, checked against the release snapshots in
 //! `tests/releases`.
 
+#![expect(clippy::unwrap_used, reason = "clippy doesn't recognize `releases!` functions as tests")]
+
 mod openapi_diff;
+mod restore;
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -25,12 +28,47 @@ const PRESERVED_TABLES: [(&str, &[&str], &str); 7] = [
     ("audit", &["id", "action"], "audit?limit=200"),
 ];
 
-fn releases() -> Vec<PathBuf> {
-    let folders =
-        fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")).expect("releases folder exists");
-    let releases: Vec<PathBuf> = folders.flatten().map(|folder| folder.path()).collect();
-    assert!(!releases.is_empty());
-    releases
+/// Defines a module of tests for each folder in `tests/releases`.
+macro_rules! releases {
+    ($($module:ident: $folder:literal $(and $extra:ident)?),+ $(,)?) => {
+        const RELEASES: &[&str] = &[$($folder),+];
+
+        $(mod $module {
+            use super::restore;
+
+            releases!(@ $folder, super::sqlite_data_upgrades_and_moves_to_postgres);
+            releases!(@ $folder, super::postgres_data_upgrades);
+            releases!(@ $folder, restore::sqlite_backup_restores_to_sqlite);
+            releases!(@ $folder, restore::sqlite_backup_restores_to_postgres);
+            releases!(@ $folder, restore::postgres_dump_restores);
+            $(releases!(@ $folder, super::$extra);)?
+        })+
+    };
+    (@ $folder:literal, $module:ident::$test:ident) => {
+        #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn $test() {
+            Box::pin($module::$test(&super::releases_folder().join($folder))).await;
+        }
+    };
+}
+
+releases! {
+    format_1: "83f8bf2",
+    format_2: "343f5c4" and export_imports,
+    v1_0_0: "1.0.0" and export_imports,
+    newest: "1.1.0" and export_imports,
+}
+
+fn releases_folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("releases")
+}
+
+#[test]
+fn every_release_is_tested() {
+    for folder in fs::read_dir(releases_folder()).unwrap() {
+        let name = folder.unwrap().file_name();
+        assert!(RELEASES.contains(&name.to_str().unwrap()), "add {name:?} to `releases!` as `newest`");
+    }
 }
 
 fn read_json(file: &Path) -> Value {
@@ -85,7 +123,7 @@ async fn read_tables(database: &Database) -> BTreeMap<&'static str, Rows> {
             "id" => format!("'id', {}", database.id_as_text("id")),
             column => format!("'{column}', {column}"),
         }));
-        let from = format!("FROM {table} WHERE {chat} IS NOT NULL");
+        let from = format!("FROM {table} WHERE {chat} IS NOT NULL ORDER BY id");
         let mut rows = Rows::new();
         for mut row in database.rows::<Map<String, Value>>(&pairs.join(", "), &from).await {
             row["id"] = hyphenated(&row["id"]).into();
@@ -148,81 +186,71 @@ async fn assert_notifies(deskbell: &Deployment) {
     deskbell_e2e::eventually("a recipient is texted", deskbell_e2e::EVENTUALLY, is_texted).await;
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn released_sqlite_data_upgrades_and_moves_to_postgres() {
-    for release in releases() {
-        let mut deskbell = Deployment::prepare(Mode::Embedded, with_unlimited_retention()).await;
-        fs::copy(release.join("deskbell.sqlite"), deskbell.folder().join("deskbell.sqlite")).unwrap();
-        install_files(&release, &deskbell);
-        let stored = read_tables(&deskbell.database()).await;
-        deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
-        deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
-        deskbell.start_all().await;
-        let on_sqlite = assert_api_returns(&deskbell, &release, &stored).await;
-        deskbell.stop();
+async fn sqlite_data_upgrades_and_moves_to_postgres(release: &Path) {
+    let mut deskbell = Deployment::prepare(Mode::Embedded, with_unlimited_retention()).await;
+    fs::copy(release.join("deskbell.sqlite"), deskbell.folder().join("deskbell.sqlite")).unwrap();
+    install_files(release, &deskbell);
+    let stored = read_tables(&deskbell.database()).await;
+    deskbell.run(&["backup", "before-the-upgrade"]).unwrap();
+    deskbell.run(&["restore", "before-the-upgrade"]).unwrap();
+    deskbell.start_all().await;
+    let on_sqlite = assert_api_returns(&deskbell, release, &stored).await;
+    deskbell.stop();
 
-        let target = shared_servers::database();
-        deskbell.run(&["move", "--to", target.url()]).unwrap();
-        deskbell.use_database(target.url());
-        deskbell.start_all().await;
-        let on_postgres = assert_api_returns(&deskbell, &release, &stored).await;
-        for key in ["messages", "notes", "notifications/settings", "quick-replies", "site"] {
-            assert_eq!(on_postgres[key], on_sqlite[key], "{key}");
-        }
-        assert_notifies(&deskbell).await;
-        deskbell.stop();
+    let target = shared_servers::database();
+    deskbell.run(&["move", "--to", target.url()]).unwrap();
+    deskbell.use_database(target.url());
+    deskbell.start_all().await;
+    let on_postgres = assert_api_returns(&deskbell, release, &stored).await;
+    for key in ["messages", "notes", "notifications/settings", "quick-replies", "site"] {
+        assert_eq!(on_postgres[key], on_sqlite[key], "{key}");
     }
+    assert_notifies(&deskbell).await;
+    deskbell.stop();
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn released_postgres_data_upgrades() {
-    for release in releases() {
-        let (database, vhost) = (shared_servers::database(), shared_servers::vhost());
-        database.execute_file(&release.join("postgres.sql")).unwrap();
-        let stored = read_tables(&Database::from_url(database.url())).await;
-        let mut deskbell = Deployment::prepare(
-            Mode::Services,
-            with_unlimited_retention().with_servers(database.url(), &vhost.url()),
-        )
-        .await;
-        install_files(&release, &deskbell);
-        deskbell.start_all().await;
-        assert_api_returns(&deskbell, &release, &stored).await;
-        assert_notifies(&deskbell).await;
-        deskbell.stop();
-    }
+async fn postgres_data_upgrades(release: &Path) {
+    let (database, vhost) = (shared_servers::database(), shared_servers::vhost());
+    database.execute_file(&release.join("postgres.sql")).unwrap();
+    let stored = read_tables(&Database::from_url(database.url())).await;
+    let mut deskbell = Deployment::prepare(
+        Mode::Services,
+        with_unlimited_retention().with_servers(database.url(), &vhost.url()),
+    )
+    .await;
+    install_files(release, &deskbell);
+    deskbell.start_all().await;
+    assert_api_returns(&deskbell, release, &stored).await;
+    assert_notifies(&deskbell).await;
+    deskbell.stop();
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn released_export_imports() {
+async fn export_imports(release: &Path) {
+    let export = release.join("everything.jsonl");
     let mut chats = 0;
-    for export in
-        releases().iter().map(|release| release.join("everything.jsonl")).filter(|file| file.exists())
-    {
-        let mut deskbell = Deployment::start(Mode::Embedded, with_unlimited_retention()).await;
-        deskbell.run(&["import", "--settings", export.to_str().unwrap()]).unwrap();
-        let admin = deskbell.admin().await;
-        for line in fs::read_to_string(export).unwrap().lines() {
-            let record: Value = serde_json::from_str(line).unwrap();
-            let (Some(id), Some(exported)) = (record["id"].as_str(), record["messages"].as_array()) else {
-                continue;
-            };
-            let page = admin.get(&format!("/api/v1/conversations/{id}/messages")).await;
-            for (index, message) in exported.iter().enumerate() {
-                let body = page["messages"][index]["body"].as_str().unwrap();
-                assert!(body.contains(message["text"].as_str().unwrap()), "{message} became {body}");
-            }
-            chats += 1;
+    let mut deskbell = Deployment::start(Mode::Embedded, with_unlimited_retention()).await;
+    deskbell.run(&["import", "--settings", export.to_str().unwrap()]).unwrap();
+    let admin = deskbell.admin().await;
+    for line in fs::read_to_string(export).unwrap().lines() {
+        let record: Value = serde_json::from_str(line).unwrap();
+        let (Some(id), Some(exported)) = (record["id"].as_str(), record["messages"].as_array()) else {
+            continue;
+        };
+        let page = admin.get(&format!("/api/v1/conversations/{id}/messages")).await;
+        for (index, message) in exported.iter().enumerate() {
+            let body = page["messages"][index]["body"].as_str().unwrap();
+            assert!(body.contains(message["text"].as_str().unwrap()), "{message} became {body}");
         }
-        deskbell.stop();
+        chats += 1;
     }
+    deskbell.stop();
     assert!(chats > 0);
 }
 
 #[test]
 fn api_is_backward_compatible() {
     let current = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/api-client/openapi");
-    for release in releases() {
+    for release in RELEASES.iter().map(|name| releases_folder().join(name)) {
         for document in ["chat-api.json", "admin-api.json"] {
             let breaks = openapi_diff::breaking_changes(
                 &read_json(&release.join(document)),
