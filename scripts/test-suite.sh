@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # Runs a test suite against dedicated servers: `quick` (make test) or `all` (make test-all).
-# The quick suite is the `quick` profile in .config/nextest.toml, plus the browser tests tagged @quick.
+# test-rust.sh selects the quick suite's Rust tests, and the @quick tag selects its browser tests.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 case ${1:-} in
-  quick) profile=quick ;;
-  all) profile=default ;;
+  quick | all) ;;
   *) echo "usage: $0 quick|all" >&2; exit 2 ;;
 esac
 export DESKBELL_TEST_SUITE=$1
@@ -17,13 +16,6 @@ if ! command -v npm >/dev/null; then
   if [ -n "${CI:-}" ]; then echo "The web tests need Node.js and npm." >&2; exit 1; fi
   echo "Node.js isn't installed, so the web tests are skipped."
 fi
-if cargo nextest --version >/dev/null 2>&1; then
-  # Tests spend much of their time waiting for servers.
-  runner=(cargo nextest run --profile "$profile" --no-fail-fast --test-threads $((3 * $(nproc))))
-else
-  echo "Without cargo-nextest, every Rust test runs, which is much slower. To install it: cargo install --locked cargo-nextest"
-  runner=(cargo test --no-fail-fast)
-fi
 
 part packages scripts/setup.sh || finish
 part web scripts/web.sh || finish
@@ -32,13 +24,11 @@ part build build_tests || finish
 if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$(df --output=avail --block-size=1G /dev/shm | tail -n 1)" -ge 6 ]; then
   export TMPDIR=/dev/shm
 fi
-part rust "$with_servers" "${runner[@]}" --workspace || true
+part rust "$with_servers" scripts/test-rust.sh || true
 if [ "$DESKBELL_TEST_SUITE" = all ]; then DESKBELL_IS_BUILT=1 part fuzz "$with_servers" scripts/fuzz.sh || true; fi
 if command -v npm >/dev/null; then
   part web-units npm run units --prefix web || true
   part browsers scripts/test-web.sh || true
-fi
-if [ "$DESKBELL_TEST_SUITE" = all ]; then
-  if command -v npm >/dev/null; then part mobile scripts/test-mobile.sh all || true; fi
+  if [ "$DESKBELL_TEST_SUITE" = all ]; then part mobile scripts/test-mobile.sh all || true; fi
 fi
 finish

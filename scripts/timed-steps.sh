@@ -34,10 +34,11 @@ web_part() { # web_part NAME COMMAND…
   fi
 }
 
-# Extracts failed and flaky tests from cargo-nextest and Playwright output.
+# Extracts failed and flaky tests from cargo test, cargo-nextest, and Playwright output.
 failed_or_flaky_tests() {
   awk '
     /^ *(TRY 2 )?(FAIL|TMT|FLAKY|TIMEOUT|ABORT|SIG[A-Z]+)( [0-9]+\/[0-9]+)? +\[/ { sub(/ \([ 0-9]+\/[0-9]+\)/, ""); if (!seen[$0]++) print }
+    / --- FAILED$/
     /^  [0-9]+ / { listed = /(failed|flaky|interrupted)$/ }
     listed
   ' "$1"

@@ -11,6 +11,8 @@ export default defineConfig({
         test: {
           name: "units",
           include: ["{widget,react,core,admin}/test/*.test.{ts,tsx}"],
+          // Isolates each file without starting a process for it.
+          pool: "vmThreads",
           restoreMocks: true,
         },
       },

@@ -14,7 +14,8 @@ export default defineConfig({
   outputDir: "../node_modules/.e2e",
   ...(isQuickSuite && { grep: /@quick/ }),
   fullyParallel: true,
-  workers: 3,
+  // Each project starts its own workers and browsers, which is a large share of the quick suite.
+  workers: isQuickSuite ? 2 : 3,
   forbidOnly: true,
   // Retry in case the browser crashes. Tests that only pass on retry are reported as flaky and should be fixed.
   retries: 1,

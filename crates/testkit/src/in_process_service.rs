@@ -26,6 +26,8 @@ use crate::{TestDatabase, shared_servers};
 /// 2026-05-28T20:26:40Z, a Thursday.
 const START: Timestamp = Timestamp::from_micros(1_780_000_000_000_000);
 const DAY: Duration = Duration::from_secs(86_400);
+/// Background jobs fill the pool at startup, and each connection is a new PostgreSQL process.
+const POOL_SIZE: usize = 4;
 
 pub struct TestService {
     /// Uses the test's own pool.
@@ -80,7 +82,7 @@ impl TestService {
     ) -> Self {
         deskbell_runtime::tls::install_provider();
         let store = Store::open(&StoreOptions::new(database.url())).expect("invalid database URL");
-        if !matches!(*database, Database::Postgres(_)) {
+        if matches!(*database, Database::External(_)) {
             store.migrate().await.expect("migration failed");
         }
         let clock = Arc::new(startup_clock());
@@ -119,7 +121,8 @@ impl TestService {
                 .build()
                 .expect("failed to build the runtime");
             runtime.block_on(async {
-                let store = Store::open(&StoreOptions::new(url)).expect("failed to reopen the database");
+                let options = StoreOptions { pool_size: POOL_SIZE, ..StoreOptions::new(url) };
+                let store = Store::open(&options).expect("failed to reopen the database");
                 let parts =
                     ServiceParts { settings, store, bus: service_bus, clock: service_clock, shutdown: stop };
                 run(parts, sender).await;
@@ -187,7 +190,11 @@ impl Drop for TestService {
 
 impl Database {
     pub fn sqlite() -> Arc<Self> {
-        Arc::new(Self::Sqlite(tempfile::tempdir().expect("failed to create a temp directory")))
+        let folder = tempfile::tempdir().expect("failed to create a temp directory");
+        shared_servers::create_sqlite(&folder.path().join("deskbell.sqlite"), |file| {
+            deskbell_store::migrate_sqlite_file(file).expect("migration failed");
+        });
+        Arc::new(Self::Sqlite(folder))
     }
 
     pub async fn postgres() -> Arc<Self> {

@@ -13,7 +13,7 @@ on_both_databases![heartbeat_detects_rejected_writes];
 
 #[tokio::test]
 async fn heartbeats_and_empty_polls_do_not_count_as_changes() {
-    let db = Db::sqlite().await;
+    let db = Db::sqlite();
     let last_change = db.store.last_change().unwrap();
     db.store.heartbeat("chat-api", db.now()).await.unwrap();
     assert!(db.store.claim_outbox(db.now(), db.now(), 1).await.unwrap().is_empty());

@@ -14,7 +14,7 @@ macro_rules! on_both_databases {
         mod $check {
             #[$($test)+]
             async fn sqlite() {
-                Box::pin(super::$check(crate::test_database::Db::sqlite().await)).await;
+                Box::pin(super::$check(crate::test_database::Db::sqlite())).await;
             }
 
             #[$($test)+]

@@ -44,7 +44,7 @@ async fn postgres_matches_diesel_schema() {
 
 #[tokio::test]
 async fn sqlite_matches_diesel_schema() {
-    let db = Db::sqlite().await;
+    let db = Db::sqlite();
     // Primary key columns are never null in a STRICT table, whatever the pragma reports.
     let sql = format!(
         "SELECT t.name || '.' || c.name || ' ' || CASE WHEN c.\"notnull\" OR c.pk THEN 'NO' ELSE 'YES' END || ' ' \
@@ -83,7 +83,7 @@ async fn sqlite_matches_diesel_schema() {
 
 #[tokio::test]
 async fn indexes_match_across_databases() {
-    let (postgres, sqlite) = (Db::postgres().await, Db::sqlite().await);
+    let (postgres, sqlite) = (Db::postgres().await, Db::sqlite());
     let named = postgres
         .query_strings(&format!(
             "SELECT indexname::text AS value FROM pg_indexes WHERE schemaname = 'public' AND tablename <> '{MIGRATIONS_TABLE}' \

@@ -60,8 +60,12 @@ struct TextRow {
 }
 
 impl Db {
-    pub async fn sqlite() -> Self {
-        Self::empty_sqlite().migrated().await
+    pub fn sqlite() -> Self {
+        let folder = TempDir::new().unwrap();
+        shared_servers::create_sqlite(&folder.path().join("deskbell.sqlite"), |file| {
+            deskbell_store::migrate_sqlite_file(file).unwrap();
+        });
+        Self::open(Location::File(folder))
     }
 
     pub async fn postgres() -> Self {
@@ -82,11 +86,6 @@ impl Db {
     fn open(location: Location) -> Self {
         let store = Store::open(&StoreOptions::new(location.url())).unwrap();
         Self { store, clock: ManualClock::new(START), location }
-    }
-
-    async fn migrated(self) -> Self {
-        self.store.migrate().await.unwrap();
-        self
     }
 
     pub fn url(&self) -> String {

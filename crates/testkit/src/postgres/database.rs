@@ -63,7 +63,8 @@ impl Postgres {
     }
 
     fn copy(&self, template: &str, name: &str) -> Result<TestDatabase> {
-        self.execute(&format!("CREATE DATABASE \"{name}\" TEMPLATE \"{template}\""))?;
+        // The default strategy also writes every page to the log.
+        self.execute(&format!("CREATE DATABASE \"{name}\" TEMPLATE \"{template}\" STRATEGY FILE_COPY"))?;
         let mut url = Url::parse(&self.url)?;
         url.set_path(name);
         Ok(TestDatabase { server: self.clone(), name: name.to_owned(), url: url.into() })

@@ -83,11 +83,12 @@ impl SmsProvider for RecordingProvider {
 #[tokio::main(flavor = "current_thread")]
 async fn compare(shard: u64) {
     let (mut calls, mut texts) = (0, 0);
-    for first in (0..SEEDS_PER_SHARD).step_by(SEEDS_PER_DATABASE.try_into().unwrap()) {
+    let count = crate::env_u64("DESKBELL_SIM_SEEDS").unwrap_or(SEEDS_PER_SHARD);
+    for first in (0..count).step_by(SEEDS_PER_DATABASE.try_into().unwrap()) {
         let store = Store::open(&StoreOptions::new("sqlite::memory:")).unwrap();
         store.migrate().await.unwrap();
         let clock = Arc::new(ManualClock::new("2026-10-01T00:00:00Z".parse().unwrap()));
-        for seed in (first..first + SEEDS_PER_DATABASE).map(|seed| seed + shard * SEEDS_PER_SHARD) {
+        for seed in (first..count.min(first + SEEDS_PER_DATABASE)).map(|seed| seed + shard * count) {
             let mut rng = StdRng::seed_from_u64(seed);
             clock.advance(DAY * 3 + Duration::from_secs(rng.random_range(0..86_400)));
             let settings = random_business::generate(&store, &clock, &mut rng).await;
@@ -109,7 +110,11 @@ async fn compare(shard: u64) {
             texts += actual.len();
         }
     }
-    assert!(calls > 40 && texts > 400, "sample too small: {calls} calls among {texts} notices");
+    let seeds = usize::try_from(count).unwrap();
+    assert!(
+        calls > seeds * 2 / 5 && texts > seeds * 4,
+        "sample too small: {calls} calls among {texts} notices"
+    );
 }
 
 async fn predict_notices(
