@@ -3,7 +3,7 @@ import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { expectNoXss } from "./page-helpers.ts";
 
-test("audit log shows the actor and changed values, with filters and pagination", { tag: "@quick" }, async ({
+test("audit log shows the actor and changed values, with filters and pagination", async ({
   page,
   server,
   db,
@@ -38,9 +38,11 @@ test("audit log shows the actor and changed values, with filters and pagination"
   await expect(page.locator("main time")).toHaveCount(132);
 });
 
-test("health page shows problems with their fixes and refreshes automatically", {
-  tag: "@quick",
-}, async ({ page, server, db }) => {
+test("health page shows problems with their fixes and refreshes automatically", async ({
+  page,
+  server,
+  db,
+}) => {
   await page.clock.install();
   const org = orgOf(db);
   await page.goto(`${server.url}/health`);

@@ -16,11 +16,7 @@ async function addHoliday(page: Page, first: string, last = ""): Promise<void> {
   await page.keyboard.press("Enter");
 }
 
-test("split hours, overnight hours, and holidays can be edited", { tag: "@quick" }, async ({
-  page,
-  server,
-  db,
-}) => {
+test("split hours, overnight hours, and holidays can be edited", async ({ page, server, db }) => {
   await page.goto(`${server.url}/business`);
   await expect(page.getByLabel("Monday from")).toHaveCount(2);
   await expect(page.getByText("Ends the next day")).toBeVisible();

@@ -3,9 +3,11 @@ import { SETTINGS } from "../../admin/src/app/command-palette/settings-index.ts"
 import { chatPane, expect, expectAccessible, test } from "./fixtures.ts";
 import { seedChats } from "./sample-data.ts";
 
-test("palette opens a chat without leaking keystrokes into the current reply", {
-  tag: "@quick",
-}, async ({ page, server, db }) => {
+test("palette opens a chat without leaking keystrokes into the current reply", async ({
+  page,
+  server,
+  db,
+}) => {
   const { maria } = seedChats(db);
   await page.goto(`${server.url}/inbox/${maria}`);
   const replyBox = page.getByRole("textbox", { name: "Reply" });

@@ -37,11 +37,7 @@ test("owner enables ratings and resends a failed transcript email", async ({ pag
   await expect(json).toHaveAttribute("href", /\/api\/v1\/export\/chats\?.*format=json/);
 });
 
-test("webhook can be added, tested, disabled, and removed", { tag: "@quick" }, async ({
-  page,
-  server,
-  db,
-}) => {
+test("webhook can be added, tested, disabled, and removed", async ({ page, server, db }) => {
   const integrations = integrationsOf(db);
   await page.goto(`${server.url}/integrations`);
   await page.getByRole("button", { name: "Add webhook" }).click();

@@ -59,9 +59,11 @@ async function setUpRotation(page: Page, db: FakeDb) {
   return { ben, dana, ana, banner: page.getByRole("list", { name: "On call" }) };
 }
 
-test("cover can't outlast the shift, and the banner tracks schedule changes", {
-  tag: "@quick",
-}, async ({ page, server, db }) => {
+test("cover can't outlast the shift, and the banner tracks schedule changes", async ({
+  page,
+  server,
+  db,
+}) => {
   const { ben, dana, ana, banner } = await setUpRotation(page, db);
   await page.goto(`${server.url}/inbox`);
   await expect(banner).toContainText("Ben is on call until Monday at 8:00 AM");

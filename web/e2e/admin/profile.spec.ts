@@ -4,11 +4,7 @@ import { XSS_PAYLOADS } from "../xss-payloads.ts";
 import { expect, test } from "./fixtures.ts";
 import { clickCopy, expectNoXss } from "./page-helpers.ts";
 
-test("name change shows up in the user menu and can be undone", { tag: "@quick" }, async ({
-  page,
-  server,
-  db,
-}) => {
+test("name change shows up in the user menu and can be undone", async ({ page, server, db }) => {
   await page.goto(`${server.url}/inbox`);
   await page.getByRole("button", { name: "Dana Whitfield, Available: more" }).click();
   await page.getByRole("menuitem", { name: "Profile" }).click();

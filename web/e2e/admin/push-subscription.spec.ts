@@ -26,11 +26,7 @@ async function syncSubscription(page: Page): Promise<void> {
   await page.evaluate(() => navigator.locks.request("deskbell:alerts", () => undefined));
 }
 
-test("texts are delayed only after the user confirms hearing the test push", { tag: "@quick" }, async ({
-  page,
-  server,
-  db,
-}) => {
+test("texts are delayed only after the user confirms hearing the test push", async ({ page, server, db }) => {
   await enablePush(page, server);
   await button(page, "Test this phone in 5 seconds").click();
   await expect(page.getByText("Lock your phone now")).toBeVisible();

@@ -35,10 +35,7 @@ test("app is installable, with a valid manifest and icons", async ({ page, serve
   );
 });
 
-test("app opens offline with an error and recovers when the server returns", { tag: "@quick" }, async ({
-  page,
-  server,
-}) => {
+test("app opens offline with an error and recovers when the server returns", async ({ page, server }) => {
   await page.goto(`${server.url}/team`);
   await waitForServiceWorker(page);
   server.crash();

@@ -1,11 +1,7 @@
 import { expect, test } from "./fixtures.ts";
 import { expectAccessibleEverywhere } from "./page-helpers.ts";
 
-test("quick replies can be added, edited, reordered, removed, and restored", { tag: "@quick" }, async ({
-  page,
-  server,
-  db,
-}) => {
+test("quick replies can be added, edited, reordered, removed, and restored", async ({ page, server, db }) => {
   const titles = () => db.quickReplies.replies.map(({ title }) => title);
   await page.goto(`${server.url}/replies`);
   await page.getByRole("button", { name: "Add quick reply" }).click();

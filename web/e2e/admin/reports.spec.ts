@@ -5,9 +5,7 @@ import { chatPane, expect, test } from "./fixtures.ts";
 
 const DAY_MIN = 24 * 60;
 
-test("each metric links to its chats, and going back keeps the date range", {
-  tag: "@quick",
-}, async ({ page, server, db }) => {
+test("each metric links to its chats, and going back keeps the date range", async ({ page, server, db }) => {
   db.startChat("Eve", "Hello", { rating: { rating: "bad", words: "Nobody came.", at: ago(0) } });
   await page.goto(`${server.url}/reports?days=90`);
   const main = page.getByRole("main");

@@ -3,10 +3,7 @@
 import { expect, test } from "./harness.ts";
 import { collectErrors } from "./helpers.ts";
 
-test("API reference is searchable and loads nothing from other hosts", { tag: "@quick" }, async ({
-  page,
-  harness,
-}) => {
+test("API reference is searchable and loads nothing from other hosts", async ({ page, harness }) => {
   const errors = collectErrors(page);
   const origins = new Set<string>();
   page.on("request", (request) => origins.add(new URL(request.url()).origin));

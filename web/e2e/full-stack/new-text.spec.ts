@@ -15,9 +15,10 @@ async function turnOnTexts(page: Page, harness: Harness): Promise<void> {
   await expect(await page.request.put(url, { data, headers: { Origin: harness.config.admin } })).toBeOK();
 }
 
-test("New text explains what's missing, and a retry after a lost response is saved once", {
-  tag: "@quick",
-}, async ({ page, freshHarness: harness }) => {
+test("New text explains what's missing, and a retry after a lost response is saved once", async ({
+  page,
+  freshHarness: harness,
+}) => {
   await logIn(page, harness);
   await page.getByRole("button", { name: "New text" }).click();
   const dialog = page.getByRole("dialog");

@@ -29,7 +29,7 @@ async function startRecording(page: Page): Promise<void> {
   await expect(page.getByRole("timer")).toHaveText(/^0:0[1-9] of 2:00$/);
 }
 
-test("recording can be previewed and sent without text on the standalone page", { tag: "@quick" }, async ({
+test("recording can be previewed and sent without text on the standalone page", async ({
   page,
   server,
   visitor,
